@@ -6,8 +6,8 @@ import { environment, publicPackagesOf, root } from '../bootstrap.mjs';
 
 export const publicPackages = publicPackagesOf(root);
 
-/** Runs a program without input. Resolves to `{ code, output }`; `output` holds stdout and stderr. `limitMs` is that of `inTime`. */
-export async function run(command, args, { cwd = root, env = {}, limitMs = Number.POSITIVE_INFINITY } = {}) {
+/** Runs a program without input. Resolves to `{ code, output }`; `output` holds stdout and stderr. With `limitMs`, waits as `inTime` does. */
+export async function run(command, args, { cwd = root, env = {}, limitMs } = {}) {
   const child = spawn(command, args, {
     cwd,
     env: { ...environment(), NO_COLOR: '1', ...env },
@@ -16,7 +16,10 @@ export async function run(command, args, { cwd = root, env = {}, limitMs = Numbe
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => (output += chunk));
   const what = () => `${output}\nthe end of ${[command, ...args].join(' ')}`;
-  const [code] = await inTime(what, once(child, 'close'), limitMs).finally(() => child.kill('SIGKILL'));
+  const closing = once(child, 'close');
+  const [code] = await (limitMs === undefined ? closing : inTime(what, closing, limitMs)).finally(() =>
+    child.kill('SIGKILL'),
+  );
   return { code, output };
 }
 

@@ -1,6 +1,7 @@
 // Goal: the helpers of the tests hide no failure, and cause none. Method: call them in other processes, with and without the switch.
 import { join } from 'node:path';
 import { freePort } from '@paxakos/servers';
+import { execute, inTime, until } from '@paxakos/testing';
 import test from 'ava';
 import { root } from '../../bootstrap.mjs';
 import { succeeds } from '../workspace.mjs';
@@ -29,7 +30,7 @@ test('Starvation: excuses the warnings of a long wait only after a measured stal
     const log = 'paxakos warn [a] all founders have met\\npaxakos warn [a] peer "b" is refused\\n';
     const lineCount = () => starvation.unexcusedLog(log).match(/\\n/g).length;
     const before = lineCount();
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3_500);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 4_500);
     console.log(JSON.stringify([before, lineCount()]));
     for (const end of ends) await end();`;
   t.deepEqual(await Promise.all([resultOf(t, program), resultOf(t, program, true)]), [
@@ -39,14 +40,12 @@ test('Starvation: excuses the warnings of a long wait only after a measured stal
 });
 
 test('until: does not count the time in which the machine stalls', async (t) => {
-  const program = `import { until, execute, inTime } from '@paxakos/testing';
-    const began = performance.now();
+  const program = `import { until } from '@paxakos/testing';
     let polls = 0;
-    await until('the fourth late poll', () => {
-      if (performance.now() - began > 2_500) polls += 1;
-      if (polls === 2) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 12_000);
+    await until('the fourth poll', () => {
+      if (++polls === 2) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 7_000);
       return polls === 4;
-    }, 12_000);
+    }, 6_000);
     console.log(polls);`;
   t.is(await resultOf(t, program), 4);
 });

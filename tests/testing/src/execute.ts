@@ -13,9 +13,14 @@ export async function execute(
   limitMs?: number,
 ): Promise<{ readonly stdout: string; readonly stderr: string }> {
   const running = promisify(execFile)(command, args, { ...options, encoding: 'utf8' });
+  const streams = [running.child.stdout, running.child.stderr];
+  let output = '';
+  for (const stream of streams) stream?.on('data', (text) => (output += text));
   try {
-    return await inTime(`the end of ${[command, ...args].join(' ')}`, running, limitMs);
+    return await inTime(() => `${output}the end of ${[command, ...args].join(' ')}`, running, limitMs);
   } finally {
     running.child.kill('SIGKILL');
+    // The children of a shell outlive it, and would keep its pipes open.
+    for (const stream of streams) stream?.destroy();
   }
 }

@@ -3,10 +3,11 @@ import { StarvationProbe } from './starvation-probe.ts';
 
 /** The maximum time that a test waits for something that must happen, in ms. It is long enough for a slow machine. */
 export const livenessMs = 60_000;
-/** Starvation stretches a wait to at most this multiple of its limit, so that it ends before AVA's limit of ten minutes. */
-const stretchMax = 8;
+/** Starvation stretches a wait to at most this many ms, so that it ends before AVA's limit of ten minutes. */
+const stretchedMsMax = 480_000;
 
-const linesWith = (...parts: readonly string[]): RegExp => new RegExp(`^.*(${parts.join('|')}).*\\n?`, 'gm');
+/** Matches the whole lines that contain one of these patterns. */
+export const linesWith = (...parts: readonly string[]): RegExp => new RegExp(`^.*(${parts.join('|')}).*\\n?`, 'gm');
 
 const slowness = linesWith(
   'the event loop (of this node was|is no longer) blocked',
@@ -18,23 +19,20 @@ const slowness = linesWith(
   'this node (is still starting|has started) after ',
 );
 
-const waits = linesWith(
-  'paxakos warn .*(founders|no majority of |a majority of the members answers again)',
-  'paxakos warn .*(is starting the member|completes no call|serves this client again)',
-);
+const waits = linesWith('paxakos warn .*(founders|is starting the member|completes no call|serves this client again)');
 
 /** Removes the lines in which a node reports that the machine of the test is slow. */
 export const withoutSlowness = (text: string): string => text.replace(slowness, '');
 
 /**
- * Removes the warnings that a process prints once it has waited some seconds for its peers or its host, and those of the end of that wait.
+ * Removes the warnings that a process prints once it has waited some seconds for the other founders or its host, and those of the end of that wait.
  * A wrong address causes them too, so a test that demands silence uses `Starvation`.
  */
 export const withoutWaits = (text: string): string => text.replace(waits, '');
 
 /**
- * Resolves when `isSo` returns `true`. Rejects after `limitMs`, with `what` and that limit in the message. The time in which the machine
- * starves does not count.
+ * Resolves when `isSo` returns `true`. Rejects after `limitMs`, with `what` and that limit in the message. After a sixth of the limit, the time
+ * in which the machine starves does not count.
  */
 export async function until(
   what: string | (() => string),
@@ -42,14 +40,13 @@ export async function until(
   limitMs: number = livenessMs,
 ): Promise<void> {
   const began = performance.now();
-  let probe: StarvationProbe | undefined;
+  // A probe costs processor time, and few waits are long.
+  const probe = new StarvationProbe({ delayMs: limitMs / 6 });
   try {
     while (!(await isSo())) {
       const waitedMs = performance.now() - began;
-      // A probe costs processor time, and few waits are long.
-      if (waitedMs > limitMs / 6) probe ??= new StarvationProbe();
-      const starvedMs = probe?.starvedMs() ?? 0;
-      if (waitedMs > Math.min(limitMs + starvedMs, stretchMax * limitMs)) {
+      const starvedMs = probe.starvedMs();
+      if (waitedMs > limitMs && waitedMs > Math.min(limitMs + starvedMs, stretchedMsMax)) {
         const more = starvedMs === 0 ? '' : `, and ${Math.round(waitedMs - limitMs)} ms more for a starved machine`;
         throw new Error(`${typeof what === 'string' ? what : what()}: not within ${limitMs} ms${more}`);
       }
@@ -57,7 +54,7 @@ export async function until(
       await sleep(Math.min(5 + waitedMs / 20, 100));
     }
   } finally {
-    await probe?.stop();
+    await probe.stop();
   }
 }
 

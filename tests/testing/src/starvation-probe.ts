@@ -17,18 +17,21 @@ export class StarvationProbe {
   readonly #periods: Period[] = [];
   readonly #ending = new AbortController();
   readonly #probing: Promise<void>;
-  #probedAt = Date.now();
+  #probedAt: number;
 
-  constructor(file?: string) {
-    this.#probing = this.#probe(file);
+  /** The measurement begins after `delayMs`. */
+  constructor({ file, delayMs = 0 }: { readonly file?: string; readonly delayMs?: number }) {
+    this.#probedAt = Date.now() + delayMs;
+    this.#probing = this.#probe(file, delayMs);
   }
 
-  async #probe(file: string | undefined): Promise<void> {
+  async #probe(file: string | undefined, delayMs: number): Promise<void> {
     const { signal } = this.#ending;
-    for (; await sleep(pauseMs, true, { signal }).catch(() => false); this.#probedAt = Date.now()) {
+    for (let ms = delayMs + pauseMs; await sleep(ms, true, { signal }).catch(() => false); ms = pauseMs) {
       for (const end = processorMs() + workMs; processorMs() < end; );
       if (file !== undefined) await writeFile(file, 'probe', { flush: true });
       this.#periods.push(...this.#overdue());
+      this.#probedAt = Date.now();
     }
   }
 
@@ -44,6 +47,11 @@ export class StarvationProbe {
       (sum, { from, to }) => sum + Math.max(0, Math.min(to, before) - Math.max(from, after)),
       0,
     );
+  }
+
+  /** Returns the sum of the probes' delays. It leaves out their regular pauses, so a few short stalls stay small. */
+  lateMs(): number {
+    return [...this.#periods, ...this.#overdue()].reduce((sum, { from, to }) => sum + to - from - pauseMs, 0);
   }
 
   stop(): Promise<void> {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { isVerifying } from './cases.ts';
 import { dataFolder, type TestEnd } from './data-folder.ts';
-import { withoutSlowness, withoutWaits } from './liveness.ts';
+import { linesWith, withoutSlowness, withoutWaits } from './liveness.ts';
 import { StarvationProbe } from './starvation-probe.ts';
 
 /** A call may take 30 s. The machine must have starved for a third of that, which is also the default duration of a lock. */
@@ -9,6 +9,14 @@ const callMs = 30_000;
 const starvedMsMin = 10_000;
 /** A node logs a wait for its peers after 4 to 7 s, and a test may cause 4 s of those 7. */
 const lateMsMin = 3_000;
+/** The other warnings that only the passing of time causes, and those of their ends. */
+const outages = linesWith(
+  'paxakos warn .*(no majority of |a majority of the members answers again)',
+  'paxakos warn .*( may fail|all members answer again)',
+  'paxakos warn .*(does not vote yet|this node votes)',
+  'paxakos warn .*(until a needed voter has caught up|no longer waits for a voter that is behind)',
+  'paxakos warn .*(has had no answer in time|could not be extended in time)',
+);
 const timeouts: readonly unknown[] = ['PAXAKOS_NO_QUORUM', 'PAXAKOS_LEASE_TIMEOUT', 'PAXAKOS_LEASE_LOST'];
 
 /** A call that has failed, or a lock that was lost, at the time `at` of `Date.now()`. */
@@ -32,7 +40,7 @@ export class Starvation {
 
   constructor(t: LoggingTest) {
     this.#t = t;
-    this.#probe = isVerifying ? undefined : new StarvationProbe(join(dataFolder(t), 'probe'));
+    this.#probe = isVerifying ? undefined : new StarvationProbe({ file: join(dataFolder(t), 'probe') });
     t.teardown(() => this.#probe?.stop());
   }
 
@@ -48,9 +56,9 @@ export class Starvation {
 
   /** Returns the log of a node without its reports of slowness, and if the machine has starved, also without those of long waits. */
   unexcusedLog(text: string): string {
-    const [log, ms] = [withoutSlowness(text), this.#probe?.starvedMs() ?? 0];
-    const rest = ms >= lateMsMin ? withoutWaits(log) : log;
-    if (rest !== log) this.#t.log(`excuses the warnings of long waits: the machine has starved for ${ms} ms`);
+    const [log, ms] = [withoutSlowness(text), this.#probe?.lateMs() ?? 0];
+    const rest = ms >= lateMsMin ? withoutWaits(log).replace(outages, '') : log;
+    if (rest !== log) this.#t.log(`excuses the warnings of long waits: the machine has stalled for ${ms} ms`);
     return rest;
   }
 }
