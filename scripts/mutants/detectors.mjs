@@ -53,7 +53,7 @@ function matchingTests([folder, ...files], hint, isVerifying = false) {
       const args = hint === undefined ? ava : [...ava, `--match=*${hint}*`];
       const { code, output } = await sandbox.run(folder, args, { PAXAKOS_VERIFY: `${isVerifying}` });
       // AVA also fails if no title has the hint, as it happens if that test runs only in `verify`.
-      if (code === 0 || (/^# tests 0$/m.test(output) && !/^not ok/m.test(output))) return undefined;
+      if (code === 0 || (hint !== undefined && /^# tests 0$/m.test(output))) return undefined;
       const title = /^not ok \d+ - (.*)$/m.exec(output)?.[1];
       return { after: '', rule: title ?? (code === undefined ? 'never ends' : lastLine(output)) };
     },
