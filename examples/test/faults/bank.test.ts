@@ -57,15 +57,16 @@ function project(t: ExecutionContext, type: 'module' | 'commonjs'): string {
   return folder;
 }
 
-test('bank sample: a process watches the payments of another one', async (t) => {
-  const [cwd, args] = [dataFolder(t), [fileURLToPath(new URL('../../src/bank/app.js', import.meta.url))]];
-  const first = started(t, cwd, args);
-  await first.prints('ada has 5 cents\nthe balance is 5');
-  const second = started(t, cwd, args);
-  await Promise.all([first.prints('the balance is 10'), second.prints('ada has 10 cents')]);
-  await first.stop();
-  await second.stop();
-});
+if (isVerifying)
+  test('bank sample: a process watches the payments of another one', async (t) => {
+    const [cwd, args] = [dataFolder(t), [fileURLToPath(new URL('../../src/bank/app.js', import.meta.url))]];
+    const first = started(t, cwd, args);
+    await first.prints('ada has 5 cents\nthe balance is 5');
+    const second = started(t, cwd, args);
+    await Promise.all([first.prints('the balance is 10'), second.prints('ada has 10 cents')]);
+    await first.stop();
+    await second.stop();
+  });
 
 test('bank sample: runs under tsx', (t) => runsTwice(t, project(t, 'module'), [tsx, 'app.mts']));
 

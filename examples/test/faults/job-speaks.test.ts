@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { freePort } from '@paxakos/servers';
-import { dataFolder, Starvation, until, withoutSlowness } from '@paxakos/testing';
+import { casesOf, dataFolder, Starvation, until, withoutSlowness } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import type { Health } from 'paxakos';
 import { fewAtOnce } from './few-at-once.ts';
@@ -94,7 +94,7 @@ const mistakes: Readonly<Record<string, { readonly edit?: Edit; readonly cause: 
   },
 };
 
-for (const [mistake, { edit, cause }] of Object.entries(mistakes))
+for (const [mistake, { edit, cause }] of casesOf(mistakes, 'never starts', 'has other members'))
   test(`job sample: if c ${mistake}, standard error and health() name the cause`, async (t) => {
     const load = await jobs(t);
     const nodes = await Promise.all([load('a'), load('b'), ...(edit === undefined ? [] : [load('c', edit)])]);

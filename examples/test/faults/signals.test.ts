@@ -2,7 +2,7 @@
 // If `unshare` is permitted, each process is PID 1, so the kernel ignores every signal that the process does not handle.
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { dataFolder, execute, skipUnless, withoutSlowness, withoutWaits } from '@paxakos/testing';
+import { cases, dataFolder, execute, skipUnless, withoutSlowness, withoutWaits } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { fewAtOnce } from './few-at-once.ts';
 
@@ -57,8 +57,8 @@ test('stopOnSignals: a program with its own listener ends the process itself', a
   t.like(await run(t, 'with a listener of its own', 'SIGTERM'), { code: 7, error: '' });
 });
 
-for (const signal of ['SIGTERM', 'SIGINT'])
-  for (const names of [['signal-exit'], ['signal-exit-3'], ['signal-exit-3', 'signal-exit']])
+for (const signal of cases(['SIGTERM'], ['SIGINT']))
+  for (const names of cases([['signal-exit-3', 'signal-exit']], [['signal-exit'], ['signal-exit-3']]))
     test(`stopOnSignals: ${signal} ends a process that uses ${names.join(' and ')}, after all handlers`, async (t) => {
       const { stdout, ...end } = (await run(t, `with ${names.join(' ')}`, signal)) as { stdout: string };
       t.deepEqual(end, { code: 0, error: '' });

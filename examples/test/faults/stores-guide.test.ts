@@ -54,26 +54,27 @@ for (const sample of ['express-app', 'fastify-app']) {
     });
 }
 
-test.serial('express-app: exactly 100 requests pass in all processes, although their hosts end', async (t) => {
-  const folder = await folderWith(t, 'express-app');
-  const servers = [
-    await serve(folder, 'express-app'),
-    await serve(folder, 'express-app'),
-    await serve(folder, 'express-app'),
-  ];
-  const answers: { status: number; reset: string | null }[] = [];
-  for (const signal of ['SIGKILL', 'SIGINT', undefined] as const) {
-    const host = signal && servers.shift();
-    const requests = servers.flatMap(({ get }) => Array.from({ length: 24 }, () => get()));
-    await Promise.race(requests);
-    await host?.terminal.end(signal);
-    answers.push(...(await Promise.all(requests)));
-    servers.push(await serve(folder, 'express-app'));
-  }
-  const count = (code: number): number => answers.filter(({ status }) => status === code).length;
-  t.deepEqual([count(200), count(429)], [100, answers.length - 100]);
-  t.is(new Set(answers.map(({ reset }) => reset)).size, 1);
-});
+if (isVerifying)
+  test.serial('express-app: exactly 100 requests pass in all processes, although their hosts end', async (t) => {
+    const folder = await folderWith(t, 'express-app');
+    const servers = [
+      await serve(folder, 'express-app'),
+      await serve(folder, 'express-app'),
+      await serve(folder, 'express-app'),
+    ];
+    const answers: { status: number; reset: string | null }[] = [];
+    for (const signal of ['SIGKILL', 'SIGINT', undefined] as const) {
+      const host = signal && servers.shift();
+      const requests = servers.flatMap(({ get }) => Array.from({ length: 24 }, () => get()));
+      await Promise.race(requests);
+      await host?.terminal.end(signal);
+      answers.push(...(await Promise.all(requests)));
+      servers.push(await serve(folder, 'express-app'));
+    }
+    const count = (code: number): number => answers.filter(({ status }) => status === code).length;
+    t.deepEqual([count(200), count(429)], [100, answers.length - 100]);
+    t.is(new Set(answers.map(({ reset }) => reset)).size, 1);
+  });
 
 test.serial('prices: a value outlasts the SIGKILL and the reload of its hosts', async (t) => {
   const folder = await folderWith(t, 'prices');

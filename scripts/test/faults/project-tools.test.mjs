@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isVerifying, until } from '@paxakos/testing';
+import { until } from '@paxakos/testing';
 import test from 'ava';
 import { binPath } from '../../bootstrap.mjs';
 import { installWorkingTree } from '../upgrade/install-working-tree.mjs';
@@ -94,24 +94,23 @@ test.serial('H115: Jest, git, formatters and npm pack leave the directories of a
     t.is(await project.run(t, `node service.js replica data/${name}`), `100 keys, ${seats} seats\n`, name);
 });
 
-if (isVerifying)
-  test.serial('H115: under nodemon, the first program starts once, and once for each edit', async (t) => {
-    const nodemon = join(project.folder, 'node_modules/nodemon/bin/nodemon.js');
-    const child = spawn(process.execPath, [nodemon, 'report.js'], { cwd: project.folder, detached: true });
-    const closed = once(child, 'close');
-    t.teardown(() => process.kill(-Number(child.pid), 'SIGKILL') && closed);
-    let output = '';
-    child.stdout.on('data', (chunk) => (output += chunk));
-    const count = (pattern, text = output) => text.match(pattern)?.length ?? 0;
-    for (let starts = 1; starts <= 3; starts += 1) {
-      // nodemon ends the process with SIGUSR2, so the next one also deletes the files of a dead process.
-      if (starts > 1) appendFileSync(join(project.folder, 'report.js'), '// an edit\n');
-      const hasRun = () =>
-        count(/starting `/g) >= starts && count(/writes the report/g, output.split('starting `').at(-1)) >= 3;
-      await until('three reports, or a restart', () => hasRun() || count(/starting `/g) > starts);
-      t.is(count(/starting `/g), starts, output);
-    }
-  });
+test.serial('H115: under nodemon, the first program starts once, and once for each edit', async (t) => {
+  const nodemon = join(project.folder, 'node_modules/nodemon/bin/nodemon.js');
+  const child = spawn(process.execPath, [nodemon, 'report.js'], { cwd: project.folder, detached: true });
+  const closed = once(child, 'close');
+  t.teardown(() => process.kill(-Number(child.pid), 'SIGKILL') && closed);
+  let output = '';
+  child.stdout.on('data', (chunk) => (output += chunk));
+  const count = (pattern, text = output) => text.match(pattern)?.length ?? 0;
+  for (let starts = 1; starts <= 3; starts += 1) {
+    // nodemon ends the process with SIGUSR2, so the next one also deletes the files of a dead process.
+    if (starts > 1) appendFileSync(join(project.folder, 'report.js'), '// an edit\n');
+    const hasRun = () =>
+      count(/starting `/g) >= starts && count(/writes the report/g, output.split('starting `').at(-1)) >= 3;
+    await until('three reports, or a restart', () => hasRun() || count(/starting `/g) > starts);
+    t.is(count(/starting `/g), starts, output);
+  }
+});
 
 for (const entrance of ['replica', 'node']) {
   test.serial(`H116: a ${entrance} that is started from the folder above warns with the absolute path`, async (t) => {

@@ -23,7 +23,10 @@ const oneAtATime = pLimit(1);
 
 test.before('the working tree can be packed', async () => {
   await installWorkingTree(consumer);
-  linkForeignDependencies(JSON.parse(readFileSync(join(root, 'examples/package.json'), 'utf8')), consumer);
+  const { dependencies, devDependencies } = JSON.parse(readFileSync(join(root, 'examples/package.json'), 'utf8'));
+  // Express has no types of its own.
+  const types = Object.entries(devDependencies).filter(([name]) => name.startsWith('@types/'));
+  linkForeignDependencies({ dependencies: { ...dependencies, ...Object.fromEntries(types) } }, consumer);
 });
 test.after.always('clean up', () => rmSync(consumer, { recursive: true, force: true }));
 
@@ -123,7 +126,7 @@ for (const { name, folder, path } of releasesWith('programs')) {
 
 for (const { name, folder, path } of releasesWith('data.tar.br'))
   for (const [ending, mode, what] of [
-    ['stop', 'open', 'its directories open after a clean stop'],
+    ...(isRunning(name) ? [['stop', 'open', 'its directories open after a clean stop']] : []),
     ['kill', 'open', 'its directories open after SIGKILL'],
     ['kill', 'restore', 'its backup founds a new cluster'],
   ])

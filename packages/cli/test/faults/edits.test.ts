@@ -110,11 +110,12 @@ for (const entrance of cases(['replica'], ['state', 'member', 'serve'])) {
     t.regex(await run('show SIGTERM'), /shown \[40,/);
   });
 
-  test(`H108 ${entrance}: a warning names a freeze that forgets the paid orders`, async (t) => {
-    const { write, run } = shopOf(t, entrance);
-    write('seats.mjs', forgetful);
-    t.regex(await run('book SIGTERM'), /freeze or thaw forgets a part of the state/);
-  });
+  if (isVerifying)
+    test(`H108 ${entrance}: a warning names a freeze that forgets the paid orders`, async (t) => {
+      const { write, run } = shopOf(t, entrance);
+      write('seats.mjs', forgetful);
+      t.regex(await run('book SIGTERM'), /freeze or thaw forgets a part of the state/);
+    });
 }
 
 test('H108 check: judges edits on the directory of a running service, and on its backup', async (t) => {

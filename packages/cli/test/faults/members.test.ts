@@ -9,34 +9,35 @@ import { startNode, startReplica } from 'paxakos';
 import { ran } from '../run-command.ts';
 import { GuideShell } from './guide-shell.ts';
 
-test.serial('two members without addresses are reported, and their only link must not stop', async (t) => {
-  const shell = await GuideShell.start(t);
-  await shell.run('export PAXAKOS_URL=http://127.0.0.1:7401');
-  t.regex(
-    await shell.run('paxakos members add x --address TCP://localhost:7102/ 2>&1 || echo $?'),
-    /replace b x .*\n6\n$/,
-  );
-  for (const [old, id, at] of [
-    ['b', 'd', 4],
-    ['c', 'e', 5],
-  ] as const) {
-    await shell.run(`until paxakos status --can-stop ${old}; do sleep 1; done`);
+if (isVerifying)
+  test.serial('two members without addresses are reported, and their only link must not stop', async (t) => {
+    const shell = await GuideShell.start(t);
+    await shell.run('export PAXAKOS_URL=http://127.0.0.1:7401');
     t.regex(
-      await shell.run(`paxakos members replace ${old} ${id} --yes 2>&1`),
-      new RegExp(`warning: .*set-address ${id} ADDRESS`),
+      await shell.run('paxakos members add x --address TCP://localhost:7102/ 2>&1 || echo $?'),
+      /replace b x .*\n6\n$/,
     );
-    await shell.kill(old);
-    await shell.run(`paxakos serve --id ${id} --data data/${id} --admin-port 740${at} --address tcp://127.0.0.1:710${at} &
+    for (const [old, id, at] of [
+      ['b', 'd', 4],
+      ['c', 'e', 5],
+    ] as const) {
+      await shell.run(`until paxakos status --can-stop ${old}; do sleep 1; done`);
+      t.regex(
+        await shell.run(`paxakos members replace ${old} ${id} --yes 2>&1`),
+        new RegExp(`warning: .*set-address ${id} ADDRESS`),
+      );
+      await shell.kill(old);
+      await shell.run(`paxakos serve --id ${id} --data data/${id} --admin-port 740${at} --address tcp://127.0.0.1:710${at} &
       paxakos ready --wait 2m --url http://127.0.0.1:740${at}`);
-  }
-  await shell.run('until paxakos status --can-stop a | grep "each other: d, e; no address: d, e"; do sleep 1; done');
-  t.regex(await shell.run('paxakos status --can-stop a || echo $?'), /^a must not stop.*\n1\n$/);
-  t.regex(await shell.run('until paxakos status; do sleep 1; done'), /can lose 0 .*set-address e ADDRESS/s);
-  await shell.run(`paxakos members set-address d tcp://127.0.0.1:7104; paxakos members set-address e tcp://127.0.0.1:7105
+    }
+    await shell.run('until paxakos status --can-stop a | grep "each other: d, e; no address: d, e"; do sleep 1; done');
+    t.regex(await shell.run('paxakos status --can-stop a || echo $?'), /^a must not stop.*\n1\n$/);
+    t.regex(await shell.run('until paxakos status; do sleep 1; done'), /can lose 0 .*set-address e ADDRESS/s);
+    await shell.run(`paxakos members set-address d tcp://127.0.0.1:7104; paxakos members set-address e tcp://127.0.0.1:7105
     until paxakos status --can-stop a; do sleep 1; done`);
-  await shell.kill('a');
-  await shell.commits(7404);
-});
+    await shell.kill('a');
+    await shell.commits(7404);
+  });
 
 if (isVerifying)
   test.serial(

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createNode } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { fsStorage } from '@paxakos/storage-fs';
-import { bytesOf, dataFolder, until } from '@paxakos/testing';
+import { bytesOf, dataFolder, isVerifying, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { startNode, startReplica } from 'paxakos';
 import { ran } from '../run-command.ts';
@@ -115,20 +115,21 @@ test('one of three members: rejoins after damage, and a restore on its machine r
   t.regex(c.troubles.join(), /ignores its backup/);
 });
 
-test('one of two members: the remedy for damage includes the forced vote, and loses nothing', async (t) => {
-  const ids = ['a', 'b'];
-  const { folder, old, nodes, first } = await backedUp(t, ids);
-  await nodes[1]?.stop();
-  damage(join(old, 'b'));
-  await t.throwsAsync(start(t, old, 'b', ids), { ...corrupt, message: /If the other voter runs .*forceActive/ });
-  const b = await start(t, join(folder, 'new'), 'b', ids, old);
-  await until('b has the log', () => b.round >= first.round);
-  t.false((await first.health()).hasQuorum);
-  t.regex((await b.health()).details.find(({ code }) => code === 'notVoting')?.remedy ?? '', /forceActive/);
-  await b.forceActive();
-  await b.maps.config.set('more', 1);
-  t.is((await b.maps.config.get('kept'))?.value, 7);
-});
+if (isVerifying)
+  test('one of two members: the remedy for damage includes the forced vote, and loses nothing', async (t) => {
+    const ids = ['a', 'b'];
+    const { folder, old, nodes, first } = await backedUp(t, ids);
+    await nodes[1]?.stop();
+    damage(join(old, 'b'));
+    await t.throwsAsync(start(t, old, 'b', ids), { ...corrupt, message: /If the other voter runs .*forceActive/ });
+    const b = await start(t, join(folder, 'new'), 'b', ids, old);
+    await until('b has the log', () => b.round >= first.round);
+    t.false((await first.health()).hasQuorum);
+    t.regex((await b.health()).details.find(({ code }) => code === 'notVoting')?.remedy ?? '', /forceActive/);
+    await b.forceActive();
+    await b.maps.config.set('more', 1);
+    t.is((await b.maps.config.get('kept'))?.value, 7);
+  });
 
 test('no entrance founds a cluster above or below the directory of a node', async (t) => {
   const { folder, stop, restore } = await backedUp(t, ['a']);
@@ -164,9 +165,10 @@ test('no entrance founds a cluster above or below the directory of a node', asyn
   t.false(existsSync(below));
 });
 
-test('a second node may still begin inside the directory of a running one, with a warning', async (t) => {
-  const { old } = await backedUp(t, ['a']);
-  const inner = await start(t, join(old, 'a'), 'x', ['x']);
-  await inner.maps.config.set('key', 1);
-  t.regex(inner.troubles.join(), /lies in ".*a", which holds/);
-});
+if (isVerifying)
+  test('a second node may still begin inside the directory of a running one, with a warning', async (t) => {
+    const { old } = await backedUp(t, ['a']);
+    const inner = await start(t, join(old, 'a'), 'x', ['x']);
+    await inner.maps.config.set('key', 1);
+    t.regex(inner.troubles.join(), /lies in ".*a", which holds/);
+  });

@@ -34,7 +34,7 @@ function partition(size: number, alive: readonly number[], share: number, random
   }
 }
 
-for (let seed = 0; seed < seedCount(22, 2); seed += 1) {
+for (let seed = 0; seed < seedCount(22, 3); seed += 1) {
   const [syncMs, roundTripMs] = speeds[seed % speeds.length] ?? speeds[0];
   const [size, isDead, share] = [seed % 2 === 0 ? 3 : 5, seed % 4 >= 2, seed % 3 === 0 ? 0 : 0.45];
   test.serial(

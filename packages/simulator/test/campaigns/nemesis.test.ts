@@ -101,27 +101,28 @@ test('coverage: ignores faults on a node that is down', async (t) => {
   t.deepEqual(faults, ['fault: blackout']);
 });
 
-test('coverage: each fault that happens is counted exactly once', async (t) => {
-  for (const fault of all) {
-    if (fault.kind === 'cut') continue;
-    // Only a node that is behind installs a snapshot.
-    const cut: Fault = {
-      at: 1_500,
-      kind: 'cut',
-      forMs: 1_600,
-      ways: [
-        ['a', 'b'],
-        ['c', 'b'],
-      ],
-    };
-    const { world, counts } = await founded(fault.kind === 'snapshot' ? [cut, fault] : [fault]);
-    // A membership change counts only once the new voters govern the next rounds, so run the simulation until then.
-    for (let at = 8_000; counts()[`fault: ${fault.kind}`] === undefined && at <= 30_000; at += 1_000)
-      await world.scheduler.runUntil(at);
-    t.is(world.violation, undefined, fault.kind);
-    t.is(counts()[`fault: ${fault.kind}`], 1, fault.kind);
-  }
-});
+if (isVerifying)
+  test('coverage: each fault that happens is counted exactly once', async (t) => {
+    for (const fault of all) {
+      if (fault.kind === 'cut') continue;
+      // Only a node that is behind installs a snapshot.
+      const cut: Fault = {
+        at: 1_500,
+        kind: 'cut',
+        forMs: 1_600,
+        ways: [
+          ['a', 'b'],
+          ['c', 'b'],
+        ],
+      };
+      const { world, counts } = await founded(fault.kind === 'snapshot' ? [cut, fault] : [fault]);
+      // A membership change counts only once the new voters govern the next rounds, so run the simulation until then.
+      for (let at = 8_000; counts()[`fault: ${fault.kind}`] === undefined && at <= 30_000; at += 1_000)
+        await world.scheduler.runUntil(at);
+      t.is(world.violation, undefined, fault.kind);
+      t.is(counts()[`fault: ${fault.kind}`], 1, fault.kind);
+    }
+  });
 
 test('H76 a member that is removed and returns with an empty disk votes again', async (t) => {
   for (const nodes of [2, 3]) {

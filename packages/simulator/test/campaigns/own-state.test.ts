@@ -1,6 +1,8 @@
 // Goal: the simulator finds bugs in the state of an application, and finds a small set of faults that shows the bug. Method:
 // states with typical bugs.
+
 import { applyWith, type LogEntry, type State } from '@paxakos/core';
+import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { campaign, shrink, simulate } from '../../src/index.ts';
 
@@ -60,31 +62,32 @@ test('H112: a handler may plan jobs, and fails the run if they differ between th
   t.regex(JSON.stringify((await planning(() => `${++calls}`)).violation), /the handler of \w+ calls plan/);
 });
 
-test('shrink: reduces a run that fails because of a buggy thaw to at most three faults', async (t) => {
-  const options = {
-    seed: 5,
-    nodes: 3,
-    state: () => ({ create: () => new Sum(), thaw: (total: number) => new Sum(total + 1) }),
-    workload,
-  };
-  const failed: number[] = [];
-  for (let seed = 0; seed < 10; seed += 1) {
-    const { passed } = await simulate<Sum>({ ...options, seed });
-    if (!passed) failed.push(seed);
-  }
-  t.true(failed.length > 0);
-  const [seed] = failed as [number];
-  const whole = await simulate<Sum>({ ...options, seed });
-  const least = await shrink<Sum>({ ...options, seed });
-  t.is(whole.violation?.checker, 'state equality');
-  t.is(least.violation?.checker, 'state equality');
-  t.true(least.faults.length <= Math.min(3, whole.faults.length), least.faults.join('; '));
-  t.regex(
-    least.replay,
-    new RegExp(`^paxakos simulate --seed ${seed} --profile rough --nodes 3 --keep [\\d,]+$|--keep none$`),
-  );
-  t.true(least.transcript.length > 10);
-});
+if (isVerifying)
+  test('shrink: reduces a run that fails because of a buggy thaw to at most three faults', async (t) => {
+    const options = {
+      seed: 5,
+      nodes: 3,
+      state: () => ({ create: () => new Sum(), thaw: (total: number) => new Sum(total + 1) }),
+      workload,
+    };
+    const failed: number[] = [];
+    for (let seed = 0; seed < 10; seed += 1) {
+      const { passed } = await simulate<Sum>({ ...options, seed });
+      if (!passed) failed.push(seed);
+    }
+    t.true(failed.length > 0);
+    const [seed] = failed as [number];
+    const whole = await simulate<Sum>({ ...options, seed });
+    const least = await shrink<Sum>({ ...options, seed });
+    t.is(whole.violation?.checker, 'state equality');
+    t.is(least.violation?.checker, 'state equality');
+    t.true(least.faults.length <= Math.min(3, whole.faults.length), least.faults.join('; '));
+    t.regex(
+      least.replay,
+      new RegExp(`^paxakos simulate --seed ${seed} --profile rough --nodes 3 --keep [\\d,]+$|--keep none$`),
+    );
+    t.true(least.transcript.length > 10);
+  });
 
 test('H61: simulate: detects a nondeterministic apply', async (t) => {
   let calls = 0;

@@ -25,7 +25,7 @@ test.serial('all decorations together keep their guarantees under every fault', 
     // Each change to a workload changes all runs, so the number of seeds that reach every branch varies.
     onResult({ coverage, seed }) {
       for (const branch of coverage.keys()) reached.add(branch);
-      return seed < (isVerifying ? 3 : 1) || !required.every((branch) => reached.has(branch));
+      return seed < (isVerifying ? 3 : 0) || !required.every((branch) => reached.has(branch));
     },
   });
   t.deepEqual(

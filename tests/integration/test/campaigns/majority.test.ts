@@ -60,7 +60,7 @@ for (const [name, options] of casesOf({ without: simulation, with: leased }, 'wi
   });
 
 test('H119: members that stay behind do not keep a majority from a lock', async (t) => {
-  const seeds = isVerifying ? 24 : 1;
+  const seeds = isVerifying ? 24 : 3;
   // The limit only ends a hang, so it grows with the work: 24 seeds take over ten minutes on a busy machine.
   t.timeout(seeds * 200_000);
   const { failures, unmet } = await campaign({ ...lagging, heals: 'majority', seeds });

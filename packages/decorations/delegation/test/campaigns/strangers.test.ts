@@ -1,6 +1,6 @@
 // Goal: no message from a peer disturbs a node, or makes the node store more than its limits permit.
 import { jsonCodec } from '@paxakos/core';
-import { flushMicrotasks } from '@paxakos/testing';
+import { flushMicrotasks, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { decodeDelegationMessage } from '../../src/decode-delegation-message.ts';
 import type { AppendItem, DelegationMessage } from '../../src/delegation-message.ts';
@@ -136,32 +136,33 @@ test('delegation: a delegatee keeps at most two sessions per peer', async (t) =>
   await cluster.stopAll();
 });
 
-test('delegation: a delegatee holds at most 16,384 requests per session, and ignores further ones', async (t) => {
-  const { cluster, c } = await withStranger();
-  const own = await session(cluster, c, '1');
-  const a = cluster.node('a');
-  // `a` remembers a request from `b`, too.
-  const most = 16_384 + a.delegation.remembered;
-  t.is(most, 16_385);
-  const send = (from: number, count: number, change: Partial<AppendItem>): void => {
-    const items = Array.from({ length: count }, (_, at) => item(from + at, `e${from + at}`, change));
-    c.send('a', encodeDelegationMessage({ type: 'requests', session: own, floor: 1, items }));
-  };
-  // These rounds are far beyond the window, so the requests wait.
-  for (let part = 0; part < 20; part += 1) send(1 + part * 1_000, 1_000, { from: 1_000_000 });
-  await flushMicrotasks();
-  t.is(a.delegation.working, 16_384);
-  t.is(a.delegation.remembered, most);
-  await cluster.clock.pass(10_000);
-  t.is(a.delegation.working, 0);
-  t.is(a.delegation.remembered, most);
-  for (let part = 30; part < 50; part += 1) send(1 + part * 1_000, 1_000, { leadership: 'require', to: 1 });
-  await cluster.clock.pass(100);
-  t.is(a.delegation.remembered, most);
-  // The delegatee does not accept forgotten requests again.
-  cluster.landed.length = 0;
-  send(1, 100, {});
-  await cluster.clock.pass(100);
-  t.is(cluster.landed.length, 0);
-  await cluster.stopAll();
-});
+if (isVerifying)
+  test('delegation: a delegatee holds at most 16,384 requests per session, and ignores further ones', async (t) => {
+    const { cluster, c } = await withStranger();
+    const own = await session(cluster, c, '1');
+    const a = cluster.node('a');
+    // `a` remembers a request from `b`, too.
+    const most = 16_384 + a.delegation.remembered;
+    t.is(most, 16_385);
+    const send = (from: number, count: number, change: Partial<AppendItem>): void => {
+      const items = Array.from({ length: count }, (_, at) => item(from + at, `e${from + at}`, change));
+      c.send('a', encodeDelegationMessage({ type: 'requests', session: own, floor: 1, items }));
+    };
+    // These rounds are far beyond the window, so the requests wait.
+    for (let part = 0; part < 20; part += 1) send(1 + part * 1_000, 1_000, { from: 1_000_000 });
+    await flushMicrotasks();
+    t.is(a.delegation.working, 16_384);
+    t.is(a.delegation.remembered, most);
+    await cluster.clock.pass(10_000);
+    t.is(a.delegation.working, 0);
+    t.is(a.delegation.remembered, most);
+    for (let part = 30; part < 50; part += 1) send(1 + part * 1_000, 1_000, { leadership: 'require', to: 1 });
+    await cluster.clock.pass(100);
+    t.is(a.delegation.remembered, most);
+    // The delegatee does not accept forgotten requests again.
+    cluster.landed.length = 0;
+    send(1, 100, {});
+    await cluster.clock.pass(100);
+    t.is(cluster.landed.length, 0);
+    await cluster.stopAll();
+  });

@@ -30,7 +30,7 @@ test('ensureLeadership: a cluster has a leader within two intervals after all fa
   let quietFrom: number | undefined;
   const seen = { attempts: 0, quiet: 0, looks: 0 };
   const { failures } = await campaign({
-    seeds: seedCount(12, 3),
+    seeds: seedCount(12, 6),
     requires: [],
     decorate: (builder) => builder.with(ensureLeadership({ intervalMs })),
     onResult: () => {

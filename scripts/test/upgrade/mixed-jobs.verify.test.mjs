@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isVerifying, until } from '@paxakos/testing';
+import { until } from '@paxakos/testing';
 import test from 'ava';
 import { installRelease, releasesWith } from '../../releases/releases.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
@@ -103,23 +103,22 @@ test.serial('H121: a machine upgrades from 0.5 with running jobs and large maps'
   check();
 });
 
-if (isVerifying)
-  test.serial('H121: a cluster upgrades from 0.5 member by member, beside a client of 0.5', async (t) => {
-    const { folder, start, work, check } = world(t);
-    const ids = ['a', 'b', 'c'];
-    const shared = { members: ids.map((id) => ({ id })), transport: `tcp+unix://${folder}` };
-    const member = (release, id) => start(release, 'startNode', { ...shared, id, storage: join(folder, id) });
-    const members = await Promise.all(ids.map((id) => member(former, id)));
-    const client = await start(former, 'connect', shared);
-    await client.ask('fill');
-    for (const [at, id] of ids.entries()) {
-      t.like(await client.ask(), { isShared: false });
-      await members[at].stop();
-      members[at] = await member(present, id);
-      await work(members[at]);
-    }
-    while (!(await client.ask()).isShared) await work(members[0]);
-    await work(client, members[0]);
-    for (const each of [client, ...members]) t.like(await each.ask(), { intact: bulkCount });
-    check();
-  });
+test.serial('H121: a cluster upgrades from 0.5 member by member, beside a client of 0.5', async (t) => {
+  const { folder, start, work, check } = world(t);
+  const ids = ['a', 'b', 'c'];
+  const shared = { members: ids.map((id) => ({ id })), transport: `tcp+unix://${folder}` };
+  const member = (release, id) => start(release, 'startNode', { ...shared, id, storage: join(folder, id) });
+  const members = await Promise.all(ids.map((id) => member(former, id)));
+  const client = await start(former, 'connect', shared);
+  await client.ask('fill');
+  for (const [at, id] of ids.entries()) {
+    t.like(await client.ask(), { isShared: false });
+    await members[at].stop();
+    members[at] = await member(present, id);
+    await work(members[at]);
+  }
+  while (!(await client.ask()).isShared) await work(members[0]);
+  await work(client, members[0]);
+  for (const each of [client, ...members]) t.like(await each.ask(), { intact: bulkCount });
+  check();
+});

@@ -2,7 +2,7 @@
 // broker therefore disconnects it, the node catches up afterwards. Method: proxies with a delay and a low bandwidth, servers with
 // small buffers, and a node that is suspended.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { casesOf, livenessMs } from '@paxakos/testing';
+import { livenessMs } from '@paxakos/testing';
 import test from 'ava';
 import { brokers, proxies, urlsOf } from './fault-brokers.ts';
 import { FaultCluster } from './fault-cluster.ts';
@@ -10,7 +10,7 @@ import { FaultCluster } from './fault-cluster.ts';
 /** More appends than fit into all buffers between the broker and a suspended node. */
 const cutOffAppendsMax = 100_000;
 
-for (const [name, broker] of casesOf(brokers)) {
+for (const [name, broker] of Object.entries(brokers)) {
   test.serial(
     `${name}: appends continue over a slow connection to the broker, and speed up once it is fast again`,
     async (t) => {
@@ -46,7 +46,7 @@ for (const [name, broker] of casesOf(brokers)) {
   );
 }
 
-for (const [name, broker] of casesOf(brokers, 'Redis')) {
+for (const [name, broker] of Object.entries(brokers)) {
   test.serial(`${name}: a suspended node that the broker disconnects catches up after it resumes`, async (t) => {
     const server = await broker.start(t, { isHarsh: true });
     const cluster = await FaultCluster.start(t, [server.url], { openMax: 64, pauseMs: 0, idLength: 200 });

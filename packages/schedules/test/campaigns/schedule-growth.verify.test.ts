@@ -1,8 +1,8 @@
 // Goal: an operation costs at most 1.5 times as much beside 10,000 schedules as beside 100, and a process refuses more than 12,000.
 // Method: count the steps of the packages above core, in all processes.
-import { cases, stepCounter } from '@paxakos/testing';
+import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
-import { range, scheduleCluster } from './schedule-cluster.ts';
+import { kinds, range, scheduleCluster } from './schedule-cluster.ts';
 
 const stepsOf = stepCounter([
   '/packages/link/dist/',
@@ -11,7 +11,7 @@ const stepsOf = stepCounter([
   '/leaser/',
 ]);
 
-for (const kind of cases(['clients'], ['members']))
+for (const kind of kinds)
   test.serial(`growth: on ${kind}, no operation of a schedule depends on the number of schedules`, async (t) => {
     const cluster = await scheduleCluster(kind);
     const { clock, calls } = cluster;
