@@ -124,7 +124,7 @@ const ofStorage = [
   tests('storage-fs', 'retention', 'zeroed-end', 'lock', 'threads'),
   tests('storage-fs', 'faults/lost-directory', 'faults/poison', 'faults/damage'),
   tests('storage-fs', 'conformance*', 'fs-storage', 'golden'),
-  tests('storage-fs', 'faults/crash', 'faults/replay', 'faults/real-damage'),
+  tests('storage-fs', 'faults/crash', 'faults/replay', 'faults/real-damage.verify'),
   tests('storage-fs', 'faults/processes', 'faults/kill-loop'),
   simulator,
 ];

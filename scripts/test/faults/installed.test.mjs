@@ -37,13 +37,15 @@ const [, banner] = /--banner:js="(.*)"/.exec(readFileSync(join(root, 'packages/p
 const [init, setType, allowGit, installFromGit] = readmeCommands('npm install git+URL');
 const packagesPage = 'docs/packages.md';
 const [clone, pack, installTarball] = readmeCommands('run pack', packagesPage);
+/** An install from git builds and packs the whole repository. */
+const npmSource = isVerifying ? 'git' : 'tarball';
 const installs = cases(
   [
-    ['npm', 'git', installFromGit],
+    ['npm', 'tarball', installTarball],
     ['pnpm', 'tarball', installTarball],
   ],
   [
-    ['npm', 'tarball', installTarball],
+    ['npm', 'git', installFromGit],
     ['pnpm', 'git', ...readmeCommands('pnpm add')],
   ],
 );
@@ -119,7 +121,7 @@ for (const [manager, source, install] of installs) {
 
 if (isVerifying)
   test.serial('the form of the first program for three machines hands its job over on Ctrl-C', async (t) => {
-    const project = projectOf('npm', 'git');
+    const project = projectOf('npm', npmSource);
     project.write('machines.js', await machinesProgram());
     t.deepEqual(await runJob(project.folder, [process.execPath, 'machines.js'], { hasIds: true }), cleanRun);
   });
@@ -139,7 +141,7 @@ if (isVerifying)
   });
 
 test.serial('one install: admin, metrics and a recipe work, and load only when they are used', async (t) => {
-  const project = projectOf('npm', 'git');
+  const project = projectOf('npm', npmSource);
   copyProgram(project, 'scripts/test/faults/programs/one-install.cjs');
   // Without this feature, Node.js loads the CommonJS copies, and lists them.
   for (const flag of ['', '--no-experimental-require-module'])
@@ -151,7 +153,7 @@ test.serial('one install: admin, metrics and a recipe work, and load only when t
 });
 
 test.serial('one install: the commands of an operator reach the first program through its directory', async (t) => {
-  const project = projectOf('npm', 'git');
+  const project = projectOf('npm', npmSource);
   const program = spawn(process.execPath, ['report.js'], { cwd: project.folder, stdio: ['ignore', 'pipe', 'inherit'] });
   t.teardown(() => program.kill('SIGKILL'));
   for await (const line of createInterface(program.stdout)) if (line.includes('writes the report')) break;
@@ -170,7 +172,7 @@ const connects = `import { connectTransport } from 'paxakos';
   for (const bus of ['redis://:hush@127.0.0.1:1', 'nats://hush@127.0.0.1:1', 'zmq+tcp://127.0.0.1:1'])
     console.log(await connectTransport(bus).then(() => 'loads', (error) => error.message));`;
 
-for (const project of cases([projectOf('npm', 'git')], [projectOf('pnpm', 'git')])) {
+for (const project of cases([projectOf('npm', npmSource)], [projectOf('pnpm', 'git')])) {
   const { manager, folder } = project;
 
   test.serial(`H104 drivers, ${manager}: a missing or unfit one gets the command that mends it`, async (t) => {
@@ -196,7 +198,7 @@ for (const project of cases([projectOf('npm', 'git')], [projectOf('pnpm', 'git')
 }
 
 if (isVerifying) {
-  const { folder } = projectOf('npm', 'git');
+  const { folder } = projectOf('npm', npmSource);
 
   test.serial(
     'drivers: paxakos serve and its clients change the bus, with and without addresses in the log',
@@ -210,7 +212,7 @@ if (isVerifying) {
   );
 
   test.serial('drivers: the CommonJS copy, which Jest loads, finds them too', async (t) => {
-    const project = projectOf('npm', 'git');
+    const project = projectOf('npm', npmSource);
     project.write(
       'connects.cjs',
       `(async () => { ${connects.replace(/import (.*) from (.*);/, 'const $1 = require($2);')} })();`,
@@ -230,7 +232,7 @@ if (isVerifying) {
 }
 
 /** Each way and each package manager occurs once in these two projects. */
-for (const project of cases([projectOf('pnpm', 'tarball')], [projectOf('npm', 'git')])) {
+for (const project of cases([projectOf('pnpm', 'tarball')], [projectOf('npm', npmSource)])) {
   const name = basename(project.folder).replace('-', ', ');
 
   test.serial(`${name}: an exported node compiles with the settings of tsc --init`, async (t) => {

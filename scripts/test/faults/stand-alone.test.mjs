@@ -44,20 +44,23 @@ function outputOf(t, project, program) {
   return project.run(t, 'node program.js');
 }
 
-test.serial('docs/packages.md: one program with core, storage and transports runs over each bus', async (t) => {
-  const project = await projectWith(t, 'npm', ...readmeCommands('paxakos-storage-fs', 'docs/packages.md'));
-  const connects = `import { connectTransport } from '@paxakos/core/connect';
+if (isVerifying)
+  test.serial('docs/packages.md: one program with core, storage and transports runs over each bus', async (t) => {
+    const project = await projectWith(t, 'npm', ...readmeCommands('paxakos-storage-fs', 'docs/packages.md'));
+    const connects = `import { connectTransport } from '@paxakos/core/connect';
     for (const bus of ['nats://127.0.0.1:1', 'natz://127.0.0.1:1']) await connectTransport(bus).catch((error) => console.log(error.message));`;
-  t.regex(await outputOf(t, project, connects), /install @paxakos\/transport-nats from .*\n.*unknown scheme "natz"/);
-  project.write('sum.ts', `${textOf('examples/src/only-core.ts')}export { nodes };`);
-  await project.run(t, `${compile} sum.ts`, install('transport-nats', 'transport-redis', 'transport-zmq'));
-  const servers = [await natsServer(), await redisServer()];
-  for (const server of servers) t.teardown(() => server[Symbol.asyncDispose]());
-  const members = (await Promise.all(['a', 'b', 'c'].map(async (id) => `${id}@127.0.0.1:${await freePort()}`))).join();
-  for (const [at, bus] of [`tcp://${members}`, ...servers.map(({ url }) => url), `zmq+tcp://${members}`].entries())
-    t.is(await project.run(t, `PAXAKOS_BUS=${bus} node sum.js`), `the sum is ${2 * (at + 1)}\n`);
-  t.deepEqual(registry.asked, []);
-});
+    t.regex(await outputOf(t, project, connects), /install @paxakos\/transport-nats from .*\n.*unknown scheme "natz"/);
+    project.write('sum.ts', `${textOf('examples/src/only-core.ts')}export { nodes };`);
+    await project.run(t, `${compile} sum.ts`, install('transport-nats', 'transport-redis', 'transport-zmq'));
+    const servers = [await natsServer(), await redisServer()];
+    for (const server of servers) t.teardown(() => server[Symbol.asyncDispose]());
+    const members = (
+      await Promise.all(['a', 'b', 'c'].map(async (id) => `${id}@127.0.0.1:${await freePort()}`))
+    ).join();
+    for (const [at, bus] of [`tcp://${members}`, ...servers.map(({ url }) => url), `zmq+tcp://${members}`].entries())
+      t.is(await project.run(t, `PAXAKOS_BUS=${bus} node sum.js`), `the sum is ${2 * (at + 1)}\n`);
+    t.deepEqual(registry.asked, []);
+  });
 
 for (const manager of cases(['npm'], ['pnpm']))
   test.serial(`${manager}: a third party's plugin shares one core, before and after paxakos is added`, async (t) => {

@@ -115,50 +115,51 @@ class Machine {
 }
 
 /** How each process ends. From the fourth one on, a process is a reserve behind the host and its two heirs. */
-const signals = cases(['SIGTERM', 'SIGKILL'], ['SIGTERM', 'SIGKILL']);
+const signals = ['SIGTERM', 'SIGKILL', 'SIGTERM', 'SIGKILL'];
 
-test.serial(
-  'H115: the processes of a machine upgrade from 0.5 and return to it, one by one, under writes and kills',
-  async (t) => {
-    const machine = new Machine(t);
-    const running = [];
-    while (running.length < signals.length) running.push(await machine.start(former));
-    const untilAllWrite = async () => {
-      const count = machine.acknowledged.length;
-      await until('a write of each process', () => running.every(({ last }) => last.written > count));
-    };
-    /** Kills the host, and starts its release again, as a supervisor does. */
-    const killHost = async () => {
-      const answers = await Promise.all(running.map(({ ask }) => ask()));
-      const at = answers.findIndex(({ isHost }) => isHost);
-      t.deepEqual(
-        answers.map(({ canHost }) => canHost),
-        signals.map(() => true),
-      );
-      await running[at].end('SIGKILL');
-      running[at] = await machine.start(running[at].folder);
-      await untilAllWrite();
-    };
-    await until('a snapshot', () => machine.formerNames === 'json,snap');
-
-    for (const folder of [present, former]) {
-      for (const [at, signal] of signals.entries()) {
-        const old = running[at];
-        running[at] = await machine.start(folder);
-        await until('the names of 0.5', () => machine.formerNames === 'json,snap');
-        await old.end(signal);
+if (isVerifying)
+  test.serial(
+    'H115: the processes of a machine upgrade from 0.5 and return to it, one by one, under writes and kills',
+    async (t) => {
+      const machine = new Machine(t);
+      const running = [];
+      while (running.length < signals.length) running.push(await machine.start(former));
+      const untilAllWrite = async () => {
+        const count = machine.acknowledged.length;
+        await until('a write of each process', () => running.every(({ last }) => last.written > count));
+      };
+      /** Kills the host, and starts its release again, as a supervisor does. */
+      const killHost = async () => {
+        const answers = await Promise.all(running.map(({ ask }) => ask()));
+        const at = answers.findIndex(({ isHost }) => isHost);
+        t.deepEqual(
+          answers.map(({ canHost }) => canHost),
+          signals.map(() => true),
+        );
+        await running[at].end('SIGKILL');
+        running[at] = await machine.start(running[at].folder);
         await untilAllWrite();
+      };
+      await until('a snapshot', () => machine.formerNames === 'json,snap');
+
+      for (const folder of [present, former]) {
+        for (const [at, signal] of signals.entries()) {
+          const old = running[at];
+          running[at] = await machine.start(folder);
+          await until('the names of 0.5', () => machine.formerNames === 'json,snap');
+          await old.end(signal);
+          await untilAllWrite();
+          await killHost();
+          await machine.checkData(running[at]);
+        }
+        if (folder === former) break;
+        await until('the new names', () => machine.formerNames === '');
+        await until('the stub', () => statSync(join(machine.storage, 'log-0000000000000001.seg')).size === 512);
         await killHost();
-        await machine.checkData(running[at]);
       }
-      if (folder === former) break;
-      await until('the new names', () => machine.formerNames === '');
-      await until('the stub', () => statSync(join(machine.storage, 'log-0000000000000001.seg')).size === 512);
-      await killHost();
-    }
-    t.log(`${machine.acknowledged.length} keys were acknowledged, and none was lost`);
-  },
-);
+      t.log(`${machine.acknowledged.length} keys were acknowledged, and none was lost`);
+    },
+  );
 
 if (isVerifying)
   test.serial(

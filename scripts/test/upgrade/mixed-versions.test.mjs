@@ -56,12 +56,12 @@ async function roll(cluster, from, to) {
   await cluster.everyoneLeads();
   // After a crash, the new release can continue with the disk of the old one.
   await cluster.restart('b', to, { isCrash: true });
-  if (isVerifying) await cluster.everyoneLeads();
+  await cluster.everyoneLeads();
   // The old release can start with a snapshot from the new one.
   await cluster.restart('a', from, { losesDisk: true });
   await cluster.everyoneLeads();
   await cluster.restart('a', to);
-  if (isVerifying) await cluster.everyoneLeads();
+  await cluster.everyoneLeads();
 }
 
 /** Returns each member to a release with its own disk, which the other release has written since. */
@@ -107,10 +107,13 @@ for (const former of formers) {
   test.serial(`H41: ${former.name}: the nodes of a cluster can be upgraded one at a time under load`, async (t) => {
     // CI has only this cluster, so there it also covers the frames with a key.
     const cluster = await foundedCluster(t, former, former, isVerifying ? undefined : newKey());
-    await roll(cluster, former, reversible);
-    await rollBack(cluster, former);
+    if (isVerifying) {
+      await roll(cluster, former, reversible);
+      await rollBack(cluster, former);
+    }
     // The members switch to the newer formats with the last restart, and the old client goes on.
-    for (const id of ['c', 'b']) await cluster.restart(id, present);
+    await cluster.restart('c', present, { losesDisk: !isVerifying });
+    await cluster.restart('b', present, { isCrash: !isVerifying });
     await cluster.nextTick();
     await cluster.restart('a', present);
     await cluster.nextTick();

@@ -3,6 +3,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { cases } from '@paxakos/testing';
 import test from 'ava';
 import { apiBreaks, apiOf } from '../../releases/api-breaks.mjs';
 import { latestRelease, releasesWith } from '../../releases/releases.mjs';
@@ -12,7 +13,9 @@ import { additions, breaks } from './api-changes.mjs';
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-compatibility-'));
 test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));
 
-for (const { name, path } of releasesWith('packages.tar.br').filter((each) => each.name !== latestRelease))
+// `npm test` compares with the latest release, which has passed this test.
+const older = releasesWith('packages.tar.br').filter((each) => each.name !== latestRelease);
+for (const { name, path } of cases([], older))
   test(`release ${name}: no part of its API is removed or narrowed`, (t) => assertKeepsApi(t, path));
 
 const changes = [...Object.entries(breaks), ...Object.entries(additions)];

@@ -6,7 +6,7 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, wri
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
-import { inTime, livenessMs, until } from '@paxakos/testing';
+import { inTime, isVerifying, livenessMs, until } from '@paxakos/testing';
 import test from 'ava';
 import pLimit from 'p-limit';
 import { binPath, root } from '../../bootstrap.mjs';
@@ -91,6 +91,18 @@ async function assertRuns(t, script, { prints = '', processes = [{}] }, withFree
   t.regex(texts.stdout, pattern);
 }
 
+/** Returns true if a released program, with all that it imports, is still a sample. The tests of the samples run it. */
+function isSample(programs, files) {
+  const seen = new Set(files);
+  for (const file of seen) {
+    const [released, sample] = [join(programs, file), join(root, 'examples/src', file)];
+    const text = existsSync(released) ? readFileSync(released, 'utf8') : undefined;
+    if (text === undefined || !existsSync(sample) || readFileSync(sample, 'utf8') !== text) return false;
+    for (const [, path] of text.matchAll(/'(\.\.?\/[^']*)\.[jt]s'/g)) seen.add(join(dirname(file), `${path}.ts`));
+  }
+  return true;
+}
+
 for (const { name, folder, path } of releasesWith('programs')) {
   const files = readdirSync(path, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
   const runs = existsSync(join(folder, 'runs.json')) ? JSON.parse(readFileSync(join(folder, 'runs.json'), 'utf8')) : {};
@@ -108,14 +120,19 @@ for (const { name, folder, path } of releasesWith('programs')) {
 
   if (!isRunning(name)) continue;
 
-  for (const file of files.filter((each) => runs[each]?.onlyCompiles === undefined))
+  const isDue = (file) => {
+    const others = runs[file]?.processes?.map(({ program }) => (program ? join(dirname(file), program) : file)) ?? [];
+    return isVerifying || !isSample(path, [file, ...others]);
+  };
+
+  for (const file of files.filter((each) => runs[each]?.onlyCompiles === undefined && isDue(each)))
     test(`release ${name}: ${file} runs`, (t) => {
       const run = () => assertRuns(t, join(target, file.replace(/ts$/, 'js')), runs[file] ?? {}, withFreePorts);
       return (runs[file]?.processes === undefined ? fewAtATime : oneAtATime)(run);
     });
 
   for (const [file, { prints, buses = [] }] of Object.entries(runs))
-    for (const bus of buses)
+    for (const bus of isDue(file) ? buses : [])
       test(`release ${name}: ${file} runs over ${bus}`, async (t) => {
         const server = await { nats: natsServer, redis: redisServer }[bus]();
         t.teardown(() => server[Symbol.asyncDispose]());

@@ -93,35 +93,37 @@ function shrinkOnce(node: PaxakosNode, readers: Readers, { clock, isHealed, rand
 }
 
 // The other campaigns change one member at a time, so the majorities of two consecutive clusters always overlap.
-test('H30: linearizable reads miss no committed round while two of three members leave at once', async (t) => {
-  t.timeout(3_600_000);
-  const newReaders = (): Readers => Object.assign(new Readers((random) => random.between(0, 8)), { isReading: false });
-  let readers = newReaders();
-  const seeds = seedCount(300, 40);
-  const { failures, unmet } = await campaign({
-    seeds,
-    failuresMax: seeds,
-    nodes: 3,
-    horizonMs: 1_500,
-    requires: ['a frequent read is served', 'a mandate is extended to another cluster'],
-    state: () => ({ create: () => shrinkingState, thaw: () => shrinkingState }),
-    workload: (id): Shrink => ({ id, type: 'shrink' }),
-    // The faults are planned for three members, so they may destroy the disk of the only one. Such a run cannot make progress.
-    unchecked: ['progress'],
-    drive(node, context) {
-      readers.begin(node as PaxakosNode, context);
-      shrinkOnce(node as PaxakosNode, readers, context);
-    },
-    onResult() {
-      readers = newReaders();
-      return true;
-    },
+if (isVerifying)
+  test('H30: linearizable reads miss no committed round while two of three members leave at once', async (t) => {
+    t.timeout(3_600_000);
+    const newReaders = (): Readers =>
+      Object.assign(new Readers((random) => random.between(0, 8)), { isReading: false });
+    let readers = newReaders();
+    const seeds = seedCount(300, 40);
+    const { failures, unmet } = await campaign({
+      seeds,
+      failuresMax: seeds,
+      nodes: 3,
+      horizonMs: 1_500,
+      requires: ['a frequent read is served', 'a mandate is extended to another cluster'],
+      state: () => ({ create: () => shrinkingState, thaw: () => shrinkingState }),
+      workload: (id): Shrink => ({ id, type: 'shrink' }),
+      // The faults are planned for three members, so they may destroy the disk of the only one. Such a run cannot make progress.
+      unchecked: ['progress'],
+      drive(node, context) {
+        readers.begin(node as PaxakosNode, context);
+        shrinkOnce(node as PaxakosNode, readers, context);
+      },
+      onResult() {
+        readers = newReaders();
+        return true;
+      },
+    });
+    const violations = failures.map(({ seed, violation }) => ({ seed, ...violation }));
+    t.deepEqual(
+      violations.filter(({ checker }) => checker !== 'liveness'),
+      [],
+    );
+    t.true(failures.length < seeds / 20, `${failures.length} runs made no progress`);
+    t.deepEqual(unmet, []);
   });
-  const violations = failures.map(({ seed, violation }) => ({ seed, ...violation }));
-  t.deepEqual(
-    violations.filter(({ checker }) => checker !== 'liveness'),
-    [],
-  );
-  t.true(failures.length < seeds / 20, `${failures.length} runs made no progress`);
-  t.deepEqual(unmet, []);
-});

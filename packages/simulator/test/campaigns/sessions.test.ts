@@ -35,17 +35,18 @@ test.serial('H52: a repeated append takes effect once, despite lost answers, sna
   });
 });
 
-test.serial(
-  'H52: a repeated append has no effect after its session has expired or has forgotten the ticket',
-  async (t) => {
-    await check(t, {
-      sessions: 'expiring',
-      // The memory checker permits 256 unapplied entries. During a flood, more than that are committed while a lost one is sent again.
-      unchecked: ['memory'],
-      nodes: 3,
-      from: 2,
-      seeds: isVerifying ? 2 : 1,
-      requires: ['skipped: an expired session', 'skipped: a forgotten ticket', 'a snapshot is restored'],
-    });
-  },
-);
+if (isVerifying)
+  test.serial(
+    'H52: a repeated append has no effect after its session has expired or has forgotten the ticket',
+    async (t) => {
+      await check(t, {
+        sessions: 'expiring',
+        // The memory checker permits 256 unapplied entries. During a flood, more than that are committed while a lost one is sent again.
+        unchecked: ['memory'],
+        nodes: 3,
+        from: 2,
+        seeds: isVerifying ? 2 : 1,
+        requires: ['skipped: an expired session', 'skipped: a forgotten ticket', 'a snapshot is restored'],
+      });
+    },
+  );

@@ -7,7 +7,6 @@ import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isPaxakosError } from '@paxakos/core/contracts';
-import { isVerifying } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { StableStorage } from '../../src/stable-storage.ts';
 import { bytesOf, numberOf, openedLog, snapshotOf } from '../model.ts';
@@ -115,12 +114,11 @@ function flip(descriptor: number, offset: number, bytes: Uint8Array): void {
 /** The size of a record group: a header of 64 bytes, a table entry of 20 bytes, and the record. */
 const groupBytes = 64 + 20 + 100;
 
-if (isVerifying)
-  test('H43 real files: a closed log with a flipped bit in any byte is refused, or opens with all its data', async (t) => {
-    const { refused, cut } = await atEachByte(t, await makeLog(t, true), flip);
-    t.is(cut, 0);
-    t.true(refused >= (groups - snapshotRound) * groupBytes + snapshotLength, `${refused}`);
-  });
+test('H43 real files: a closed log with a flipped bit in any byte is refused, or opens with all its data', async (t) => {
+  const { refused, cut } = await atEachByte(t, await makeLog(t, true), flip);
+  t.is(cut, 0);
+  t.true(refused >= (groups - snapshotRound) * groupBytes + snapshotLength, `${refused}`);
+});
 
 test('H43 H44 real files: a log that was not closed loses at most its last record group if a bit is flipped in any byte', async (t) => {
   const { refused, cut } = await atEachByte(t, await makeLog(t, false), flip);
@@ -128,10 +126,9 @@ test('H43 H44 real files: a log that was not closed loses at most its last recor
   t.true(refused >= (groups - snapshotRound - 1) * groupBytes + snapshotLength, `${refused}`);
 });
 
-if (isVerifying)
-  test('H44 real files: a file that is truncated at any byte is refused', async (t) => {
-    for (const closes of [true, false]) {
-      const { whole, cut } = await atEachByte(t, await makeLog(t, closes), ftruncateSync);
-      t.is(whole + cut, 0, `closed: ${closes}`);
-    }
-  });
+test('H44 real files: a file that is truncated at any byte is refused', async (t) => {
+  for (const closes of [true, false]) {
+    const { whole, cut } = await atEachByte(t, await makeLog(t, closes), ftruncateSync);
+    t.is(whole + cut, 0, `closed: ${closes}`);
+  }
+});
