@@ -19,6 +19,7 @@ import { livenessMutants } from './liveness-mutants.mjs';
 import { lockMutants } from './lock-mutants.mjs';
 import { mapMutants } from './map-mutants.mjs';
 import { memberMutants } from './member-mutants.mjs';
+import { orderMutants } from './order-mutants.mjs';
 import { presenceMutants } from './presence-mutants.mjs';
 import { protocolMutants } from './protocol-mutants.mjs';
 import { recipeMutants } from './recipe-mutants.mjs';
@@ -72,5 +73,6 @@ export const allMutants = [
   ...environmentMutants,
   ...storageMutants,
   ...directoryMutants,
+  ...orderMutants,
   ...surroundingsMutants,
 ];

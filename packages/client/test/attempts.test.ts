@@ -195,7 +195,7 @@ test('attempts: a final failure after a stall ends the append', async (t) => {
       }));
   });
   t.like(await clock.failure(client.append(add(1))), { code: 'PAXAKOS_SESSION_EXPIRED' });
-  t.is(attempts, 1);
+  t.is(attempts, 2, 'one in each of two sessions');
 });
 
 test('attempts: the client moves at once if its member is overloaded', async (t) => {

@@ -133,6 +133,7 @@ export {
   MemberChangeError,
   NoQuorumError,
   OutdatedError,
+  OutOfTurnError,
   OverloadedError,
   optional,
   PassiveError,

@@ -26,9 +26,10 @@ for (const [path, fields] of Object.entries(entries)) {
     t.like(error, refusal);
     t.true(String(error).includes(`the field "${path}"`));
     const waiting = outcomeOf(client, fields);
-    t.deepEqual(await clock.run(outcomeOf(client, { count: 2 })), { count: 2 });
+    const later = outcomeOf(client, { count: 3 });
+    t.deepEqual(await clock.run(outcomeOf(await cluster.connect(newer), { count: 2 })), { count: 2 });
     await cluster.restart('a', newer);
-    t.deepEqual(await clock.run(waiting), fields);
+    t.deepEqual(await clock.run(Promise.all([waiting, later])), [fields, { count: 3 }]);
     await cluster.stop('a');
     const interrupted = outcomeOf(client, fields);
     await cluster.start('a', older);

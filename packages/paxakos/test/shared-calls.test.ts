@@ -166,7 +166,8 @@ test('H114: append: an abort reaches neither an append beside it nor a later one
   leaving.abort();
   t.deepEqual(await clock.run(second), ['PAXAKOS_ABORTED', 4, 5]);
   t.deepEqual(await clock.run(appendAll(new AbortController().signal)), [6, 7, 8]);
-  t.deepEqual([signals.length, new Set(signals).size], [9, 4]);
+  // The two appends behind the aborted one have named it as their predecessor, and so were sent twice.
+  t.deepEqual([signals.length, new Set(signals).size], [11, 4]);
 });
 
 test('append: what one client says of its fields does not apply to the next append', async (t) => {

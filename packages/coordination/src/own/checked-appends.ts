@@ -9,7 +9,7 @@ import {
   isPaxakosError,
   UnknownEntryError,
 } from '@paxakos/core/contracts';
-import { unlessAborted } from '@paxakos/core/plugin-kit';
+import { isInLine, KeptPlace, unlessAborted } from '@paxakos/core/plugin-kit';
 import type { EntryDescription } from '@paxakos/link';
 import { andThen, inOrder } from '../shared/in-order.ts';
 import { CombinedState } from '../state/combined-state.ts';
@@ -43,23 +43,34 @@ export class CheckedAppends {
   }
 
   /** Returns true if the entries of this type need a check. */
-  checks(type: string): boolean {
+  #checks(type: string): boolean {
     return (
       this.#newest.checks.has(type) ||
       (this.#switch !== undefined && typeof type === 'string' && !this.#library.coordinates(type))
     );
   }
 
+  /** Returns true if an entry of this type needs no check, and cannot overtake an entry of the application that waits for one. */
+  skips(type: string): boolean {
+    return !this.#checks(type) && (this.#inOrder.isIdle() || this.#library.coordinates(type));
+  }
+
   over(next: AppendFunction): AppendFunction {
     return (entry, options) => {
-      if (!this.checks(entry?.type)) return next(entry, options);
+      if (!this.#checks(entry?.type))
+        return isInLine(options)
+          ? this.#inOrder(entry, options.signal, () => next(entry, options))
+          : next(entry, options);
       if (entry.type === versionKey)
         throw new InvalidError(
           'entry.type',
           entry.type,
           'only the leader appends it; set version and previous instead',
         );
-      return this.#append(entry, options, next);
+      if (this.#switch === undefined || !isInLine(options)) return this.#append(entry, options, next);
+      // Later appends must wait for one that is checked again.
+      const place = new KeptPlace();
+      return this.#append(entry, place.options(options), next).finally(() => place.release());
     };
   }
 
@@ -92,8 +103,9 @@ export class CheckedAppends {
   async #followed(
     appending: Promise<Commit<unknown>>,
     sent: { type: string; version: MemberVersion; isStamped: boolean; again(): Promise<Commit<unknown>> },
-    { session, signal }: AppendOptions,
+    options: AppendOptions,
   ): Promise<Commit<unknown>> {
+    const { session, signal } = options;
     const { type, version, isStamped } = sent;
     const isOvertaken = (): boolean =>
       this.#inForce !== version || (!isStamped && this.#switch?.state?.needsStamp(type) === true);
@@ -117,7 +129,8 @@ export class CheckedAppends {
     });
     if (!isSkipped(outcome)) return commit;
     // The skipped entry has used the ticket up.
-    if (session !== undefined || !isOvertaken()) throw overtaken(type, this.#inForce.version);
+    if (session !== undefined || !isOvertaken() || KeptPlace.of(options)?.renumber() === false)
+      throw overtaken(type, this.#inForce.version);
     return await sent.again();
   }
 

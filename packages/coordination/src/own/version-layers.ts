@@ -44,7 +44,7 @@ export function versionLayers(versions: readonly MemberVersion[], mayCopy = true
       const made = new CheckedAppends(host, versions, versionSwitch);
       appends = made;
       if (isVersioned || hasSchemas)
-        host.aroundAppend((next) => made.over(next), { mayWait: true, skips: (type) => !made.checks(type) });
+        host.aroundAppend((next) => made.over(next), { mayWait: true, skips: (type) => made.skips(type) });
       return {};
     },
   });

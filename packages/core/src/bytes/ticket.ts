@@ -2,27 +2,40 @@ import type { SessionTicket } from '../contracts/index.ts';
 import { type ByteReader, MalformedError } from './byte-reader.ts';
 import type { ByteWriter } from './byte-writer.ts';
 
+/** The flags in the last byte of a ticket. The second one needs version 9 of `paxakos/tickets`, and adds the distance to the predecessor. */
+const keepsOutcomeFlag = 1;
+const followsFlag = 2;
+
 /** Reads a ticket. Throws a `MalformedError` if the bytes are not a valid ticket. */
 export function readTicket(reader: ByteReader): SessionTicket {
-  const ticket = {
-    session: reader.longId(),
-    since: reader.varint(),
-    number: reader.varint(),
-    settled: reader.varint(),
-    keepsOutcome: reader.boolean(),
-  };
-  if (ticket.settled >= ticket.number) throw new MalformedError('a ticket acknowledges itself');
-  return ticket;
+  const session = reader.longId();
+  const since = reader.varint();
+  const number = reader.varint();
+  const settled = reader.varint();
+  const flags = reader.u8();
+  if (flags > keepsOutcomeFlag + followsFlag) throw new MalformedError('a ticket has unknown flags');
+  if (settled >= number) throw new MalformedError('a ticket acknowledges itself');
+  const keepsOutcome = (flags & keepsOutcomeFlag) !== 0;
+  if (flags < followsFlag) return { session, since, number, settled, keepsOutcome };
+  const follows = reader.varint();
+  if (follows < 1 || number - follows <= settled) throw new MalformedError('a ticket follows no open append');
+  return { session, since, number, settled, keepsOutcome, follows };
 }
 
 /** Writes a ticket in the form that `readTicket` reads. */
 export function writeTicket(
   writer: ByteWriter,
-  { session, since, number, settled, keepsOutcome }: SessionTicket,
+  { session, since, number, settled, keepsOutcome, follows }: SessionTicket,
 ): void {
   writer.longId(session);
   writer.varint(since);
   writer.varint(number);
   writer.varint(settled);
-  writer.u8(keepsOutcome ? 1 : 0);
+  writer.u8((keepsOutcome ? keepsOutcomeFlag : 0) + (follows === undefined ? 0 : followsFlag));
+  if (follows !== undefined) writer.varint(follows);
+}
+
+/** Returns the ticket that an older member reads. With it, an entry can overtake its predecessor. */
+export function withoutPredecessor({ session, since, number, settled, keepsOutcome }: SessionTicket): SessionTicket {
+  return { session, since, number, settled, keepsOutcome };
 }

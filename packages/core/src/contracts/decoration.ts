@@ -249,7 +249,7 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * `install` ends. If the wrapper need not change the entry, `aroundRoute` is faster.
    *
    * Pass `mayWait: true` if the wrapper can wait before it calls `next`. It then gets a copy of each entry, because the caller may meanwhile
-   * fill its object for the next append.
+   * fill its object for the next append. Such a wrapper must call `next` in the order of its own calls.
    *
    * An entry for whose type `skips` returns true goes past the wrapper. It is neither copied nor encoded again.
    */
@@ -263,6 +263,14 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * checked and encoded. Must be called before `install` ends.
    */
   aroundRoute(this: void, wrap: (next: Route) => Route): void;
+  /**
+   * Makes the application's appends keep the order of their calls through any fault, with a ticket for each. `delegation` calls it. Call it
+   * before `aroundRoute`, and before `install` ends. While appends go to another node, `forwardedBytesMax` returns the limit of their
+   * entries, which then replaces `tuning.queuedBytesMax`.
+   */
+  keepOrder(this: void, forwardedBytesMax?: () => number | undefined): void;
+  /** The application's appends that wait for earlier ones, so that no route has them at the moment. */
+  readonly waitingAppends: { readonly count: number; readonly bytes: number };
   /**
    * Checks an append that another node has sent, so that a route can make an attempt with it.
    *

@@ -29,7 +29,7 @@ import {
   type UnfoundedError,
 } from './errors.ts';
 import type { OutdatedError, UnknownEntryError } from './outdated-error.ts';
-import type { SessionExpiredError } from './session.ts';
+import type { OutOfTurnError, SessionExpiredError } from './session.ts';
 import type { UpgradeError } from './upgrade-error.ts';
 
 declare global {
@@ -54,6 +54,7 @@ export interface ErrorsByCode
   PAXAKOS_MEMBERS: MemberChangeError;
   PAXAKOS_NO_QUORUM: NoQuorumError;
   PAXAKOS_OUTDATED: OutdatedError;
+  PAXAKOS_OUT_OF_TURN: OutOfTurnError;
   PAXAKOS_OVERLOADED: OverloadedError;
   PAXAKOS_PASSIVE: PassiveError;
   PAXAKOS_RAILROADED: RailroadedError;

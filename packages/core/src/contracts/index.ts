@@ -90,7 +90,7 @@ export type { Consistency, EventsOptions, PaxakosNode, ReadOptions, StateReader 
 export { placeOf } from './place-of.ts';
 export { recoveryAdvice } from './recovery-advice.ts';
 export type { Attempt, AttemptListener, CancelError, Route, RoutedAppend, TravellingAppend } from './route.ts';
-export { type Session, SessionExpiredError, type SessionTicket } from './session.ts';
+export { OutOfTurnError, type Session, SessionExpiredError, type SessionTicket } from './session.ts';
 export type { Snapshot, SnapshotSource } from './snapshot.ts';
 export type { ApplyContext, ApplyHandlers, State, StateFactory } from './state.ts';
 export type { Participation, Status, StorageStatus } from './status.ts';

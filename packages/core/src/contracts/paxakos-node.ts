@@ -90,6 +90,9 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    * Appends an entry to the log. Resolves once the entry is committed, which means that a majority has accepted it. With durable storage,
    * the entry is then on the disks of that majority.
    *
+   * If two appends of this node both take effect, the earlier call comes first, unless one has the option `session` or `round`. That holds
+   * through any fault on a node of `startNode`, and with `delegation`. On other nodes, a fault can reorder appends that overlap.
+   *
    * @throws `AppendError` if the append fails. `code` is the reason, and `effect` says whether the entry may still be committed.
    * @throws `UnknownEntryError` (`PAXAKOS_UNKNOWN_ENTRY`) if this node's code does not handle the type of the entry, and `OutdatedError`
    * (`PAXAKOS_OUTDATED`) if the log has such an entry. Both are `AppendError`s.

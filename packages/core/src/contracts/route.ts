@@ -27,6 +27,8 @@ export interface RoutedAppend extends TravellingAppend {
   readonly options: AppendOptions | undefined;
   /** Greater for each later append of this node. */
   readonly order: number;
+  /** The time of the call, by the node's clock. An append from another node has none. */
+  readonly startedAt?: number;
   /** The number of failed attempts, and the error of the last one. */
   readonly attempts: number;
   readonly lastError: AppendError | undefined;

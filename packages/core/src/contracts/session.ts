@@ -1,4 +1,4 @@
-import { AppendError } from './errors.ts';
+import { type AppendEffect, AppendError } from './errors.ts';
 import type { RoundNum } from './numbers.ts';
 
 /**
@@ -16,6 +16,11 @@ export interface SessionTicket {
   readonly settled: number;
   /** True if the nodes keep the outcome, so that a repeated append returns it again. */
   readonly keepsOutcome: boolean;
+  /**
+   * If set, the entry takes effect only after the append whose number is this much lower, and only before all later ones of its session.
+   * `append` sets it for its own tickets, to keep the order of its calls.
+   */
+  readonly follows?: number;
 }
 
 /** Issues the tickets for appends that take effect at most once (Ongaro, Consensus: Bridging Theory and Practice, section 6.3). */
@@ -36,5 +41,15 @@ export class SessionExpiredError extends AppendError {
   constructor() {
     const remedy = 'read the state to find out whether an earlier attempt took effect, and continue with a new session';
     super('PAXAKOS_SESSION_EXPIRED', 'unknown', `the session has expired, or has forgotten this ticket: ${remedy}`);
+  }
+}
+
+/**
+ * The members have skipped an entry, because its ticket `follows` an append that had not taken effect. `append` then sends the entry again,
+ * so only routes see this error. Code: `PAXAKOS_OUT_OF_TURN`.
+ */
+export class OutOfTurnError extends AppendError {
+  constructor(effect: AppendEffect) {
+    super('PAXAKOS_OUT_OF_TURN', effect, 'the entry has come before an earlier append of its session: append it again');
   }
 }

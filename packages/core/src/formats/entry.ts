@@ -3,8 +3,11 @@ import { writeTicket } from '../bytes/ticket.ts';
 import { decodeUtf8, encodeUtf8, putUtf8 } from '../bytes/utf8.ts';
 import type { Entry, EntryKind, SessionTicket } from '../contracts/index.ts';
 
-/** The entry format version. Logs contain entries in this format, so every earlier version must remain readable. */
-export const entryVersion = 1;
+/**
+ * The highest version of entries. Logs contain all earlier ones, which must remain readable. Only an entry whose ticket names a predecessor
+ * has version 2, because an older node would skip it in silence.
+ */
+export const entryVersion = 2;
 
 /** The maximum size of an entry's id, and the maximum size of its type, in bytes. */
 export const entryIdBytesMax = 255;
@@ -33,8 +36,9 @@ const bytesMaxOf = (part: Part): number => (typeof part === 'string' ? 3 * part.
  * Creates an entry and its bytes: version, kind, length of the id, length of the type, id, type, payload. Only application entries have a
  * type. If such an entry has a session ticket, the length of the ticket and the ticket precede the payload.
  */
-export function makeEntry(kind: EntryKind, id: Part, payload: Part, type: Part = '', ticket?: Uint8Array): Entry {
-  const bytesMax = idAt + bytesMaxOf(id) + bytesMaxOf(type) + 1 + (ticket?.length ?? 0) + bytesMaxOf(payload);
+export function makeEntry(kind: EntryKind, id: Part, payload: Part, type: Part = '', ticket?: SessionTicket): Entry {
+  const ticketBytes = ticket && bytesOf(ticket);
+  const bytesMax = idAt + bytesMaxOf(id) + bytesMaxOf(type) + 1 + (ticketBytes?.length ?? 0) + bytesMaxOf(payload);
   const isShared = bytesMax <= sharedBytesMax;
   if (!isShared && typeof payload === 'string') return makeEntry(kind, id, encodeUtf8(payload), type, ticket);
   if (isShared && slabUsed + bytesMax > slab.bytes.length) [slab, slabUsed] = [memoryOf(slabBytes), 0];
@@ -42,13 +46,13 @@ export function makeEntry(kind: EntryKind, id: Part, payload: Part, type: Part =
   const from = isShared ? slabUsed : 0;
   const typeAt = put(id, bytes, from + idAt);
   let at = put(type, bytes, typeAt);
-  bytes[from] = entryVersion;
+  bytes[from] = ticket?.follows === undefined ? 1 : entryVersion;
   bytes[from + 1] = ticket === undefined ? kinds.indexOf(kind) : ticketedCode;
   bytes[from + 2] = checkedLength('id', typeAt - from - idAt, entryIdBytesMax);
   bytes[from + 3] = checkedLength('type', at - typeAt, entryTypeBytesMax);
-  if (ticket !== undefined) {
-    bytes[at] = ticket.length;
-    at = put(ticket, bytes, at + 1);
+  if (ticketBytes !== undefined) {
+    bytes[at] = ticketBytes.length;
+    at = put(ticketBytes, bytes, at + 1);
   }
   at = put(payload, bytes, at);
   if (isShared) slabUsed = at;
@@ -59,7 +63,7 @@ export function makeEntry(kind: EntryKind, id: Part, payload: Part, type: Part =
 
 /** Creates an application entry. */
 export function applicationEntry(id: Part, type: Part, payload: Part, ticket?: SessionTicket): Entry {
-  return makeEntry('application', id, payload, type, ticket && bytesOf(ticket));
+  return makeEntry('application', id, payload, type, ticket);
 }
 
 /** Returns a copy of an application entry with this ticket. */
@@ -97,7 +101,8 @@ function bytesOf(ticket: SessionTicket): Uint8Array {
  * version.
  */
 export function entryFrom(bytes: Uint8Array): Entry | undefined {
-  if (bytes.length < idAt || bytes[0] !== entryVersion) return undefined;
+  const isKnown = bytes[0] === 1 || (bytes[0] === entryVersion && bytes[1] === ticketedCode);
+  if (bytes.length < idAt || !isKnown) return undefined;
   const kind = kinds[bytes[1] as number];
   if (kind === undefined || payloadStart(bytes) > bytes.length) return undefined;
   return { kind, id: bytes.subarray(idAt, idAt + (bytes[2] as number)), bytes };

@@ -33,7 +33,7 @@ import type {
   VoteSeen,
 } from '../contracts/index.ts';
 import { AbortedError, InvalidError, StoppedError } from '../contracts/index.ts';
-import { checkedMs, whenAborted } from '../plugin-kit/index.ts';
+import { checkedMs, outsideLine, whenAborted } from '../plugin-kit/index.ts';
 import { sameBytes, supportedAt } from '../protocol/index.ts';
 import { sparingPolicies } from './append/append-call.ts';
 import { appendOnce } from './append/append-once.ts';
@@ -46,7 +46,8 @@ import { readLog, retainedFrom } from './read-log.ts';
 import { RunningNode } from './running-node.ts';
 
 /** The layer of one decoration, above the layers of the decorations that were installed before it. */
-export interface DecorationLayer extends Pick<DecorationHost, 'aroundAppend' | 'aroundRoute' | 'aroundRead'> {
+export interface DecorationLayer
+  extends Pick<DecorationHost, 'aroundAppend' | 'aroundRoute' | 'aroundRead' | 'keepOrder'> {
   readonly name: string;
   readonly uses: Readonly<Record<string, unknown>>;
   /** The append function of the layers below. */
@@ -72,11 +73,14 @@ export class CoreDecorationHost implements DecorationHost {
   readonly aroundAppend: DecorationHost['aroundAppend'];
   readonly aroundRoute: DecorationHost['aroundRoute'];
   readonly aroundRead: DecorationHost['aroundRead'];
+  readonly keepOrder: DecorationHost['keepOrder'];
 
   constructor(core: NodeCore, layer: DecorationLayer) {
     this.#core = core;
     this.#layer = layer;
-    this.node = new RunningNode(core, layer.below, layer.read);
+    // The renewal of a lock must not wait for the entries of the application.
+    this.node = new RunningNode(core, (entry, options) => layer.below(entry, outsideLine(options)), layer.read);
+    this.keepOrder = layer.keepOrder;
     this.uses = layer.uses as never;
     this.likelyLeader = core.likelyLeader;
     this.pace = core.pace;
@@ -117,6 +121,11 @@ export class CoreDecorationHost implements DecorationHost {
     return { queuedBytesMax, openBytesMax };
   }
 
+  get waitingAppends(): DecorationHost['waitingAppends'] {
+    const { waiting, waitingBytes } = this.#core.appends.order.line;
+    return { count: waiting, bytes: waitingBytes };
+  }
+
   get problems(): Set<() => DecorationProblem | undefined> {
     return this.#core.health.finders;
   }
@@ -144,7 +153,7 @@ export class CoreDecorationHost implements DecorationHost {
   }
 
   appendEncoded(entry: AnyLogEntry, payload: Uint8Array, options: AppendOptions): Promise<Commit<unknown>> {
-    return appendOnce(this.#layer.below(entry, options, payload), this.#core.applier.sessions, options);
+    return appendOnce(this.#layer.below(entry, outsideLine(options), payload), this.#core.applier.sessions, options);
   }
 
   checkedAddress(node: NodeInfo): string | undefined {

@@ -80,7 +80,9 @@ export async function installDecorations(
   const apis: Record<string, object> = {};
   const off = new Set<string>();
   const { appends } = core;
-  let append = appends.over(appends.local);
+  let append = appends.over(appends.local, true);
+  // Above a wrapper, each attempt of a call is a call below it. Only one of the two may stand in line: the one that gives the ticket.
+  let hasLine = true;
   let wrappers: AppendFunction | undefined;
   let read = readState(core);
   for (const decoration of decorations) {
@@ -105,12 +107,19 @@ export async function installDecorations(
       const through = wrapped(mayWait ? (entry, options) => wrapper(copyForCaller(entry), options) : wrapper, core);
       append = skips === undefined ? through : skipping(skips, append, through);
       wrappers = append;
+      hasLine = false;
       appends.outermost = wrapperRoute(append, appends.outermost);
     };
     const aroundRoute = (wrap: (next: Route) => Route): void => {
       checkTime('aroundRoute()');
       appends.outermost = wrap(appends.outermost);
-      append = appends.over(appends.outermost, wrappers);
+      append = appends.over(appends.outermost, hasLine, wrappers);
+    };
+    const keepOrder: DecorationHost['keepOrder'] = (forwardedBytesMax) => {
+      checkTime('keepOrder()');
+      hasLine ||= !appends.order.hasTickets;
+      appends.order.useTickets(forwardedBytesMax);
+      core.formats.keepsNotes = true;
     };
     const aroundRead = (wrap: (next: ReadFunction) => ReadFunction): void => {
       checkTime('aroundRead()');
@@ -118,7 +127,7 @@ export async function installDecorations(
     };
     try {
       apis[name] = await decoration.install(
-        new CoreDecorationHost(core, { ...place, aroundAppend, aroundRoute, aroundRead }) as never,
+        new CoreDecorationHost(core, { ...place, aroundAppend, aroundRoute, aroundRead, keepOrder }) as never,
       );
       isInstalling = false;
     } catch (cause) {

@@ -26,6 +26,7 @@ import { hasFakeTimers } from '../platform/real-time.ts';
 import { endWithin } from '../plugin-kit/index.ts';
 import { type AttemptFailure, type Effect, Replica, type ReplicaEvent } from '../protocol/index.ts';
 import { voteData } from './append/append-errors.ts';
+import { AppendOrder } from './append/append-order.ts';
 import { Appends, type AppendsParts } from './append/appends.ts';
 import { LocalRoute, type LocalRouteParts } from './append/local-route.ts';
 import { ReadQueue } from './append/read-queue.ts';
@@ -155,7 +156,7 @@ export class NodeCore {
   }
 
   #createAppends(errorOf: LocalRouteParts['errorOf'], onHookError: AppendsParts['onHookError']): Appends {
-    const { clock, random } = this.options;
+    const { clock, random, tuning } = this.options;
     const local = new LocalRoute({
       clock,
       errorOf,
@@ -174,6 +175,8 @@ export class NodeCore {
       view: this.replica.view,
       codec: this.entryCodec,
       local,
+      order: new AppendOrder({ random, tuning, committed: () => this.replica.view.learner.committed }),
+      readsOrder: () => this.formats.readsOrder(this.applier.sessions.hasOrder),
       checkType,
       onHookError,
     });

@@ -15,6 +15,9 @@ export const formatNameBytesMax = 64;
  */
 export const storageFormat = { name: 'paxakos/storage', version: 8 } as const;
 
+/** The format of tickets, in entries and in messages. It has the versions 1 and 9, in which a ticket can name its predecessor. */
+export const ticketFormat = { name: 'paxakos/tickets', version: 9 } as const;
+
 /** The delay before a question is repeated, in milliseconds. It doubles, because an old peer never answers. */
 const askMsMin = 150;
 const askMsMax = 10_000;

@@ -4,13 +4,14 @@ export { type NativeBytes, useNativeBytes } from '../bytes/base64.ts';
 export { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 export { ByteWriter } from '../bytes/byte-writer.ts';
 export { encodeWithin, exceedsAsJson, writingJson } from '../bytes/encode-within.ts';
-export { readTicket, writeTicket } from '../bytes/ticket.ts';
+export { readTicket, withoutPredecessor, writeTicket } from '../bytes/ticket.ts';
 export { markBinary } from '../contracts/binary-mark.ts';
 export { markImmutable } from '../contracts/immutable-mark.ts';
 export { majorityOf } from '../contracts/majority.ts';
 export { type FakeClock, type FakeTime, fakeTime } from '../platform/fake-time.ts';
 export { type RealTime, realTime, realTimers } from '../platform/real-time.ts';
 export { Fifo } from '../protocol/collections/fifo.ts';
+export { AppendLine, type LineCaller, type LinePlace, type LineWindow, withEffect } from './append-line.ts';
 export { type BackoffOptions, backoff, indefinitely, never } from './backoff.ts';
 export { checkNames } from './check-names.ts';
 export { checkedInteger, checkedMs, checkedMsSetting, longMsMax } from './checked-ms.ts';
@@ -22,10 +23,12 @@ export {
   formatsChannel,
   markedVersionOf,
   storageFormat,
+  ticketFormat,
   unknownVersionText,
 } from './format-exchange.ts';
 export { forwardedEntry } from './forwarded-entry.ts';
 export { isSmallValue } from './is-small-value.ts';
+export { isInLine, KeptPlace, outsideLine } from './kept-place.ts';
 export { OutcomeSlot } from './outcome-slot.ts';
 export { QueueClock } from './queue-clock.ts';
 export { randomId } from './random-id.ts';
@@ -40,7 +43,7 @@ export {
 export { spelledFlags } from './spelled-flags.ts';
 export { isUrl, malformedAddress, splitAddress } from './split-address.ts';
 export { TicketIssuer } from './ticket-issuer.ts';
-export { TicketQueue } from './ticket-queue.ts';
+export { TicketQueue, ticketLimits } from './ticket-queue.ts';
 export { TimeLimit } from './time-limit.ts';
 export { TroubleReporter } from './trouble-reporter.ts';
 export { endWithin, pause } from './waiting.ts';

@@ -11,6 +11,11 @@ const waitMsMax = 30_000;
 /** A session is replaced after this much idle time, in milliseconds, because the nodes may have forgotten it. */
 const idleMsMax = 10_000;
 
+/** The limits of a queue, for a line of appends that must have the same ones. */
+export const ticketLimits: {
+  readonly [Name in 'openMax' | 'waitingMax' | 'waitMsMax' | 'idleMsMax']: number;
+} & { overloaded(this: void): AppendError } = { openMax, waitingMax, waitMsMax, idleMsMax, overloaded };
+
 interface OpenSession {
   readonly tickets: Session;
   /** The numbers of the tickets that have no result yet, in ascending order. */

@@ -18,6 +18,7 @@ import {
   NoQuorumError,
   type NoQuorumReasons,
   OutdatedError,
+  OutOfTurnError,
   OverloadedError,
   PassiveError,
   RailroadedError,
@@ -72,6 +73,7 @@ const restorers: Readonly<Record<WireError['code'], (wire: WireError, codec: Cod
   PAXAKOS_UNKNOWN_ENTRY: ({ entryType = '' }) => new UnknownEntryError(entryType),
   PAXAKOS_UPGRADE: (wire, codec) => new UpgradeError(wire.entryType ?? '', wire.round ?? 0, versionsOf(wire, codec)),
   PAXAKOS_SESSION_EXPIRED: () => new SessionExpiredError(),
+  PAXAKOS_OUT_OF_TURN: ({ effect }) => new OutOfTurnError(effect),
 };
 
 /** The codes that a `WireError` can have. Each is encoded as its index, so new codes belong at the end. */

@@ -17,6 +17,9 @@ const crowdMin = 4_096;
 /** A ticket expires if 16,384 later ones take effect before it, so only this many appends overtake one that waits. */
 const overtakingMax = 8_192;
 
+/** An attempt that fails with one of these codes shows no outage. */
+const harmless: readonly string[] = ['PAXAKOS_ABORTED', 'PAXAKOS_OUT_OF_TURN'];
+
 /** What the attempts that have passed the gate are doing. */
 export interface GateLoad {
   /** The number of those at other nodes. */
@@ -151,7 +154,7 @@ export class BulkGate implements Route {
         onFailure: (error) => {
           this.#end(bulky);
           listener.onFailure(error);
-          if (isAppendError(error) && error.code !== 'PAXAKOS_ABORTED') this.#advanceSoon(Number.POSITIVE_INFINITY);
+          if (isAppendError(error) && !harmless.includes(error.code)) this.#advanceSoon(Number.POSITIVE_INFINITY);
         },
       });
     } catch (error) {

@@ -82,7 +82,8 @@ function readOptionalTicket(reader: ByteReader, previous: SessionTicket | undefi
   const form = oneOf(ticketForms, reader.u8());
   if (form !== 'next') return form === 'whole' ? readTicket(reader) : undefined;
   if (previous === undefined) throw new MalformedError('a ticket refers to an item without a ticket');
-  const { session, since, number, settled, keepsOutcome } = previous;
+  const { session, since, number, settled, keepsOutcome, follows } = previous;
+  if (follows !== undefined) return { session, since, number: number + 1, settled, keepsOutcome, follows };
   return { session, since, number: number + 1, settled, keepsOutcome };
 }
 

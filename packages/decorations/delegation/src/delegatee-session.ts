@@ -36,9 +36,9 @@ export interface DelegateeSessionParts {
   readonly times: DelegateeSessionTimes;
 }
 
-/** The maximum number of requests in flight, and the maximum size of one message. Further requests wait in the session. */
+/** The maximum number of requests in flight; further ones wait in the session. A larger message would be a block, which later ones overtake. */
 const openMax = 8_192;
-const messageBytesMax = 1024 * 1024;
+const messageBytesMax = 120 * 1024;
 /**
  * A request of at least this many bytes is sent in a message of its own. If such a request is sent again, the new message is identical to
  * the first one. The peer can therefore continue a transfer that is still in progress.
@@ -286,16 +286,18 @@ export class DelegateeSession {
       request.floor = floor;
       const { item } = request;
       item.id = request.id;
-      if (item.payload.length >= loneBytesMin) {
-        this.#send([item], request.floor);
-        continue;
+      const isLone = item.payload.length >= loneBytesMin;
+      const itemBytes = item.payload.length + item.entryId.length + 64;
+      if (items.length > 0 && (isLone || bytes + itemBytes > messageBytesMax)) {
+        this.#send(items);
+        items = [];
+        bytes = 0;
       }
-      items.push(item);
-      bytes += item.payload.length + 64;
-      if (bytes < messageBytesMax) continue;
-      this.#send(items);
-      items = [];
-      bytes = 0;
+      if (isLone) this.#send([item], request.floor);
+      else {
+        items.push(item);
+        bytes += itemBytes;
+      }
     }
     if (items.length > 0) this.#send(items);
   }

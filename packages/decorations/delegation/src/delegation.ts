@@ -94,6 +94,10 @@ export function delegation<S = unknown>(
       const times = { answerMs: () => Math.max(answerMs(), resendMs() * 3), cancelMs, resendMs };
       // `aroundRoute` calls its argument at once.
       let delegator!: Delegator;
+      // Core up to 0.6.2 has no order.
+      host.keepOrder?.(() => (delegator.inFlight > 0 ? queuedBytesMax : undefined));
+      const inLine = (): { count: number; bytes: number } =>
+        (delegator.inFlight > 0 && host.waitingAppends) || { count: 0, bytes: 0 };
       host.aroundRoute((local) => {
         delegator = new Delegator({ host: host as never, channel, format, router, local, queuedBytesMax, times });
         return delegator;
@@ -110,10 +114,10 @@ export function delegation<S = unknown>(
           return router.isLocal ? undefined : router.leader;
         },
         get inFlight() {
-          return delegator.inFlight + delegator.gate.forOthers.count;
+          return delegator.inFlight + delegator.gate.forOthers.count + inLine().count;
         },
         get inFlightBytes() {
-          return delegator.inFlightBytes + delegator.gate.forOthers.bytes;
+          return delegator.inFlightBytes + delegator.gate.forOthers.bytes + inLine().bytes;
         },
         get working() {
           return server.working;

@@ -69,9 +69,9 @@ function writeAppend(writer: ByteWriter, item: AppendItem, previous: SessionTick
 function formOf(ticket: SessionTicket | undefined, previous: SessionTicket | undefined): (typeof ticketForms)[number] {
   if (ticket === undefined) return 'none';
   if (previous === undefined || ticket.number - 1 !== previous.number) return 'whole';
-  const { session, since, settled, keepsOutcome } = previous;
+  const { session, since, settled, keepsOutcome, follows } = previous;
   const isAlike = ticket.session === session && ticket.since === since && ticket.settled === settled;
-  return isAlike && ticket.keepsOutcome === keepsOutcome ? 'next' : 'whole';
+  return isAlike && ticket.keepsOutcome === keepsOutcome && ticket.follows === follows ? 'next' : 'whole';
 }
 
 function writeAnswer(writer: ByteWriter, item: AnswerItem): void {

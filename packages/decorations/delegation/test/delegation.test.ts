@@ -40,7 +40,8 @@ test('delegation: the leader appends locally, and keeps the options of the appen
   const { signal } = new AbortController();
   const entry = add();
   await cluster.append('a', entry, { retry: never, leadership: 'require', signal });
-  const { retry, ...options } = cluster.landed[0]?.options ?? {};
+  const { retry, session, ...options } = cluster.landed[0]?.options ?? {};
+  t.like(session, { keepsOutcome: false });
   t.deepEqual(cluster.landed.length, 1);
   t.is(typeof retry, 'function');
   t.deepEqual(options, { leadership: 'require', signal });
@@ -53,7 +54,7 @@ test('delegation: a node appends locally if it does not know a leader', async (t
   await cluster.startAll();
   await cluster.append('b', add(), {});
   t.is(cluster.landed[0]?.at, 'b');
-  t.deepEqual(Object.keys(cluster.landed[0]?.options ?? {}), ['retry']);
+  t.deepEqual(Object.keys(cluster.landed[0]?.options ?? {}), ['retry', 'session']);
   t.is(cluster.node('b').status, 'leading');
   await cluster.stopAll();
 });
@@ -170,6 +171,7 @@ test('H83: delegation: a large entry is sent over a slow link only once, and oth
   };
   const bytes = 8 * 1024 * 1024;
   const entry = { ...add(), note: 'x'.repeat(bytes) };
+  const session = await cluster.clock.run(cluster.node('b').session());
   let isCommitted = false;
   // This append ends before the large entry has arrived. The message with the large entry must not change because of that.
   const before = cluster.node('b').append(add());
@@ -180,7 +182,8 @@ test('H83: delegation: a large entry is sent over a slow link only once, and oth
   let slowestMs = 0;
   while (!isCommitted) {
     const from = cluster.clock.now;
-    await cluster.append('b', add(), { retry: never });
+    // An append with a ticket of its own has no place behind the large entry.
+    await cluster.append('b', add(), { retry: never, session: session.next() });
     slowestMs = Math.max(slowestMs, cluster.clock.now - from);
     await cluster.clock.pass(200);
   }

@@ -161,7 +161,7 @@ test('delegation: a node that has not sent an entry yet appends it locally if th
   const waiting = add();
   const { round } = await cluster.clock.run(cluster.node('b').append(waiting));
   t.true(round > 2);
-  t.is(typeof (await cluster.clock.run(doubtful)), 'number');
+  t.true(Number(await cluster.clock.run(doubtful)) < round);
   await cluster.level();
   t.is(await cluster.count('c', waiting.id), 1);
   t.deepEqual(
@@ -169,6 +169,8 @@ test('delegation: a node that has not sent an entry yet appends it locally if th
     [
       ['b', waiting.id],
       ['b', sent.id],
+      // Its first copy has come out of turn.
+      ['b', waiting.id],
     ],
   );
   await cluster.stopAll();

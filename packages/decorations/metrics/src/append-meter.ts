@@ -8,6 +8,7 @@ import {
   type Decoration,
   type DecorationHost,
   defineDecoration,
+  isPaxakosError,
   type Route,
   type RoutedAppend,
 } from '@paxakos/core/contracts';
@@ -30,10 +31,13 @@ export class AppendMeter implements Route {
   /** False until `metrics` is installed, which a flag may prevent. */
   isOn = false;
   readonly #clock: Clock;
+  readonly #host: DecorationHost;
   #next!: Route;
   #now: number | undefined;
 
-  constructor({ aroundRoute, clock }: DecorationHost) {
+  constructor(host: DecorationHost) {
+    const { aroundRoute, clock } = host;
+    this.#host = host;
     this.#clock = clock;
     aroundRoute((next) => {
       this.#next = next;
@@ -67,7 +71,7 @@ export class AppendMeter implements Route {
 
   samples(): Samples {
     return {
-      appends_in_progress: single(this.count),
+      appends_in_progress: single(this.count + (this.#host.waitingAppends?.count ?? 0)),
       append_duration_seconds: this.durations.samples(),
       append_failures_total: this.failures.samples(),
     };
@@ -90,7 +94,8 @@ class TimedAttempt implements Attempt, AttemptListener {
     this.#meter = meter;
     this.#append = append;
     this.#listener = listener;
-    this.#startedAt = (append.attempts === 0 ? undefined : meter.retried.get(append)) ?? meter.now();
+    this.#startedAt =
+      append.startedAt ?? (append.attempts === 0 ? undefined : meter.retried.get(append)) ?? meter.now();
     this.#bytes = append.entry.bytes.length;
     meter.count += 1;
     meter.bytes += this.#bytes;
@@ -124,7 +129,9 @@ class TimedAttempt implements Attempt, AttemptListener {
 
   noteFailure(error: unknown): void {
     if (!this.#close()) return;
-    if (error !== this.#lastStall) this.#meter.failures.addError(error);
+    // The line sends such an entry again, and its caller notices nothing.
+    if (error !== this.#lastStall && !isPaxakosError(error, 'PAXAKOS_OUT_OF_TURN'))
+      this.#meter.failures.addError(error);
     this.#meter.retried.set(this.#append, this.#startedAt);
   }
 

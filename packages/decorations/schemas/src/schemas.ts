@@ -6,6 +6,7 @@ import {
   type Later,
   later,
 } from '@paxakos/core/contracts';
+import { isInLine } from '@paxakos/core/plugin-kit';
 import { checkedSchemas, type EntrySchemas, type FieldsSchema, validated } from './entry-schemas.ts';
 
 /**
@@ -38,8 +39,8 @@ function checking(checked: ReadonlyMap<unknown, FieldsSchema>, next: AppendFunct
   return (entry, options) => {
     const schema = checked.get(entry?.type);
     // Locks must not wait for the schemas of the application.
-    if (schema === undefined) return next(entry, options);
-    const result = validated(schema, entry);
+    if (schema === undefined && !isInLine(options)) return next(entry, options);
+    const result = schema === undefined ? entry : validated(schema, entry);
     if (last === undefined && !(result instanceof Promise)) return next(result, options);
     const turn = Promise.allSettled([last, result]).then(() => result);
     const commit = turn.then((valid) => next(valid, options));

@@ -26,7 +26,7 @@ export interface ClientCalls<E extends AnyLogEntry = AnyLogEntry> {
 
   /**
    * Appends an entry to the log. The entry takes effect at most once, even if members fail meanwhile. Resolves once a member has applied it,
-   * so `applied()` does not wait.
+   * so `applied()` does not wait. If two appends of this client both take effect, the earlier call comes first.
    *
    * @throws `NoQuorumError` (`PAXAKOS_NO_QUORUM`) if no member completes the append within 30 s, and the other errors of `node.append`.
    * @example
@@ -107,7 +107,7 @@ export async function connectLink<Apis extends object, E extends AnyLogEntry = A
     connection.close();
     throw error;
   }
-  const append = connection.createAppender();
+  const append = connection.createOrderedAppender();
   let stopped: Promise<void> | undefined;
   const stop = (): Promise<void> => {
     // Deferred, because the listeners of aborted signals may call `stop` again.
@@ -133,7 +133,8 @@ export async function connectLink<Apis extends object, E extends AnyLogEntry = A
     },
     async append(entry, appendOptions = {}) {
       checkNames('append', appendOptions, ['signal']);
-      return (await append(entry, checkedSignal(appendOptions.signal))) as Commit<never>;
+      checkedSignal(appendOptions.signal);
+      return (await append(entry, appendOptions)) as Commit<never>;
     },
     async health(healthOptions = {}) {
       checkNames('health', healthOptions, ['waitMs', 'signal']);

@@ -6,8 +6,8 @@ import {
   type AppendError,
   type Clock,
   type Codec,
+  type Commit,
   type CommunicatorTrouble,
-  DecorationAppendError,
   IdentityError,
   InvalidError,
   isPaxakosError,
@@ -23,7 +23,7 @@ import {
   backoff,
   encodeWithin,
   errorOfWire,
-  isAppendError,
+  KeptPlace,
   OutcomeSlot,
   TicketIssuer,
   TicketQueue,
@@ -50,6 +50,7 @@ import type { CheckedConnectOptions } from './connect-options.ts';
 import { isTransient } from './is-transient.ts';
 import type { MemberBus } from './member-bus.ts';
 import { endOfWatch, OpenWatches } from './open-watches.ts';
+import { inDoubt, OrderedAppends } from './ordered-appends.ts';
 import { tickMs } from './request-sender.ts';
 import { type Place, RequestWindow } from './request-window.ts';
 
@@ -75,6 +76,8 @@ interface Call {
   readonly body: AppendRequest | QueryRequest;
   readonly resolve: (completion: Completion) => void;
   readonly fail: (error: Error) => void;
+  /** Set for an attempt of `OrderedAppends`, with the part of the time limit that has passed before it. */
+  readonly inLine: { readonly spentMs: number } | undefined;
   startedAt: number;
   effect: AppendEffect;
   attempts: number;
@@ -156,11 +159,7 @@ export class ClusterConnection implements ClusterLink {
   }
 
   createAppender(): ReturnType<ClusterLink['createAppender']> {
-    const beginSession = async (): Promise<TicketIssuer> => {
-      // A session that began at an old round could count as expired from the start.
-      const { round } = await this.query('round', null, { mode: 'linearizable' });
-      return new TicketIssuer(this.random, round, true);
-    };
+    const beginSession = async (): Promise<TicketIssuer> => new TicketIssuer(this.random, await this.#round(), true);
     let tickets = new TicketQueue(this.clock, beginSession);
     this.onLoss(() => {
       tickets = new TicketQueue(this.clock, beginSession);
@@ -168,22 +167,49 @@ export class ClusterConnection implements ClusterLink {
     return async (entry, signal, description) => {
       const encoded = this.#encoded(entry);
       const queue = tickets;
-      const { answer, member } = await queue.run(
+      const completion = await queue.run(
         (ticket) =>
           queue === tickets
             ? this.#call({ type: 'append', ticket, description, ...encoded }, signal, entry.type)
             : Promise.reject(this.#loss),
         signal,
       );
-      const commit = new OutcomeSlot(answer.round);
-      try {
-        if (answer.type === 'noOutcome') commit.fail(errorOfWire(answer.error, member, this.codec));
-        else commit.fill(answer.value && this.codec.decode(answer.value.slice()));
-      } catch (error) {
-        commit.fail(error);
-      }
-      return commit;
+      return this.#commitOf(completion);
     };
+  }
+
+  createOrderedAppender(): ReturnType<NonNullable<ClusterLink['createOrderedAppender']>> {
+    const appends = new OrderedAppends(this.clock, this.random, () => this.#round());
+    this.onLoss((error) => appends.onLoss(error));
+    return async (entry, options, description) => {
+      const { signal } = options;
+      const { entryId, payload } = this.#encoded(entry);
+      const { type } = entry;
+      const completion = await appends.run({
+        bytes: payload.length,
+        signal,
+        kept: KeptPlace.of(options),
+        send: (ticket, spentMs) =>
+          this.#call({ type: 'append', ticket, description, entryId, payload }, signal, type, { spentMs }),
+      });
+      return this.#commitOf(completion);
+    };
+  }
+
+  /** A session that began at an older round could count as expired from the start. */
+  async #round(): Promise<RoundNum> {
+    return (await this.query('round', null, { mode: 'linearizable' })).round;
+  }
+
+  #commitOf({ answer, member }: Completion): Commit<unknown> {
+    const commit = new OutcomeSlot(answer.round);
+    try {
+      if (answer.type === 'noOutcome') commit.fail(errorOfWire(answer.error, member, this.codec));
+      else commit.fill(answer.value && this.codec.decode(answer.value.slice()));
+    } catch (error) {
+      commit.fail(error);
+    }
+    return commit;
   }
 
   reportTrouble(trouble: CommunicatorTrouble): void {
@@ -236,7 +262,12 @@ export class ClusterConnection implements ClusterLink {
     return { round: answer.round, value: value as Value };
   }
 
-  #call(body: AppendRequest | QueryRequest, signal: AbortSignal | undefined, entryType?: string): Promise<Completion> {
+  #call(
+    body: AppendRequest | QueryRequest,
+    signal: AbortSignal | undefined,
+    entryType?: string,
+    inLine?: Call['inLine'],
+  ): Promise<Completion> {
     if (this.closed.aborted) return Promise.reject(new ShutDownError('none'));
     if (this.#monitor.failure !== undefined) return Promise.reject(this.#monitor.failure);
     if (signal?.aborted) return Promise.reject(new AbortedError('none', signal.reason));
@@ -248,7 +279,7 @@ export class ClusterConnection implements ClusterLink {
         call.withdraw?.();
         reject(error);
       };
-      const call: Call = { body, resolve, fail, startedAt: this.clock.now(), effect: 'none', attempts: 0 };
+      const call: Call = { body, resolve, fail, inLine, startedAt: this.clock.now(), effect: 'none', attempts: 0 };
       const end = (errorOf: (effect: AppendEffect) => Error): void => fail(errorOf(call.effect));
       this.#open.add(end);
       const unwatch = whenAborted(signal, () =>
@@ -296,6 +327,8 @@ export class ClusterConnection implements ClusterLink {
           return call.resolve({ answer, member });
         }
         const error = this.#errorOf(answer.error, member);
+        const isUnused = call.inLine !== undefined && !isInDoubt && answer.error.code === 'PAXAKOS_SESSION_EXPIRED';
+        if (isUnused) Object.assign(error, { effect: 'none' });
         call.fail(isInDoubt && body.type === 'append' ? inDoubt(error) : error);
       },
       onFailure: ({ error, isRetryable }, member) => {
@@ -315,7 +348,8 @@ export class ClusterConnection implements ClusterLink {
 
   #limitTime(call: Call): void {
     // The limit begins within a tick. Any further time was a block of the event loop.
-    const leftMs = callMsMax - Math.min(this.clock.now() - call.startedAt, tickMs);
+    const spentMs = (call.inLine?.spentMs ?? 0) + Math.min(this.clock.now() - call.startedAt, tickMs);
+    const leftMs = Math.max(callMsMax - spentMs, 0);
     call.limit ??= new TimeLimit(this.clock, leftMs, () => {
       const isBehindOthers = call.effect === 'none' && call.setback === undefined && this.#isMoving(call);
       if (isBehindOthers)
@@ -348,12 +382,6 @@ export class ClusterConnection implements ClusterLink {
     error.message = `none of the members ${ids.join(', ')} completed the call within 30 s (${message}): ${remedy}${last}`;
     return error;
   }
-}
-
-/** Returns the error for an append of which an earlier copy may have taken effect, although this copy had none. */
-function inDoubt(error: Error): AppendError {
-  if (isAppendError(error)) return Object.assign(error, { effect: 'unknown' });
-  return new DecorationAppendError('unknown', error);
 }
 
 function withEffect(error: Error, effect: AppendEffect): Error {

@@ -7,6 +7,7 @@ const finalCodes: readonly WireError['code'][] = [
   'PAXAKOS_UNACCEPTABLE',
   'PAXAKOS_UPGRADE',
   'PAXAKOS_SESSION_EXPIRED',
+  'PAXAKOS_OUT_OF_TURN',
 ];
 
 /** Returns true if another member, or a later attempt, may not fail in the same way. */

@@ -66,7 +66,7 @@ export class MemberBus {
       random,
       this.choice,
       (member, message) => this.send(member, message),
-      (id) => this.#formats.versionOf(id, 'clients') ?? 0,
+      (id, format = 'clients') => this.#formats.versionOf(id, format) ?? 0,
     );
     this.#formats = new FormatExchange(clock, (id, bytes) =>
       this.#communicator.send([this.choice.memberOf(id) ?? { id }], {

@@ -1,4 +1,5 @@
 import type { Clock, NodeId, NodeInfo, Random } from '@paxakos/core/contracts';
+import { ticketFormat, withoutPredecessor } from '@paxakos/core/plugin-kit';
 import { Outbox } from '@paxakos/requests';
 import {
   type AppendRequest,
@@ -90,8 +91,8 @@ export class RequestSender {
   readonly #clock: Clock;
   readonly #choice: MemberChoice;
   readonly #send: (member: NodeInfo, message: ClientMessage) => void;
-  /** Returns the highest version of the messages that a member reads; 0 until it has said so. */
-  readonly #versionRead: (member: NodeId) => number;
+  /** Returns the highest version of the messages, or of another format, that a member reads; 0 until it has said so. */
+  readonly #versionRead: (member: NodeId, format?: string) => number;
   /** The ids of the appends that wait for that version. */
   readonly #unsent = new Set<number>();
   readonly #referral = new LeaderReferral();
@@ -123,7 +124,7 @@ export class RequestSender {
     random: Random,
     choice: MemberChoice,
     send: (member: NodeInfo, message: ClientMessage) => void,
-    versionRead: (member: NodeId) => number,
+    versionRead: (member: NodeId, format?: string) => number,
   ) {
     this.pace = new ClientPace(clock);
     this.#clock = clock;
@@ -259,7 +260,12 @@ export class RequestSender {
     // This answer was sent before the digest, so the digest will lack its request.
     if (this.#expected !== undefined && id <= this.#expected.last)
       this.#expected.digest = toggled(this.#expected.digest, id);
-    if (answer.type === 'failure' && answer.error.effect === 'none') transmission.copies -= 1;
+    // A member reports an expired ticket only if none of its own attempts can have used it.
+    if (
+      answer.type === 'failure' &&
+      (answer.error.effect === 'none' || answer.error.code === 'PAXAKOS_SESSION_EXPIRED')
+    )
+      transmission.copies -= 1;
     if (answer.type === 'failure' && this.#retries(transmission, answer, sender)) return;
     if (!transmission.request.isWaiting && answer.type !== 'failure')
       this.pace.noteCall(transmission.request.body, transmission.startedAt);
@@ -323,13 +329,17 @@ export class RequestSender {
 
   #transmit(transmission: Transmission): void {
     const { current, stamp } = this.#choice;
+    // A check that has left during the pause finds the request missing. A second copy would put its failure in doubt.
+    if (transmission.cancelPause !== undefined)
+      transmission.resendAt = Math.max(transmission.resendAt, this.#ticks + 1);
     endPause(transmission);
     if (current === undefined) return;
     const { id, request } = transmission;
     const { body } = request;
     const version = this.#versionRead(current.id);
-    // Without its description, an entry could lose a field at a new host.
-    if (version === 0 && body.type === 'append' && body.description !== undefined) return void this.#unsent.add(id);
+    // At a new host, an entry could lose a field without its description, and its turn without its predecessor.
+    if (version === 0 && body.type === 'append' && (body.description ?? body.ticket.follows) !== undefined)
+      return void this.#unsent.add(id);
     this.#unsent.delete(id);
     transmission.copies += 1;
     const error = body.type === 'append' && version < descriptionVersion && body.description?.refusalBy?.(current.id);
@@ -337,11 +347,21 @@ export class RequestSender {
     const isAttempt = body.payload.length <= attemptBytesMax && version >= attemptVersion;
     const asked =
       body.type === 'append'
-        ? { isAttempt, ...body, description: version >= descriptionVersion ? body.description : undefined }
+        ? {
+            isAttempt,
+            ...body,
+            ticket: this.#ticketFor(current.id, body),
+            description: version >= descriptionVersion ? body.description : undefined,
+          }
         : withoutUnknown(body, version);
     if (body.payload.length >= blockBytesMin) return this.#send(current, { ...this.#headOf(transmission), ...asked });
     // If a literal began with its spread, V8 would create a hidden class for each request.
     this.#send(current, { id, floor: this.#outbox.floor, stamp, ...asked });
+  }
+
+  #ticketFor(member: NodeId, { ticket }: AppendRequest): AppendRequest['ticket'] {
+    const isRead = ticket.follows === undefined || this.#versionRead(member, ticketFormat.name) >= ticketFormat.version;
+    return isRead ? ticket : withoutPredecessor(ticket);
   }
 
   #headOf(transmission: Transmission): NonNullable<Transmission['head']> {

@@ -1,5 +1,6 @@
 import {
   type AnyLogEntry,
+  type AppendOptions,
   type Clock,
   type Codec,
   type Commit,
@@ -44,6 +45,12 @@ export interface ClusterLink {
   createAppender(): (
     entry: AnyLogEntry,
     signal?: AbortSignal,
+    description?: EntryDescription,
+  ) => Promise<Commit<unknown>>;
+  /** Like `createAppender`, but the appends of the function take effect in the order of their calls. Only a client's link has it. */
+  createOrderedAppender?(): (
+    entry: AnyLogEntry,
+    options: Pick<AppendOptions, 'signal'>,
     description?: EntryDescription,
   ) => Promise<Commit<unknown>>;
   /** Resolves to the answer of a service, and to the round of the state from which the answer was read. */

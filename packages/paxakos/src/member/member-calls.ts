@@ -1,6 +1,7 @@
 import type { ManagedClient } from '@paxakos/client';
 import type { ClientRecipe, QueryCalls } from '@paxakos/coordination';
 import { isPaxakosError } from '@paxakos/core';
+import { KeptPlace } from '@paxakos/core/plugin-kit';
 import { type DefinedMember, entryTypesOf } from './member-definition.ts';
 import { versionsOf } from './member-versions.ts';
 
@@ -28,13 +29,23 @@ export async function memberCalls(
     if (versions.some(({ checks }) => checks.size > 0)) append = describedAppends(link, versions) as typeof append;
     calls = {
       ...queryCalls(link, Object.keys(definition.queries ?? {})),
-      append: (entry, options) =>
-        untilReloaded(link, () => append(entry, options), { isTooOld, signal: options?.signal }).catch(
-          (error: unknown) => {
-            if (isTooOld(error) && isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY')) error.message += olderHost;
-            throw error;
-          },
-        ),
+      async append(entry, given = {}) {
+        const place = new KeptPlace();
+        const options = place.options(given);
+        // An entry that the state has skipped after a switch has used its ticket up.
+        const mayRepeat = (error: unknown): boolean => isTooOld(error) && (!isOvertaken(error) || place.renumber());
+        try {
+          return await untilReloaded(link, () => append(entry, options), {
+            isTooOld: mayRepeat,
+            signal: options?.signal,
+          });
+        } catch (error) {
+          if (isTooOld(error) && isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY')) error.message += olderHost;
+          throw error;
+        } finally {
+          place.release();
+        }
+      },
     };
     return {};
   };
@@ -47,6 +58,8 @@ export async function memberCalls(
     },
   };
 }
+
+const isOvertaken = (error: unknown): boolean => isPaxakosError(error, 'PAXAKOS_UPGRADE') && error.members.size === 0;
 
 const olderHost =
   '. This process has that type, so the member runs an older definition or none: reload its process, and pass the option member to each replica that can host';

@@ -26,6 +26,7 @@ import { refusingJobs } from '../member/refuse-jobs.ts';
 import { withMember } from '../member/with-member.ts';
 import { warnOfUnusedPackages } from '../packages/newer-packages.ts';
 import type { AddedDecoration, NeedsMet } from './added-decoration.ts';
+import { appendOrder } from './append-order.ts';
 import { checkedFlags, type FlagsOf } from './checked-flags.ts';
 import type {
   CoordinationApis,
@@ -309,6 +310,7 @@ async function startWith(
   const all = [
     ...own.lowest,
     ...featured.below,
+    appendOrder,
     ...measured.below,
     // Every layer through which clients and other decorations append must be above the schemas.
     ...own.below,

@@ -53,7 +53,9 @@ export class HonestyChecker implements Checker {
 
   #isRefused(id: string): boolean {
     const skipped = [...(this.#log.model?.skipped.values() ?? [])];
-    return skipped.some((copy) => copy.id === id && copy.reason !== 'a repeated ticket');
+    return skipped.some(
+      (copy) => copy.id === id && !['a repeated ticket', 'a ticket out of turn'].includes(copy.reason),
+    );
   }
 
   #chosenIn(id: string): number | undefined {

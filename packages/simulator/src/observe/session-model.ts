@@ -4,7 +4,12 @@ import type { RoundNum, SessionTicket } from '@paxakos/core/contracts';
 export const sessionLimits = { sessions: 4_096, ticketsOfSession: 16_384, tickets: 131_072 } as const;
 
 /** The reason why an entry with a ticket has no effect. */
-export type SkipReason = 'a repeated ticket' | 'an acknowledged ticket' | 'a forgotten ticket' | 'an expired session';
+export type SkipReason =
+  | 'a repeated ticket'
+  | 'an acknowledged ticket'
+  | 'a forgotten ticket'
+  | 'an expired session'
+  | 'a ticket out of turn';
 
 interface ModelSession {
   readonly since: RoundNum;
@@ -12,6 +17,8 @@ interface ModelSession {
   readonly numbers: number[];
   /** Every number that has ever taken effect. */
   readonly used: Set<number>;
+  /** The greatest of them. */
+  last: number;
   acknowledged: number;
   /** The greatest number that the session has dropped. */
   forgotten: number;
@@ -26,14 +33,17 @@ export class SessionModel {
   #tickets = 0;
 
   /** Handles the ticket of the entry in this round. Returns `undefined` if the entry takes effect. */
-  take({ session: id, since, number, settled }: SessionTicket, round: RoundNum): SkipReason | undefined {
+  take({ session: id, since, number, settled, follows }: SessionTicket, round: RoundNum): SkipReason | undefined {
     const known = this.#sessions.get(id);
     if (known === undefined && (since <= this.#expiredSince || since >= round)) return 'an expired session';
-    const session = known ?? { since, numbers: [], used: new Set(), acknowledged: 0, forgotten: 0 };
+    const session = known ?? { since, numbers: [], used: new Set(), last: 0, acknowledged: 0, forgotten: 0 };
     if (session.since !== since) return 'an expired session';
     if (number <= session.acknowledged) return 'an acknowledged ticket';
     if (number <= session.forgotten) return 'a forgotten ticket';
     if (session.used.has(number)) return 'a repeated ticket';
+    if (follows !== undefined && (session.last < number - follows || session.last > number))
+      return 'a ticket out of turn';
+    session.last = Math.max(session.last, number);
     this.#sessions.delete(id);
     this.#sessions.set(id, session);
     this.#remember(session, number, settled);

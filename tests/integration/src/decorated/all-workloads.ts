@@ -1,5 +1,6 @@
 import type { WorkloadRandom } from '@paxakos/simulator';
 import type { Workload } from './workload.ts';
+import { appendOrder } from './workloads/append-order.ts';
 import { clientAppends } from './workloads/client-appends.ts';
 import { counters } from './workloads/counters.ts';
 import { gaps } from './workloads/gaps.ts';
@@ -39,6 +40,7 @@ export const allWorkloads: readonly Workload[] = [
   queries,
   jobs,
   lists,
+  appendOrder,
 ];
 
 /** Returns the workloads of one run. In a crowd, they disturb one another. A few alone leave the quiet in which timers and gaps show. */

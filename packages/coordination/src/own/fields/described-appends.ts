@@ -1,4 +1,4 @@
-import { type AnyLogEntry, type Commit, InvalidError } from '@paxakos/core/contracts';
+import { type AnyLogEntry, type AppendOptions, type Commit, InvalidError } from '@paxakos/core/contracts';
 import { checkNames, encodeWithin, wireErrorOf } from '@paxakos/core/plugin-kit';
 import type { ClusterLink, EntryDescription } from '@paxakos/link';
 import { andThen, inOrder } from '../../shared/in-order.ts';
@@ -18,7 +18,7 @@ export function describedAppends(
   versions: readonly MemberVersion[],
 ): (entry: AnyLogEntry, options?: { readonly signal?: AbortSignal | undefined }) => Promise<Commit<unknown>> {
   const [oldest, newest] = [versions[0], versions.at(-1)] as [MemberVersion, MemberVersion];
-  const [append, ordered] = [link.createAppender(), inOrder()];
+  const [append, ordered] = [(link as Required<ClusterLink>).createOrderedAppender(), inOrder()];
   const describe = (entry: AnyLogEntry): EntryDescription | Promise<EntryDescription> =>
     andThen(
       () => droppedBy(newest.checks.get(entry?.type), entry),
@@ -48,7 +48,7 @@ export function describedAppends(
     let isPassed = false;
     const appending = ordered(describe(given), signal, (description) => {
       isPassed = true;
-      return append(entry, signal, description);
+      return append(entry, options as AppendOptions, description);
     });
     // While the entry waits, the caller may fill its object for the next append.
     if (!isPassed) entry = copyOf(link, given);

@@ -1,3 +1,4 @@
+import { withoutPredecessor } from '../../bytes/ticket.ts';
 import { decodeUtf8 } from '../../bytes/utf8.ts';
 import type {
   AnyLogEntry,
@@ -19,11 +20,19 @@ import type {
   Session,
   SessionTicket,
 } from '../../contracts/index.ts';
-import { AbortedError, InvalidError, isPaxakosError, LostError } from '../../contracts/index.ts';
+import { AbortedError, InvalidError, isPaxakosError, LostError, OutOfTurnError } from '../../contracts/index.ts';
 import { payloadOf, withTicket } from '../../formats/entry.ts';
-import { backoff, isAppendError, whenAborted } from '../../plugin-kit/index.ts';
+import {
+  backoff,
+  isAppendError,
+  KeptPlace,
+  type LineCaller,
+  type LinePlace,
+  whenAborted,
+} from '../../plugin-kit/index.ts';
 import { isThenable } from '../base/call-hook.ts';
 import { checkedRounds } from './append-options.ts';
+import type { AppendOrder } from './append-order.ts';
 
 /** The things that all calls of a node share. */
 export interface CallSurroundings {
@@ -36,6 +45,9 @@ export interface CallSurroundings {
   /** Set once the node stops or has failed. */
   readonly refusal: ((effect: AppendEffect) => AppendError) | undefined;
   readonly leader: NodeId | undefined;
+  readonly order: AppendOrder;
+  /** Returns true if every member reads tickets that name a predecessor; `undefined` if that is not known yet. */
+  readsOrder(): boolean | undefined;
   nextOrder(): number;
   /** Returns the session that gives tickets to leaving entries. Begins a new one if the current one is `expired`. */
   session(expired?: Session): Session;
@@ -53,17 +65,21 @@ export const sparingPolicies: WeakSet<RetryPolicy> = new WeakSet();
 
 const retryDefault: RetryPolicy = backoff();
 
+/** Stands for the timer of a call that waits for its turn. */
+const noTimer = (): void => {};
+
 /**
  * One append, from the check of its entry to its result. It owns the ticket, the doubt, the policy and the signal, and asks its route for
  * one attempt after another. After an attempt whose effect is unknown, another one begins only if the entry has a ticket.
  */
-export class AppendCall implements RoutedAppend, AttemptListener {
+export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   readonly id: string;
   readonly value: AnyLogEntry | undefined;
   readonly options: AppendOptions;
   readonly rounds: RoundRange | undefined;
   readonly leadership: AppendLeadership;
   readonly order: number;
+  readonly startedAt: number;
   ticket: SessionTicket | undefined;
   attempts = 0;
   sparesLeader: boolean;
@@ -71,7 +87,6 @@ export class AppendCall implements RoutedAppend, AttemptListener {
   readonly #around: CallSurroundings;
   readonly #route: Route;
   readonly #resolve: (commit: Commit<unknown> | Promise<never>) => void;
-  readonly #startedAt: number;
   readonly #signal: AbortSignal | undefined;
   #retry: RetryPolicy;
   #entry: Entry;
@@ -79,6 +94,9 @@ export class AppendCall implements RoutedAppend, AttemptListener {
   #entryTicket: SessionTicket | undefined;
   /** The session that issued the ticket; `undefined` if there is no ticket, or if the caller has passed one. */
   #session: Session | undefined;
+  /** The place in the line of the application's appends, which then gives the tickets. */
+  #place: LinePlace | undefined;
+  #hasExpired = false;
   #watchedId: string | undefined;
   /** The error of the first attempt whose effect is unknown. */
   #doubt: AppendError | undefined;
@@ -88,7 +106,6 @@ export class AppendCall implements RoutedAppend, AttemptListener {
   #cancelPause: (() => void) | undefined;
   #unwatchSignal: (() => void) | undefined;
 
-  /** `entry` contains the ticket from `options`, if there is one. */
   constructor(
     around: CallSurroundings,
     route: Route,
@@ -109,10 +126,8 @@ export class AppendCall implements RoutedAppend, AttemptListener {
     this.sparesLeader = options.retry !== undefined && sparingPolicies.has(options.retry);
     this.rounds = checkedRounds(options.round);
     this.leadership = options.leadership ?? 'acquire';
-    this.ticket = options.session;
-    this.#entryTicket = options.session;
     this.order = around.nextOrder();
-    this.#startedAt = around.clock.now();
+    this.startedAt = around.clock.now();
   }
 
   get kind(): RoutedAppend['kind'] {
@@ -135,12 +150,46 @@ export class AppendCall implements RoutedAppend, AttemptListener {
     return this.#doubt !== undefined;
   }
 
-  start(): void {
+  /** `ticket` is the one that the entry contains. */
+  start(keepsOrder: boolean, ticket: SessionTicket | undefined): void {
     const signal = this.#signal;
-    if (this.#around.refusal !== undefined) throw this.#around.refusal('none');
+    const { order, refusal } = this.#around;
+    if (refusal !== undefined) throw refusal('none');
     if (signal?.aborted) throw new AbortedError('none', signal.reason);
+    this.ticket = ticket;
+    this.#entryTicket = ticket;
+    if (keepsOrder) this.#place = order.enter(this.#entry.bytes.length, KeptPlace.of(this.options));
+    if (this.#hasLineTicket) this.#retry = innerPolicies.get(this.#retry) ?? this.#retry;
     if (signal !== undefined) this.#unwatchSignal = whenAborted(signal, () => this.#abort());
+    if (this.#place === undefined) this.#begin();
+    else this.#awaitTurn(this.#place);
+  }
+
+  get #hasLineTicket(): boolean {
+    return this.#place !== undefined && this.#around.order.hasTickets;
+  }
+
+  #awaitTurn(place: LinePlace): void {
+    this.#around.order.line.ask(place, this);
+    if (place.state !== 'waiting') return;
+    this.#around.pausing.add(this);
+    this.#cancelPause = noTimer;
+  }
+
+  onTurn(): void {
+    const { order } = this.#around;
+    if (this.#cancelPause !== undefined) this.#endPause();
+    if (order.hasTickets) {
+      const former = this.ticket as SessionTicket;
+      const ticket = order.ticketOf(this.#place, this.isInDoubt ? former : undefined);
+      if (!isSameTicket(ticket, former)) this.ticket = ticket;
+    }
     this.#begin();
+  }
+
+  onOutage(error: AppendError): void {
+    // The policy of an earlier call may have aborted this one.
+    if (this.#cancelPause === noTimer && this.#ask(error, { isStalled: true }) === undefined) this.fail(error);
   }
 
   prepareToLeave(): void {
@@ -165,11 +214,12 @@ export class AppendCall implements RoutedAppend, AttemptListener {
   }
 
   onCommit(commit: Commit<unknown>): void {
-    this.#close();
+    this.#close(true);
     this.#resolve(commit);
   }
 
   onStall(error: AppendError): number | undefined {
+    this.#share(error);
     return this.#ask(error, { isStalled: true });
   }
 
@@ -184,29 +234,61 @@ export class AppendCall implements RoutedAppend, AttemptListener {
     // The handler may have thrown at this very entry. The error of the doubt would only say that the leader is gone.
     if (this.isInDoubt && error.code === 'PAXAKOS_DISORIENTED' && 'entryType' in error)
       return this.fail(Object.assign(error, { effect: 'unknown' }));
+    if (error.code === 'PAXAKOS_OUT_OF_TURN') return this.#onOutOfTurn(error);
     const asked = error.effect === 'none' ? error : this.#afterDoubt(error);
+    const place = this.#hasLineTicket ? this.#place : undefined;
+    if (place !== undefined) this.#around.order.line.interrupt(place, false);
+    if (place !== undefined && asked !== undefined && error.code === 'PAXAKOS_SESSION_EXPIRED') {
+      // The caller knows of no session, so its policy hears only of a second expiry.
+      const isFirst = !this.#hasExpired;
+      this.#hasExpired = true;
+      if (isFirst) return this.#awaitTurn(place);
+    } else if (asked !== undefined) this.#share(asked);
     const delayMs = asked && this.#ask(asked);
     if (delayMs === undefined) return this.fail(asked === undefined ? error : (this.#doubt ?? asked));
     pausing.add(this);
     this.#cancelPause = this.#around.clock.after(delayMs, () => {
       this.#endPause();
-      this.#begin();
+      if (place === undefined) this.#begin();
+      else this.#awaitTurn(place);
     });
     // The policy itself may have aborted the signal.
     if (this.#signal?.aborted) this.#abort();
   }
 
+  /** The line repeats the entry, and the policy is not asked. The owner of another ticket must do that itself. */
+  #onOutOfTurn(error: AppendError): void {
+    if (this.#place === undefined) return this.fail(this.isInDoubt ? new OutOfTurnError('unknown') : error);
+    if (error.effect === 'unknown') this.doubt(new LostError('unknown', this.#around.leader));
+    this.#around.order.line.interrupt(this.#place, true);
+    this.#awaitTurn(this.#place);
+  }
+
+  #share(error: AppendError): void {
+    if (this.#place !== undefined && this.leadership === 'acquire') this.#around.order.share(error, this.#place);
+  }
+
   /** Ends the call with an error. If the last attempt had no effect, an earlier one may still have one. */
   fail(error: unknown): void {
     // A caller may replace a ticket that has expired unused. So the caller must not get this code if an attempt may have used the ticket.
-    const isMisleading = isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED') && this.#session === undefined;
+    const isMisleading = isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED') && !this.#ownsTicket;
     const isTrue = this.#doubt === undefined || (isAppendError(error) && error.effect === 'unknown' && !isMisleading);
     const doubt = this.#signal?.aborted ? this.#abortError('unknown') : this.#doubt;
-    this.#close();
+    this.#close(false);
     this.#resolve(tracedFailure(isTrue ? error : doubt));
   }
 
+  get #ownsTicket(): boolean {
+    return this.#session !== undefined || this.#hasLineTicket;
+  }
+
   #begin(): void {
+    if (this.ticket?.follows !== undefined) {
+      const isRead = this.#around.readsOrder();
+      // Until the members have said what they read, the appends go one by one.
+      if (isRead === undefined) return this.onFailure(new OutOfTurnError('none'));
+      if (!isRead) this.ticket = withoutPredecessor(this.ticket);
+    }
     try {
       this.#attempt = this.#route.begin(this, this);
     } catch (error) {
@@ -219,9 +301,10 @@ export class AppendCall implements RoutedAppend, AttemptListener {
   #afterDoubt(error: AppendError): AppendError | undefined {
     if (this.ticket === undefined || innerPolicies.has(this.#retry)) return undefined;
     if (error.code === 'PAXAKOS_SESSION_EXPIRED') {
-      if (this.#session === undefined || this.#doubt !== undefined) return undefined;
+      if (this.#hasLineTicket) this.#around.order.expire(this.ticket);
+      if (!this.#ownsTicket || this.#doubt !== undefined) return undefined;
       // No copy has used the ticket, so a new one is safe.
-      this.#takeTicket(this.#session);
+      if (this.#session !== undefined) this.#takeTicket(this.#session);
       return new LostError('none', this.#around.leader);
     }
     this.doubt(error);
@@ -239,7 +322,7 @@ export class AppendCall implements RoutedAppend, AttemptListener {
   #ask(error: AppendError, stall?: { readonly isStalled: true }): number | undefined {
     const { clock, random } = this.#around;
     const retry = this.#retry;
-    const elapsedMs = clock.now() - this.#startedAt;
+    const elapsedMs = clock.now() - this.startedAt;
     this.attempts += 1;
     this.lastError = error;
     try {
@@ -274,14 +357,25 @@ export class AppendCall implements RoutedAppend, AttemptListener {
     this.#around.pausing.delete(this);
   }
 
-  #close(): void {
+  #close(hasSucceeded: boolean): void {
     this.#attempt = undefined;
     if (this.#cancelPause !== undefined) this.#endPause();
     if (this.#watchedId !== undefined) this.#around.watching.delete(this.#watchedId);
     this.#watchedId = undefined;
     this.#unwatchSignal?.();
     this.#session?.acknowledge(this.ticket as SessionTicket);
+    const place = this.#place;
+    if (place === undefined) return;
+    this.#place = undefined;
+    const kept = KeptPlace.of(this.options);
+    if (kept === undefined) this.#around.order.line.leave(place, hasSucceeded);
+    else kept.onResult(hasSucceeded);
   }
+}
+
+function isSameTicket(one: SessionTicket, other: SessionTicket): boolean {
+  const hasSamePlace = one.number === other.number && one.follows === other.follows;
+  return hasSamePlace && one.settled === other.settled && one.session === other.session;
 }
 
 /**

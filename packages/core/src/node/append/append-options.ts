@@ -27,9 +27,12 @@ export function checkedAppendOptions(given: AppendOptions): AppendOptions {
 }
 
 function isTicket(ticket: SessionTicket): boolean {
-  const { session, since, number, settled, keepsOutcome }: Partial<SessionTicket> = ticket ?? {};
+  const { session, since, number, settled, keepsOutcome, follows }: Partial<SessionTicket> = ticket ?? {};
   const hasNumbers = [since, number, settled].every((value) => Number.isSafeInteger(value) && Number(value) >= 0);
   const hasId = typeof session === 'string' && /^[0-9a-f]{32}$/.test(session);
+  const isBehindOpen =
+    Number.isSafeInteger(follows) && Number(follows) > 0 && ticket.number - Number(follows) > ticket.settled;
+  if (follows !== undefined && !isBehindOpen) return false;
   return hasId && hasNumbers && ticket.settled < ticket.number && typeof keepsOutcome === 'boolean';
 }
 

@@ -18,10 +18,11 @@ import { InvalidError } from '../../contracts/index.ts';
 import { makeEntry, payloadOf } from '../../formats/entry.ts';
 import type { EntryCodec } from '../../formats/entry-codec.ts';
 import { changeOf } from '../../formats/system-entries.ts';
-import { forwardedEntry, TicketIssuer } from '../../plugin-kit/index.ts';
+import { forwardedEntry, isInLine, TicketIssuer } from '../../plugin-kit/index.ts';
 import { type ReplicaView, sameBytes } from '../../protocol/index.ts';
 import { AppendCall, type CallSurroundings } from './append-call.ts';
 import { checkedAppendOptions, checkedRounds, noOptions } from './append-options.ts';
+import type { AppendOrder } from './append-order.ts';
 import type { LocalRoute } from './local-route.ts';
 
 /** The append function of a layer. `payload` is the entry's encoding, if the caller has it. A wrapper never passes it on. */
@@ -34,6 +35,8 @@ export interface AppendsParts {
   readonly view: ReplicaView;
   readonly codec: EntryCodec;
   readonly local: LocalRoute;
+  readonly order: AppendOrder;
+  readsOrder(this: void): boolean | undefined;
   /** Throws if this node's code does not handle entries of this type, or a member's code is too old for them. */
   checkType(type: unknown): void;
   readonly onHookError: (hook: string, error: unknown) => void;
@@ -47,6 +50,8 @@ export class Appends implements CallSurroundings {
   readonly pausing: Set<AppendCall> = new Set();
   readonly watching: Map<string, AppendCall> = new Map();
   readonly local: LocalRoute;
+  readonly order: AppendOrder;
+  readonly readsOrder: AppendsParts['readsOrder'];
   /** The route through all decorations. Changes of the members take it. */
   outermost: Route;
   refusal: CallSurroundings['refusal'];
@@ -60,6 +65,8 @@ export class Appends implements CallSurroundings {
     this.random = parts.random;
     this.onHookError = parts.onHookError;
     this.local = parts.local;
+    this.order = parts.order;
+    this.readsOrder = parts.readsOrder;
     this.outermost = parts.local;
   }
 
@@ -93,28 +100,31 @@ export class Appends implements CallSurroundings {
 
   /**
    * Returns the function that appends the application's entries over a route. An entry that cannot be encoded goes straight to `wrappers`,
-   * the layers below the route, which may still change it.
+   * the layers below the route, which may still change it. With `hasLine`, the calls keep their order here.
    */
-  over(route: Route, wrappers?: AppendFunction): LayerAppend {
+  over(route: Route, hasLine: boolean, wrappers?: AppendFunction): LayerAppend {
     // oxlint-disable-next-line typescript/no-useless-default-assignment -- users may leave the options out
     return (value, given = noOptions, payload) =>
       new Promise((resolve) => {
         const options = this.check(value, given);
+        const keepsOrder = hasLine && isInLine(options);
+        // Most appends get their turn at once, and need not be copied for their ticket.
+        const ticket = keepsOrder && this.order.hasTickets ? this.order.ticketOf() : options.session;
         let entry: Entry;
         try {
-          entry = this.#parts.codec.encode(value, options.session, payload);
+          entry = this.#parts.codec.encode(value, ticket, payload);
         } catch (error) {
           if (wrappers === undefined) throw error;
           return resolve(wrappers(value, options));
         }
-        new AppendCall(this, route, entry, value, options, resolve).start();
+        new AppendCall(this, route, entry, value, options, resolve).start(keepsOrder, ticket);
       });
   }
 
   appendSystemEntry(route: Route, entry: Entry, options: AppendOptions = noOptions): Promise<Commit<unknown>> {
     return new Promise((resolve) => {
       const { session: _, ...checked } = checkedAppendOptions(options);
-      new AppendCall(this, route, entry, undefined, checked, resolve).start();
+      new AppendCall(this, route, entry, undefined, checked, resolve).start(false, undefined);
     });
   }
 

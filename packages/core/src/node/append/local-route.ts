@@ -13,7 +13,7 @@ import type {
   Route,
   RoutedAppend,
 } from '../../contracts/index.ts';
-import { SessionExpiredError } from '../../contracts/index.ts';
+import { isPaxakosError, OutOfTurnError, SessionExpiredError } from '../../contracts/index.ts';
 import {
   type AppendRequest,
   type AttemptFailure,
@@ -21,7 +21,7 @@ import {
   NumberMap,
   type Settlement,
 } from '../../protocol/index.ts';
-import { SkippedEntry } from '../apply/session-filter.ts';
+import { outOfTurn, SkippedEntry } from '../apply/session-filter.ts';
 
 /** The maximum number of attempts that reach the replica in one turn of the event loop. A burst must not delay votes and heartbeats. */
 const attemptsOfTurnMax = 4_096;
@@ -110,6 +110,8 @@ class LocalAttempt implements Attempt, AppendRequest {
   readonly #route: LocalRoute;
   readonly #listener: AttemptListener;
   readonly #hasTicket: boolean;
+  /** True if the caller is on this node, and has brought no ticket. */
+  readonly #isOwn: boolean;
   #phase: 'batched' | 'submitted' | 'applying' | 'ended' = 'batched';
   #round: RoundNum = 0;
   #cancelError: CancelError | undefined;
@@ -123,6 +125,7 @@ class LocalAttempt implements Attempt, AppendRequest {
     this.leadership = append.leadership;
     this.sparesLeader = append.sparesLeader === true;
     this.#hasTicket = append.ticket !== undefined;
+    this.#isOwn = append.options !== undefined && append.options.session === undefined;
     this.#listener = listener;
   }
 
@@ -161,11 +164,17 @@ class LocalAttempt implements Attempt, AppendRequest {
     this.#round = commit.round;
     commit.applied().then(
       (outcome) => {
+        if (outcome === outOfTurn) return this.#fail(withoutStack(() => new OutOfTurnError('none')));
         const first = outcome instanceof SkippedEntry ? outcome.first : commit;
         if (first === undefined) return this.#fail(new SessionExpiredError());
         if (this.#end()) this.#listener.onCommit(first);
       },
-      (error: unknown) => this.#fail(error),
+      (error: unknown) => {
+        // If the state has failed at this very entry, no ticket has skipped it. As without a ticket, only `applied()` rejects.
+        const isOfEntry = isPaxakosError(error) && Reflect.get(error, 'round') === commit.round;
+        if (!isOfEntry || !this.#isOwn) this.#fail(error);
+        else if (this.#end()) this.#listener.onCommit(commit);
+      },
     );
   }
 

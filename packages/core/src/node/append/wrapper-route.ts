@@ -9,6 +9,7 @@ import type {
   RoutedAppend,
 } from '../../contracts/index.ts';
 import { isPaxakosError } from '../../contracts/index.ts';
+import { outsideLine } from '../../plugin-kit/index.ts';
 import { innerPolicies, sparingPolicies } from './append-call.ts';
 
 /**
@@ -37,7 +38,9 @@ function attemptThrough(wrapped: AppendFunction, append: RoutedAppend, listener:
     signal: controller?.signal as AbortSignal,
     ...(rounds && { round: rounds }),
   };
-  wrapped(value as NonNullable<typeof value>, { ...given, retry, ...(ticket && { session: ticket }) }).then(
+  // An append from another node has its place in the line of that node.
+  const inner = { ...(append.options ?? outsideLine(given)), retry, ...(ticket && { session: ticket }) };
+  wrapped(value as NonNullable<typeof value>, inner).then(
     (commit) => isDropped || listener.onCommit(commit),
     (error: unknown) => {
       // The inner call does not know of earlier attempts.

@@ -5,15 +5,18 @@ import { ByteReader, encodeWithin, MalformedError, OutcomeSlot, readTicket } fro
 import { unshared } from '../../values/json-codec.ts';
 import { outcomeBytesMax, SessionTable } from './session-table.ts';
 
-/** Takes the place of the outcome if an entry has no effect, because its ticket was used before or has expired. */
+/** Takes the place of the outcome if an entry has no effect, because its ticket was used before, has expired, or comes out of turn. */
 export class SkippedEntry {
-  /** The commit of the entry that took effect under the ticket; `undefined` if the ticket has expired. */
+  /** The commit of the entry that took effect under the ticket; `undefined` if there is none, or the ticket has expired. */
   readonly first: Commit<unknown> | undefined;
 
   constructor(first: Commit<unknown> | undefined) {
     this.first = first;
   }
 }
+
+/** The ticket of such an entry is still unused. */
+export const outOfTurn: SkippedEntry = new SkippedEntry(undefined);
 
 const noValue: Uint8Array = new Uint8Array(0);
 
@@ -22,6 +25,8 @@ export class SessionFilter {
   readonly #codec: Codec;
   readonly #reader = new ByteReader();
   table: SessionTable = new SessionTable();
+  /** True once this node has applied an entry whose ticket names a predecessor. */
+  hasOrder = false;
 
   constructor(codec: Codec) {
     this.#codec = codec;
@@ -34,7 +39,8 @@ export class SessionFilter {
     try {
       this.#reader.open(bytes);
       const ticket = readTicket(this.#reader);
-      return this.table.admits(ticket, round) ? ticket : new SkippedEntry(this.commitOf(ticket));
+      if (!this.table.admits(ticket, round)) return new SkippedEntry(this.commitOf(ticket));
+      return this.table.isInTurn(ticket) ? ticket : outOfTurn;
     } catch (error) {
       if (error instanceof MalformedError) return new SkippedEntry(undefined);
       throw error;
@@ -43,6 +49,7 @@ export class SessionFilter {
 
   /** Records that the state has applied the entry with this ticket. */
   applied(ticket: SessionTicket, round: RoundNum, outcome: unknown): void {
+    this.hasOrder ||= ticket.follows !== undefined;
     this.table.add(ticket, round, ticket.keepsOutcome ? this.#encoded(outcome) : undefined);
   }
 

@@ -27,6 +27,8 @@ interface SessionRecord {
   readonly since: RoundNum;
   /** No append up to this number takes effect any more. */
   settled: number;
+  /** The greatest number that has taken effect. A snapshot need not store it, because it is settled or among `appends`. */
+  last: number;
   /** The appends by number, in log order. */
   readonly appends: Map<number, AppliedAppend>;
   /** The first of `appends`, and the iterator behind it. A new iterator would pass all deleted entries again. */
@@ -75,7 +77,7 @@ export class SessionTable {
     return record?.since === since ? record.appends.get(number) : undefined;
   }
 
-  /** Returns true if an entry with this ticket takes effect in this round. */
+  /** Returns true if this ticket is unused, and has not expired by this round. */
   admits({ session, since, number }: SessionTicket, round: RoundNum): boolean {
     const record = this.#sessions.get(session);
     // An id can occur twice if two processes have the same random numbers. The second session then counts as expired.
@@ -84,9 +86,16 @@ export class SessionTable {
     return since >= this.#sinceMin && since < round;
   }
 
-  /** Records an append that `admits` has allowed. */
+  /** Returns true if the predecessor that a ticket names can no longer take effect, and no successor has (H123). */
+  isInTurn({ session, number, follows }: SessionTicket): boolean {
+    if (follows === undefined) return true;
+    const last = this.#sessions.get(session)?.last ?? 0;
+    return number - follows <= last && last < number;
+  }
+
+  /** Records an append that `admits` and `isInTurn` have allowed. */
   add({ session, since, number, settled }: SessionTicket, round: RoundNum, outcome: Uint8Array | undefined): void {
-    const record = this.#sessions.get(session) ?? { since, settled, appends: new Map() };
+    const record = this.#sessions.get(session) ?? { since, settled, last: settled, appends: new Map() };
     if (record !== this.#newest) {
       this.#sessions.delete(session);
       this.#sessions.set(session, record);
@@ -99,6 +108,7 @@ export class SessionTable {
 
   #keep(record: SessionRecord, append: AppliedAppend): void {
     record.appends.set(append.number, append);
+    record.last = Math.max(record.last, append.number);
     this.#appends += 1;
     if (append.outcome === undefined) return;
     this.#withOutcome.add(append);
@@ -165,7 +175,8 @@ export class SessionTable {
   #readSession(reader: ByteReader): void {
     const session = reader.longId();
     this.#sinceMin = reader.varint();
-    const record = { since: reader.varint(), settled: reader.varint(), appends: new Map() };
+    const [since, settled] = [reader.varint(), reader.varint()];
+    const record = { since, settled, last: settled, appends: new Map() };
     this.#sessions.set(session, record);
     while (reader.remaining > 0) {
       const [number, round] = [reader.varint(), reader.round()];

@@ -8,6 +8,7 @@ import {
   FormatExchange,
   formatsChannel,
   storageFormat,
+  ticketFormat,
   unknownVersionText,
 } from '../../plugin-kit/index.ts';
 import { FormatMemory } from './format-memory.ts';
@@ -16,6 +17,9 @@ import type { NodeParts } from './node-parts.ts';
 
 /** The application numbers these formats, so neither the limit of a version nor `formatVersionMax` applies. */
 const ofApplication: readonly string[] = ['version', 'memberVersion'];
+
+/** A burst of appends shares one look at the members for this many milliseconds. */
+const verdictMs = 20;
 
 /** Knows which versions of each format this node and the other members read. A member reads only what all its standbys read (H106). */
 export class MemberFormats {
@@ -31,6 +35,9 @@ export class MemberFormats {
   readonly #readable = new Map<string, number>();
   /** The version that the storage was last told; 0 if none. It is `undefined` until the standbys count. */
   #ofStorage: number | undefined;
+  #order: { readonly isRead: boolean; readonly at: number } | undefined;
+  /** False for the founders of `paxakos restore --to`, which stand in for a program. A note would make its members look old. */
+  keepsNotes: boolean;
 
   /** `canApply` returns false while the code of this node cannot continue its log. */
   constructor(parts: NodeParts, versions: MemberVersions, canApply: () => boolean) {
@@ -44,7 +51,8 @@ export class MemberFormats {
     );
     this.#memory = new FormatMemory(parts);
     const own = { ...options.state.formats, ...(options.version > 1 && { version: options.version }) };
-    const stored = { ...own, [storageFormat.name]: storageFormat.version };
+    const stored = { ...own, [storageFormat.name]: storageFormat.version, [ticketFormat.name]: ticketFormat.version };
+    this.keepsNotes = Object.keys(own).length > 0;
     this.#stored = Object.keys(stored);
     for (const [name, version] of Object.entries(stored)) this.declare(name, version);
   }
@@ -88,6 +96,22 @@ export class MemberFormats {
     return member === this.#parts.view.self.id ? this.#exchange.own('version') : this.#toldBy(member)?.get('version');
   }
 
+  /**
+   * Returns true if every member reads tickets that name a predecessor; `undefined` if that is not known yet. A member that restarts and is
+   * not heard again changes nothing once all have read them, or the log has them (`isInLog`).
+   */
+  readsOrder(isInLog: boolean): boolean | undefined {
+    const { clock, view } = this.#parts;
+    const at = clock.now();
+    if (this.#order !== undefined && at < this.#order.at + verdictMs) return this.#order.isRead;
+    const versions = [view.self.id, ...this.#versions.started].map((id) => this.#versionOf(id, ticketFormat.name));
+    const isRead = versions.every((version) => (version ?? ticketFormat.version) >= ticketFormat.version);
+    const isKnown = !isRead || !versions.includes(undefined) || (this.#order?.isRead ?? isInLog);
+    if (!isKnown) return undefined;
+    this.#order = { isRead, at };
+    return isRead;
+  }
+
   /** Asks a member again when it next sends something. The message with which it has raised a format may be lost. */
   doubt(member: NodeId): void {
     this.#exchange.doubt(member);
@@ -127,8 +151,7 @@ export class MemberFormats {
     else if (isPeer) this.#exchange.note(sender);
     const told = isPeer ? this.#exchange.versionsOf(sender.id) : undefined;
     if (told === undefined) return isOwn;
-    // The founders of `paxakos restore --to` stand in for a program, and have no other format. A note would make its members look old.
-    const kept = this.#stored.length > 1 ? [...told].filter(([name]) => this.#stored.includes(name)) : [];
+    const kept = this.keepsNotes ? [...told].filter(([name]) => this.#stored.includes(name)) : [];
     this.#memory.keep(sender.id, new Map(kept));
     this.guideStorage();
     return isOwn;

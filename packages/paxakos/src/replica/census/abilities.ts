@@ -2,14 +2,18 @@
 import { coordinated, type LogUsage } from '@paxakos/coordination';
 import { InvalidError, type Standby } from '@paxakos/core';
 import { showText } from '@paxakos/core/contracts';
-import { storageFormat } from '@paxakos/core/plugin-kit';
+import { storageFormat, ticketFormat } from '@paxakos/core/plugin-kit';
 import type { DefinedMember } from '../../member/member-definition.ts';
 import { chainOf, handledTypesOf } from '../../member/member-versions.ts';
 import type { Card, Cardless } from '../folder/census-files.ts';
 
 export type Abilities = Pick<Card, 'formats' | 'hasOwnState' | 'entryTypes' | 'versions'>;
 
-const ofLibrary = (): Card['formats'] => ({ ...coordinated().formats, [storageFormat.name]: storageFormat.version });
+const ofLibrary = (): Card['formats'] => ({
+  ...coordinated().formats,
+  [storageFormat.name]: storageFormat.version,
+  [ticketFormat.name]: ticketFormat.version,
+});
 
 export function abilitiesOf(definition: DefinedMember | undefined): Abilities {
   const { state, version = 1 } = definition ?? {};

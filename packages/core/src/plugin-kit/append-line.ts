@@ -1,0 +1,210 @@
+import type { AppendEffect, AppendError, SessionTicket } from '../contracts/index.ts';
+
+/** From about this size on, an entry travels as a block, which smaller messages overtake. */
+const largeBytesMin = 120 * 1_024;
+
+/** An append that wants to make an attempt. */
+export interface LineCaller {
+  onTurn(): void;
+  /** Called while it waits, if an attempt of the first append has failed for a reason that concerns all. The effect is `'none'`. */
+  onOutage?(error: AppendError): void;
+}
+
+/** The place of one append, from its call to its result. Only its line changes it. */
+export interface LinePlace {
+  number: number;
+  readonly bytes: number;
+  /** The total size of all earlier appends. */
+  readonly offset: number;
+  state: 'resting' | 'waiting' | 'sent' | 'over';
+  caller: LineCaller | undefined;
+  /** The number of setbacks before its last attempt. After a further one, that attempt is expected to come out of turn. */
+  setbacks: number;
+  /** True if only the end of all earlier appends can keep it from overtaking one again. */
+  mustBeFirst: boolean;
+  previous: LinePlace | undefined;
+  next: LinePlace | undefined;
+}
+
+/** How far the attempts may run ahead of the first open append, in appends and in bytes. */
+export interface LineWindow {
+  readonly appendsMax: number;
+  readonly bytesMax: number;
+}
+
+/**
+ * Sends the appends of one caller in the order of its calls (H123). Each ticket names the open append before it, and the members skip an
+ * entry that comes out of turn. The line then sends it and all later ones again, as go-back-N does on a network.
+ */
+export class AppendLine {
+  /** The number of open appends, and the size of their entries. */
+  size = 0;
+  bytes = 0;
+  /** The same for those that wait for their turn. */
+  waiting = 0;
+  waitingBytes = 0;
+  readonly #window: LineWindow;
+  #first: LinePlace | undefined;
+  #last: LinePlace | undefined;
+  /** The append that must be sent next. The attempts of all earlier ones are under way, in their order. */
+  #due: LinePlace | undefined;
+  #number = 0;
+  #offset = 0;
+  #setbacks = 0;
+  /** The successes since the last setback, and the window that they have earned. So setbacks waste at most two attempts for each success. */
+  #successes: number;
+  #room: number;
+  #isHeld = false;
+  #isAdvancing = false;
+
+  constructor(window: LineWindow) {
+    this.#window = window;
+    this.#successes = window.appendsMax;
+    this.#room = window.appendsMax;
+  }
+
+  /** Adds an append at the end. Later ones wait until it has had its turn, or has left. */
+  enter(bytes: number): LinePlace {
+    this.#number += 1;
+    const place: LinePlace = {
+      number: this.#number,
+      bytes,
+      offset: this.#offset,
+      state: 'resting',
+      caller: undefined,
+      setbacks: 0,
+      mustBeFirst: false,
+      previous: this.#last,
+      next: undefined,
+    };
+    if (this.#last === undefined) this.#first = place;
+    else this.#last.next = place;
+    this.#last = place;
+    this.#due ??= place;
+    this.#offset += bytes;
+    this.size += 1;
+    this.bytes += bytes;
+    return place;
+  }
+
+  /** Calls `caller.onTurn` once the append may make an attempt, which may be at once. */
+  ask(place: LinePlace, caller: LineCaller): void {
+    place.caller = caller;
+    this.#enterState(place, 'waiting');
+    this.#goBack(place);
+    this.#advance();
+  }
+
+  /** Records that an attempt has ended without success. The append must then `ask` again, or `leave`. */
+  interrupt(place: LinePlace, isOutOfTurn: boolean): void {
+    if (place.state === 'over') return;
+    const isSetback = place.state === 'sent' && place.setbacks === this.#setbacks;
+    this.#enterState(place, 'resting');
+    this.#goBack(place);
+    if (!isSetback) return;
+    place.mustBeFirst = isOutOfTurn;
+    this.#setbacks += 1;
+    this.#room = Math.min(Math.max(2 * this.#successes, 2), this.#room);
+    this.#successes = 0;
+  }
+
+  leave(place: LinePlace, hasSucceeded: boolean): void {
+    if (place.state === 'over') return;
+    const { next, previous } = place;
+    this.#enterState(place, 'over');
+    if (previous === undefined) this.#first = next;
+    else previous.next = next;
+    if (next === undefined) this.#last = previous;
+    else next.previous = previous;
+    if (this.#due === place) this.#due = next;
+    // A caller that keeps its place would otherwise keep all later ones in memory.
+    place.next = place.previous = place.caller = undefined;
+    this.size -= 1;
+    this.bytes -= place.bytes;
+    if (hasSucceeded) this.#successes += 1;
+    if (this.#room < this.#window.appendsMax) this.#room += 1;
+    this.#advance();
+  }
+
+  /** Gives an append a new ticket, because a skipped entry has used the old one up. Returns false if a later append may come first then. */
+  renumber(place: LinePlace): boolean {
+    if (place.number !== this.#number) return false;
+    this.#number += 1;
+    place.number = this.#number;
+    return true;
+  }
+
+  /** Returns the ticket for an attempt now. Without a place, it is that of the next append to enter. */
+  ticketOf(
+    { session, since, keepsOutcome }: Pick<SessionTicket, 'session' | 'since' | 'keepsOutcome'>,
+    place?: LinePlace,
+  ): SessionTicket {
+    const number = place === undefined ? this.#number + 1 : place.number;
+    const previous = place === undefined ? this.#last : place.previous;
+    // This also keeps an append that has failed from taking effect after a later one.
+    const settled = (this.#first?.number ?? number) - 1;
+    if (previous === undefined) return { session, since, number, settled, keepsOutcome };
+    return { session, since, number, settled, keepsOutcome, follows: number - previous.number };
+  }
+
+  /** While the line is held, no append gets its turn. */
+  hold(isHeld: boolean): void {
+    this.#isHeld = isHeld;
+    this.#advance();
+  }
+
+  /** Passes the error of an attempt on to the appends that wait. Without that, they could not fail in time. */
+  reportOutage(error: AppendError): void {
+    if (this.waiting === 0) return;
+    const callers: LineCaller[] = [];
+    for (let place = this.#due; place !== undefined; place = place.next)
+      if (place.state === 'waiting') callers.push(place.caller as LineCaller);
+    const shared = withEffect(error, 'none');
+    // An append that gives up must not hand its turn to one that is about to do the same.
+    const wasHeld = this.#isHeld;
+    this.#isHeld = true;
+    for (const caller of callers) caller.onOutage?.(shared);
+    this.hold(wasHeld);
+  }
+
+  #goBack(place: LinePlace): void {
+    if (this.#due === undefined || place.number < this.#due.number) this.#due = place;
+  }
+
+  #enterState(place: LinePlace, state: LinePlace['state']): void {
+    const change = Number(state === 'waiting') - Number(place.state === 'waiting');
+    this.waiting += change;
+    this.waitingBytes += change * place.bytes;
+    place.state = state;
+  }
+
+  #advance(): void {
+    if (this.#isAdvancing) return;
+    this.#isAdvancing = true;
+    try {
+      for (let place = this.#due; place?.state === 'waiting' && this.#mayGo(place); place = this.#due) {
+        this.#due = place.next;
+        this.#enterState(place, 'sent');
+        place.setbacks = this.#setbacks;
+        place.caller?.onTurn();
+      }
+    } finally {
+      this.#isAdvancing = false;
+    }
+  }
+
+  #mayGo({ mustBeFirst, number, offset, previous }: LinePlace): boolean {
+    if (this.#isHeld) return false;
+    if (previous === undefined) return true;
+    const first = this.#first as LinePlace;
+    const fits = number - first.number < this.#room && offset - first.offset < this.#window.bytesMax;
+    return fits && !mustBeFirst && previous.bytes < largeBytesMin;
+  }
+}
+
+/** Returns a copy of an error that other appends may have got, too. */
+export function withEffect(error: AppendError, effect: AppendEffect): AppendError {
+  const copy = Object.setPrototypeOf(new Error(), Object.getPrototypeOf(error));
+  const { stack: _, ...fields } = Object.getOwnPropertyDescriptors(error);
+  return Object.assign(Object.defineProperties(copy, fields), { effect });
+}

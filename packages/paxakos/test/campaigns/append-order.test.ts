@@ -1,0 +1,257 @@
+// Goal: the appends of one node or client take effect in the order of its calls (H123). Method: nodes and clients on a virtual clock append
+// numbers without waiting, and the state remembers their order.
+import { createNode, defineDecoration, never } from '@paxakos/core';
+import { memoryNetwork } from '@paxakos/core/memory';
+import { seeded, TestClock } from '@paxakos/testing';
+import test from 'ava';
+import { defineMember, type FieldsSchema, type MemberDefinition } from '../../src/index.ts';
+import { journal, member, note, parts, upTo } from '../journal.ts';
+import { MemberCluster } from '../member-cluster.ts';
+
+interface Caller {
+  append(entry: object, options?: object): Promise<{ readonly round: number }>;
+  query(name: 'of', by: string): Promise<number[]>;
+}
+
+const places = ['leader', 'follower', 'client'] as const;
+
+async function started(place: (typeof places)[number], more: object = {}, definition: MemberDefinition = member) {
+  const cluster = await new MemberCluster().startAll(definition, more);
+  const { clock, network } = cluster;
+  network.setAll({ delayMs: 1 });
+  await clock.run(cluster.node('a').append(note('first', 0)));
+  await clock.pass(100);
+  const leader = cluster.node('a').leader as string;
+  const follower = ['a', 'b', 'c'].find((id) => id !== leader) as string;
+  const id = { leader, follower, client: 'client' }[place];
+  const caller = (place === 'client' ? await cluster.connect(definition, id) : cluster.node(id)) as unknown as Caller;
+  const order = (by = 'x'): Promise<number[]> => clock.run(caller.query('of', by));
+  /** Appends `count` numbers, one every `gapMs`. Resolves to the codes of the errors. */
+  const stream = async (count: number, gapMs: number, entryOf = (n: number): object => note('x', n)) => {
+    const all: Promise<unknown>[] = [];
+    for (const n of upTo(count)) {
+      all.push(caller.append(entryOf(n)).then(undefined, ({ code }) => code));
+      if (gapMs > 0) await new Promise<void>((resolve) => clock.view().after(gapMs, resolve));
+    }
+    return (await Promise.all(all)).filter((result) => typeof result === 'string');
+  };
+  return { cluster, clock, network, leader, follower, id, caller, order, stream };
+}
+
+/** Accepts every entry but those whose number `refuses`. With `after`, the answer takes that many turns of the microtask queue. */
+function schema(refuses: (n: number) => boolean, after = 0): FieldsSchema<never> {
+  const resultOf = (value: unknown) => (refuses(Object(value).n) ? { issues: [{ message: 'no' }] } : { value });
+  const later = async (value: unknown) => {
+    for (const _ of upTo(after)) await Promise.resolve();
+    return resultOf(value);
+  };
+  return { '~standard': { version: 1, validate: (after > 0 ? later : resultOf) as never } };
+}
+
+const sizes = [140_000, 0, 300_000, 0, 0, 70_000, 0, 5_000, 1_000_000, 140_000, 0, 122_000, 0];
+
+for (const place of places) {
+  const title = (text: string): string => `H123 appends of a ${place}: ${text}`;
+
+  for (const [kind, more] of Object.entries({
+    'of one release': {},
+    'with the formats of 0.6': { formatVersionMax: 8 },
+  }))
+    test(title(`small entries do not overtake large ones in a cluster ${kind}`), async (t) => {
+      const { caller, clock, cluster, leader, order, stream } = await started(place, more);
+      const { round } = cluster.node(leader);
+      t.deepEqual(await clock.run(stream(sizes.length, 0, (n) => note('x', n, sizes[n]))), []);
+      const last = await clock.run(caller.append(note('y', 0)));
+      t.deepEqual(await order(), upTo(sizes.length));
+      t.is(last.round, round + sizes.length + 1, 'no entry was sent twice');
+    });
+
+  test(title('a burst beyond the size of a block is sent once'), async (t) => {
+    const { clock, cluster, leader, order, stream } = await started(place);
+    const { round } = cluster.node(leader);
+    t.deepEqual(await clock.run(stream(400, 0, (n) => note('x', n, n % 100 === 99 ? 0 : 3_000))), []);
+    t.deepEqual(await order(), upTo(400));
+    t.is(cluster.node(leader).round, round + 400);
+  });
+
+  test(title('they keep their order, and all succeed, if the leader is cut off'), async (t) => {
+    const { clock, leader, network, order, stream } = await started(place);
+    network.setAll({ delayMs: 2, jitterMs: 6, loss: 0.05 });
+    clock.view().after(200, () => network.cut(leader));
+    clock.view().after(4_000, () => network.heal());
+    t.deepEqual(await clock.run(stream(400, 9)), []);
+    t.deepEqual(await order(), upTo(400));
+  });
+
+  test(title('an aborted one never takes effect after later ones, which go on'), async (t) => {
+    const { caller, clock, network, order } = await started(place);
+    network.setAll({ delayMs: 5, jitterMs: 40, loss: 0.1 });
+    const all = upTo(60).map((n) => {
+      const aborting = new AbortController();
+      if (n % 3 === 0) clock.view().after(n * 3, () => aborting.abort());
+      return caller.append(note('x', n), { signal: aborting.signal }).then(undefined, ({ code }) => code);
+    });
+    t.deepEqual(
+      new Set((await clock.run(Promise.all(all))).filter((each) => typeof each === 'string')),
+      new Set(['PAXAKOS_ABORTED']),
+    );
+    await clock.pass(3_000);
+    const found = await order();
+    t.deepEqual(
+      found,
+      upTo(60).filter((n) => n % 3 > 0 || found.includes(n)),
+    );
+  });
+
+  test(title('refused ones cost the others at most two further rounds each'), async (t) => {
+    const definition = defineMember({ ...parts, schemas: { note: schema((n) => n % 10 === 5) } });
+    const { clock, cluster, leader, order, stream } = await started(place, {}, definition);
+    const { round } = cluster.node(leader);
+    t.deepEqual(await clock.run(stream(300, 0)), Array(30).fill('PAXAKOS_INVALID'));
+    t.deepEqual(
+      await order(),
+      upTo(300).filter((n) => n % 10 !== 5),
+    );
+    t.true(cluster.node(leader).round - round <= 3 * 300, `${cluster.node(leader).round - round} rounds`);
+  });
+
+  test(title('a type without a schema waits for an asynchronous check'), async (t) => {
+    const definition = defineMember({ ...parts, schemas: { note: schema(() => false, 20) } });
+    const { caller, clock, order, stream } = await started(place, {}, definition);
+    await clock.run(caller.append(note('y', 0, 0, 'memo')));
+    t.deepEqual(await clock.run(stream(6, 0, (n) => note('x', n, 0, n % 2 === 0 ? 'note' : 'memo'))), []);
+    t.deepEqual(await order(), upTo(6));
+  });
+
+  test(title('in an outage, those behind a large one fail in time, and without effect'), async (t) => {
+    const { caller, clock, network, order } = await started(place);
+    await clock.run(caller.append(note('y', 0)));
+    network.partition(['a'], ['b'], ['c']);
+    const began = clock.view().now();
+    const all = upTo(20).map((n) => caller.append(note('x', n, 200_000)).then(undefined, (error) => error));
+    const [, ...errors] = await clock.run(Promise.all(all));
+    t.true(clock.view().now() - began < 40_000, `${clock.view().now() - began} ms`);
+    t.deepEqual(new Set(errors.map(({ code, effect }) => `${code} ${effect}`)), new Set(['PAXAKOS_NO_QUORUM none']));
+    network.heal();
+    await clock.run(caller.append(note('x', 20)));
+    t.deepEqual(
+      (await order()).filter((n) => n > 0),
+      [20],
+    );
+  });
+
+  test(title('they keep their order through a switch of the version that replaces one schema'), async (t) => {
+    const one = defineMember({ ...parts, schemas: { note: schema(() => false) } });
+    const schemas = { note: schema(() => false) };
+    const two = defineMember({ ...parts, schemas, version: 2, previous: one, migrate: (lines) => lines });
+    const first = await started('leader', {}, one);
+    const { clock, cluster } = first;
+    const last = ['a', 'b', 'c'].find((id) => id !== first.leader && id !== first.follower) as string;
+    for (const id of [first.follower, first.leader]) await cluster.restart(id, two);
+    await cluster.stop(last);
+    await clock.run(cluster.node(first.leader).append(note('y', 0, 0, 'memo')));
+    const leader = cluster.node(first.leader).leader as string;
+    const id = place === 'leader' ? leader : [first.leader, first.follower].find((each) => each !== leader);
+    const caller = (place === 'client' ? await cluster.connect(two) : cluster.node(id as string)) as unknown as Caller;
+    await cluster.start(last, two);
+    const all: Promise<unknown>[] = [];
+    for (const n of upTo(500)) {
+      all.push(caller.append(note('x', n, 0, n % 2 === 0 ? 'note' : 'memo')));
+      await clock.pass(n < 50 ? 1 : 3);
+    }
+    await clock.run(Promise.all(all));
+    t.like(await clock.run(Object(cluster.node(leader)).memberVersion.status()), { inForce: 2 });
+    t.deepEqual(await clock.run(caller.query('of', 'x')), upTo(500));
+  });
+}
+
+test('H123: an append that waits for a reload keeps its place before those that the old member handles', async (t) => {
+  const state = { create: () => journal({}, ['note']), thaw: (lines: never) => journal(lines, ['note']) };
+  const cluster = await new MemberCluster(['a']).startAll(defineMember({ ...parts, state }));
+  const client = (await cluster.connect(member)) as unknown as Caller;
+  const all = Promise.all(upTo(6).map((n) => client.append(note('x', n, 0, n === 1 ? 'memo' : 'note'))));
+  await cluster.clock.pass(1_200);
+  await cluster.restart('a', member);
+  await cluster.clock.run(all);
+  t.deepEqual(await cluster.clock.run(client.query('of', 'x')), upTo(6));
+});
+
+test('H123: the order holds without delegation, and another process or a lock need not wait for it', async (t) => {
+  const { caller, clock, cluster, follower, leader, network, order, stream } = await started('leader', {
+    features: { delegation: false },
+  });
+  network.setAll({ delayMs: 2, jitterMs: 6, loss: 0.05 });
+  const bids = upTo(8).map(async (n) => {
+    await new Promise<void>((resolve) => clock.view().after(n * 150, resolve));
+    await cluster.node(follower).append(note('y', n));
+  });
+  t.deepEqual((await clock.run(Promise.all([stream(300, 4), ...bids])))[0], []);
+  t.deepEqual(await order(), upTo(300));
+
+  network.setAll({ delayMs: 20, jitterMs: 0, loss: 0 });
+  const client = (await cluster.connect(member)) as unknown as Caller;
+  const large = upTo(12).map((n) => caller.append(note('z', n, 300_000)));
+  const lock = await clock.run(cluster.node(leader).locks.take('quick'));
+  const other = await clock.run(client.append(note('client', 0, 10_000)));
+  const { round } = (await clock.run(Promise.all(large))).at(-1) as { round: number };
+  t.true(other.round < round, 'the last large entry comes after the lock and the client');
+  await clock.run(lock.release());
+});
+
+test('H123: a member that reads no order gets no ticket that names one', async (t) => {
+  const named = new Set<boolean>();
+  const watch = defineDecoration()({
+    name: 'watch',
+    install({ aroundRoute }) {
+      aroundRoute((next) => ({
+        begin(append, listener) {
+          if (append.value?.type === 'note') named.add(append.entry.bytes[0] === 2);
+          return next.begin(append, listener);
+        },
+      }));
+      return {};
+    },
+  });
+  const state = { create: () => journal(), thaw: journal };
+  for (const formatVersionMax of [8, 9]) {
+    const clock = new TestClock();
+    const network = memoryNetwork({ clock: clock.view(), random: seeded(1) });
+    const order = defineDecoration()({ name: 'order', install: ({ keepOrder }) => void keepOrder() ?? {} });
+    const nodes = await Promise.all(
+      ['a', 'b', 'c'].map((id, at) => {
+        const common = { id, members: ['a', 'b', 'c'], state, clock: clock.view(), random: seeded(at + 1) };
+        const options = { ...common, transport: network.transport(id), ...(id === 'c' && { formatVersionMax }) };
+        return createNode(options).with(order).with(watch).start();
+      }),
+    );
+    // The first calls come before the members have heard of each other.
+    await clock.run(Promise.all(upTo(50).map((n) => nodes[0]?.append(note('x', n)))));
+    t.is(named.has(true), formatVersionMax === 9);
+    await clock.run(Promise.all(nodes.map((node) => node.stop())));
+  }
+});
+
+test('H123: a node of createNode keeps small entries behind a large one, and they share its failure', async (t) => {
+  const clock = new TestClock();
+  const network = memoryNetwork({ clock: clock.view(), random: seeded(1) });
+  const state = { create: () => journal(), thaw: journal };
+  const start = (id: string, at: number) =>
+    createNode({
+      id,
+      members: ['a', 'b'],
+      state,
+      clock: clock.view(),
+      random: seeded(at + 1),
+      transport: network.transport(id),
+    }).start();
+  const [node] = (await Promise.all(['a', 'b'].map(start))) as [Awaited<ReturnType<typeof start>>];
+  const commits = await clock.run(Promise.all(sizes.map((bytes, n) => node.append(note('x', n, bytes)))));
+  await clock.run((commits.at(-1) as (typeof commits)[0]).applied());
+  t.deepEqual(await node.read((found) => found.freeze().x, { consistency: 'stale' }), upTo(sizes.length));
+  network.cut('b');
+  const patient = node.append(note('y', 0, 300_000)).catch(() => 'failed');
+  const error = await t.throwsAsync(clock.run(node.append(note('y', 1), { retry: never })));
+  t.like(error, { code: 'PAXAKOS_NO_QUORUM', effect: 'none' });
+  network.heal();
+  t.not(await clock.run(patient), 'failed');
+});
