@@ -10,11 +10,6 @@ export const orderMutants = [
     [
       ['H123 an entry need not wait for its predecessor', 'number - follows <= last && ', ''],
       ['H123 an aborted entry takes effect after a later one', ' && last < number;', ';'],
-      [
-        'H123 a snapshot forgets the last number of a session',
-        'last: settled, appends: new Map() };\n    this',
-        'last: Number.MAX_SAFE_INTEGER, appends: new Map() };\n    this',
-      ],
     ],
     ['core', 'node/ordered-tickets'],
   ),

@@ -3,7 +3,7 @@ import { mutantsOf } from './mutants-of.mjs';
 
 export const sessionMutants = [
   ...mutantsOf('packages/core/src/node/apply/session-table.ts', [
-    ['H51 a session admits a ticket that has already taken effect', ' && !record.appends.has(number)', ''],
+    ['H51 a session admits a ticket that has already taken effect', ' && !record.appends.find(number)', ''],
     ['H51 a session admits an acknowledged ticket', 'since && number > record.settled', 'since'],
     ['H52 an expired session is treated as new', 'since >= this.#sinceMin && ', ''],
     [
@@ -18,7 +18,7 @@ export const sessionMutants = [
   ...mutantsOf('packages/core/src/node/append/local-route.ts', [
     [
       'H51 a repeated append of a session reports the round of its copy',
-      'outcome instanceof SkippedEntry ? outcome.first : commit',
+      'result instanceof SkippedEntry ? result.first : commit',
       'commit',
     ],
   ]),

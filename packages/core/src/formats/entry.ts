@@ -1,3 +1,4 @@
+import type { ByteReader } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import { writeTicket } from '../bytes/ticket.ts';
 import { decodeUtf8, encodeUtf8, putUtf8 } from '../bytes/utf8.ts';
@@ -126,6 +127,13 @@ export function payloadOf(entry: Entry): Uint8Array {
 /** Returns the session ticket as a view of the entry's bytes; `undefined` if the entry has none. */
 export function ticketBytesOf({ bytes }: Entry): Uint8Array | undefined {
   return bytes[1] === ticketedCode ? bytes.subarray(typeEnd(bytes) + 1, payloadStart(bytes)) : undefined;
+}
+
+/** Opens `reader` on the session ticket, which is faster than a view. Returns false if the entry has none. */
+export function openTicket({ bytes }: Entry, reader: ByteReader): boolean {
+  if (bytes[1] !== ticketedCode) return false;
+  reader.open(bytes, typeEnd(bytes) + 1, payloadStart(bytes));
+  return true;
 }
 
 function payloadStart(bytes: Uint8Array): number {

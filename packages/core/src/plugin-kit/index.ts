@@ -29,7 +29,7 @@ export {
 export { forwardedEntry } from './forwarded-entry.ts';
 export { isSmallValue } from './is-small-value.ts';
 export { isInLine, KeptPlace, outsideLine } from './kept-place.ts';
-export { OutcomeSlot } from './outcome-slot.ts';
+export { OutcomeSlot, type OutcomeWatcher } from './outcome-slot.ts';
 export { QueueClock } from './queue-clock.ts';
 export { randomId } from './random-id.ts';
 export { type GroupRoute, ReceiverGroups, type ReceiverGroupsParts } from './receiver-groups.ts';

@@ -1,5 +1,10 @@
 import type { Commit, RoundNum } from '../contracts/index.ts';
 
+/** Gets the outcome of a slot, or its error. */
+export interface OutcomeWatcher {
+  onSettled(slot: OutcomeSlot, isFilled: boolean, result: unknown): void;
+}
+
 /**
  * The commit of an entry whose outcome is not known yet. The first call to `fill` or `fail` settles all promises that `applied`
  * returns. If `applied` is never called, an error causes no unhandled rejection.
@@ -9,6 +14,7 @@ export class OutcomeSlot implements Commit<unknown> {
   #state: 'open' | 'filled' | 'failed' = 'open';
   /** The outcome or the error. */
   #result: unknown;
+  #watcher: OutcomeWatcher | undefined;
   #waiting: ((outcome: unknown) => void)[] | undefined;
 
   constructor(round: RoundNum) {
@@ -34,10 +40,19 @@ export class OutcomeSlot implements Commit<unknown> {
     });
   }
 
+  /** Tells one watcher as soon as the slot is settled, which may be at once. This spares the two promises of `applied().then()`. */
+  watch(watcher: OutcomeWatcher): void {
+    if (this.#state === 'open') this.#watcher = watcher;
+    else watcher.onSettled(this, this.#state === 'filled', this.#result);
+  }
+
   #settle(state: 'filled' | 'failed', result: unknown): void {
     if (this.#state !== 'open') return;
     this.#state = state;
     this.#result = result;
+    const watcher = this.#watcher;
+    this.#watcher = undefined;
+    watcher?.onSettled(this, state === 'filled', result);
     if (this.#waiting === undefined) return;
     for (const resolve of this.#waiting) resolve(state === 'filled' ? result : this.applied());
     this.#waiting = undefined;

@@ -6,7 +6,6 @@ import type {
   AttemptListener,
   CancelError,
   Clock,
-  Commit,
   Entry,
   RoundNum,
   RoundRange,
@@ -14,6 +13,7 @@ import type {
   RoutedAppend,
 } from '../../contracts/index.ts';
 import { isPaxakosError, OutOfTurnError, SessionExpiredError } from '../../contracts/index.ts';
+import { type OutcomeSlot, type OutcomeWatcher, realTime } from '../../plugin-kit/index.ts';
 import {
   type AppendRequest,
   type AttemptFailure,
@@ -35,7 +35,7 @@ export interface LocalRouteParts {
   /** Returns an error if an entry of this type must not be proposed yet. */
   refusalOf(type: string | undefined): AppendError | undefined;
   errorOf(failure: AttemptFailure): AppendError;
-  commitOf(round: RoundNum): Commit<unknown>;
+  commitOf(round: RoundNum): OutcomeSlot;
 }
 
 /** The route to this node's own replica. The attempts of one turn reach it together, so their entries become one run. */
@@ -101,7 +101,7 @@ function withoutStack(create: () => AppendError): AppendError {
 }
 
 /** One attempt. Once its entry has a round, it stays there until the committed entry of that round is known. */
-class LocalAttempt implements Attempt, AppendRequest {
+class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
   readonly key: number;
   readonly entry: Entry;
   readonly rounds: RoundRange | undefined;
@@ -156,26 +156,28 @@ class LocalAttempt implements Attempt, AppendRequest {
       this.#cancelResume = parts.clock.after(delayMs, () => parts.feed({ type: 'retry', key: this.key }));
   }
 
-  #committed(commit: Commit<unknown>): void {
+  #committed(commit: OutcomeSlot): void {
     this.#end();
     if (!this.#hasTicket) return this.#listener.onCommit(commit);
     // Until the entry is applied, the node cannot know whether an earlier round holds the same ticket.
     this.#phase = 'applying';
     this.#round = commit.round;
-    commit.applied().then(
-      (outcome) => {
-        if (outcome === outOfTurn) return this.#fail(withoutStack(() => new OutOfTurnError('none')));
-        const first = outcome instanceof SkippedEntry ? outcome.first : commit;
-        if (first === undefined) return this.#fail(new SessionExpiredError());
-        if (this.#end()) this.#listener.onCommit(first);
-      },
-      (error: unknown) => {
-        // If the state has failed at this very entry, no ticket has skipped it. As without a ticket, only `applied()` rejects.
-        const isOfEntry = isPaxakosError(error) && Reflect.get(error, 'round') === commit.round;
-        if (!isOfEntry || !this.#isOwn) this.#fail(error);
-        else if (this.#end()) this.#listener.onCommit(commit);
-      },
-    );
+    commit.watch(this);
+  }
+
+  onSettled(commit: OutcomeSlot, isFilled: boolean, result: unknown): void {
+    const first = result instanceof SkippedEntry ? result.first : commit;
+    // If the state has failed at this very entry, no ticket has skipped it. As without a ticket, only `applied()` rejects.
+    const isOfEntry = !isFilled && this.#isOwn && isPaxakosError(result) && Reflect.get(result, 'round') === commit.round;
+    if (first !== undefined && (isFilled || isOfEntry)) {
+      if (this.#end()) this.#listener.onCommit(first);
+      return;
+    }
+    // A failure asks the retry policy, which must not run in the middle of a slice of entries.
+    realTime.queueMicrotask(() => {
+      if (!isFilled) this.#fail(result);
+      else this.#fail(result === outOfTurn ? withoutStack(() => new OutOfTurnError('none')) : new SessionExpiredError());
+    });
   }
 
   cancel(errorOf: CancelError): void {

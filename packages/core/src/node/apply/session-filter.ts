@@ -1,6 +1,6 @@
 import type { Codec, Commit, Entry, RoundNum, SessionTicket } from '../../contracts/index.ts';
 import { DisorientedError, InvalidError } from '../../contracts/index.ts';
-import { ticketBytesOf } from '../../formats/entry.ts';
+import { openTicket } from '../../formats/entry.ts';
 import { ByteReader, encodeWithin, MalformedError, OutcomeSlot, readTicket } from '../../plugin-kit/index.ts';
 import { unshared } from '../../values/json-codec.ts';
 import { outcomeBytesMax, SessionTable } from './session-table.ts';
@@ -34,10 +34,8 @@ export class SessionFilter {
 
   /** Returns the ticket of an entry that takes effect in this round, or `undefined` if the entry has none. Changes nothing. */
   check(entry: Entry, round: RoundNum): SessionTicket | SkippedEntry | undefined {
-    const bytes = ticketBytesOf(entry);
-    if (bytes === undefined) return undefined;
+    if (!openTicket(entry, this.#reader)) return undefined;
     try {
-      this.#reader.open(bytes);
       const ticket = readTicket(this.#reader);
       if (!this.table.admits(ticket, round)) return new SkippedEntry(this.commitOf(ticket));
       return this.table.isInTurn(ticket) ? ticket : outOfTurn;

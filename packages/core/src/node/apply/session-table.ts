@@ -1,6 +1,7 @@
 import type { RoundNum, SessionTicket } from '../../contracts/index.ts';
 import { SnapshotError } from '../../contracts/index.ts';
 import { ByteReader, ByteWriter, MalformedError, unknownVersionText } from '../../plugin-kit/index.ts';
+import { type AppliedAppend, SessionAppends } from './session-appends.ts';
 
 /** The version of the table's encoding, and of the limits below. */
 const tableVersion = 1;
@@ -15,25 +16,12 @@ const appendsMax = 131_072;
  */
 export const outcomeBytesMax: number = 16 * 1_024 * 1_024;
 
-/** An append that has taken effect. */
-export interface AppliedAppend {
-  readonly number: number;
-  readonly round: RoundNum;
-  /** The encoded outcome; `undefined` if it is not kept. */
-  outcome: Uint8Array | undefined;
-}
-
 interface SessionRecord {
+  readonly id: string;
   readonly since: RoundNum;
   /** No append up to this number takes effect any more. */
   settled: number;
-  /** The greatest number that has taken effect. A snapshot need not store it, because it is settled or among `appends`. */
-  last: number;
-  /** The appends by number, in log order. */
-  readonly appends: Map<number, AppliedAppend>;
-  /** The first of `appends`, and the iterator behind it. A new iterator would pass all deleted entries again. */
-  oldest?: AppliedAppend | undefined;
-  later?: Iterator<AppliedAppend>;
+  readonly appends: SessionAppends;
 }
 
 /**
@@ -73,15 +61,19 @@ export class SessionTable {
 
   /** Returns the append that has taken effect under this ticket; `undefined` if the table knows of no such append. */
   find({ session, since, number }: SessionTicket): AppliedAppend | undefined {
-    const record = this.#sessions.get(session);
-    return record?.since === since ? record.appends.get(number) : undefined;
+    const record = this.#recordOf(session);
+    return record?.since === since ? record.appends.find(number) : undefined;
+  }
+
+  #recordOf(session: string): SessionRecord | undefined {
+    return this.#newest?.id === session ? this.#newest : this.#sessions.get(session);
   }
 
   /** Returns true if this ticket is unused, and has not expired by this round. */
   admits({ session, since, number }: SessionTicket, round: RoundNum): boolean {
-    const record = this.#sessions.get(session);
+    const record = this.#recordOf(session);
     // An id can occur twice if two processes have the same random numbers. The second session then counts as expired.
-    if (record !== undefined) return record.since === since && number > record.settled && !record.appends.has(number);
+    if (record !== undefined) return record.since === since && number > record.settled && !record.appends.find(number);
     // If a session could begin in the future, its expiry would keep all new sessions out until then.
     return since >= this.#sinceMin && since < round;
   }
@@ -89,13 +81,13 @@ export class SessionTable {
   /** Returns true if the predecessor that a ticket names can no longer take effect, and no successor has (H123). */
   isInTurn({ session, number, follows }: SessionTicket): boolean {
     if (follows === undefined) return true;
-    const last = this.#sessions.get(session)?.last ?? 0;
+    const last = this.#recordOf(session)?.appends.last ?? 0;
     return number - follows <= last && last < number;
   }
 
   /** Records an append that `admits` and `isInTurn` have allowed. */
   add({ session, since, number, settled }: SessionTicket, round: RoundNum, outcome: Uint8Array | undefined): void {
-    const record = this.#sessions.get(session) ?? { since, settled, last: settled, appends: new Map() };
+    const record = this.#recordOf(session) ?? { id: session, since, settled, appends: new SessionAppends(settled) };
     if (record !== this.#newest) {
       this.#sessions.delete(session);
       this.#sessions.set(session, record);
@@ -107,8 +99,7 @@ export class SessionTable {
   }
 
   #keep(record: SessionRecord, append: AppliedAppend): void {
-    record.appends.set(append.number, append);
-    record.last = Math.max(record.last, append.number);
+    record.appends.add(append);
     this.#appends += 1;
     if (append.outcome === undefined) return;
     this.#withOutcome.add(append);
@@ -124,15 +115,12 @@ export class SessionTable {
   /** Forgets the oldest appends of a session while they are acknowledged, or while the session has too many. */
   #settle(record: SessionRecord, settled: number): void {
     record.settled = Math.max(record.settled, settled);
-    record.later ??= record.appends.values();
     while (record.appends.size > 0) {
-      record.oldest ??= record.later.next().value as AppliedAppend;
-      const { oldest } = record;
+      const oldest = record.appends.oldest as AppliedAppend;
       if (oldest.number > record.settled && record.appends.size <= appendsOfSessionMax) break;
       // A forgotten append must count as settled, because a late copy of it would otherwise take effect again.
       record.settled = Math.max(record.settled, oldest.number);
-      record.appends.delete(oldest.number);
-      record.oldest = undefined;
+      record.appends.removeOldest();
       this.#appends -= 1;
       this.#release(oldest);
     }
@@ -143,9 +131,10 @@ export class SessionTable {
     for (const [session, { since, appends }] of this.#sessions) {
       if (this.#sessions.size <= sessionsMax && this.#appends <= appendsMax) break;
       this.#sessions.delete(session);
+      if (this.#newest?.id === session) this.#newest = undefined;
       this.#sinceMin = Math.max(this.#sinceMin, since + 1);
       this.#appends -= appends.size;
-      for (const append of appends.values()) this.#release(append);
+      for (const append of appends.all) this.#release(append);
     }
   }
 
@@ -157,7 +146,7 @@ export class SessionTable {
   freeze(): Iterable<Uint8Array> {
     const sinceMin = this.#sinceMin;
     const sessions = Array.from(this.#sessions, ([session, { since, settled, appends }]) => {
-      return { session, since, settled, appends: [...appends.values()] };
+      return { session, since, settled, appends: appends.all };
     });
     return {
       *[Symbol.iterator]() {
@@ -176,7 +165,7 @@ export class SessionTable {
     const session = reader.longId();
     this.#sinceMin = reader.varint();
     const [since, settled] = [reader.varint(), reader.varint()];
-    const record = { since, settled, last: settled, appends: new Map() };
+    const record = { id: session, since, settled, appends: new SessionAppends(settled) };
     this.#sessions.set(session, record);
     while (reader.remaining > 0) {
       const [number, round] = [reader.varint(), reader.round()];

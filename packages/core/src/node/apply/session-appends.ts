@@ -1,0 +1,56 @@
+import type { RoundNum } from '../../contracts/index.ts';
+import { Fifo } from '../../protocol/collections/fifo.ts';
+
+/** An append that has taken effect. */
+export interface AppliedAppend {
+  readonly number: number;
+  readonly round: RoundNum;
+  /** The encoded outcome; `undefined` if it is not kept. */
+  outcome: Uint8Array | undefined;
+}
+
+/** The appends that one session remembers, in log order. Those that come in the order of their numbers need no index. */
+export class SessionAppends {
+  /** The greatest number that has taken effect. A snapshot need not store it, because it is settled or remembered. */
+  last: number;
+  readonly #inOrder = new Fifo<AppliedAppend>();
+  #byNumber: Map<number, AppliedAppend> | undefined;
+  /** The index ends after this many removals, so a new one costs no more than they have. */
+  #indexedFor = 0;
+
+  constructor(settled: number) {
+    this.last = settled;
+  }
+
+  get size(): number {
+    return this.#inOrder.size;
+  }
+
+  get oldest(): AppliedAppend | undefined {
+    return this.#inOrder.first;
+  }
+
+  get all(): readonly AppliedAppend[] {
+    return this.#inOrder.items;
+  }
+
+  find(number: number): AppliedAppend | undefined {
+    if (number > this.last) return undefined;
+    this.#byNumber ??= new Map(this.all.map((append) => [append.number, append]));
+    this.#indexedFor = this.size;
+    return this.#byNumber.get(number);
+  }
+
+  add(append: AppliedAppend): void {
+    this.#inOrder.push(append);
+    this.#byNumber?.set(append.number, append);
+    this.last = Math.max(this.last, append.number);
+  }
+
+  removeOldest(): void {
+    this.#byNumber?.delete((this.oldest as AppliedAppend).number);
+    this.#inOrder.shift();
+    if (this.#indexedFor > 0) this.#indexedFor -= 1;
+    else this.#byNumber = undefined;
+  }
+}
