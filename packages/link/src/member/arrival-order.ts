@@ -4,6 +4,13 @@
  */
 export class ArrivalOrder {
   readonly #waiting = new Set<{ goOn: (() => void) | undefined }>();
+  #retryAt = Number.NEGATIVE_INFINITY;
+
+  /** Returns the pause before the next attempt of an append. With pauses of their own, the appends would overtake one another. */
+  sharedPause(now: number, wantedMs: number): number {
+    if (now >= this.#retryAt) this.#retryAt = now + wantedMs;
+    return this.#retryAt - now;
+  }
 
   /** Settles as `checking` does, but not before all earlier checks have settled. */
   keep<Result>(checking: Promise<Result>): Promise<Result> {

@@ -36,11 +36,11 @@ export async function attemptFor(
     // If a stalled attempt ended, the next one would add a second copy to a cluster that is slow already.
     // Without a majority, each attempt fails, and the client would send its entry again for each of them.
     isOutage ||= context.error.code === 'PAXAKOS_NO_QUORUM' || host.node.status === 'cutOff';
-    const delayMs = context.isStalled || isOutage ? retryDefault(context) : undefined;
-    isRetryable = delayMs === undefined && context.error.isRetryable;
-    return delayMs;
+    const delayMs = !isAttempt || context.isStalled || isOutage ? retryDefault(context) : undefined;
+    isRetryable = isAttempt === true && delayMs === undefined && context.error.isRetryable;
+    return delayMs === undefined ? undefined : order.sharedPause(host.clock.now(), delayMs);
   };
-  const options = { session: ticket, signal: caller.signal, ...(isAttempt && { retry: once }) };
+  const options = { session: ticket, signal: caller.signal, retry: once };
   let commit: Commit<unknown>;
   try {
     commit = await (content.isIn(entry)

@@ -2,8 +2,8 @@ import type { AppendError, Random, RoundNum, SessionTicket } from '../../contrac
 import { isPaxakosError, OverloadedError } from '../../contracts/index.ts';
 import { AppendLine, type KeptPlace, type LinePlace, randomId } from '../../plugin-kit/index.ts';
 
-/** A ticket expires if 16,384 later ones take effect before it is acknowledged. A renewal cannot overtake the bytes that are under way. */
-const ticketedWindow = { appendsMax: 8_192, bytesMax: 4 * 1_024 * 1_024 };
+/** A ticket expires if 16,384 later ones take effect before it is acknowledged. A renewal cannot overtake what is under way (H113). */
+const ticketedWindow = { appendsMax: 8_000, bytesMax: 4 * 1_024 * 1_024 };
 const endlessWindow = { appendsMax: Number.POSITIVE_INFINITY, bytesMax: Number.POSITIVE_INFINITY };
 /** The estimated memory that a waiting append takes in addition to its entry, in bytes. */
 const overheadBytes = 1_024;
