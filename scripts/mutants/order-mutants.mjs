@@ -51,6 +51,11 @@ export const orderMutants = [
     [
       ['H123 a repeated append loses its place', 'isInLine(given) ? { ...given, [placeKey]: this } : given', 'given'],
       [
+        'H123 a kept place gets a turn after its success',
+        'if (hasSucceeded) this.#kept?.line.finish(this.#kept.place);',
+        'if (hasSucceeded) void 0;',
+      ],
+      [
         'H113 a lock waits behind the entries of its process',
         "isInLine(options) ? ({ ...options, [placeKey]: 'none' } as AppendOptions) : options",
         'options',

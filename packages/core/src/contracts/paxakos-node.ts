@@ -91,7 +91,8 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    * the entry is then on the disks of that majority.
    *
    * If two appends of this node both take effect, the earlier call comes first, unless one has the option `session` or `round`. That holds
-   * through any fault on a node of `startNode`, and with `delegation`. On other nodes, a fault can reorder appends that overlap.
+   * through any fault on a node of `startNode`, and with `delegation`. There, an append also waits until the leader has applied its
+   * entry. On other nodes, a fault can reorder appends that overlap.
    *
    * @throws `AppendError` if the append fails. `code` is the reason, and `effect` says whether the entry may still be committed.
    * @throws `UnknownEntryError` (`PAXAKOS_UNKNOWN_ENTRY`) if this node's code does not handle the type of the entry, and `OutdatedError`

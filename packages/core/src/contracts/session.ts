@@ -46,7 +46,7 @@ export class SessionExpiredError extends AppendError {
 
 /**
  * The members have skipped an entry, because its ticket `follows` an append that had not taken effect. `append` then sends the entry again,
- * so only routes see this error. Code: `PAXAKOS_OUT_OF_TURN`.
+ * so only routes and the owners of other tickets see this error. Code: `PAXAKOS_OUT_OF_TURN`.
  */
 export class OutOfTurnError extends AppendError {
   constructor(effect: AppendEffect) {

@@ -26,6 +26,9 @@ export interface LinePlace {
   next: LinePlace | undefined;
 }
 
+/** What all tickets of a session have in common. */
+export type SessionName = Pick<SessionTicket, 'session' | 'since' | 'keepsOutcome'>;
+
 /** How far the attempts may run ahead of the first open append, in appends and in bytes. */
 export interface LineWindow {
   readonly appendsMax: number;
@@ -108,6 +111,15 @@ export class AppendLine {
     this.#successes = 0;
   }
 
+  /** Records the success of an append that keeps its place. An earlier attempt may have succeeded while it was waiting for the next one. */
+  finish(place: LinePlace): void {
+    if (place.state === 'over') return;
+    this.#enterState(place, 'sent');
+    if (this.#due !== place) return;
+    this.#due = place.next;
+    this.#advance();
+  }
+
   leave(place: LinePlace, hasSucceeded: boolean): void {
     if (place.state === 'over') return;
     const { next, previous } = place;
@@ -134,13 +146,21 @@ export class AppendLine {
     return true;
   }
 
-  /** Returns the ticket for an attempt now. Without a place, it is that of the next append to enter. */
-  ticketOf(
-    { session, since, keepsOutcome }: Pick<SessionTicket, 'session' | 'since' | 'keepsOutcome'>,
-    place?: LinePlace,
+  /** Returns the ticket for an attempt now. */
+  ticketOf(session: SessionName, { number, previous }: LinePlace): SessionTicket {
+    return this.#ticket(session, number, previous);
+  }
+
+  /** Returns the ticket of the next append to enter, if that gets its turn at once. */
+  nextTicket(session: SessionName): SessionTicket {
+    return this.#ticket(session, this.#number + 1, this.#last);
+  }
+
+  #ticket(
+    { session, since, keepsOutcome }: SessionName,
+    number: number,
+    previous: LinePlace | undefined,
   ): SessionTicket {
-    const number = place === undefined ? this.#number + 1 : place.number;
-    const previous = place === undefined ? this.#last : place.previous;
     // This also keeps an append that has failed from taking effect after a later one.
     const settled = (this.#first?.number ?? number) - 1;
     if (previous === undefined) return { session, since, number, settled, keepsOutcome };

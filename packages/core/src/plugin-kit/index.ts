@@ -11,7 +11,14 @@ export { majorityOf } from '../contracts/majority.ts';
 export { type FakeClock, type FakeTime, fakeTime } from '../platform/fake-time.ts';
 export { type RealTime, realTime, realTimers } from '../platform/real-time.ts';
 export { Fifo } from '../protocol/collections/fifo.ts';
-export { AppendLine, type LineCaller, type LinePlace, type LineWindow, withEffect } from './append-line.ts';
+export {
+  AppendLine,
+  type LineCaller,
+  type LinePlace,
+  type LineWindow,
+  type SessionName,
+  withEffect,
+} from './append-line.ts';
 export { type BackoffOptions, backoff, indefinitely, never } from './backoff.ts';
 export { checkNames } from './check-names.ts';
 export { checkedInteger, checkedMs, checkedMsSetting, longMsMax } from './checked-ms.ts';

@@ -44,7 +44,8 @@ export class KeptPlace {
   /** Records the result of one repetition. */
   onResult(hasSucceeded: boolean): void {
     this.#hasSucceeded = hasSucceeded;
-    if (!hasSucceeded) this.#kept?.line.interrupt(this.#kept.place, false);
+    if (hasSucceeded) this.#kept?.line.finish(this.#kept.place);
+    else this.#kept?.line.interrupt(this.#kept.place, false);
   }
 
   /** See `AppendLine.renumber`. */

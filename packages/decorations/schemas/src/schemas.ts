@@ -1,12 +1,14 @@
 import {
+  AbortedError,
   type AnyLogEntry,
   type AppendFunction,
   type Decoration,
   defineDecoration,
   type Later,
   later,
+  ShutDownError,
 } from '@paxakos/core/contracts';
-import { isInLine } from '@paxakos/core/plugin-kit';
+import { isInLine, unlessAborted } from '@paxakos/core/plugin-kit';
 import { checkedSchemas, type EntrySchemas, type FieldsSchema, validated } from './entry-schemas.ts';
 
 /**
@@ -26,14 +28,18 @@ export function schemas<E extends AnyLogEntry = AnyLogEntry>(
   return defineDecoration()({
     name: 'schemas',
     needs: { clients: later() },
-    install({ aroundAppend }): object {
-      aroundAppend((next) => checking(checked, next), { mayWait: true });
+    install({ aroundAppend, signal }): object {
+      aroundAppend((next) => checking(checked, next, signal), { mayWait: true });
       return {};
     },
   });
 }
 
-function checking(checked: ReadonlyMap<unknown, FieldsSchema>, next: AppendFunction): AppendFunction {
+function checking(
+  checked: ReadonlyMap<unknown, FieldsSchema>,
+  next: AppendFunction,
+  stopped: AbortSignal,
+): AppendFunction {
   /** Settles when the last entry that had to wait for an asynchronous schema has been passed on. */
   let last: Promise<unknown> | undefined;
   return (entry, options) => {
@@ -43,12 +49,12 @@ function checking(checked: ReadonlyMap<unknown, FieldsSchema>, next: AppendFunct
     const result = schema === undefined ? entry : validated(schema, entry);
     if (last === undefined && !(result instanceof Promise)) return next(result, options);
     const turn = Promise.allSettled([last, result]).then(() => result);
-    const commit = turn.then((valid) => next(valid, options));
-    const passed = turn
-      .catch(() => {})
-      .then(() => {
-        if (last === passed) last = undefined;
-      });
+    const running = unlessAborted(turn, stopped, () => new ShutDownError('none'));
+    const ready = unlessAborted(running, options.signal, (reason) => new AbortedError('none', reason));
+    const commit = ready.then((valid) => next(valid, options));
+    const passed = Promise.allSettled([turn, running, ready]).then(() => {
+      if (last === passed) last = undefined;
+    });
     last = passed;
     return commit;
   };

@@ -50,3 +50,22 @@ test('schemas: a type without a schema passes, and a value that is no schema is 
   await cluster.stopAll();
   t.throws(() => schemas({ add: true as never }), { message: /^schemas\.add is true: pass a Standard Schema/ });
 });
+
+test('H123 schemas: an entry without a schema waits for an earlier check, until its signal or the stop', async (t) => {
+  const cluster = await started({
+    setting: { '~standard': { version: 1, validate: () => new Promise(() => {}) } },
+  } as never);
+  const node = cluster.node('a');
+  const codeOf = (call: Promise<unknown>): Promise<unknown> => call.then(undefined, ({ code }) => code);
+  const leaving = new AbortController();
+  const hanging = codeOf(node.append({ id: '1', type: 'setting', value: 1 }));
+  const [aborted, patient] = [{ signal: leaving.signal }, {}].map((options, at) =>
+    codeOf(node.append(entry(`${at + 2}`, { value: 1 }), options)),
+  );
+  await cluster.clock.pass(5_000);
+  leaving.abort();
+  t.is(await aborted, 'PAXAKOS_ABORTED');
+  t.deepEqual(applied(cluster), []);
+  await cluster.stopAll();
+  t.deepEqual([await hanging, await patient], ['PAXAKOS_SHUT_DOWN', 'PAXAKOS_SHUT_DOWN']);
+});

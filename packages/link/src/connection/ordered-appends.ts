@@ -16,14 +16,13 @@ import {
   type LinePlace,
   QueueClock,
   randomId,
+  type SessionName,
   ticketLimits,
   whenAborted,
   withEffect,
 } from '@paxakos/core/plugin-kit';
 
 const { idleMsMax, openMax, overloaded, waitingMax, waitMsMax } = ticketLimits;
-
-type SessionName = Pick<SessionTicket, 'session' | 'since' | 'keepsOutcome'>;
 
 /** One append, from its call to its result. */
 export interface OrderedAppend<Result> {

@@ -165,6 +165,19 @@ for (const place of places) {
   });
 }
 
+test('H123: an append that takes effect while it waits for its next turn is not sent again', async (t) => {
+  // The layer of a version keeps the place of an append beyond its call.
+  const one = defineMember({ ...parts, version: 2 });
+  const { caller, clock, follower, network, order, stream } = await started('follower', {}, one);
+  network.setAll({ delayMs: 10 });
+  await clock.run(caller.append(note('y', 0)));
+  clock.view().after(15, () => network.cut(follower));
+  clock.view().after(8_000, () => network.heal());
+  t.deepEqual(await clock.run(stream(6, 0)), []);
+  await clock.run(caller.append(note('x', 6)));
+  t.deepEqual(await order(), upTo(7));
+});
+
 test('H123: an append that waits for a reload keeps its place before those that the old member handles', async (t) => {
   const state = { create: () => journal({}, ['note']), thaw: (lines: never) => journal(lines, ['note']) };
   const cluster = await new MemberCluster(['a']).startAll(defineMember({ ...parts, state }));

@@ -181,7 +181,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
     if (this.#cancelPause !== undefined) this.#endPause();
     if (order.hasTickets) {
       const former = this.ticket as SessionTicket;
-      const ticket = order.ticketOf(this.#place, this.isInDoubt ? former : undefined);
+      const ticket = order.ticketOf(this.#place as LinePlace, this.isInDoubt ? former : undefined);
       if (!isSameTicket(ticket, former)) this.ticket = ticket;
     }
     this.#begin();
@@ -265,7 +265,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   }
 
   #share(error: AppendError): void {
-    if (this.#place !== undefined && this.leadership === 'acquire') this.#around.order.share(error, this.#place);
+    if (this.#place !== undefined) this.#around.order.share(error, this.#place, this.leadership === 'acquire');
   }
 
   /** Ends the call with an error. If the last attempt had no effect, an earlier one may still have one. */

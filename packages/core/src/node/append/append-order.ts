@@ -1,6 +1,6 @@
 import type { AppendError, Random, RoundNum, SessionTicket } from '../../contracts/index.ts';
 import { isPaxakosError, OverloadedError } from '../../contracts/index.ts';
-import { AppendLine, type KeptPlace, type LinePlace, randomId } from '../../plugin-kit/index.ts';
+import { AppendLine, type KeptPlace, type LinePlace, randomId, type SessionName } from '../../plugin-kit/index.ts';
 
 /** A ticket expires if 16,384 later ones take effect before it is acknowledged. A renewal cannot overtake what is under way (H113). */
 const ticketedWindow = { appendsMax: 8_000, bytesMax: 4 * 1_024 * 1_024 };
@@ -20,7 +20,7 @@ export class AppendOrder {
   line: AppendLine = new AppendLine(endlessWindow);
   hasTickets = false;
   readonly #parts: AppendOrderParts;
-  #session: Pick<SessionTicket, 'session' | 'since' | 'keepsOutcome'> | undefined;
+  #session: SessionName | undefined;
   #forwardedBytesMax: (() => number | undefined) | undefined;
 
   constructor(parts: AppendOrderParts) {
@@ -49,10 +49,18 @@ export class AppendOrder {
   }
 
   /** Returns the ticket for an attempt. `usedBy` is the ticket of a copy that may have taken effect: only its session can tell. */
-  ticketOf(place?: LinePlace, usedBy?: SessionTicket): SessionTicket {
+  ticketOf(place: LinePlace, usedBy: SessionTicket | undefined): SessionTicket {
+    return this.line.ticketOf(usedBy ?? this.#current, place);
+  }
+
+  nextTicket(): SessionTicket {
+    return this.line.nextTicket(this.#current);
+  }
+
+  get #current(): SessionName {
     // The outcomes need not be kept, because this node gets them by applying the entries.
     this.#session ??= { session: randomId(this.#parts.random), since: this.#parts.committed(), keepsOutcome: false };
-    return this.line.ticketOf(usedBy ?? this.#session, place);
+    return this.#session;
   }
 
   /** Ends the session of a ticket that has expired. The numbers go on, so the next session keeps the order. */
@@ -60,11 +68,11 @@ export class AppendOrder {
     if (this.#session?.session === session) this.#session = undefined;
   }
 
-  /** Lets the waiting appends share the failure of the first one, unless only its entry is the cause. */
-  share(error: AppendError, place: LinePlace): void {
-    const isOfEntry = isPaxakosError(error, 'PAXAKOS_NO_QUORUM')
+  /** Lets the waiting appends share the failure of the first one, unless only its entry or its options are the cause. */
+  share(error: AppendError, place: LinePlace, mayBid: boolean): void {
+    const isItsOwn = isPaxakosError(error, 'PAXAKOS_NO_QUORUM')
       ? error.rejections.length > 0
-      : error.code === 'PAXAKOS_UPGRADE' || !error.isRetryable;
-    if (place.previous === undefined && !isOfEntry) this.line.reportOutage(error);
+      : error.code === 'PAXAKOS_UPGRADE' || !error.isRetryable || (error.code === 'PAXAKOS_LOST' && !mayBid);
+    if (place.previous === undefined && !isItsOwn) this.line.reportOutage(error);
   }
 }

@@ -109,7 +109,7 @@ export class Appends implements CallSurroundings {
         const options = this.check(value, given);
         const keepsOrder = hasLine && isInLine(options);
         // Most appends get their turn at once, and need not be copied for their ticket.
-        const ticket = keepsOrder && this.order.hasTickets ? this.order.ticketOf() : options.session;
+        const ticket = keepsOrder && this.order.hasTickets ? this.order.nextTicket() : options.session;
         let entry: Entry;
         try {
           entry = this.#parts.codec.encode(value, ticket, payload);

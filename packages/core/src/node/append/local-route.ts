@@ -168,7 +168,8 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
   onSettled(commit: OutcomeSlot, isFilled: boolean, result: unknown): void {
     const first = result instanceof SkippedEntry ? result.first : commit;
     // If the state has failed at this very entry, no ticket has skipped it. As without a ticket, only `applied()` rejects.
-    const isOfEntry = !isFilled && this.#isOwn && isPaxakosError(result) && Reflect.get(result, 'round') === commit.round;
+    const isOfEntry =
+      !isFilled && this.#isOwn && isPaxakosError(result) && Reflect.get(result, 'round') === commit.round;
     if (first !== undefined && (isFilled || isOfEntry)) {
       if (this.#end()) this.#listener.onCommit(first);
       return;
@@ -176,7 +177,8 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
     // A failure asks the retry policy, which must not run in the middle of a slice of entries.
     realTime.queueMicrotask(() => {
       if (!isFilled) this.#fail(result);
-      else this.#fail(result === outOfTurn ? withoutStack(() => new OutOfTurnError('none')) : new SessionExpiredError());
+      else
+        this.#fail(result === outOfTurn ? withoutStack(() => new OutOfTurnError('none')) : new SessionExpiredError());
     });
   }
 
