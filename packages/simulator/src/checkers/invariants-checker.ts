@@ -10,8 +10,11 @@ import { type Harm, isCausedBy } from './is-caused-by.ts';
 /** The reason that the simulation itself passes when it ejects a state. */
 export const ejectedOnPurpose = 'the simulation ejects the state';
 
-/** The reason that a node reports if parts of a long message were lost. */
-const givenUp = 'an incomplete message was discarded';
+/** The reasons that a node reports if parts of a long message were lost, or if the sender of a large entry has ended during its transfer. */
+const givenUp: readonly string[] = [
+  'an incomplete message was discarded',
+  'a large block of a message did not arrive completely',
+];
 
 /** The reasons that a node reports if several processes run under one id. */
 const conflictReason =
@@ -74,7 +77,7 @@ export class InvariantsChecker implements Checker {
   }
 
   #isExpected(reason = ''): boolean {
-    if (reason === givenUp || (this.#conflicts.size > 0 && conflictReason.test(reason))) return true;
+    if (givenUp.includes(reason) || (this.#conflicts.size > 0 && conflictReason.test(reason))) return true;
     if (reason.includes('the format version is unknown')) return this.#hasOtherFormat;
     return this.#isIntruded && intruderReason.test(reason);
   }
