@@ -18,6 +18,7 @@ export { freshId } from './fresh-id.ts';
 export { inTime, livenessMs, until, withoutSlowness, withoutWaits } from './liveness.ts';
 export { noteEvents } from './note-events.ts';
 export { assertSoon, type OpenTransport, openTransport, reach } from './open-transport.ts';
+export { printed } from './printed.ts';
 export { type NodeLife, RunningCluster, type RunningClusterOptions } from './running-cluster.ts';
 export { seeded } from './seeded.ts';
 export { skipUnless } from './skip-unless.ts';

@@ -4,7 +4,7 @@ import { confirmMs } from '../cluster/catch-up-check.ts';
 import type { Call, Route } from '../http/route.ts';
 
 /**
- * A node with these problems stays ready. Their texts contain nothing but durations, limits, ids and rounds. Different states concern all members at
+ * A node with these problems stays ready. Their texts contain nothing but durations, limits, ids, rounds and names of decorations. Different states concern all members at
  * once, so a failed probe would end the service, and stall the restarts that repair them.
  */
 const warned: ReadonlySet<string> = new Set([
@@ -19,6 +19,7 @@ const warned: ReadonlySet<string> = new Set([
   'jobsFailed',
   'watchesFull',
   'migrationFailed',
+  'loopEnded',
 ]);
 const readyChecks = ['started', 'running', 'member', 'votes', 'caughtUp'] as const;
 

@@ -1,5 +1,5 @@
 import type { Clock, Codec, StateFactory } from '@paxakos/core/contracts';
-import { isSmallValue } from '@paxakos/core/plugin-kit';
+import { isSmallValue, isThenable, syncResult } from '@paxakos/core/plugin-kit';
 import type { OwnState } from '../state/combined-state.ts';
 import { isSameBytes } from '../state/same-bytes.ts';
 
@@ -48,8 +48,15 @@ export class MutationTrial {
     const { copy, before } = made;
     this.#budgetBytes -= Math.max(before.length, run(copy), trialBytesMin);
     this.#hasMutated = !isSameBytes(this.#encoded(copy), before);
-    if (this.#hasMutated && !this.#mayCopy) replace(this.#thawed(before));
+    if (this.#hasMutated && !this.#mayCopy) this.#restore(before, replace);
     return this.#hasMutated;
+  }
+
+  /** An asynchronous `thaw` is too late for the next entry, so the change then stays, as in a state that is too large for a trial. */
+  #restore(bytes: Uint8Array, replace: (restored: OwnState) => void): void {
+    const restored = this.#factory.thaw(this.#codec.decode(new Uint8Array(bytes)) as never);
+    if (isThenable(restored)) restored.then(undefined, () => {});
+    else replace(restored);
   }
 
   #copyOf(state: OwnState): { readonly copy: OwnState; readonly before: Uint8Array } | undefined {
@@ -66,7 +73,7 @@ export class MutationTrial {
   }
 
   #thawed(bytes: Uint8Array): OwnState {
-    return this.#factory.thaw(this.#codec.decode(new Uint8Array(bytes)) as never);
+    return syncResult('thaw', this.#factory.thaw(this.#codec.decode(new Uint8Array(bytes)) as never));
   }
 
   #encoded(state: OwnState): Uint8Array | undefined {

@@ -11,7 +11,7 @@ import {
   showText,
   UpgradeError,
 } from '@paxakos/core/contracts';
-import { isAppendError } from '@paxakos/core/plugin-kit';
+import { afterThaw, isAppendError } from '@paxakos/core/plugin-kit';
 import { coordinationRefusal, pluginMap } from '../maps/plugin-map.ts';
 import { inOrder } from '../shared/in-order.ts';
 import { CombinedState } from '../state/combined-state.ts';
@@ -52,14 +52,19 @@ export function typeGate(types: HandledTypes): TypeGate {
   const guarded = <S>(factory: StateFactory<S>): StateFactory<S> => ({
     ...factory,
     create: () => factory.create(),
-    thaw(frozen) {
-      const state = factory.thaw(frozen);
-      // The older `thaw` would drop what it does not know, and this member would go on with another state than the others.
-      const newer = usedTypesIn(state).find((type) => types?.includes(type) === false);
-      if (newer === undefined) return state;
-      const remedy = 'run the newer member definition, and never remove the handler of a type that was used';
-      throw new InvalidError('member', undefined, remedy, `lacks the type ${showText(newer)}, which the log has used`);
-    },
+    thaw: (frozen) =>
+      afterThaw(factory.thaw(frozen), (state) => {
+        // The older `thaw` would drop what it does not know, and this member would go on with another state than the others.
+        const newer = usedTypesIn(state).find((type) => types?.includes(type) === false);
+        if (newer === undefined) return state;
+        const remedy = 'run the newer member definition, and never remove the handler of a type that was used';
+        throw new InvalidError(
+          'member',
+          undefined,
+          remedy,
+          `lacks the type ${showText(newer)}, which the log has used`,
+        );
+      }),
   });
   return { below, above, guarded };
 }

@@ -6,6 +6,7 @@ import {
   type LogEntry,
   UnknownEntryError,
 } from '@paxakos/core/contracts';
+import { syncResult } from '@paxakos/core/plugin-kit';
 import { type FrozenLeases, LeaseTable } from '@paxakos/leaser';
 import { HandlerJobs } from './handler-jobs.ts';
 import { type FrozenMaps, known, MapTable } from './map-table.ts';
@@ -149,7 +150,7 @@ export class CombinedState {
         ? { 'paxakos/coordination': 1, leases, maps }
         : { 'paxakos/coordination': 2, leases, maps, raisedIn };
     if (!this.#isOwnUsed) return frozen;
-    const own = this.#own?.freeze();
+    const own = syncResult('freeze', this.#own?.freeze());
     return leases.last === 0 && maps.version === 0 && maps.format === 1 ? own : { ...frozen, own };
   }
 }

@@ -5,6 +5,7 @@ import {
   InvalidError,
   type StateFactory,
 } from '@paxakos/core/contracts';
+import { afterThaw, syncResult } from '@paxakos/core/plugin-kit';
 import { type LeaseEntry, type LeaseTable, leaseFormats } from '@paxakos/leaser';
 import { CombinedState, coordinationVersion, type FrozenCombination, type OwnState } from './combined-state.ts';
 import { type MapEntry, mapsVersion } from './map-entry.ts';
@@ -44,11 +45,11 @@ export function coordinated(own?: StateFactory<OwnState>): unknown {
   const factory: StateFactory<CombinedState> = {
     formats: { ...own?.formats, ...leaseFormats, coordination: coordinationVersion, maps: mapsVersion },
     ...(own?.versionOf && { versionOf: (state) => versionedIn(state)?.last?.version }),
-    create: () => new CombinedState(own?.create()),
+    create: () => new CombinedState(syncResult('create', own?.create())),
     thaw: (frozen) => {
       const parts = isCombination(frozen) ? frozen : { own: frozen };
-      if (!('own' in parts)) return new CombinedState(own?.create(), parts);
-      if (own !== undefined) return new CombinedState(own.thaw(parts.own), parts);
+      if (!('own' in parts)) return new CombinedState(syncResult('create', own?.create()), parts);
+      if (own !== undefined) return afterThaw(own.thaw(parts.own), (state) => new CombinedState(state, parts));
       throw new InvalidError('state', undefined, 'pass the factory of this state to coordinated()', 'has an own part');
     },
   };

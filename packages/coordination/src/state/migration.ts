@@ -1,4 +1,5 @@
 import type { Codec, StateFactory } from '@paxakos/core/contracts';
+import { syncResult } from '@paxakos/core/plugin-kit';
 import { digestOf } from './bytes-digest.ts';
 import type { OwnState } from './own-state.ts';
 import { isSameBytes } from './same-bytes.ts';
@@ -33,7 +34,12 @@ export function migrationOf(versions: readonly StateVersion[], codec: Codec): Mi
   const encoded = (value: unknown): Uint8Array => new Uint8Array(codec.encode(value));
   // These states are created first, because a program may keep the last one that its factory has returned.
   const initial = new Map(
-    versions.length > 1 ? versions.map((each) => [each, encoded(each.state.create().freeze())]) : [],
+    versions.length > 1
+      ? versions.map((each) => [
+          each,
+          encoded(syncResult('freeze', syncResult('create', each.state.create()).freeze())),
+        ])
+      : [],
   );
   const isInitial = (bytes: Uint8Array, of: StateVersion): boolean => isSameBytes(bytes, initial.get(of) as Uint8Array);
   return (state, from, to, isTrial) => {
@@ -42,7 +48,7 @@ export function migrationOf(versions: readonly StateVersion[], codec: Codec): Mi
     const given =
       migrate === undefined ? former : encoded(checkedResult(migrate(codec.decode(former.slice()) as never)));
     const lost = (isTrial && to.lostByThaw?.(given)) || [];
-    const next = to.state.thaw(codec.decode(given.slice()) as never);
+    const next = syncResult('thaw', to.state.thaw(codec.decode(given.slice()) as never));
     if (migrate !== undefined) digests.set(next, { argument: digestOf(former), result: digestOf(given) });
     // These checks guess, so they must not refuse a switch that the log has already.
     if (!isTrial) return next;

@@ -8,6 +8,7 @@ import {
   type StateFactory,
   UnknownEntryError,
 } from '@paxakos/core/contracts';
+import { afterThaw, syncResult } from '@paxakos/core/plugin-kit';
 import { type Migration, migrationDigestsOf, migrationOf, type StateVersion } from './migration.ts';
 import { methodOf, type OwnState, typesOf } from './own-state.ts';
 
@@ -50,10 +51,14 @@ export function versionedFactory(versions: readonly StateVersion[], codec: Codec
     create: () => new VersionedState(versions, migrated, oldest),
     thaw(frozen) {
       const last: Switch | undefined = Object(frozen)[versionKey];
+      const thawed = (inForce: StateVersion, state: unknown, last?: Switch): OwnState =>
+        afterThaw(
+          inForce.state.thaw(state as never),
+          (current) => new VersionedState(versions, migrated, inForce, { current, last }),
+        );
       // Until its first switch, a state has the form that the older code reads.
-      if (!Array.isArray(last?.checks)) return new VersionedState(versions, migrated, oldest, { state: frozen });
-      const stored = { state: Object(frozen).state, last };
-      return new VersionedState(versions, migrated, find(versions, last.version), stored);
+      if (!Array.isArray(last?.checks)) return thawed(oldest, frozen);
+      return thawed(find(versions, last.version), Object(frozen).state, last);
     },
     viewOf: (state) => (state as VersionedState).current,
     versionOf: (state) => (state as VersionedState).last?.version,
@@ -85,12 +90,12 @@ export class VersionedState implements OwnState {
     versions: readonly StateVersion[],
     migrated: Migration,
     inForce: StateVersion,
-    stored?: { readonly state: unknown; readonly last?: Switch },
+    stored?: { readonly current: OwnState; readonly last: Switch | undefined },
   ) {
     this.versions = versions;
     this.#migrated = migrated;
     this.inForce = inForce;
-    this.current = stored === undefined ? inForce.state.create() : inForce.state.thaw(stored.state as never);
+    this.current = stored === undefined ? syncResult('create', inForce.state.create()) : stored.current;
     this.last = stored?.last;
     this.#checks = new Map(this.last?.checks);
     this.#isFresh = stored === undefined;
@@ -183,6 +188,6 @@ export class VersionedState implements OwnState {
 
   freeze(): unknown {
     const state = this.current.freeze();
-    return this.last === undefined ? state : { [versionKey]: this.last, state };
+    return this.last === undefined ? state : { [versionKey]: this.last, state: syncResult('freeze', state) };
   }
 }

@@ -335,13 +335,14 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   beforeStop(this: void, fn: () => void | Promise<void>, msMax?: number): void;
   /**
    * Calls `fn` once the node has started, and then repeatedly. `fn` returns the delay before the next call in milliseconds, or
-   * `undefined` to stop. Calls do not overlap. If `fn` throws or rejects, the calls end, and the node emits a `hookError` event.
+   * `undefined` to stop. Calls do not overlap. If `fn` throws or rejects, the calls end, the node emits a `hookError` event,
+   * and its health has the problem `'loopEnded'`.
    */
   poll(this: void, fn: () => number | undefined | Promise<number | undefined>): void;
   /**
    * Creates a timer. Call `arm` to set it. `dueAt` returns the due time in milliseconds on the node's clock, or infinity if the timer must
-   * not fire. At the due time, the timer calls `onDue` and then sets itself again. If one of the functions throws, the timer ends, and the
-   * node emits a `hookError` event.
+   * not fire. At the due time, the timer calls `onDue` and then sets itself again. If one of the functions throws, the timer ends, the
+   * node emits a `hookError` event, and its health has the problem `'loopEnded'`.
    */
   dueTimer(this: void, dueAt: () => number, onDue: () => void): DueTimer;
   /** Discards the node's state, as `node.eject` does. */

@@ -39,10 +39,12 @@ export interface RecentError {
  * `'stateEdited'`: the application's code treats its stored data differently than before.
  * `'workOverdue'`: no process takes a job or a tick that is due.
  * `'jobsFailed'`: jobs have failed for good. `'jobsReplaced'`: new plans abort each run of a job.
+ * `'loopEnded'`: the function of a `poll` or a `dueTimer` has thrown.
  */
 export type DecorationProblemCode =
   | 'jobsFailed'
   | 'jobsReplaced'
+  | 'loopEnded'
   | 'mapsNearlyFull'
   | 'migrationFailed'
   | 'stateEdited'

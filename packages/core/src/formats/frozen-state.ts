@@ -1,4 +1,5 @@
 import { type ApplyContext, type Codec, SnapshotError, type StateFactory } from '../contracts/index.ts';
+import { syncResult } from '../plugin-kit/state-results.ts';
 import { jsonCodec, unshared } from '../values/json-codec.ts';
 import { ValueCopy } from '../values/value-copy.ts';
 
@@ -33,7 +34,7 @@ export class FrozenState {
   constructor(state: AnyState, codec: Codec) {
     this.#codec = codec;
     try {
-      const value = state.freeze();
+      const value = syncResult('freeze', state.freeze());
       const whole =
         codec.encodeParts === undefined ? unshared(codec, codec.encode(value)) : onlyPart(this.#encode(value));
       if (whole === undefined) this.#steps = this.#detach(value);
@@ -157,7 +158,7 @@ export async function thawState(
     const frozen = await (codec.decodeParts?.(all()) ?? decodeWhole(codec, all()));
     // The snapshot is not known to be intact until its last part has been read.
     if (!isComplete) throw new Error('decodeParts() has not read all parts');
-    return factory.thaw(frozen);
+    return await Promise.resolve(factory.thaw(frozen));
   } catch (cause) {
     throw sourceErrors.length > 0 ? sourceErrors[0] : new SnapshotError('the state could not be thawed', { cause });
   }

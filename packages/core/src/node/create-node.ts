@@ -1,5 +1,5 @@
 import type { AnyLogEntry, Decoration, Later, Need, Needs, PaxakosNode, ReadsState } from '../contracts/index.ts';
-import { InvalidError } from '../contracts/index.ts';
+import { InvalidError, showText } from '../contracts/index.ts';
 import type { AnyState } from '../formats/frozen-state.ts';
 import { spelledFlags } from '../plugin-kit/index.ts';
 import { ApplicationNode } from './application-node.ts';
@@ -90,6 +90,15 @@ export function createNode<S extends AnyState>(
   return new CoreNodeBuilder<S, object>(checked, []);
 }
 
+/** The start goes on, because programs with different decorations may share an environment. */
+function unknownFlagsWarning(flags: Readonly<Record<string, boolean>>, names: readonly string[]): string | undefined {
+  const unknown = Object.keys(flags).filter((flag) => !names.includes(flag));
+  if (unknown.length === 0) return undefined;
+  const problem = `no decoration of this node has the name ${unknown.map((flag) => showText(flag)).join(' or ')}, so that flag is ignored`;
+  if (names.length === 0) return `${problem}: this node has no decorations, so remove it`;
+  return `${problem}: in flags, PAXAKOS_FLAGS and PAXAKOS_FLAG_…, use ${names.join(', ')}`;
+}
+
 class CoreNodeBuilder<S extends AnyState, Apis extends object> implements NodeBuilder<S, Apis> {
   readonly #options: CheckedOptions;
   readonly #decorations: readonly AnyDecoration[];
@@ -115,12 +124,12 @@ class CoreNodeBuilder<S extends AnyState, Apis extends object> implements NodeBu
     this.#started = true;
     checkDecorations(this.#decorations);
     let node: ApplicationNode | undefined;
-    const flags = spelledFlags(
-      this.#options.flags,
-      this.#decorations.map(({ name }) => name),
-    );
+    const names = this.#decorations.map(({ name }) => name);
+    const flags = spelledFlags(this.#options.flags, names);
     await startCore({ ...this.#options, flags }, async (core) => {
       const { append, read, apis } = await installDecorations(core, this.#decorations);
+      const warning = unknownFlagsWarning(flags, names);
+      if (warning !== undefined) core.whenStarted(() => core.hub.warn(warning));
       node = new ApplicationNode(core, earlyMembersOf(core)?.around(append) ?? append, read);
       // A decoration may have the name of a deprecated getter.
       Object.defineProperties(node, Object.getOwnPropertyDescriptors(apis));

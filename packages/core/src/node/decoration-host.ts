@@ -302,7 +302,8 @@ export class CoreDecorationHost implements DecorationHost {
       try {
         again(await fn());
       } catch (error) {
-        this.reportError('poll', error);
+        // The stop rejects the calls that `fn` waits for.
+        if (!signal.aborted) this.#reportEnd('poll', error);
       }
     };
     stopListeners.add(() => cancel());
@@ -310,7 +311,12 @@ export class CoreDecorationHost implements DecorationHost {
   }
 
   dueTimer(dueAt: () => number, onDue: () => void): DueTimer {
-    return new HostDueTimer(this, dueAt, onDue, (error) => this.reportError('dueTimer', error));
+    return new HostDueTimer(this, dueAt, onDue, (error) => this.#reportEnd('dueTimer', error));
+  }
+
+  #reportEnd(loop: 'poll' | 'dueTimer', error: unknown): void {
+    this.#core.health.noteEndedLoop(`${this.#layer.name}: ${loop}`);
+    this.reportError(loop, error);
   }
 
   eject(reason: unknown): Promise<void> {

@@ -23,7 +23,7 @@ import { DisorientedError, escapeText, ShutDownError, StorageError } from '../co
 import { EntryCodec } from '../formats/entry-codec.ts';
 import { noopEntry } from '../formats/system-entries.ts';
 import { hasFakeTimers } from '../platform/real-time.ts';
-import { endWithin } from '../plugin-kit/index.ts';
+import { endWithin, UnheardEvents } from '../plugin-kit/index.ts';
 import { type AttemptFailure, type Effect, Replica, type ReplicaEvent } from '../protocol/index.ts';
 import { voteData } from './append/append-errors.ts';
 import { AppendOrder } from './append/append-order.ts';
@@ -60,7 +60,7 @@ const earlyReportsMax = 256;
 export class NodeCore {
   readonly options: CheckedOptions;
   readonly communicator: Communicator;
-  readonly hub: EventHub<AnyLogEntry> = new EventHub();
+  readonly hub: EventHub<AnyLogEntry>;
   readonly replica: Replica;
   readonly driver: Driver;
   readonly applier: Applier;
@@ -100,6 +100,7 @@ export class NodeCore {
     const options = { ...given, clock: this.loop.clock };
     this.options = options;
     this.communicator = communicator;
+    this.hub = new EventHub(new UnheardEvents(given.clock, given.id));
     const { clock, codec, storage, tuning } = options;
     this.entryCodec = new EntryCodec(codec, tuning.entryBytesMax);
     const onHookError = (hook: string, error: unknown): void => this.emit({ type: 'hookError', hook, error });
@@ -268,6 +269,7 @@ export class NodeCore {
 
   start(): void {
     this.#started = true;
+    this.hub.start();
     this.loop.start();
     this.driver.perform(this.replica.start(this.options.clock.now()));
     this.#refreshStatus();

@@ -5,8 +5,10 @@ import { type AnyState, checkStateVersion, thawState } from '../formats/frozen-s
 import { decodeRecord, encodeRecord } from '../formats/record.ts';
 import { runningChecksum } from '../formats/running-checksum.ts';
 import { type OpenedSnapshot, openSnapshot } from '../formats/snapshot.ts';
-import { randomId } from '../plugin-kit/index.ts';
+import { randomId, syncResult } from '../plugin-kit/index.ts';
+import { asyncStateError } from '../plugin-kit/state-results.ts';
 import { clusterIdOf, type DurableRecord, type IdentityRecord, type SnapshotImage } from '../protocol/index.ts';
+import { hasStorage } from './base/no-storage.ts';
 import { isSameName, type KnownNames, literalNamesHint, withNames } from './base/node-names.ts';
 import type { CheckedOptions } from './base/node-options.ts';
 import { ignoredMethods, isEarlyState, namedBy } from './early/early-founders.ts';
@@ -153,6 +155,8 @@ async function newCore(options: CheckedOptions): Promise<NodeCore> {
   const names =
     snapshot === undefined || isBackup ? {} : namesIn(snapshot.image, isResumed ? snapshot.image.node : undefined);
   const core = createCore(options, { ...identity, names, [isBackup ? 'backup' : 'restored']: snapshot });
+  // Such a node would never store a snapshot. One that has a log already keeps starting, and reports each snapshot that fails.
+  if (hasStorage(storage) && Symbol.toStringTag in Object(core.applier.state?.freeze)) throw asyncStateError('freeze');
   // A resumed node stores its identity as part of the snapshot instead. An incarnation must never be stored without its promises.
   if (!isResumed) await storage.append([encodeRecord(recordOf(core.options, identity))]);
   if (snapshot !== undefined && !isBackup) await core.snapshots.store();
@@ -237,7 +241,7 @@ function createCore(
     snapshot: backup && { round, checksum: backup.checksum },
   });
   const snapshot = restored ?? backup;
-  core.applier.install(snapshot?.state ?? state.create(), round, snapshot?.image.sessions);
+  core.applier.install(snapshot?.state ?? syncResult('create', state.create()), round, snapshot?.image.sessions);
   core.applier.versions.restored(snapshot?.image.version);
   if (restored !== undefined) {
     core.replica.restore(restored.image);

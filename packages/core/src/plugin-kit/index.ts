@@ -20,6 +20,7 @@ export {
   withEffect,
 } from './append-line.ts';
 export { type BackoffOptions, backoff, indefinitely, never } from './backoff.ts';
+export { causesText, thrownText } from './causes.ts';
 export { checkNames } from './check-names.ts';
 export { checkedInteger, checkedMs, checkedMsSetting, longMsMax } from './checked-ms.ts';
 export { cleanNames, type TypedNames } from './clean-names.ts';
@@ -49,10 +50,12 @@ export {
 } from './receiver-lists.ts';
 export { spelledFlags } from './spelled-flags.ts';
 export { isUrl, malformedAddress, splitAddress } from './split-address.ts';
+export { afterThaw, isThenable, syncResult } from './state-results.ts';
 export { TicketIssuer } from './ticket-issuer.ts';
 export { TicketQueue, ticketLimits } from './ticket-queue.ts';
 export { TimeLimit } from './time-limit.ts';
 export { TroubleReporter } from './trouble-reporter.ts';
+export { UnheardEvents } from './unheard-events.ts';
 export { endWithin, pause } from './waiting.ts';
 export { unlessAborted, whenAborted } from './when-aborted.ts';
 export {

@@ -1,11 +1,13 @@
 // The `Applier` passes committed entries to the state. It stops before an entry that the state does not handle. Between slow
 // entries, it lets other work run.
+
 import test from 'ava';
 import { EntryCodec } from '../../src/formats/entry-codec.ts';
 import { isPaxakosError } from '../../src/index.ts';
 import { Applier } from '../../src/node/apply/applier.ts';
 import { SessionFilter } from '../../src/node/apply/session-filter.ts';
 import { EventHub } from '../../src/node/base/event-hub.ts';
+import { UnheardEvents } from '../../src/plugin-kit/index.ts';
 import { jsonCodec } from '../../src/values/json-codec.ts';
 import { TestClock } from './test-clock.ts';
 
@@ -21,7 +23,7 @@ test('Applier: stops before an unknown entry, reports its type once, and rejects
     entryCodec: codec,
     appends: () => ({ watching: new Map(), watcherOf: () => undefined }),
     sessions: new SessionFilter(jsonCodec),
-    hub: new EventHub(),
+    hub: new EventHub(new UnheardEvents(new TestClock().view(), 'a')),
     versions: { applied: () => {}, restored: () => {}, used: 1 },
     onApplied: (through, _, unknownType) => reports.push([through, unknownType]),
     onFault: (error) => t.fail(String(error)),
@@ -55,7 +57,7 @@ test('H82: Applier: lets other work run after 4 ms, no matter how few entries it
     entryCodec: codec,
     appends: () => ({ watching: new Map(), watcherOf: () => undefined }),
     sessions: new SessionFilter(jsonCodec),
-    hub: new EventHub(),
+    hub: new EventHub(new UnheardEvents(new TestClock().view(), 'a')),
     versions: { applied: () => {}, restored: () => {}, used: 1 },
     onApplied: () => {},
     onFault: (error) => t.fail(String(error)),

@@ -1,5 +1,5 @@
 import { type DecorationHost, isPaxakosError } from '@paxakos/core/contracts';
-import { textOf } from './causes.ts';
+import { thrownText } from '@paxakos/core/plugin-kit';
 import type { ProblemLog } from './problem-log.ts';
 
 const fetchRemedy = 'The catchUp decoration fetches the state of another member';
@@ -24,9 +24,9 @@ export function logEvents({ node, onEvent }: DecorationHost, log: ProblemLog, ha
     }
     const line =
       entryType === undefined
-        ? `this node has discarded its state after round ${round}: ${textOf(reason)}. ${hasCatchUp ? fetchRemedy : 'Install a snapshot of another member'}`
+        ? `this node has discarded its state after round ${round}: ${thrownText(reason)}. ${hasCatchUp ? fetchRemedy : 'Install a snapshot of another member'}`
         : `this node has discarded its state, because the entry of type "${entryType}" in round ${round + 1} could not be applied: ` +
-          `${textOf(reason)}. The entry stays in the log, so make the handler accept it without throwing, and restart the nodes`;
+          `${thrownText(reason)}. The entry stays in the log, so make the handler accept it without throwing, and restart the nodes`;
     log.limited('error', line, { code: 'eject', err: reason });
   });
   onEvent('outdated', ({ entryType, round }) => {
@@ -44,7 +44,7 @@ export function logEvents({ node, onEvent }: DecorationHost, log: ProblemLog, ha
   });
   onEvent('hookError', ({ error, hook }) => log.hookError(hook, error));
   onEvent('failure', ({ error }) => {
-    const line = `node "${node.id}" has failed, and no longer votes: ${textOf(error)}. Remove the cause, and restart the process`;
+    const line = `node "${node.id}" has failed, and no longer votes: ${thrownText(error)}. Remove the cause, and restart the process`;
     log.always('error', line, { code: isPaxakosError(error) ? error.code : 'failure', err: error });
   });
 }

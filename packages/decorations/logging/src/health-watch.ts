@@ -22,6 +22,7 @@ const watched: Readonly<Partial<Record<HealthProblemCode, Watched>>> = {
   notVoting: { graceMs: 30_000, ended: 'this node votes' },
   noVotes: { graceMs: 0, ended: 'this node no longer waits for votes' },
   statesDiffer: { graceMs: 4_000, ended: 'this node no longer knows of a different state' },
+  loopEnded: { graceMs: 0, ended: '' },
   voterBehind: { graceMs: 4_000, ended: 'the cluster no longer waits for a voter that is behind' },
   slowDisk: { graceMs: 4_000, calmMs: 20_000, ended: 'no recent write has waited for the disk' },
   busyPool: { graceMs: 4_000, calmMs: 20_000, ended: 'no recent write has waited for the thread pool' },

@@ -32,7 +32,11 @@ export function logging(
     name: 'logging',
     needs: { catchUp: optional<object>() },
     install(host): object {
-      if (options.logger === false) return {};
+      if (options.logger === false) {
+        // The node prints what has no listener.
+        for (const type of ['hookError', 'trouble'] as const) host.onEvent(type, () => {});
+        return {};
+      }
       const log = new ProblemLog(logger, host.clock, host.node.id);
       logEvents(host, log, host.uses.catchUp !== undefined);
       new HealthWatch(host, log);

@@ -1,6 +1,6 @@
 import { type Clock, type CommunicatorTrouble, isPaxakosError } from '@paxakos/core/contracts';
+import { causesText, thrownText } from '@paxakos/core/plugin-kit';
 import { escapeText } from '@paxakos/settings';
-import { causesText, textOf } from './causes.ts';
 import { type Logger, type LoggerOption, loggerOf } from './logger.ts';
 
 /** The same line is logged at most once in this many milliseconds. Lines that differ only in their numbers count as the same. */
@@ -85,8 +85,8 @@ export class ProblemLog {
       ? ', so this node can neither store snapshots nor compare its state'
       : '';
     const line = isOwn
-      ? `${hook} has failed${effect}: ${textOf(error)}`
-      : `the function for ${hook} has failed: ${textOf(error)}. Correct the function`;
+      ? `${hook} has failed${effect}: ${thrownText(error)}`
+      : `the function for ${hook} has failed: ${thrownText(error)}. Correct the function`;
     this.limited('error', line, { code: 'hookError', err: error });
   }
 

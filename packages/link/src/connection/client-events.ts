@@ -5,6 +5,7 @@ import {
   InvalidError,
   type NodeId,
 } from '@paxakos/core/contracts';
+import type { UnheardEvents } from '@paxakos/core/plugin-kit';
 import type { ClientProblem } from './member-reports.ts';
 
 /**
@@ -37,7 +38,7 @@ export type ClientEvent =
 
 type Listener = (event: never) => unknown;
 
-/** Passes the events of a client to its listeners. */
+/** Passes the events of a client to its listeners. A `hookError` that none of them takes is printed. */
 export class ClientEvents {
   readonly #listeners: Readonly<Record<ClientEvent['type'], Set<Listener>>> = {
     statusChange: new Set(),
@@ -48,7 +49,10 @@ export class ClientEvents {
     hookError: new Set(),
   };
 
-  constructor(onEvent: ((event: ClientEvent) => unknown) | undefined) {
+  readonly #unheard: UnheardEvents;
+
+  constructor(onEvent: ((event: ClientEvent) => unknown) | undefined, unheard: UnheardEvents) {
+    this.#unheard = unheard;
     if (onEvent !== undefined) for (const listeners of Object.values(this.#listeners)) listeners.add(onEvent);
   }
 
@@ -69,9 +73,14 @@ export class ClientEvents {
 
   emit(event: ClientEvent): void {
     const call = async (listener: Listener): Promise<unknown> => listener(event as never);
-    for (const listener of Array.from(this.#listeners[event.type]))
+    const listeners = Array.from(this.#listeners[event.type]);
+    if (event.type === 'hookError' && listeners.length === 0) this.#unheard.hookError(event.hook, event.error);
+    for (const listener of listeners)
       call(listener).catch((error: unknown) => {
-        if (event.type !== 'hookError') this.emit({ type: 'hookError', hook: `on('${event.type}')`, error });
+        if (event.type !== 'hookError') return this.emit({ type: 'hookError', hook: `on('${event.type}')`, error });
+        if (listeners.length > 1) return;
+        this.#unheard.hookError(event.hook, event.error);
+        this.#unheard.hookError("on('hookError')", error);
       });
   }
 }

@@ -9,7 +9,7 @@ import {
   type NodeId,
   type OutcomeOf,
 } from '@paxakos/core/contracts';
-import { checkedMs, checkNames, whenAborted } from '@paxakos/core/plugin-kit';
+import { checkedMs, checkNames, UnheardEvents, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterLink } from '../contracts/cluster-link.ts';
 import { type ClientEvent, ClientEvents, type ClientStatus } from './client-events.ts';
 import { ClusterConnection } from './cluster-connection.ts';
@@ -91,7 +91,7 @@ export async function connectLink<Apis extends object, E extends AnyLogEntry = A
 ): Promise<LinkedClient<E> & Apis> {
   const checked = checkedConnectOptions(options);
   const { id, onEvent } = checked;
-  const events = new ClientEvents(onEvent && ((event) => onEvent(event, id)));
+  const events = new ClientEvents(onEvent && ((event) => onEvent(event, id)), new UnheardEvents(checked.clock, id));
   const bus = new MemberBus(checked, events);
   const monitor = new ClusterMonitor(checked, bus, events);
   const stopping = new AbortController();

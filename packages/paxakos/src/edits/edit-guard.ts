@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { AnyLogEntry, AnyState, ApplyContext, Clock, DecorationHost, RoundNum, Storage } from '@paxakos/core';
 import { isPaxakosError } from '@paxakos/core';
 import type { DecorationProblem } from '@paxakos/core/contracts';
+import { afterThaw, isThenable, syncResult } from '@paxakos/core/plugin-kit';
 import type { ProblemLog } from '@paxakos/logging';
 import { cleanSetting } from '@paxakos/settings';
 import { earlySnapshots } from './early-snapshots.ts';
@@ -158,28 +159,34 @@ export class EditGuard {
     const isStarting = this.#host === undefined;
     const isForeign = !isStarting || former?.code !== code;
     const renamed = isForeign && !wholeBytes ? attempt(() => tryRenamedFields(copies, stored, initial)) : undefined;
-    let state = whole.factory.thaw(frozen);
-    this.#canThaw = true;
-    this.#thawChange = renamed;
-    if (wholeBytes === undefined || bytes === undefined) {
-      if (isForeign) this.#thawChange ??= attempt(() => compareLargeThaw(stored, formOf(state)));
-    } else if (!isDeepStrictEqual(whole.freeze(state), wholeBytes)) {
-      this.#thawChange = attempt(() => trySmallThaw(copies, bytes));
-      state = present(() => whole.thaw(wholeBytes));
-    }
-    const form = this.#thawChange && attempt(() => formOf(state));
-    // An initial state that contains the time is never the same twice, but it still has none of the stored values.
-    this.#isThawedBlank =
-      form !== undefined &&
-      (isDeepStrictEqual(
-        attempt(() => whole.encode(form)),
-        this.#initial ?? null,
-      ) ||
-        hasNoLeafOf(form, stored));
-    // The entries themselves may change the kind of a state. After a switch, the initial state belongs to an earlier version.
-    const isOtherKind = former === undefined ? isStarting : former.kind !== this.#kind;
-    if (isOtherKind && stored === frozen) this.#thawChange ??= misreadKind(frozen, this.#kind);
-    return state;
+    const result = whole.factory.thaw(frozen);
+    // An asynchronous `freeze` leaves nothing to compare.
+    if (isThenable(initial)) return result;
+    return afterThaw(result, (thawed) => {
+      let state = thawed;
+      this.#canThaw = true;
+      this.#thawChange = renamed;
+      // A trial cannot wait for an asynchronous `thaw`.
+      if (wholeBytes === undefined || bytes === undefined || isThenable(result)) {
+        if (isForeign) this.#thawChange ??= attempt(() => compareLargeThaw(stored, formOf(state)));
+      } else if (!isDeepStrictEqual(whole.freeze(state), wholeBytes)) {
+        this.#thawChange = attempt(() => trySmallThaw(copies, bytes));
+        state = present(() => whole.thaw(wholeBytes));
+      }
+      const form = this.#thawChange && attempt(() => formOf(state));
+      // An initial state that contains the time is never the same twice, but it still has none of the stored values.
+      this.#isThawedBlank =
+        form !== undefined &&
+        (isDeepStrictEqual(
+          attempt(() => whole.encode(form)),
+          this.#initial ?? null,
+        ) ||
+          hasNoLeafOf(form, stored));
+      // The entries themselves may change the kind of a state. After a switch, the initial state belongs to an earlier version.
+      const isOtherKind = former === undefined ? isStarting : former.kind !== this.#kind;
+      if (isOtherKind && stored === frozen) this.#thawChange ??= misreadKind(frozen, this.#kind);
+      return state;
+    });
   }
 
   /** Applies an entry of the application to the node's state, of which `own` is a part or the whole. */
@@ -210,6 +217,8 @@ export class EditGuard {
   async install(host: DecorationHost): Promise<void> {
     const journal = this.#journal;
     this.#isNewDirectory = host.node.clusterId === undefined;
+    // An older directory keeps starting with an asynchronous `freeze`, from its log.
+    if (this.#isNewDirectory) syncResult('freeze', this.#parts.initial);
     if (this.#isNewDirectory) journal.reset(0);
     await this.#keepFormerState();
     if (this.#ruleChange !== undefined && host.node.members.all.length > 1) this.#report(changedRule(this.#ruleChange));
@@ -303,7 +312,7 @@ export class EditGuard {
     // The former code may still run, and store this form when it stops.
     const last = this.#formerSamples.at(-1);
     if (last !== undefined && last.round > this.#parts.stored.round && !this.#findings.has('lost')) {
-      this.thaw(this.#parts.copies.decode(last.after));
+      await Promise.resolve(this.thaw(this.#parts.copies.decode(last.after)));
       this.#reportThaw(undefined);
     }
     return [...this.#findings.values()];

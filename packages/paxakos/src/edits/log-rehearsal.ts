@@ -23,7 +23,7 @@ export async function rehearseLog(
   const origin: Origin = async () => {
     const parts = snapshot === undefined ? {} : await partsOf(copies, snapshot);
     rewind();
-    return () => ('own' in parts ? copies.factory.thaw(parts.own) : copies.thaw(copies.initial()));
+    return () => ('own' in parts ? copies.thawValue(parts.own) : copies.thaw(copies.initial()));
   };
   try {
     return await rehearse(copies, origin, await stepsOf(journal, entriesOf(storage, snapshot)));

@@ -16,7 +16,7 @@ export function ownForm(copies: StateCopies, frozen: unknown): OwnForm {
   if (!(versionKey in Object(frozen))) return { stored: frozen, copies, formOf: (state) => state.freeze() };
   const { factory, codec } = copies;
   const viewOf = (state: AnyState): AnyState => (factory.viewOf?.(state) ?? state) as AnyState;
-  const thaw = (state: unknown): AnyState => viewOf(factory.thaw({ ...(frozen as object), state }));
+  const thaw = (state: unknown): AnyState => viewOf(copies.thawValue({ ...(frozen as object), state }));
   const formOf = (state: AnyState): unknown => viewOf(state).freeze();
   return { stored: Object(frozen).state, copies: new StateCopies({ ...factory, thaw }, codec), formOf };
 }

@@ -1,6 +1,6 @@
 import type { HandlerContext } from '@paxakos/coordination';
 import type { AnyLogEntry, AnyState, Codec, RoundNum, StateFactory } from '@paxakos/core';
-import { isSmallValue } from '@paxakos/core/plugin-kit';
+import { isSmallValue, syncResult } from '@paxakos/core/plugin-kit';
 import { resultDigestOf } from './value-digest.ts';
 
 /** An entry whose fields are encoded, because a handler may change the object that it gets. */
@@ -55,11 +55,16 @@ export class StateCopies {
   }
 
   freeze(state: AnyState): Uint8Array | undefined {
-    return attempt(() => this.encode(state.freeze()));
+    return attempt(() => this.encode(syncResult('freeze', state.freeze())));
   }
 
   thaw(bytes: Uint8Array): AnyState {
-    return this.factory.thaw(this.decode(bytes));
+    return this.thawValue(this.decode(bytes));
+  }
+
+  /** Throws if `thaw` is asynchronous, which ends the trial. */
+  thawValue(frozen: unknown): AnyState {
+    return syncResult('thaw', this.factory.thaw(frozen));
   }
 
   /** Returns the frozen initial state. A trial thaws it, because the results of `create` may share an object. */

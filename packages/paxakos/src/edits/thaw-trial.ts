@@ -48,7 +48,7 @@ function otherThan(value: unknown): unknown {
 /** Tries `thaw` on copies of a small state. A value is lost if the result is the same with another value, and without it. */
 export function trySmallThaw(copies: StateCopies, bytes: Uint8Array): ThawChange | undefined {
   const thawed = (frozen: unknown, within = past): unknown =>
-    within(() => copies.recoded(copies.factory.thaw(frozen).freeze()));
+    within(() => copies.recoded(copies.thawValue(frozen).freeze()));
   const stored = copies.decode(bytes);
   const result = attempt(() => thawed(copies.decode(bytes)));
   if (isSame(stored, result) && fieldsOf(stored).length === fieldsOf(result).length) return undefined;

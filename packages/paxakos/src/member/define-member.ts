@@ -1,7 +1,7 @@
 import type { ClientRequest } from '@paxakos/client';
 import type { QueryFunctions } from '@paxakos/coordination';
 import { type AnyState, InvalidError, jsonCodec, type StateFactory } from '@paxakos/core';
-import { checkNames } from '@paxakos/core/plugin-kit';
+import { afterThaw, checkNames } from '@paxakos/core/plugin-kit';
 import { schemas as schemasDecoration } from '@paxakos/schemas';
 import { runThread } from '../replica-thread.ts';
 import { callerFiles } from './caller-files.ts';
@@ -103,6 +103,13 @@ function checkSuccession(parts: MemberParts): void {
     const option = state === undefined ? 'state' : 'previous.state';
     throw new InvalidError(option, undefined, 'a switch needs two states; leave previous out', 'is missing');
   }
+  if (Symbol.toStringTag in state.thaw)
+    throw new InvalidError(
+      'state.thaw',
+      undefined,
+      'make it a plain function, because all members switch to it within one entry',
+      'is async or a generator',
+    );
   if ((parts.codec === undefined) !== (previous.codec === undefined))
     throw new InvalidError('codec', undefined, 'give all versions the same codec', 'differs from that of previous');
   if (migrate !== undefined && typeof migrate !== 'function')
@@ -140,5 +147,9 @@ function listing<S extends AnyState, Frozen>(
       Object.defineProperty(state, 'entryTypes', { value: types });
     return state;
   };
-  return { ...factory, create: () => listed(factory.create()), thaw: (frozen) => listed(factory.thaw(frozen)) };
+  return {
+    ...factory,
+    create: () => listed(factory.create()),
+    thaw: (frozen) => afterThaw(factory.thaw(frozen), listed),
+  };
 }

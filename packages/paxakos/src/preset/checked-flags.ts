@@ -18,7 +18,7 @@ export type FlagsOf<D extends readonly object[]> = {
     | keyof AddedApis<D>]?: boolean;
 };
 
-/** Returns the flags. Throws an `InvalidError` if a flag has an unknown name, or switches on a decoration that is not installed. */
+/** Returns the flags of the installed decorations. Throws an `InvalidError` if a flag has an unknown name, or switches on a decoration that is not installed. */
 export function checkedFlags(
   typed: Readonly<Record<string, boolean>>,
   decorations: readonly ({ readonly name: string } | undefined)[],
@@ -42,5 +42,8 @@ export function checkedFlags(
       throw new InvalidError(`flags.${name}`, isOn, `this decoration is not installed; set the option ${option}`);
     }
   }
-  return flags;
+  // `createNode` would warn of the others.
+  return Object.fromEntries(
+    Object.entries(flags).filter(([name, isOn]) => installed.includes(name) || typeof isOn !== 'boolean'),
+  );
 }

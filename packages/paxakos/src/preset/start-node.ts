@@ -333,7 +333,11 @@ async function startWith(
   const whole = guard.observed(own.guarded(coordination.state as StateFactory<AnyState>), isCombined);
   const builder = createNode({
     ...(rest as unknown as NodeOptions<AnyState>),
-    flags: switches,
+    // Without `logging`, the node would print its errors.
+    flags:
+      logger === false && switches?.['logging'] === false && !isBrought('logging')
+        ? { ...switches, logging: true }
+        : switches,
     state: member && whole && !isCombined ? refusingJobs(whole) : whole,
     ...(wrapped !== undefined && { transport: wrapped }),
     ...(measured.storage !== undefined && { storage: measured.storage }),

@@ -1,10 +1,10 @@
 import type { AnyLogEntry, EventsOptions, PaxakosEvent } from '../../contracts/index.ts';
 import { InvalidError, SlowConsumerError } from '../../contracts/index.ts';
-import { checkNames, whenAborted } from '../../plugin-kit/index.ts';
+import { checkNames, isThenable, type UnheardEvents, whenAborted } from '../../plugin-kit/index.ts';
 import { copyForCaller } from '../../values/value-copy.ts';
-import { isThenable } from './call-hook.ts';
 
 type Type = PaxakosEvent['type'];
+type HookError = Extract<PaxakosEvent, { readonly type: 'hookError' }>;
 type Listener = (event: PaxakosEvent) => unknown;
 
 const types: Readonly<Record<Type, true>> = {
@@ -31,12 +31,34 @@ export function eventForCaller<Event extends PaxakosEvent>(event: Event): Event 
   return event.type === 'apply' ? copyForCaller(event) : event;
 }
 
-/** Passes events to listeners and iterators. An event that nobody listens to costs almost nothing. */
+/** Errors from before the start that are kept. The first ones name the cause, and further ones are dropped. */
+const earlyErrorsMax = 16;
+
+/** Passes events to listeners and iterators. An event that nobody listens to costs almost nothing. A `hookError` is then printed. */
 export class EventHub<E extends AnyLogEntry> {
   /** A list is replaced instead of changed, so that `emit` needs no copy. */
   readonly #listeners = new Map<Type, readonly { readonly listener: Listener }[]>();
   readonly #streams = new Set<EventStream<E>>();
+  readonly #unheard: UnheardEvents;
+  /** The unheard errors from before the start. A decoration that is installed later may listen. */
+  #early: HookError[] | undefined = [];
   #closed = false;
+
+  constructor(unheard: UnheardEvents) {
+    this.#unheard = unheard;
+  }
+
+  start(): void {
+    const early = this.#early ?? [];
+    this.#early = undefined;
+    for (const event of early) this.emit(event);
+  }
+
+  /** Emits a warning about the options, which is printed unless something logs the node's errors. Metrics only count trouble. */
+  warn(reason: string): void {
+    if (!this.wants('trouble') || !this.wants('hookError')) this.#unheard.warning(reason);
+    this.emit({ type: 'trouble', trouble: { type: 'warning', reason } });
+  }
 
   /** Returns true if a listener or an iterator would receive events of this type. */
   wants(type: Type): boolean {
@@ -79,25 +101,37 @@ export class EventHub<E extends AnyLogEntry> {
   emit(event: PaxakosEvent<E>): void {
     if (this.#streams.size > 0) for (const stream of this.#streams) stream.push(eventForCaller(event));
     const listeners = this.#listeners.get(event.type);
-    if (listeners === undefined) return;
+    if (listeners === undefined) {
+      if (event.type === 'hookError' && this.#streams.size === 0) this.#print(event);
+      return;
+    }
     // Without `callHook`, which needs two closures, because some events occur for every entry.
     for (const { listener } of listeners) {
       try {
         const result = listener(event);
-        if (isThenable(result)) this.#watch(result, event.type);
+        if (isThenable(result)) this.#watch(result, event, listener);
       } catch (error) {
-        this.#report(event.type, error);
+        this.#report(event, listener, error);
       }
     }
   }
 
-  #watch(result: PromiseLike<unknown>, type: Type): void {
-    result.then(undefined, (error: unknown) => this.#report(type, error));
+  #watch(result: PromiseLike<unknown>, event: PaxakosEvent<E>, listener: Listener): void {
+    result.then(undefined, (error: unknown) => this.#report(event, listener, error));
   }
 
-  #report(type: Type, error: unknown): void {
-    // Avoids infinite recursion if a `hookError` listener itself throws.
-    if (type !== 'hookError') this.emit({ type: 'hookError', hook: `on('${type}')`, error });
+  #report(event: PaxakosEvent<E>, thrower: Listener, error: unknown): void {
+    const failure: HookError = { type: 'hookError', hook: `on('${event.type}')`, error };
+    if (event.type !== 'hookError') return this.emit(failure);
+    // Another event would call the listener that has thrown, without end.
+    const others = this.#listeners.get('hookError')?.filter(({ listener }) => listener !== thrower) ?? [];
+    if (others.length === 0 && this.#streams.size === 0) for (const each of [event, failure]) this.#print(each);
+  }
+
+  #print(event: HookError): void {
+    if (this.#closed) return;
+    if (this.#early === undefined) this.#unheard.hookError(event.hook, event.error);
+    else if (this.#early.length < earlyErrorsMax) this.#early.push(event);
   }
 
   /** Removes all listeners. Each iterator ends after its buffered events. */

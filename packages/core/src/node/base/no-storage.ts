@@ -2,6 +2,9 @@ import type { Storage } from '../../contracts/index.ts';
 
 async function* nothing(): AsyncIterableIterator<Uint8Array> {}
 
+/** Returns false for a result of `noStorage`. */
+export const hasStorage = (storage: Storage): boolean => storage.read !== nothing;
+
 /** Creates a storage that stores nothing. A node that uses it cannot vote after a restart until it has rejoined its cluster. */
 export function noStorage(): Storage {
   return {

@@ -1,6 +1,8 @@
 // In the early release, the state named the members. If the `members` option is absent, it still names the founders.
+
 import type { CommunicatorTrouble, Member, NodeInfo, StateFactory } from '../../contracts/index.ts';
 import type { AnyState } from '../../formats/frozen-state.ts';
+import { syncResult } from '../../plugin-kit/index.ts';
 import { checkedConcurrency, checkedMembers } from '../base/checked-members.ts';
 
 /** The methods with which a state of the early release names the members and the size of the window. */
@@ -33,7 +35,7 @@ export function namedBy(state: EarlyState): NamedCluster {
 
 /** Returns what the initial state names; `undefined` if it has no method `cluster`. */
 export function initiallyNamed(factory: StateFactory<AnyState, never>): NamedCluster | undefined {
-  const state = factory.create();
+  const state = syncResult('create', factory.create());
   return isEarlyState(state) ? namedBy(state) : undefined;
 }
 

@@ -1,4 +1,4 @@
-import type { Clock, CommunicatorTrouble, Message, NodeId, Sender } from '../../contracts/index.ts';
+import type { Clock, CommunicatorTrouble, Message, NodeId, RoundNum, Sender } from '../../contracts/index.ts';
 import { type Replica, supportedAt } from '../../protocol/index.ts';
 
 /** The reason why the messages of a member, or of the whole bus, do not reach the protocol. */
@@ -22,6 +22,8 @@ export class Contacts {
   /** By member. The key `undefined` stands for the bus. */
   readonly #obstacles = new Map<NodeId | undefined, Obstacle>();
   readonly #startedAt: number;
+  /** The last member whose log did not list this node, and how far that log reached. */
+  #unlisted: { readonly by: NodeId; readonly committed: RoundNum } | undefined;
   #ledAt = Number.NEGATIVE_INFINITY;
   /** Called with the messages that answer a probe. A `response` proves that the member is running under its incarnation. */
   readonly answerListeners: Set<(node: NodeId, message: Message) => void> = new Set();
@@ -42,9 +44,17 @@ export class Contacts {
     // Before the founding, the protocol may have refused this very message.
     if (clusterId !== undefined) this.#obstacles.delete(id);
     else if (message.type === 'rejoin') this.#obstacles.set(id, noFounder);
+    if (message.type === 'founded' && message.committed >= (this.#unlisted?.committed ?? 0))
+      this.#unlisted = message.receiver === undefined ? { by: id, committed: message.committed } : undefined;
     if (id === leader && (message.type === 'commit' || message.type === 'lead')) this.#ledAt = now;
     if (message.type === 'response' || message.type === 'progress')
       for (const listener of this.answerListeners) listener(id, message);
+  }
+
+  /** A member whose log is ahead, and does not list this node. It may withhold the entries from which this node would learn that. */
+  get unlistedBy(): NodeId | undefined {
+    const { by, committed = 0 } = this.#unlisted ?? {};
+    return committed > this.#replica.view.learner.committed ? by : undefined;
   }
 
   noteTrouble({ type, peer, reason }: CommunicatorTrouble): void {

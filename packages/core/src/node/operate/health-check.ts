@@ -21,7 +21,7 @@ import type { StopHooks } from '../base/stop-hooks.ts';
 import { earlyFailureOf } from '../early/early-api.ts';
 import { absentVoters } from './absent-voters.ts';
 import type { Contacts } from './contacts.ts';
-import { problem, remedies, seconds, tolerated } from './health-problem.ts';
+import { loopProblem, problem, remedies, removedProblem, seconds, tolerated } from './health-problem.ts';
 import { adviceOnWrites, type SlownessParts, slownessOf, type WriteDelay, writeDelayOf } from './slowness.ts';
 
 /** The parts of a node that a health check reads. */
@@ -50,7 +50,8 @@ type Answers = ReadonlyMap<NodeId, IncarnationId>;
 
 /** Describes the condition of a node: for `node.health`, and in the errors of its appends. */
 export class HealthCheck {
-  readonly finders: Set<() => DecorationProblem | undefined> = new Set();
+  readonly finders: Set<() => DecorationProblem | undefined> = new Set([() => loopProblem(this.#endedLoops)]);
+  readonly #endedLoops = new Set<string>();
   readonly #core: HealthCheckParts;
   /** The last error with each code, the oldest first. */
   readonly #errors = new Map<string, { readonly error: AppendError; readonly at: number; readonly round: RoundNum }>();
@@ -63,6 +64,10 @@ export class HealthCheck {
 
   constructor(core: HealthCheckParts) {
     this.#core = core;
+  }
+
+  noteEndedLoop(name: string): void {
+    this.#endedLoops.add(name);
   }
 
   /** Returns the error for a failed attempt, and remembers it. */
@@ -249,6 +254,8 @@ export class HealthCheck {
     if (status === 'disoriented') return problem(status, 'this node has no state, and needs a snapshot');
     if (status === 'outdated')
       return problem(status, applier.outdatedError('none')?.message ?? 'this node is outdated');
+    const removal = this.#removal;
+    if (removal !== undefined) return removedProblem('notMember', `this node ${removal}`);
     if (isMember === false) return problem('notMember', 'this node is not a member of the cluster');
     if (!writes.isSlow) return undefined;
     // A disk may hang after a block has ended.
@@ -259,6 +266,15 @@ export class HealthCheck {
         ? 'the writes of this node are late, because its event loop is blocked'
         : 'the storage of this node is slow';
     return { ...problem('slowStorage', message), remedy: remedies[this.writeDelay] };
+  }
+
+  /** Says that this node was removed, unless it is a member or has never been one. Only members promise. */
+  get #removal(): string | undefined {
+    const { acceptor, founding, isMember, self } = this.#core.replica.view;
+    const { unlistedBy } = this.#core.contacts;
+    if (isMember === true) return unlistedBy && `was removed from the cluster, according to the log of ${unlistedBy}`;
+    const wasMember = acceptor.promised !== undefined || founding?.members.some(({ id }) => id === self.id);
+    return isMember === false && wasMember ? 'was removed, and is not a member of the cluster' : undefined;
   }
 
   /** Records that the storage has become slow, and returns the remedy. Later writes no longer show the cause. */
@@ -313,6 +329,12 @@ export class HealthCheck {
     const missing = voters.filter((voter) => !hasVoted(...voter)).map(([id]) => id);
     const silent = missing.filter((id) => id !== self.id);
     const spare = spareVotes(this.#epoch, hasVoted);
+    const removal = this.#removal;
+    // The members owe this node no answer, so their silence says nothing about them.
+    if (removal !== undefined) {
+      const message = `no majority of ${voters.map(([id]) => id).join(', ')} answers this node, which ${removal}`;
+      return spare < 0 ? removedProblem('noMajority', message) : undefined;
+    }
     if (spare < 0 && replica.view.isMember === false && this.#obstacles(silent).length === 0) {
       const message = `no majority of ${voters.map(([id]) => id).join(', ')} answers this node, which is not a member`;
       return { ...problem('notMember', message), code: 'noMajority' };

@@ -1,4 +1,5 @@
 import {
+  type DecorationProblem,
   type DecorationProblemCode,
   escapeText,
   type HealthProblem,
@@ -38,6 +39,25 @@ export const problem = (code: OwnCode, message: string): HealthProblem => ({
   message: escapeText(message, Number.POSITIVE_INFINITY),
   remedy: remedies[code],
 });
+
+export const removedProblem = (code: 'notMember' | 'noMajority', message: string): HealthProblem => ({
+  ...problem(code, message),
+  remedy: 'stop it, or call members.add on a member to add it again',
+});
+
+/**
+ * The node stays healthy, because it still serves calls, and the same code may throw on all members at once. Clients get the message too,
+ * so it does not quote the error.
+ */
+export function loopProblem(ended: ReadonlySet<string>): DecorationProblem | undefined {
+  if (ended.size === 0) return undefined;
+  return {
+    code: 'loopEnded',
+    message: `a loop of a decoration has thrown, and no longer runs: ${[...ended].join(', ')}`,
+    remedy: 'correct the error of its hookError event, which the log shows, and restart the node',
+    isTolerated: true,
+  };
+}
 
 /** A node with only these problems serves all calls. */
 export const tolerated: ReadonlySet<HealthProblemCode> = new Set([

@@ -93,6 +93,13 @@ test('a removed member that no peer remembers is told that the log does not list
   await cluster.start('c');
   await cluster.clock.pass(5_000);
   t.regex(reasonsOf(cluster, 'c'), /does not list this node/);
+  const { details } = await cluster.clock.run(cluster.node('c').health());
+  t.like(details, [{ code: 'notMember' }]);
+  for (const { message, remedy } of details)
+    t.regex(`${message}: ${remedy}`, /was removed from the cluster.*: stop it/);
+  await cluster.clock.run(cluster.node('a').members.add({ id: 'c' }));
+  await cluster.clock.pass(20_000);
+  t.deepEqual((await cluster.clock.run(cluster.node('c').health())).problems, []);
   await cluster.stopAll();
 });
 

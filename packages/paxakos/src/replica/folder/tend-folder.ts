@@ -67,7 +67,9 @@ function outageProblem(reason: string | undefined): Notice['problem'] {
 
 /** Resolves to the reason why the member serves nobody, if its replicas would otherwise blame the member itself, or a majority. */
 export async function problemOf(node: PaxakosNode): Promise<Notice['problem']> {
-  if (node.waitingFor.length === 0 && node.members.all.some(({ id }) => id === node.id)) return undefined;
+  // A member that is cut off may have been removed without getting that entry.
+  const isListed = node.status !== 'cutOff' && node.members.all.some(({ id }) => id === node.id);
+  if (node.waitingFor.length === 0 && isListed) return undefined;
   const { details } = await node.health({ waitMs: 1 });
   const found = details.find(({ code }) => ['notMember', 'unfounded', 'unjoined'].includes(code));
   return found && { message: found.message, remedy: found.remedy };

@@ -1,12 +1,11 @@
-import { isPaxakosError } from '@paxakos/core/contracts';
-import { escapeText } from '@paxakos/settings';
+import { escapeText, isPaxakosError } from '../contracts/index.ts';
 
 /** A line names at most this many causes, each with at most this many characters. That also ends a cycle of causes. */
 const causesMax = 4;
 const causeLengthMax = 300;
 
 /** Returns the text of anything that code has thrown. */
-export function textOf(error: unknown): string {
+export function thrownText(error: unknown): string {
   try {
     if (isPaxakosError(error)) return error.message;
     const { message, code } = Object(error) as { readonly message?: unknown; readonly code?: unknown };
@@ -33,7 +32,7 @@ export function causesText(message: string, error: unknown): string {
   for (let at = 0; at < Math.min(causes.length, causesMax); at += 1) causes.push(...causesOf(causes[at]));
   let text = '';
   for (const cause of causes.slice(0, causesMax)) {
-    const own = escapeText(textOf(cause), causeLengthMax);
+    const own = escapeText(thrownText(cause), causeLengthMax);
     // A message that quotes its cause seldom includes the name of the class.
     if (!`${message}${text}`.includes(own.replace(/^\w*Error: |…$/g, ''))) text += `. Cause: ${own}`;
   }

@@ -1,0 +1,25 @@
+// What a library that calls or wraps a state does with a promise: only `thaw` may return one.
+import { InvalidError } from '../contracts/index.ts';
+
+/** Returns true if a value is a promise or another thenable. */
+export function isThenable(value: unknown): value is PromiseLike<unknown> {
+  return typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function';
+}
+
+/** Returns the result of a function of a state. Throws an `InvalidError` that names the function if that result is a promise. */
+export function syncResult<Result>(name: 'create' | 'freeze' | 'thaw', result: Result): Result {
+  if (!isThenable(result)) return result;
+  // An unhandled rejection would end the process.
+  result.then(undefined, () => {});
+  throw asyncStateError(name);
+}
+
+export function asyncStateError(name: 'create' | 'freeze' | 'thaw'): InvalidError {
+  const remedy = 'make it a plain function without async, and load what it needs before the start';
+  return new InvalidError(`state.${name}()`, undefined, remedy, 'returns a promise');
+}
+
+/** Passes the result of a `thaw` to `wrap`. If that result is a promise, so is this one, which the node awaits. */
+export function afterThaw<State, Wrapped>(thawed: State, wrap: (state: State) => Wrapped): Wrapped {
+  return isThenable(thawed) ? (thawed.then((state) => wrap(state as State)) as Wrapped) : wrap(thawed);
+}
