@@ -44,8 +44,8 @@ export const transactionMutants = [
   ]),
   ...tested('map-schemas', 'maps/schemas/dropped-values', [
     'H118 a write keeps a field with another content',
-    '[contentOf(value), value]',
-    '[content, value]',
+    'contentOf(former) === contentOf(value)',
+    'former !== undefined',
   ]),
   ...tested('map-schemas', 'maps/schemas/value-defaults', [
     'H118 a read adds a default that differs on each call',

@@ -9,8 +9,8 @@ async function ask(desk: Terminal, line: string): Promise<unknown> {
   return JSON.parse((await desk.prints(new RegExp(`^${line}: (.*)`), from))[1] as string);
 }
 
-test('H118: a map gets a field, is rolled back, and renames a field, with old and new processes side by side', async (t) => {
-  const folder = await new UserFolder(t).save('orders/desk', ...[1, 2, 3, 4].map((at) => `orders/release-${at}`));
+test('H118: a map gets a field, is rolled back, renames a field and removes one, with old and new processes side by side', async (t) => {
+  const folder = await new UserFolder(t).save('orders/desk', ...[1, 2, 3, 4, 5].map((at) => `orders/release-${at}`));
   const deploy = async (release: number): Promise<Terminal> => {
     const desk = folder.start(`release-${release}`);
     await desk.prints(/is open/);
@@ -56,4 +56,7 @@ test('H118: a map gets a field, is rolled back, and renames a field, with old an
   for (const [at, buyer] of ['ada', 'bob', 'cy', 'dee', 'eve'].entries())
     t.like(await ask(fourth, `pay ${at + 1}`), { buyer });
   t.like(await stored('2'), bob);
+
+  await ask(await deploy(5), 'backfill');
+  t.deepEqual(await stored('2'), { buyer: 'bob', status: 'paid', address: 'Rome' });
 });

@@ -1,6 +1,8 @@
 // Goal: stored values outlast a change of their schema. Method: a member and clients open one map with the schemas of two releases.
 import test from 'ava';
 import { z } from 'zod';
+import * as mini from 'zod/mini';
+import { z as z3 } from 'zod/v3';
 import type { ClusterMap, ClusterMaps, ValueSchema } from '../src/index.ts';
 import { ClientCluster, clientMaps } from './client-cluster.ts';
 
@@ -249,7 +251,8 @@ test('H118: a schema that has thrown once still gives its defaults to a transact
   await store({ site: 'nonsense' }, 'bad');
   await clock.failure(maps.config.set('k', { site: 'nonsense' }));
   const both = await clock.run(maps.transaction(({ config }) => [config.get('bad'), config.get('k')]));
-  t.deepEqual([both, warnings], [[{ site: 'nonsense' }, { site: 'http://a/', tags: [] }], []]);
+  t.deepEqual(both, [{ site: 'nonsense' }, { site: 'http://a/', tags: [] }]);
+  t.regex(warnings.join('\n'), /^the schema of map config has thrown or rejected for a stored value.*$/);
 });
 
 test('H118: a default that follows the clock is left out, however seldom it changes', async (t) => {
@@ -262,7 +265,7 @@ test('H118: a default that follows the clock is left out, however seldom it chan
   t.deepEqual([await read(), warnings.length], [{}, 2]);
 });
 
-test('H118: a read runs an asynchronous check of Zod once, and outlasts its failure', async (t) => {
+test('H118: a read skips an asynchronous check of Zod once it knows of it', async (t) => {
   let [checks, isDown] = [0, false];
   const check = async (): Promise<boolean> => {
     checks += 1;
@@ -272,7 +275,7 @@ test('H118: a read runs an asynchronous check of Zod once, and outlasts its fail
   const { clock, maps, read } = await setUp('client', z.object({ name: z.string().refine(check) }));
   await clock.run(maps.config.set('k', { name: 'ada' }));
   [checks, isDown] = [0, true];
-  t.deepEqual([await read(), checks], [{ name: 'ada' }, 1]);
+  t.deepEqual([await read(), checks], [{ name: 'ada' }, 0]);
 });
 
 test('H118: the first write warns of a schema that refuses its own output', async (t) => {
@@ -282,4 +285,241 @@ test('H118: the first write warns of a schema that refuses its own output', asyn
   );
   await clock.run(maps.config.set('k', { tags: 'a,b' }));
   t.regex(warnings.join(), /refuses its own output/);
+});
+
+const zods = { 'Zod 4': z, 'Zod 3': z3 as unknown as typeof z };
+
+for (const [library, zod] of Object.entries(zods))
+  for (const [way, write] of Object.entries(writes)) {
+    const open = zod.object({ state: zod.literal('open'), card: zod.string(), due: zod.number().min(0) });
+    const closed = zod.object({ state: zod.literal('closed') });
+    const account = zod.discriminatedUnion('state', [open, closed]);
+    const before = { state: 'open', card: '4242', due: 1, ofRelease2: 1 };
+    const after = { state: 'closed', ofRelease2: 1 };
+
+    test(`H118: with ${library}, ${way} removes the fields of the former variant of a union, at any depth`, async (t) => {
+      const schema = zod.object({
+        one: account,
+        list: zod.array(zod.union([open, closed])),
+        byId: zod.record(zod.string(), account),
+      });
+      const { clock, maps, store, stored } = await setUp('client', schema);
+      const each = (value: object) => ({ one: value, list: [value], byId: { ada: value } });
+      await store(each(before));
+      await clock.run(write(maps, each({ ...before, state: 'closed' })));
+      t.deepEqual(await stored(), each(after));
+      // The schema refuses this stored value, so it has no output to compare with.
+      await store({ ...each(after), one: { ...before, due: -1 } });
+      await clock.run(write(maps, { ...each(after), one: { ...before, due: -1, state: 'closed' } }));
+      t.deepEqual(await stored(), each(after));
+    });
+
+    test(`H118: with ${library}, ${way} removes a stored field that a transform removes`, async (t) => {
+      const schema = zod
+        .object({ isDone: zod.boolean(), draft: zod.any(), password: zod.string().optional() })
+        .transform(({ isDone, draft }) => (isDone ? { isDone } : { isDone, draft }));
+      const { clock, maps, store, stored } = await setUp('member', schema);
+      const former = { isDone: false, draft: 'text', password: 'secret', ofRelease2: 1 };
+      await store(former);
+      await clock.run(write(maps, { ...former, isDone: true }));
+      t.deepEqual(await stored(), { isDone: true, ofRelease2: 1 });
+    });
+  }
+
+for (const [way, write] of Object.entries(writes))
+  test(`H118: ${way} keeps a field only in the item that has it, wherever that moves`, async (t) => {
+    const user = z.object({ name: z.string(), role: z.string().optional() });
+    const { clock, maps, store, stored } = await setUp('client', z.object({ teams: z.array(z.array(user)) }));
+    const [ada, bob, eve] = [{ name: 'ada', canPay: true }, { name: 'bob' }, { name: 'eve' }];
+    const forged = (each: object) => ({ ...each, canPay: true });
+    const boss = { ...ada, role: 'boss' };
+    const expected: [written: object[][], kept: object[][]][] = [
+      [[[ada, bob, forged(eve)]], [[ada, bob, eve]]],
+      [[[forged(eve), boss, forged(bob)]], [[eve, boss, bob]]],
+      [[[{ name: 'ada' }, forged(eve)]], [[{ name: 'ada' }, eve]]],
+      [[[forged(bob)]], [[bob]]],
+      [[[ada, ada]], [[ada, { name: 'ada' }]]],
+      [
+        [[bob], [boss]],
+        [[bob], [boss]],
+      ],
+      [[[{ ...ada, name: 'Lady' }, bob]], [[{ ...ada, name: 'Lady' }, bob]]],
+    ];
+    for (const [written, kept] of expected) {
+      await store({ teams: [[ada, bob]] });
+      await clock.run(write(maps, { teams: written }));
+      t.deepEqual(await stored(), { teams: kept });
+    }
+  });
+
+test('H118: a write keeps an unknown field if the service of its schema fails meanwhile', async (t) => {
+  for (const failing of [2, 3, 4]) {
+    let calls = 0;
+    const flaky = custom(async (value) => {
+      if (++calls === failing) throw new Error('the service is down');
+      return first['~standard'].validate(value);
+    });
+    const { clock, maps, store, stored } = await setUp('client', flaky);
+    await store(order);
+    await clock.run(maps.config.set('k', order));
+    t.deepEqual([await stored(), calls], [order, 4]);
+  }
+});
+
+type Check = () => Promise<boolean>;
+
+/** Each schema gives `tags` a default, and has the most calls that it may make for 100 values which lack that field. */
+const checked: Record<string, [(check: Check) => ValueSchema, number]> = {
+  'a transform of Zod 4': [
+    (check) =>
+      z.object({
+        name: z
+          .string()
+          .refine(check)
+          .transform((name) => check().then(() => name)),
+        tags: z.array(z.string()).default([]),
+      }),
+    240,
+  ],
+  'a transform of Zod 3': [
+    (check) =>
+      z3.object({
+        name: z3.string().transform((name) => check().then(() => name)),
+        tags: z3.array(z3.string()).default([]),
+      }),
+    120,
+  ],
+  'Zod Mini': [
+    (check) =>
+      mini.object({
+        name: mini.pipe(
+          mini.string(),
+          mini.transform((name) => check().then(() => name)),
+        ),
+        tags: mini._default(mini.array(mini.string()), []),
+      }),
+    120,
+  ],
+  'another library': [
+    (check) => custom((value) => check().then(() => ({ value: { tags: [], ...(value as object) } }))),
+    120,
+  ],
+};
+
+for (const [library, [schemaOf, callsMax]] of Object.entries(checked)) {
+  const setUpService = async (more: object) => {
+    const service = { calls: 0, isDown: false };
+    const check = async (): Promise<boolean> => {
+      service.calls += 1;
+      if (service.isDown) throw new Error('the service is down');
+      return true;
+    };
+    const user = await setUp('client', schemaOf(check));
+    const values = Array.from({ length: 100 }, (_, at) => ({ name: `user${at + 100}`, ...more }));
+    const plain: ClusterMap = user.cluster.node('a').maps.config;
+    await user.clock.run(Promise.all(values.map((value) => plain.set(value.name, value))));
+    const readAll = async () => (await user.clock.run(user.maps.config.entries())).map(({ value }) => value);
+    return { ...user, service, values, readAll };
+  };
+
+  // AVA fails a file that leaves a rejection unhandled.
+  test(`H118: with ${library}, the first call outlasts a check that rejects, and reads let the service rest`, async (t) => {
+    for (const first of ['get', 'transaction', 'set']) {
+      const { clock, maps, read, readAll, service, values, warnings } = await setUpService({});
+      service.isDown = true;
+      if (first === 'get') t.deepEqual(await read('user100'), values[0]);
+      if (first === 'set')
+        t.like(await clock.failure(maps.config.set('k', values[0])), { message: 'the service is down' });
+      if (first === 'transaction')
+        t.is((await clock.run(maps.transaction(({ config }) => config.entries()))).length, 100);
+      for (const _ of [1, 2]) t.deepEqual(await readAll(), values);
+      t.true(service.calls <= callsMax / 5, `${service.calls} calls`);
+      t.regex(warnings.join(), /has thrown or rejected for a stored value, so a read has returned it without defaults/);
+      service.isDown = false;
+      await clock.pass(5_000);
+      t.deepEqual(
+        await readAll(),
+        values.map((value) => ({ ...value, tags: [] })),
+      );
+    }
+  });
+
+  test(`H118: with ${library}, reads do not call an asynchronous check again and again`, async (t) => {
+    for (const [more, most] of [
+      [{ tags: [] }, callsMax / 10],
+      [{}, callsMax],
+    ] as const) {
+      const { readAll, service, values } = await setUpService(more);
+      for (const _ of [1, 2, 3]) {
+        const all = await readAll();
+        t.deepEqual(
+          all,
+          values.map((value) => ({ ...value, tags: [] })),
+        );
+        all[0].tags.push('changed by the caller');
+      }
+      t.true(service.calls <= most, `${service.calls} calls`);
+    }
+  });
+}
+
+for (const [library, zod] of Object.entries(zods))
+  test(`H118: reads and transactions get the defaults of ${library} without its refinements, which may all reject`, async (t) => {
+    let calls = 0;
+    const down = async (): Promise<boolean> => {
+      calls += 1;
+      throw new Error('the service is down');
+    };
+    const name = zod.string().refine(down);
+    const variant = zod.object({ kind: zod.literal('a'), name, tags: zod.array(zod.string()).default([]) });
+    const list = zod.array(zod.lazy(() => zod.discriminatedUnion('kind', [variant])));
+    const { clock, maps, read, store, warnings } = await setUp('client', zod.object({ name: name.refine(down), list }));
+    for (const key of ['j', 'k']) await store({ name: key, list: [{ kind: 'a', name: key }] }, key);
+    const whole = ['j', 'k'].map((key) => ({ value: { name: key, list: [{ kind: 'a', name: key, tags: [] }] } }));
+    t.deepEqual(await read(), whole[1]?.value);
+    calls = 0;
+    t.like(await clock.run(maps.config.entries()), whole);
+    t.like(await clock.run(maps.transaction(({ config }) => config.entries())), whole);
+    t.deepEqual([calls, warnings], [0, []]);
+  });
+
+test('H118: a write removes a field that a transform takes from a loose object', async (t) => {
+  const { clock, maps, store, stored } = await setUp(
+    'client',
+    z.looseObject({}).transform(({ legacy: _, ...rest }) => rest),
+  );
+  await store({ legacy: 1, other: 2 });
+  await clock.run(maps.config.set('k', { legacy: 1, other: 2 }));
+  t.deepEqual(await stored(), { other: 2 });
+});
+
+test('H118: an asynchronous schema gives each value the default of its own variant and fields', async (t) => {
+  const id = z.number().refine(async () => true);
+  const schema = z.union([
+    z.object({ kind: z.string().regex(/^a/), id }),
+    z.object({ kind: z.string(), id }).transform((value) => ({ ...value, isLarge: value.id > 30 })),
+  ]);
+  const values = Array.from({ length: 40 }, (_, id) => ({ kind: id < 20 ? 'a' : 'b', id }));
+  for (const each of [schema, later(schema)]) {
+    const { clock, maps, store } = await setUp('client', each);
+    for (const value of values) await store(value, `k${value.id + 10}`);
+    const all = await clock.run(maps.config.entries());
+    t.deepEqual(
+      all.map(({ value }) => value),
+      await z.array(schema).parseAsync(values),
+    );
+  }
+});
+
+test('H118: a read warns once if the schema refuses a stored value', async (t) => {
+  const task = z.object({ due: z.number().refine((due) => due > Date.now()), tags: z.array(z.string()).default([]) });
+  for (const schema of [task, later(task)]) {
+    const { read, store, warnings } = await setUp('client', schema);
+    await store({ due: 1 });
+    t.deepEqual([await read(), await read()], [{ due: 1 }, { due: 1 }]);
+    t.regex(
+      warnings.join('\n'),
+      /^the schema of map config refuses a stored value, so a read has returned it without defaults.*$/,
+    );
+  }
 });

@@ -9,7 +9,7 @@ import { keyLengthMax, valueBytesMax } from '../../state/is-transaction.ts';
 import type { CallOperation, Increment, MapChange, MapCondition, MapItem } from '../../state/map-entry.ts';
 import type { MapStore } from '../map-store.ts';
 import { DroppedValues } from '../schemas/dropped-values.ts';
-import { MapSchema } from '../schemas/map-schema.ts';
+import { type Attempt, MapSchema } from '../schemas/map-schema.ts';
 import { missingFields } from '../schemas/missing-fields.ts';
 import type { SchemaResult, ValueSchema } from './value-schema.ts';
 import type { KeyChange, KeyValue, SetOptions } from './versioned-map.ts';
@@ -66,10 +66,20 @@ export class MapFormat<Value> {
       if (readStored === undefined || missingFields(value, result.value).length === 0)
         return this.#operation(key, bytes, expiry);
       const dropped = new DroppedValues(value, this.#decode(bytes));
-      return andThen(readStored, (stored) => {
-        const whole = stored && dropped.keptFrom(this.#decode(stored));
-        return this.#operation(key, whole === undefined ? bytes : this.#encode(key, whole), expiry);
-      });
+      const reading = readStored();
+      const trial = (stored: unknown): Attempt | Promise<Attempt> => {
+        const outcome = schema.attemptStored(() => plainCopyOf(stored));
+        // A transaction reads at once, and cannot wait.
+        return outcome instanceof Promise && !(reading instanceof Promise) ? undefined : outcome;
+      };
+      return andThen(
+        () =>
+          andThen(
+            () => reading,
+            (stored) => stored && dropped.keptFrom(this.#decode(stored), trial),
+          ),
+        (whole) => this.#operation(key, whole === undefined ? bytes : this.#encode(key, whole), expiry),
+      );
     };
     return andThen(() => schema.validate(value), accept);
   }

@@ -13,6 +13,10 @@ export interface MissingField {
   readonly value: unknown;
   /** The object that lacks the field. */
   readonly owner: Record<string, unknown>;
+  /** The object that has it. */
+  readonly holder: object;
+  /** The innermost item of an array that is or contains `owner`. Outside of arrays, the whole value. */
+  readonly item: unknown;
 }
 
 /** The default codec refuses a deeper value. */
@@ -28,24 +32,24 @@ export const textOf = (place: Place): string =>
 export function missingFields(whole: unknown, part: unknown): readonly MissingField[] {
   const found: MissingField[] = [];
   const place: (string | null)[] = [];
-  const enter = (step: string | null, full: unknown, lacking: unknown): void => {
+  const enter = (step: string | null, full: unknown, lacking: unknown, item: unknown): void => {
     if (typeof full !== 'object' || full === lacking || place.length >= depthMax) return;
     place.push(step);
-    compare(full, lacking);
+    compare(full, lacking, item);
     place.pop();
   };
-  const compare = (full: unknown, lacking: unknown): void => {
+  const compare = (full: unknown, lacking: unknown, item: unknown): void => {
     if (Array.isArray(full) && Array.isArray(lacking))
-      for (const [at, partner] of partnersOf(full, lacking).entries()) enter(null, full[at], partner);
+      for (const [at, partner] of partnersOf(full, lacking).entries()) enter(null, full[at], partner, partner);
     else if (isRecord(full) && isRecord(lacking))
       for (const key of Object.keys(full)) {
         const [value, other] = [full[key], Object.hasOwn(lacking, key) ? lacking[key] : undefined];
-        if (other !== undefined) enter(key, value, other);
+        if (other !== undefined) enter(key, value, other, item);
         else if (value !== undefined && key !== '__proto__')
-          found.push({ place: [...place, key], key, value, owner: lacking });
+          found.push({ place: [...place, key], key, value, owner: lacking, holder: full, item });
       }
   };
-  compare(whole, part);
+  compare(whole, part, part);
   return found;
 }
 
@@ -83,7 +87,7 @@ function partnersOf(full: readonly unknown[], other: readonly unknown[]): readon
 }
 
 /** Returns the simple values of an item with their paths, in a form that the usual conversions keep. */
-function marksOf(item: unknown, path = '', marks = new Set<string>()): ReadonlySet<string> {
+export function marksOf(item: unknown, path = '', marks: Set<string> = new Set()): ReadonlySet<string> {
   if (typeof item !== 'object' || item === null) marks.add(`${path}=${String(item).trim().toLowerCase()}`);
   else if (path.length < depthMax && !ArrayBuffer.isView(item))
     for (const [key, value] of Object.entries(item)) marksOf(value, `${path}.${key}`, marks);

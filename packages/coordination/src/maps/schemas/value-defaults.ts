@@ -26,6 +26,17 @@ const placesMax = 64;
 const contentAt = (defaults: Defaults, place: string): string =>
   contentOf(defaults.get(place)?.map(({ value }) => value)) ?? '';
 
+function defaultsIn(output: unknown, stored: unknown): Defaults {
+  const defaults = new Map<string, MissingField[]>();
+  for (const field of missingFields(output, stored)) {
+    const place = textOf(field.place);
+    const fields = defaults.get(place);
+    if (fields === undefined) defaults.set(place, [field]);
+    else fields.push(field);
+  }
+  return defaults;
+}
+
 /** More than a year, and another day, hour, minute and second. */
 const earlierMs = 400 * 86_400_000 + 3_661_001;
 
@@ -57,38 +68,18 @@ export class ValueDefaults {
     this.#parts = parts;
   }
 
-  /** Adds the defaults to `stored`, which is the decoded form of `bytes`. Returns a promise only if the schema does. */
-  complete(stored: unknown, bytes: Uint8Array): unknown {
+  /** Adds the defaults in the schema's `output` to `stored`, which is the decoded form of `bytes`. Returns a promise only if the schema does. */
+  complete(stored: unknown, bytes: Uint8Array, output: unknown): unknown {
     const add = (fields: readonly MissingField[]): unknown => {
       // A schema may return the same default object each time.
       for (const { owner, key, value } of fields) owner[key] = plainCopyOf(value);
       return stored;
     };
-    return andThen(
-      () => this.#defaultsOf(stored, bytes),
-      (defaults) => {
-        if (defaults.size === 0) return stored;
-        const steady = Array.from(defaults.keys(), (place) => this.#steadyAt(place, defaults, bytes));
-        if (!steady.some((each) => each instanceof Promise)) return add((steady as MissingField[][]).flat());
-        return Promise.all(steady.map(async (each) => each)).then((all) => add(all.flat()));
-      },
-    );
-  }
-
-  #defaultsOf(stored: unknown, bytes: Uint8Array): Defaults | Promise<Defaults> {
-    return andThen(
-      () => this.#parts.outputOf(bytes),
-      (output) => {
-        const defaults = new Map<string, MissingField[]>();
-        for (const field of missingFields(output, stored)) {
-          const place = textOf(field.place);
-          const fields = defaults.get(place);
-          if (fields === undefined) defaults.set(place, [field]);
-          else fields.push(field);
-        }
-        return defaults;
-      },
-    );
+    const defaults = defaultsIn(output, stored);
+    if (defaults.size === 0) return stored;
+    const steady = Array.from(defaults.keys(), (place) => this.#steadyAt(place, defaults, bytes));
+    if (!steady.some((each) => each instanceof Promise)) return add((steady as MissingField[][]).flat());
+    return Promise.all(steady.map(async (each) => each)).then((all) => add(all.flat()));
   }
 
   /** A default may follow from other fields. So another content proves nothing, until the same value gets another one too. */
@@ -103,8 +94,9 @@ export class ValueDefaults {
     if (known?.content === content) return fields;
     const sample = known ?? { bytes: bytes.slice(), content };
     return andThen(
-      () => muchEarlier(() => this.#defaultsOf(this.#parts.decode(sample.bytes), sample.bytes)),
-      (again) => {
+      () => muchEarlier(() => this.#parts.outputOf(sample.bytes)),
+      (output) => {
+        const again = defaultsIn(output, this.#parts.decode(sample.bytes));
         // An asynchronous schema may refuse the sample by now.
         const isSteady = !again.has(place) || contentAt(again, place) === sample.content;
         if (known !== undefined || this.#samples.size < placesMax)

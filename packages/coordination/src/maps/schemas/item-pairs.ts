@@ -1,0 +1,53 @@
+import { contentOf } from '../../shared/plain-values.ts';
+import { marksOf } from './missing-fields.ts';
+
+/** A value that more items share does not identify one of them. This bounds the work for each item. */
+const sharersMax = 16;
+
+/**
+ * Returns for each item the stored item of which it is the next version, if any. No stored item occurs twice. `known` has the marks of an
+ * item without its dropped fields, which count less, because a caller may have made them up.
+ */
+export function predecessorsOf(
+  items: readonly unknown[],
+  stored: readonly unknown[],
+  known: ReadonlyMap<unknown, ReadonlySet<string>>,
+): readonly unknown[] {
+  const pairs = new Map<number, number>();
+  const free = new Set(stored.keys());
+  const pair = (at: number, place: number): void => {
+    if (!pairs.has(at) && free.delete(place)) pairs.set(at, place);
+  };
+  const open = (): readonly number[] => [...items.keys()].filter((at) => !pairs.has(at));
+  const [contents, storedContents] = [items.map(contentOf), stored.map(contentOf)];
+  for (const at of items.keys()) if (contents[at] === storedContents[at]) pair(at, at);
+  const equals = placesBy([...free].reverse(), (place) => [storedContents[place]]);
+  for (const at of open()) pair(at, equals.get(contents[at])?.pop() ?? -1);
+  const sharers = placesBy(free, (place) => marksOf(stored[place]));
+  const likenesses = open().flatMap((at) => {
+    const scores = new Map<number, number>();
+    for (const mark of marksOf(items[at])) {
+      const places = sharers.get(mark) ?? [];
+      const weight = known.get(items[at])?.has(mark) === false ? 0.1 : 1;
+      if (places.length <= sharersMax)
+        for (const place of places) scores.set(place, (scores.get(place) ?? 0) + weight / places.length);
+    }
+    return Array.from(scores, ([place, score]) => ({ at, place, score: score + (place === at ? 1e-6 : 0) }));
+  });
+  for (const { at, place } of likenesses.sort((one, other) => other.score - one.score)) pair(at, place);
+  // The others have changed beyond recognition, so their order decides.
+  const rest = [...free];
+  for (const [next, at] of open().entries()) pair(at, rest[next] ?? -1);
+  return items.map((_, at) => stored[pairs.get(at) ?? -1]);
+}
+
+function placesBy<Key>(places: Iterable<number>, keysOf: (place: number) => Iterable<Key>): ReadonlyMap<Key, number[]> {
+  const found = new Map<Key, number[]>();
+  for (const place of places)
+    for (const key of keysOf(place)) {
+      const others = found.get(key);
+      if (others === undefined) found.set(key, [place]);
+      else others.push(place);
+    }
+  return found;
+}

@@ -1,0 +1,86 @@
+// Zod's `validate` first makes a synchronous attempt, and drops the promise of an asynchronous check. If that rejects, the process ends.
+import type { SchemaResult, ValueSchema } from '../calls/value-schema.ts';
+
+type Result = SchemaResult<unknown>;
+
+export interface Payload {
+  readonly value: unknown;
+  readonly issues: readonly unknown[];
+}
+
+interface Parsed {
+  readonly data?: unknown;
+  readonly error?: Pick<Result, 'issues'>;
+}
+
+export interface ZodSchema {
+  /** The interface of Zod 4 for libraries. It returns a promise only if a check does. */
+  readonly _zod?: { run?: Run };
+  readonly refine?: unknown;
+  safeParse(value: unknown): Parsed;
+  safeParseAsync(value: unknown): Promise<Parsed>;
+}
+
+type Run = (payload: Payload, context: object) => Payload | Promise<Payload>;
+
+const ignore = (): void => {};
+
+const resultOf = ({ data, error }: Parsed): Result =>
+  error?.issues === undefined ? { value: data } : { issues: error.issues };
+
+export function zodOf(schema: ValueSchema): ZodSchema | undefined {
+  const standard = schema['~standard'];
+  const isZod = Object(standard).vendor === 'zod' && 'safeParseAsync' in schema;
+  return isZod ? (schema as unknown as ZodSchema) : undefined;
+}
+
+/** Zod Mini has no method `refine`, and its `run` drops the promise of a transform. */
+export const runOf = (zod: ZodSchema | undefined): Run | undefined =>
+  zod?.refine === undefined ? undefined : zod._zod?.run;
+
+/**
+ * Like `validate` of the schema, but handles the promises that Zod drops. `isAsync` is `undefined` at the first call. With `isProbe`, the
+ * caller only needs the result of Zod 3 if that is synchronous.
+ */
+export function runSchema(
+  schema: ValueSchema,
+  value: unknown,
+  isAsync: boolean | undefined,
+  isProbe = false,
+): Result | Promise<Result> {
+  const zod = zodOf(schema);
+  if (zod === undefined) return schema['~standard'].validate(value);
+  const dropped: unknown[] = [];
+  const parseAsync = (): Promise<Result> => handlingPromises(dropped, () => zod.safeParseAsync(value)).then(resultOf);
+  if (isAsync) return parseAsync();
+  const run = runOf(zod);
+  if (run === undefined)
+    try {
+      return resultOf(handlingPromises(dropped, () => zod.safeParse(value)));
+    } catch (error) {
+      if (dropped.length === 0) throw error;
+      // Its asynchronous run leaves a rejection unhandled if the checks of two fields reject.
+      return isProbe && zod._zod === undefined ? Promise.resolve({ issues: [] }) : parseAsync();
+    }
+  const attempt = (): Payload | Promise<Payload> => run({ value, issues: [] }, {});
+  // A synchronous schema should not pay for the watch.
+  const payload = isAsync === undefined ? handlingPromises(dropped, attempt) : attempt();
+  // Only the public calls give the issues their messages.
+  if (!('then' in payload))
+    return payload.issues.length > 0 ? resultOf(zod.safeParse(value)) : { value: payload.value };
+  return payload.then((ended) => (ended.issues.length > 0 ? parseAsync() : { value: ended.value }));
+}
+
+/** Collects and handles the promises that Zod meets. It asks `instanceof Promise` for each, and offers no other access to them. */
+export function handlingPromises<Outcome>(met: unknown[], work: () => Outcome): Outcome {
+  const real = globalThis.Promise;
+  const isPromise = (value: unknown): boolean => value instanceof real && met.push(value.catch(ignore)) > 0;
+  const get = (_: unknown, key: string | symbol): unknown =>
+    key === Symbol.hasInstance ? isPromise : Reflect.get(real, key);
+  Reflect.set(globalThis, 'Promise', new Proxy(real, { get }));
+  try {
+    return work();
+  } finally {
+    Reflect.set(globalThis, 'Promise', real);
+  }
+}

@@ -1,0 +1,64 @@
+// A read needs only the defaults of a schema. Zod can give them without its refinements, which may ask other services.
+import type { SchemaResult, ValueSchema } from '../calls/value-schema.ts';
+import { handlingPromises, type Payload, runOf, zodOf } from './run-schema.ts';
+
+type Result = SchemaResult<unknown>;
+
+/** Returns a schema with the same defaults and no refinements, if there is one. It is asynchronous if a transform is, and with Zod 4.0. */
+export function withoutChecks(schema: ValueSchema): ValueSchema | undefined {
+  const zod = zodOf(schema);
+  if (zod !== undefined && zod._zod === undefined) return unrefined(schema) as ValueSchema;
+  const run = runOf(zod);
+  if (run === undefined || mayChooseByChecks(schema, new Set())) return undefined;
+  const resultIn = ({ value, issues }: Payload): Result =>
+    issues.length > 0 ? { issues: issues as never } : { value };
+  const validate = (value: unknown): Result | Promise<Result> => {
+    const payload = handlingPromises([], () => run({ value, issues: [] }, { skipChecks: true }));
+    return 'then' in payload ? payload.then(resultIn) : resultIn(payload);
+  };
+  return { '~standard': { version: 1, validate } };
+}
+
+const simpleTypes: ReadonlySet<string> = new Set([
+  'string',
+  'number',
+  'boolean',
+  'null',
+  'undefined',
+  'literal',
+  'enum',
+]);
+/** A recursive schema may create new parts without end. */
+const partsMax = 10_000;
+
+/** A union without a discriminator takes the first variant whose checks pass. */
+function mayChooseByChecks(part: unknown, seen: Set<unknown>, depth = 0): boolean {
+  if (typeof part !== 'object' || part === null || seen.has(part)) return false;
+  if (seen.add(part).size > partsMax || depth > 500) return true;
+  const { def = part, innerType } = Object(Reflect.get(part, '_zod'));
+  const isCompound = (option: unknown): boolean => !simpleTypes.has(Object(option)._zod?.def.type);
+  if (def.type === 'union' && def.discriminator === undefined && def.options?.filter(isCompound).length > 1)
+    return true;
+  // The getter of a default would run the application's function.
+  const inner = Object.keys(def)
+    .filter((key) => def === part || key !== 'defaultValue')
+    .map((key) => def[key]);
+  return [innerType, ...inner].some((each) => mayChooseByChecks(each, seen, depth + 1));
+}
+
+/** Copies a part of a schema of Zod 3. A union without a discriminator stays, because its refinements choose the variant. */
+function unrefined(part: unknown): unknown {
+  if (Array.isArray(part)) return part.map(unrefined);
+  if (part instanceof Map) return new Map(Array.from(part, ([key, each]) => [key, unrefined(each)]));
+  const { _def: def, constructor: Type } = Object(part);
+  if (def?.typeName === undefined || def.typeName === 'ZodUnion') return part;
+  if (def.effect?.type === 'refinement') return unrefined(def.schema);
+  const copy = mapped(def);
+  // These parts are made on demand, because a schema may contain itself.
+  if (def.typeName === 'ZodObject') copy['shape'] = () => mapped(def.shape());
+  if (def.typeName === 'ZodLazy') copy['getter'] = () => unrefined(def.getter());
+  return new Type(copy);
+}
+
+const mapped = (parts: object): Record<string, unknown> =>
+  Object.fromEntries(Object.entries(parts).map(([key, part]) => [key, unrefined(part)]));
