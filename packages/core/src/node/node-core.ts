@@ -176,7 +176,12 @@ export class NodeCore {
       view: this.replica.view,
       codec: this.entryCodec,
       local,
-      order: new AppendOrder({ random, tuning, committed: () => this.replica.view.learner.committed }),
+      order: new AppendOrder({
+        random,
+        tuning,
+        committed: () => this.replica.view.learner.committed,
+        overloaded: () => errorOf({ code: 'overloaded', effect: 'none', isDiskBusy: this.replica.view.writes.isBusy }),
+      }),
       readsOrder: () => this.formats.readsOrder(this.applier.sessions.hasOrder),
       checkType,
       onHookError,

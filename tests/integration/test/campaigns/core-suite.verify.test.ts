@@ -12,6 +12,8 @@ const own = at('../../..'); // this package, seen from build/test/campaigns
 const core = join(own, '../../packages/core');
 const suite = join(own, 'build/core-suite');
 
+const hasTicket = 'delegation: each append has a ticket, so it can be repeated';
+
 /** The tests that cannot pass with decorations, with the reasons. All others must pass. */
 const differences: ReadonlyMap<string, string> = new Map([
   [
@@ -47,6 +49,23 @@ const differences: ReadonlyMap<string, string> = new Map([
     'onVote: reports each vote with its data and the time of the request',
     'masterLeases adds its own data to that of the voter',
   ],
+  [
+    'H83: a follower asks a new leader for only the missing parts of a large entry',
+    'delegation: the second node gives the entry another ticket, so its bytes differ',
+  ],
+  [
+    'H87: a leader whose disk is slow refuses appends once too many bytes are waiting, and the error names the disk',
+    'delegation: an append that has waited for its turn meets the full queue only then',
+  ],
+  [
+    'a leader steps down if apply() throws an UnknownEntryError, and applied() rejects with an OutdatedError',
+    'delegation: the leader never learns whether the second entry came in its turn, so that append itself rejects',
+  ],
+  [
+    'converged: the effect is unknown, and the append is not retried, if the node installs a snapshot of a later round',
+    hasTicket,
+  ],
+  ['route: after an attempt whose effect is unknown, an entry without a ticket gets no other attempt', hasTicket],
 ]);
 
 const lands = 'delegation: an append on a node that does not lead goes to the leader';
@@ -85,8 +104,8 @@ const quietOnly: ReadonlyMap<string, string> = new Map([
     'delegation: the leader still runs the former release, and refuses the entry',
   ],
   [
-    'H83: a follower asks a new leader for only the missing parts of a large entry',
-    'delegation: the appending node sends the whole entry to the new leader, which already has parts of it',
+    'likelyLeader: a restarted node relies on the leader in its storage only while it lags',
+    'heartbeats: the node hears from the leader meanwhile',
   ],
   ["append: refuses a new entry type until the node knows every member's version", lands],
 ]);

@@ -13,6 +13,8 @@ export interface AppendOrderParts {
   readonly random: Random;
   readonly tuning: { readonly queuedBytesMax: number; readonly openBytesMax: number };
   committed(): RoundNum;
+  /** Returns the error of this node's own queue, which names a slow disk. */
+  overloaded(): AppendError;
 }
 
 /** The order of the application's appends on one node. Until `useTickets`, it only keeps them from overtaking a large entry. */
@@ -42,8 +44,8 @@ export class AppendOrder {
       const forwardedMax = this.#forwardedBytesMax?.();
       const total = line.bytes + bytes;
       const queued = Math.max(total - openBytesMax, 0) + (line.waiting + 1) * overheadBytes;
-      if (forwardedMax === undefined ? queued > queuedBytesMax : total > forwardedMax)
-        throw new OverloadedError(forwardedMax ?? queuedBytesMax);
+      if (forwardedMax !== undefined && total > forwardedMax) throw new OverloadedError(forwardedMax);
+      if (forwardedMax === undefined && queued > queuedBytesMax) throw this.#parts.overloaded();
     }
     return kept?.placeIn(line, bytes) ?? line.enter(bytes);
   }

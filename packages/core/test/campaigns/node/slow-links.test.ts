@@ -55,9 +55,11 @@ const large = (bytes: number) => ({ ...add(), note: 'x'.repeat(bytes) });
 async function appendBeside(cluster: TestCluster, id: string, isOver: () => boolean): Promise<readonly number[]> {
   const times: number[] = [];
   const appends: Promise<unknown>[] = [];
+  // With tickets of their own, they have no place behind the large entry of their node, just like those of locks and clients.
+  const session = await cluster.clock.run(cluster.node(id).session());
   const append = async (): Promise<void> => {
     const from = cluster.clock.now;
-    const commit = await cluster.node(id).append(add());
+    const commit = await cluster.node(id).append(add(), { session: session.next() });
     await commit.applied();
     times.push(cluster.clock.now - from);
   };
