@@ -9,6 +9,6 @@ const order = z
     status: z.string(),
     address: z.string().default('pick-up'),
   })
-  .transform(({ name: _, ...rest }) => rest);
+  .transform(({ name: _name, ...rest }) => rest);
 
 await serveOrders(order, (buyer, address) => ({ buyer, status: 'new', address }));

@@ -486,7 +486,7 @@ for (const [library, zod] of Object.entries(zods))
 test('H118: a write removes a field that a transform takes from a loose object', async (t) => {
   const { clock, maps, store, stored } = await setUp(
     'client',
-    z.looseObject({}).transform(({ legacy: _, ...rest }) => rest),
+    z.looseObject({}).transform(({ legacy: _legacy, ...rest }) => rest),
   );
   await store({ legacy: 1, other: 2 });
   await clock.run(maps.config.set('k', { legacy: 1, other: 2 }));

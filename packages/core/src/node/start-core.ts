@@ -156,7 +156,8 @@ async function newCore(options: CheckedOptions): Promise<NodeCore> {
     snapshot === undefined || isBackup ? {} : namesIn(snapshot.image, isResumed ? snapshot.image.node : undefined);
   const core = createCore(options, { ...identity, names, [isBackup ? 'backup' : 'restored']: snapshot });
   // Such a node would never store a snapshot. One that has a log already keeps starting, and reports each snapshot that fails.
-  if (hasStorage(storage) && Symbol.toStringTag in Object(core.applier.state?.freeze)) throw asyncStateError('freeze');
+  if (hasStorage(storage) && Symbol.toStringTag in Object(Object(core.applier.state).freeze))
+    throw asyncStateError('freeze');
   // A resumed node stores its identity as part of the snapshot instead. An incarnation must never be stored without its promises.
   if (!isResumed) await storage.append([encodeRecord(recordOf(core.options, identity))]);
   if (snapshot !== undefined && !isBackup) await core.snapshots.store();

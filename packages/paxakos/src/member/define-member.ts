@@ -103,7 +103,7 @@ function checkSuccession(parts: MemberParts): void {
     const option = state === undefined ? 'state' : 'previous.state';
     throw new InvalidError(option, undefined, 'a switch needs two states; leave previous out', 'is missing');
   }
-  if (Symbol.toStringTag in state.thaw)
+  if (Symbol.toStringTag in Object(state).thaw)
     throw new InvalidError(
       'state.thaw',
       undefined,

@@ -287,6 +287,7 @@ export class HealthCheck {
     const { isMember, isConfirmed, isDisplaced, participation, self, window } = this.#core.replica.view;
     const isLearner = window.members.some(({ id, votes }) => id === self.id && votes === false);
     if (this.#core.driver.halted || isMember !== true || isDisplaced || isLearner) return undefined;
+    if (this.#removal !== undefined) return undefined;
     const because = (cause: string): HealthProblem =>
       problem('notVoting', `this node does not vote yet, because ${cause}`);
     if (participation.type !== 'active') {
