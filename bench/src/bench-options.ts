@@ -33,6 +33,8 @@ export interface BenchOptions {
   readonly project: string | undefined;
   /** If true, measures empty jobs beside BullMQ. */
   readonly jobs: boolean;
+  /** If true, measures a route of Express with a limiter and a session, beside the Redis stores. */
+  readonly stores: boolean;
   /** If true, measures linearizable reads while the leader appends. */
   readonly reads: boolean;
   /** If true, measures what metrics cost. */
@@ -47,7 +49,7 @@ export interface BenchOptions {
 
 const known =
   '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, --metrics, --edit-guard, ' +
-  '--one-machine, --overlap, --replicas, --takeover, --maps, --starts [--all] [--project DIRECTORY], --jobs, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
+  '--one-machine, --overlap, --replicas, --takeover, --maps, --starts [--all] [--project DIRECTORY], --jobs, --stores, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
 
 const flags = {
   bus: { type: 'string' },
@@ -62,6 +64,7 @@ const flags = {
   starts: { type: 'boolean', default: false },
   project: { type: 'string' },
   jobs: { type: 'boolean', default: false },
+  stores: { type: 'boolean', default: false },
   takeover: { type: 'boolean', default: false },
   raw: { type: 'boolean', default: false },
   all: { type: 'boolean', default: false },
@@ -83,7 +86,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
     });
     const given = tokens.flatMap((token) => (token.kind === 'option' ? [token.name] : []));
     if (values.page !== undefined && given.length > 1) throw new Error('--page takes no other option: leave them out');
-    for (const kind of ['one-machine', 'overlap', 'replicas', 'takeover', 'maps', 'starts', 'jobs'] as const)
+    for (const kind of ['one-machine', 'overlap', 'replicas', 'takeover', 'maps', 'starts', 'jobs', 'stores'] as const)
       if (
         values[kind] &&
         given.some((name) => name !== kind && name !== 'scale' && !(values.starts && ['all', 'project'].includes(name)))
@@ -129,6 +132,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       starts: values.starts ? (all ? 'all' : 'compared') : undefined,
       project: values.project,
       jobs: values.jobs,
+      stores: values.stores,
       reads,
       editGuard: values['edit-guard'],
       metrics: values.metrics,

@@ -3,12 +3,12 @@ import type { BenchNode } from './bench-node.ts';
 import type { BenchClient, BenchMember, BenchReplica } from './compare/coordinator.ts';
 import type { FloorFollower, FloorLeader } from './compare/floor.ts';
 import type { BankReplica } from './overlap/bank-replica.ts';
-import type { Participant } from './participant.ts';
 import type { BullmqClient } from './peers/bullmq-client.ts';
 import type { EtcdClient } from './peers/etcd-client.ts';
 import type { LockfileClient } from './peers/lockfile-client.ts';
 import type { NatsClient } from './peers/nats-client.ts';
 import type { RedisClient, RedlockClient } from './peers/redis-client.ts';
+import type { WebServer } from './stores/web-server.ts';
 
 /** The class of each participant. */
 export interface Programs {
@@ -25,6 +25,7 @@ export interface Programs {
   readonly redlock: typeof RedlockClient;
   readonly lockfile: typeof LockfileClient;
   readonly bullmq: typeof BullmqClient;
+  readonly web: typeof WebServer;
 }
 
 /** A process loads only the code of its own participant, so that its memory is that of a real program. */
@@ -42,6 +43,7 @@ const programs: { readonly [Name in keyof Programs]: () => Promise<Programs[Name
   redlock: async () => (await import('./peers/redis-client.ts')).RedlockClient,
   lockfile: async () => (await import('./peers/lockfile-client.ts')).LockfileClient,
   bullmq: async () => (await import('./peers/bullmq-client.ts')).BullmqClient,
+  web: async () => (await import('./stores/web-server.ts')).WebServer,
 };
 
 /** The method of the first request is the name of a program. */
@@ -57,7 +59,7 @@ export interface Answer {
   readonly failure?: string;
 }
 
-let participant: Participant | undefined;
+let participant: object | undefined;
 
 async function handle({ method, args }: Request): Promise<unknown> {
   if (participant !== undefined) return Reflect.apply(Reflect.get(participant, method), participant, args);

@@ -16,6 +16,7 @@ import { printReplicas } from './print-replicas.ts';
 import { printTakeover } from './print-takeover.ts';
 import { rawRate } from './raw-rate.ts';
 import type { Load, LoadResult } from './run-load.ts';
+import { printStores } from './stores/print-stores.ts';
 import type { NodeUsage } from './usage-meter.ts';
 
 const rawFrames = 200_000;
@@ -95,6 +96,7 @@ async function main(options: BenchOptions): Promise<void> {
   else if (options.maps) await printMaps(options);
   else if (options.starts) await printStarts(options);
   else if (options.jobs) await printJobs(options);
+  else if (options.stores) await printStores(options);
   else if (options.takeover) await printTakeover(options);
   else if (options.handOver) await printHandOver(options);
   else if (options.metrics) await printMetricsCost(options, Math.ceil(40 * options.scale));

@@ -10,9 +10,14 @@ declare module 'fastify' {
   }
 }
 
-const replica = await startReplica({ storage: 'web-data', maps: { sessions: true }, stopOnSignals: true });
-
 const app = fastify();
+// On a signal, the open requests end first, while the store still works.
+function drain() {
+  app.server.keepAliveTimeout = 1;
+  return app.close();
+}
+const replica = await startReplica({ storage: 'web-data', maps: { sessions: true }, stopOnSignals: { drain } });
+
 await app.register(cookie);
 await app.register(session, {
   store: sessionStore(replica.maps.sessions),

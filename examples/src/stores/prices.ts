@@ -5,7 +5,8 @@ import { startReplica } from 'paxakos';
 import { keyvStore } from 'paxakos/stores';
 
 const replica = await startReplica({ storage: 'web-data', maps: { cache: true }, stopOnSignals: true });
-const prices = new Keyv<string>({ store: keyvStore(replica.maps.cache), namespace: 'prices', ttl: 3_600_000 });
+const store = keyvStore(replica.maps.cache, { whenFull: 'evict' });
+const prices = new Keyv<string>({ store, namespace: 'prices', ttl: 3_600_000 });
 prices.on('error', (error) => console.error(error));
 
 console.log('ready');

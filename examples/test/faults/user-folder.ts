@@ -12,7 +12,10 @@ const modules = fileURLToPath(new URL('../../../node_modules', import.meta.url))
 
 /** Gives the stores of a sample a time limit that no slow machine reaches. */
 export const withPatientStores = (text: string): string =>
-  text.replace(/(Store\(replica\.maps\.\w+)(?:, \{ (session) \})?\)/g, `$1, { timeoutMs: ${livenessMs}, $2 })`);
+  text.replace(
+    /(Store\(replica\.maps\.\w+)(?:, \{ (session|whenFull: '\w+') \})?\)/g,
+    `$1, { timeoutMs: ${livenessMs}, $2 })`,
+  );
 
 /** A sample that runs in a terminal of its own. It is killed at the end of the test. */
 export class Terminal {
@@ -38,6 +41,11 @@ export class Terminal {
     const find = (): string | undefined => this.lines.slice(from).find((line) => pattern.test(line));
     await until(`a line that matches ${pattern}`, () => find() !== undefined);
     return pattern.exec(find() as string) as string[];
+  }
+
+  /** Its standard error. */
+  get errors(): string {
+    return this.#errors;
   }
 
   type(line: string): void {

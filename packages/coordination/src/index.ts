@@ -51,6 +51,7 @@ export { deferredMap } from './maps/calls/replicated-map.ts';
 export type { InputOf, InputSchema, SchemaResult, ValueSchema } from './maps/calls/value-schema.ts';
 export type {
   ClusterMap,
+  DefaultLimits,
   DeleteOptions,
   IncrementOptions,
   KeyBounds,
@@ -58,6 +59,7 @@ export type {
   KeyValue,
   MapListCalls,
   MapReadOptions,
+  MapRoomCalls,
   RangeOptions,
   SetOptions,
   VersionedMap,

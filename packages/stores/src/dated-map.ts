@@ -1,8 +1,10 @@
 // The time of a `ttlMs` stands still while the cluster is down. So each value also has the date of its end, by the wall clock, and the
 // `ttlMs` only frees its room.
 import { createHash } from 'node:crypto';
+import { CallTimer } from './call-timer.ts';
 import { KeyOrder } from './key-order.ts';
 import { MapRoom, pageKeys } from './map-room.ts';
+import { StoreLog } from './store-log.ts';
 import { codeOf, type Item, type StoreMap } from './store-map.ts';
 import { checkedMs, invalid, type StoreOptions } from './store-options.ts';
 
@@ -39,39 +41,60 @@ export const ttlFor = (ms: number): number =>
 export class DatedMap<Value extends Dated> {
   readonly order: KeyOrder = new KeyOrder();
   readonly room: MapRoom;
+  readonly log: StoreLog;
+  readonly evicts: boolean;
+  readonly #timer: CallTimer;
   readonly #store: string;
   readonly #map: StoreMap;
   readonly #timeoutMs: number;
 
-  constructor(store: string, map: StoreMap, { timeoutMs = 5_000 }: StoreOptions) {
+  constructor(store: string, map: StoreMap, { timeoutMs = 5_000, whenFull = 'reject' }: StoreOptions) {
     if (typeof map?.increment !== 'function')
       throw invalid(
         `${store}: the map`,
         map,
         'pass one map, such as replica.maps.sessions, and name it in the option maps',
       );
+    if (whenFull !== 'reject' && whenFull !== 'evict')
+      throw invalid(`${store}.whenFull`, whenFull, "pass 'evict' or 'reject'");
+    this.evicts = whenFull === 'evict';
+    if (this.evicts && typeof map.getOldest !== 'function')
+      throw invalid(`${store}.whenFull`, whenFull, 'this map lacks getOldest, so upgrade paxakos');
+    this.log = new StoreLog(store);
     this.#store = store;
     this.#map = map;
-    this.room = new MapRoom(store, map, isOver);
+    this.room = new MapRoom(store, map, isOver, this.evicts);
     this.#timeoutMs = checkedMs(`${store}.timeoutMs`, timeoutMs, 2 ** 31 - 1);
+    this.#timer = new CallTimer(this.#timeoutMs);
   }
 
-  /** Gives all steps of a call one time limit. Express and Fastify answer with the `statusCode` of an error. */
+  /** Gives all steps of a call one time limit, and logs its failure. Express and Fastify answer with the `statusCode` of an error. */
   async call<Result>(steps: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
-    const abort = new AbortController();
-    const timer = setTimeout(() => abort.abort(), this.#timeoutMs);
+    const limit = this.#timer.enter();
     try {
-      return await steps(abort.signal);
+      return await steps(limit.abort.signal);
     } catch (error) {
-      if (!(error instanceof Error) || ['PAXAKOS_INVALID', 'ENOENT'].includes(codeOf(error) as string)) throw error;
+      if (!(error instanceof Error) || codeOf(error) === 'ENOENT') throw error;
       if (codeOf(error) === 'PAXAKOS_ABORTED') {
         const message = `${this.#store} has no answer after ${this.#timeoutMs} ms: check that a majority of the members runs, or raise timeoutMs`;
         Object.assign(error, { stack: error.stack?.replace(error.message, message), message });
       }
-      throw Object.assign(error, { statusCode: 503 });
+      this.log.failure(error);
+      // Node.js prints a warning in the next tick, and the caller may end the process.
+      await new Promise((resolve) => process.nextTick(resolve));
+      throw codeOf(error) === 'PAXAKOS_INVALID' ? error : Object.assign(error, { statusCode: 503 });
     } finally {
-      clearTimeout(timer);
+      this.#timer.leave(limit);
     }
+  }
+
+  /** Awaits calls that wait for each other. None of them times out while others succeed. */
+  many<Result>(calls: readonly Promise<Result>[]): Promise<Result[]> {
+    const renew = (result: Result): Result => {
+      this.#timer.renew();
+      return result;
+    };
+    return Promise.all(calls.map((call) => call.then(renew)));
   }
 
   async get(key: string, signal: AbortSignal): Promise<Found<Value> | undefined> {
@@ -89,17 +112,19 @@ export class DatedMap<Value extends Dated> {
     const leftMs = (value.expiresAt ?? Number.POSITIVE_INFINITY) - Date.now();
     if (leftMs <= 0) return this.#map.delete(key, { ...condition, signal }).then(() => 0);
     const ttl = leftMs <= lifetimeMsMax && { ttlMs: ttlFor(leftMs) };
-    return (await this.room.take(() => this.#map.set(key, value, { ...condition, ...ttl, signal }), signal)).version;
+    const write = (): Promise<{ version: number }> => this.#map.set(key, value, { ...condition, ...ttl, signal });
+    return (await this.room.take({ key, value }, write, signal)).version;
   }
 
-  /** Stores what `change` returns, unless that is its argument. It runs again if another change comes first. */
+  /** Stores what `change` returns, unless that is its argument. It runs again if another change comes first. `known` spares the first read. */
   async update(
     key: string,
     change: (value: Value | undefined) => Value | undefined,
     signal: AbortSignal,
+    known?: Found<Value>,
   ): Promise<{ readonly former: Value | undefined; readonly found: Found<Value> | undefined }> {
-    for (;;) {
-      const item = await this.#map.get(key, { signal });
+    for (let guess = this.#live(known); ; guess = undefined) {
+      const item = guess ?? (await this.#map.get(key, { signal }));
       const found = this.#live(item);
       const [former, value] = [found?.value, change(found?.value)];
       if (value === former) return { former, found };
@@ -130,7 +155,22 @@ export class DatedMap<Value extends Dated> {
   }
 
   async clear(prefix: string): Promise<void> {
-    await this.call((signal) => this.order.all(() => this.#map.delete({ prefix }, { signal })));
+    await this.call((signal) => this.order.all(() => this.#deleteAll(prefix, signal)));
+  }
+
+  /** Many keys take longer than the time limit, which therefore starts anew whenever the cluster answers a read. */
+  async #deleteAll(prefix: string, signal: AbortSignal): Promise<void> {
+    const ask = (): void =>
+      void this.#map.get(prefix, { signal }).then(
+        () => this.#timer.renew(),
+        () => {},
+      );
+    const timer = setInterval(ask, Math.ceil(this.#timer.stepMs / 2));
+    try {
+      await this.#map.delete({ prefix }, { signal });
+    } finally {
+      clearInterval(timer);
+    }
   }
 
   #live(item: Item | undefined): Found<Value> | undefined {

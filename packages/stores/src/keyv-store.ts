@@ -1,5 +1,6 @@
-import { type Dated, DatedMap, fittingKey } from './dated-map.ts';
-import type { StoreMap } from './store-map.ts';
+import { DatedMap, fittingKey } from './dated-map.ts';
+import { EarlyKeys, type Entry } from './early-keys.ts';
+import { codeOf, type StoreMap } from './store-map.ts';
 import { checkNames, invalid, type StoreOptions } from './store-options.ts';
 
 /** The storage adapter of Keyv. */
@@ -15,27 +16,47 @@ export interface KeyvStore {
   on(event: string, listener: (error: Error) => void): this;
 }
 
-interface Entry extends Dated {
-  readonly value: unknown;
-  /** Exists unless the key of Keyv is the namespace, a colon, and the end of the map's key. */
-  readonly key?: string;
-}
-
 /** With the quotes, `clear()` of the namespace `a` leaves `a:b` alone. */
 const prefixOf = (namespace: string | undefined): string => `keyv ${JSON.stringify(namespace ?? '')}:`;
 
 class PaxakosKeyvStore implements KeyvStore {
-  /** Keyv offers `iterator()` only for the dialects in its list. */
-  readonly opts: object = { dialect: 'etcd', url: '' };
+  /** Keyv 5 offers `iterator()` only for the dialects in its list. Each version lists this one. */
+  readonly opts: object = { dialect: 'sqlite', url: '' };
   readonly #map: DatedMap<Entry>;
+  readonly #early: EarlyKeys;
+  #isVersion6 = false;
+  #isShared6 = false;
   /** One for each Keyv that uses this store. */
   readonly #listeners: ((error: Error) => void)[] = [];
   /** The latest one comes first. */
   #namespaces: readonly (string | undefined)[] = [];
 
   constructor(map: StoreMap, options: StoreOptions) {
-    checkNames('keyvStore', options, ['timeoutMs']);
+    checkNames('keyvStore', options, []);
     this.#map = new DatedMap('keyvStore', map, options);
+    this.#early = new EarlyKeys(this.#map);
+  }
+
+  /**
+   * Only Keyv 6 reads this, before it looks at the calls. If it finds all of them, it sends keys without their namespace. The store could not
+   * tell those of a second Keyv apart, so that one finds too few calls, and prefixes its keys itself.
+   */
+  get capabilities(): undefined {
+    this.#isShared6 = this.#isVersion6;
+    this.#isVersion6 = true;
+    this.#offerCallsOf6(!this.#isShared6);
+    if (this.#isShared6)
+      process.emitWarning(
+        'two instances of Keyv share one keyvStore(), so clear() and iterator() mix their keys: call keyvStore(map) for each Keyv',
+      );
+    return undefined;
+  }
+
+  /** With these calls, Keyv 5 would skip its hooks, and `has` would reject during an outage. */
+  #offerCallsOf6(isOffered: boolean): void {
+    for (const name of ['has', 'hasMany', 'setMany', 'deleteMany'])
+      if (isOffered) Reflect.deleteProperty(this, name);
+      else Object.defineProperty(this, name, { value: undefined, configurable: true });
   }
 
   get namespace(): string | undefined {
@@ -44,7 +65,7 @@ class PaxakosKeyvStore implements KeyvStore {
 
   set namespace(namespace: string | undefined) {
     if (prefixOf(namespace).length > 256) throw invalid('Keyv.namespace', namespace, 'use up to 248 characters');
-    const isShared = this.#listeners.length > 1;
+    const isShared = !this.#isVersion6 && this.#listeners.length > 1;
     if (isShared && !this.#namespaces.includes(namespace))
       process.emitWarning(
         'two namespaces share one keyvStore(), so clear() and iterator() of both use the later one: call keyvStore(map) for each Keyv',
@@ -54,6 +75,8 @@ class PaxakosKeyvStore implements KeyvStore {
 
   on(event: string, listener: (error: Error) => void): this {
     if (event === 'error') this.#listeners.push(listener);
+    // Each version listens once it has looked at the calls.
+    this.#offerCallsOf6(this.#isVersion6);
     return this;
   }
 
@@ -63,60 +86,106 @@ class PaxakosKeyvStore implements KeyvStore {
 
   async getMany<Value>(keys: string[]): Promise<(Value | undefined)[]> {
     const values: (Value | undefined)[] = [];
-    const get = async (key: string): Promise<Value | undefined> =>
-      (await this.#map.call((signal) => this.#map.get(this.#placeOf(key).mapKey, signal)))?.value.value as Value;
+    const get = (key: string): Promise<Value | undefined> =>
+      this.#map.call(async (signal) => {
+        const found =
+          (await this.#map.get(this.#placeOf(key).mapKey, signal)) ??
+          (await this.#early.get(this.#namespace6, key, signal));
+        return found?.value.value as Value;
+      });
     try {
       for (let from = 0; from < keys.length; from += 1_024)
         values.push(...(await Promise.all(keys.slice(from, from + 1_024).map(get))));
       return values;
     } catch (error) {
-      // Keyv would take a failed read for a miss, and tell nobody.
-      for (const listener of this.#listeners) listener(error as Error);
+      // Keyv 5 would take a failed read for a miss, and tell nobody.
+      if (!this.#isVersion6) for (const listener of this.#listeners) listener(error as Error);
       throw error;
     }
   }
 
+  async has(key: string): Promise<boolean> {
+    return (await this.get(key)) !== undefined;
+  }
+
+  async hasMany(keys: string[]): Promise<boolean[]> {
+    return (await this.getMany(keys)).map((value) => value !== undefined);
+  }
+
   async set(key: string, value: unknown, ttl?: number): Promise<boolean> {
-    const { mapKey, isPlain } = this.#placeOf(key);
-    const entry = {
-      value,
-      ...(!isPlain && { key }),
-      ...(Number.isFinite(ttl) && ttl && { expiresAt: Date.now() + ttl }),
+    const { mapKey, fields } = this.#placeOf(key);
+    const entry = { value, ...fields, ...(Number.isFinite(ttl) && ttl && { expiresAt: Date.now() + ttl }) };
+    const write = async (signal: AbortSignal): Promise<void> => {
+      try {
+        await this.#map.set(mapKey, entry, signal);
+      } catch (error) {
+        // The former value is outdated, and cache-manager hides this error.
+        const isRefused = ['PAXAKOS_INVALID', 'PAXAKOS_MAP_FULL'].includes(codeOf(error) as string);
+        if (isRefused && this.#map.evicts) await this.#remove(key, mapKey, signal);
+        throw error;
+      }
+      await this.#early.delete(this.#namespace6, key, signal);
     };
-    await this.#map.call((signal) => this.#map.order.put(mapKey, () => this.#map.set(mapKey, entry, signal)));
+    await this.#map.call((signal) => this.#map.order.put(mapKey, () => write(signal)));
     return true;
+  }
+
+  async setMany(entries: { key: string; value: unknown; ttl?: number }[]): Promise<boolean[]> {
+    return this.#map.many(entries.map(({ key, value, ttl }) => this.set(key, value, ttl)));
   }
 
   async delete(key: string): Promise<boolean> {
     const { mapKey } = this.#placeOf(key);
-    const { former } = await this.#map.call((signal) =>
-      this.#map.order.alone(mapKey, () => this.#map.update(mapKey, () => undefined, signal)),
-    );
-    return former !== undefined;
+    return this.#map.call((signal) => this.#map.order.alone(mapKey, () => this.#remove(key, mapKey, signal)));
   }
 
-  clear(): Promise<void> {
-    return this.#map.clear(prefixOf(this.namespace));
+  async deleteMany(keys: string[]): Promise<boolean[]> {
+    return this.#map.many(keys.map((key) => this.delete(key)));
+  }
+
+  async #remove(key: string, mapKey: string, signal: AbortSignal): Promise<boolean> {
+    const wasEarly = await this.#early.delete(this.#namespace6, key, signal);
+    return (await this.#map.update(mapKey, () => undefined, signal)).former !== undefined || wasEarly;
+  }
+
+  async clear(): Promise<void> {
+    await Promise.all([this.#map.clear(prefixOf(this.namespace)), this.#early.clear(this.#namespace6)]);
   }
 
   async *iterator<Value>(
     namespace: string | undefined = this.namespace,
   ): AsyncGenerator<[string, Awaited<Value>], void> {
-    const prefix = prefixOf(namespace);
-    for await (const { key, value } of this.#map.entries(prefix))
-      yield [value.key ?? `${namespace}:${key.slice(prefix.length)}`, value.value as Awaited<Value>];
+    const prefix = prefixOf(this.#isVersion6 ? this.namespace : namespace);
+    const own = this.#namespace6;
+    for await (const { key, value } of this.#map.entries(prefix)) {
+      const whole = value.key ?? `${own ?? namespace}:${key.slice(prefix.length)}`;
+      const isPrefixed = own !== undefined && whole.startsWith(`${own}:`);
+      yield [isPrefixed ? whole.slice(own.length + 1) : whole, value.value as Awaited<Value>];
+    }
+    for await (const [key, value] of this.#early.entries(own)) yield [key, value as Awaited<Value>];
   }
 
-  /** Keyv puts the namespace before a key, unless `useKeyPrefix` is false. */
-  #placeOf(given: string): { readonly mapKey: string; readonly isPlain: boolean } {
-    const key = String(given);
+  /** The namespace, if the keys come without it. */
+  get #namespace6(): string | undefined {
+    return (this.#isVersion6 && this.namespace) || undefined;
+  }
+
+  /** Keyv 5 puts the namespace before a key, unless `useKeyPrefix` is false. The keys of Keyv 6 get the same places. */
+  #placeOf(given: string): { readonly mapKey: string; readonly fields: Omit<Entry, 'value'> } {
+    const own = this.#namespace6;
+    const plain = this.#isShared6 && given.startsWith(`${own}::`) ? given.slice(`${own}::`.length) : String(given);
+    const key = own === undefined ? plain : `${own}:${plain}`;
     const namespace = this.#namespaces.find((each) => each && key.startsWith(`${each}:`));
     const text =
       namespace === undefined
         ? `${prefixOf(this.namespace)}\n${key}`
         : prefixOf(namespace) + key.slice(namespace.length + 1);
     const mapKey = fittingKey(text);
-    return { mapKey, isPlain: namespace !== undefined && mapKey === text };
+    const isPlain = namespace !== undefined && mapKey === text;
+    return {
+      mapKey,
+      fields: { ...(!isPlain && { key }), ...(!this.namespace && key.includes('::') && { isBare: true }) },
+    };
   }
 }
 
@@ -125,7 +194,7 @@ class PaxakosKeyvStore implements KeyvStore {
  *
  * @example
  * ```ts
- * const cache = new Keyv({ store: keyvStore(replica.maps.cache), namespace: 'prices' });
+ * const cache = new Keyv({ store: keyvStore(replica.maps.cache, { whenFull: 'evict' }), namespace: 'prices' });
  * ```
  */
 export function keyvStore(map: StoreMap, options: StoreOptions = {}): KeyvStore {

@@ -1,7 +1,8 @@
 // The first request of a visitor stores the end of its window, and counts as one. The later ones increment a second key, which is named
 // after the version of the first. So requests never conflict inside a window, and a late one cannot count in the next window.
+// A process remembers the windows that it has seen, so a later request needs no read before its write.
 import { type Dated, DatedMap, type Found, fittingKey, lifetimeMsMax, ttlFor } from './dated-map.ts';
-import type { StoreMap } from './store-map.ts';
+import { codeOf, type StoreMap } from './store-map.ts';
 import { checkedMs, checkNames, invalid, type StoreOptions } from './store-options.ts';
 
 /** The options of `rateLimitStore`. */
@@ -32,15 +33,20 @@ const lateMs = 5_000;
 /** The library warns if two stores with one prefix count a request, so the prefix that it sees includes the number of the map. */
 const mapNumbers = new WeakMap<object, number>();
 let mapCount = 0;
+/** For each map, the default prefixes that the stores of this process have got. */
+const defaultPrefixes = new WeakMap<object, Set<string>>();
+/** Beyond this number, a store forgets the window that it has known longest. The next request of that visitor reads it again. */
+const knownWindowsMax = 16_384;
 
 class PaxakosRateLimitStore implements RateLimitStore {
   readonly #map: StoreMap;
   readonly #windows: DatedMap<Window>;
+  readonly #known = new Map<string, Found<Window>>();
   #prefix: string | undefined;
   #windowMs: number | undefined;
 
   constructor(map: StoreMap, options: RateLimitStoreOptions) {
-    checkNames('rateLimitStore', options, ['prefix', 'timeoutMs']);
+    checkNames('rateLimitStore', options, ['prefix']);
     const { prefix } = options;
     if (prefix !== undefined && (typeof prefix !== 'string' || JSON.stringify(prefix).length > 202))
       throw invalid('rateLimitStore.prefix', prefix, 'pass a string of up to 200 characters');
@@ -56,7 +62,14 @@ class PaxakosRateLimitStore implements RateLimitStore {
 
   init({ windowMs, limit }: Parameters<RateLimitStore['init']>[0]): void {
     this.#windowMs = checkedMs('rateLimit.windowMs', windowMs, lifetimeMsMax);
-    this.#prefix ??= typeof limit === 'number' ? `${limit}/${windowMs}` : `${windowMs}`;
+    if (this.#prefix !== undefined) return;
+    this.#prefix = typeof limit === 'number' ? `${limit}/${windowMs}` : `${windowMs}`;
+    const taken = defaultPrefixes.get(this.#map) ?? new Set();
+    if (taken.has(this.#prefix))
+      process.emitWarning(
+        `two limiters on one map have the default prefix "${this.#prefix}", so they share their counts: pass a prefix to each rateLimitStore()`,
+      );
+    defaultPrefixes.set(this.#map, taken.add(this.#prefix));
   }
 
   get(key: string): ReturnType<RateLimitStore['get']> {
@@ -68,36 +81,81 @@ class PaxakosRateLimitStore implements RateLimitStore {
     });
   }
 
-  increment(key: string): ReturnType<RateLimitStore['increment']> {
+  increment(given: string): ReturnType<RateLimitStore['increment']> {
     return this.#windows.call(async (signal) => {
-      const open = (window?: Window): Window => window ?? { expiresAt: Date.now() + this.#checkedWindowMs() };
-      await this.#windows.order.after(this.#keyOf(key));
-      const { former, found } = await this.#windows.update(this.#keyOf(key), open, signal);
-      const window = found as Found<Window>;
-      const later = former === undefined ? 0 : await this.#add(window, 1, signal);
+      const key = this.#keyOf(given);
+      await this.#windows.order.after(key);
+      const [window, later] = (await this.#countInKnown(key, signal)) ?? (await this.#count(key, signal));
       return { totalHits: Math.max(1, 1 + later), resetTime: new Date(window.value.expiresAt) };
     });
   }
 
+  /** Resolves to the window and the number of its later requests. */
+  async #count(key: string, signal: AbortSignal): Promise<[Found<Window>, number]> {
+    const open = (window?: Window): Window => window ?? { expiresAt: Date.now() + this.#checkedWindowMs() };
+    const { former, found } = await this.#windows.update(key, open, signal);
+    const window = found as Found<Window>;
+    this.#known.delete(key);
+    if (this.#known.size === knownWindowsMax) this.#known.delete(this.#known.keys().next().value as string);
+    this.#known.set(key, window);
+    return [window, former === undefined ? 0 : await this.#add(window, 1, signal)];
+  }
+
+  /** Another process may have reset or evicted the window. Nobody reads its counter then, so a needless increment does no harm. */
+  async #countInKnown(key: string, signal: AbortSignal): Promise<[Found<Window>, number] | undefined> {
+    const window = this.#known.get(key);
+    if (window === undefined || window.value.expiresAt <= Date.now()) return undefined;
+    const adding = this.#add(window, 1, signal);
+    adding.catch(() => {});
+    return (await this.#versionOf(key, signal)) === window.version ? [window, await adding] : undefined;
+  }
+
+  /** A change whose condition cannot hold tells the version of its key. It shares the entry of the increment, and spares a read. */
+  async #versionOf(key: string, signal: AbortSignal): Promise<number | undefined> {
+    // The increment waits for the limit too, so both are made in one turn.
+    await this.#windows.room.limit(signal);
+    try {
+      await this.#map.delete(key, { if: Number.MAX_SAFE_INTEGER, signal });
+    } catch (error) {
+      if (codeOf(error) !== 'PAXAKOS_MAP_CONFLICT') throw error;
+      return (error as { current?: number }).current;
+    }
+    return undefined;
+  }
+
+  /** Never rejects, because the library calls it after the response, where that ends the process. The request then stays counted. */
   decrement(key: string): Promise<void> {
-    return this.#windows.call(async (signal) => {
+    const steps = async (signal: AbortSignal): Promise<void> => {
       const window = await this.#windows.get(this.#keyOf(key), signal);
       // The count must not fall below 0, for example after `resetKey`.
       if (window !== undefined && (await this.#add(window, -1, signal)) < -1) await this.#add(window, 1, signal);
-    });
+    };
+    return this.#windows.call(steps).catch(() => {});
   }
 
   resetKey(key: string): Promise<void> {
-    return this.#windows.delete(this.#keyOf(key));
+    return this.#reset(() => {
+      this.#known.delete(this.#keyOf(key));
+      return this.#windows.delete(this.#keyOf(key));
+    });
   }
 
-  async resetAll(): Promise<void> {
-    await this.#windows.clear(this.#base());
+  resetAll(): Promise<void> {
+    this.#known.clear();
+    return this.#reset(() => this.#windows.clear(this.#base()));
   }
 
-  #add({ value, version }: Found<Window>, by: number, signal: AbortSignal): Promise<number> {
+  /** The library declares that a reset returns nothing, so programs do not await it. The log has the failure. */
+  #reset(steps: () => Promise<void>): Promise<void> {
+    const result = (async () => steps())();
+    result.catch(() => {});
+    return result;
+  }
+
+  #add({ key: needs, value, version }: Found<Window>, by: number, signal: AbortSignal): Promise<number> {
     const options = { ttlMs: ttlFor(value.expiresAt - Date.now() + lateMs), keepTtl: true, signal };
-    return this.#windows.room.take(() => this.#map.increment(this.#counterOf(version), by, options), signal);
+    const key = this.#counterOf(version);
+    return this.#windows.room.take({ key, value: by, needs }, () => this.#map.increment(key, by, options), signal);
   }
 
   #checkedWindowMs(): number {

@@ -1,4 +1,5 @@
-import { DatedMap, fittingKey, lifetimeMsMax } from './dated-map.ts';
+import { DatedMap, type Found, fittingKey, lifetimeMsMax } from './dated-map.ts';
+import { isOfOldFastify, markOf, withMark } from './old-fastify.ts';
 import { generationOf, presumedRead, recordOf, type SessionRecord, sessionOf, touched } from './session-record.ts';
 import type { StoreMap } from './store-map.ts';
 import { checkedMs, checkNames, invalid, type StoreOptions } from './store-options.ts';
@@ -37,43 +38,58 @@ interface ExpressStore {
 const prefix = 'session:';
 const keyOf = (id: string): string => fittingKey(`${prefix}${id}`);
 
-/** The callback runs outside the promise, so that an error of the application does not call it twice. Without one, a failure is a warning. */
-function answer<Result>(call: Promise<Result>, callback: Callback<Result> | undefined): void {
-  call.then(
-    (result) => callback && process.nextTick(callback, null, result),
-    (error: Error) => (callback ? process.nextTick(callback, error) : process.emitWarning(error)),
-  );
+/** What a request has last read or written. */
+interface Loaded {
+  readonly id: string;
+  readonly record: SessionRecord;
+  /** What the map has had then. */
+  readonly found: Found<SessionRecord> | undefined;
 }
 
 class Sessions {
-  /** For each session object of a request, what that request has last read or written. */
-  readonly loaded = new WeakMap<object, { readonly id: string; readonly record: SessionRecord }>();
+  /** By the session object of a request, or by its mark. */
+  readonly loaded = new WeakMap<object, Loaded>();
   readonly map: DatedMap<SessionRecord>;
   readonly #idleMs: number;
+  readonly #isForFastify: boolean;
+  #hasWarned = false;
 
-  constructor(map: StoreMap, { idleMs = 86_400_000, ...options }: SessionStoreOptions) {
+  constructor(map: StoreMap, { idleMs = 86_400_000, ...options }: SessionStoreOptions, isForFastify: boolean) {
     this.map = new DatedMap('sessionStore', map, options);
     this.#idleMs = checkedMs('sessionStore.idleMs', idleMs, lifetimeMsMax);
+    this.#isForFastify = isForFastify;
   }
 
   async get(id: string): Promise<object | null> {
-    const record = (await this.map.call((signal) => this.map.get(keyOf(id), signal)))?.value;
-    if (record === undefined) return null;
-    const session = sessionOf(record);
-    this.loaded.set(session, { id, record });
+    const found = await this.map.call((signal) => this.map.get(keyOf(id), signal));
+    if (found === undefined) return null;
+    const session = this.#isForFastify ? withMark(sessionOf(found.value)) : sessionOf(found.value);
+    this.loaded.set(markOf(session) ?? session, { id, record: found.value, found });
     return session;
   }
 
   /** A request that has read a session cannot create it again: it may be slower than a logout. */
   async save(id: string, session: object, isTouch: boolean): Promise<undefined> {
-    const given = recordOf(session, this.#idleMs);
+    const [key, given] = [keyOf(id), recordOf(session, this.#idleMs)];
+    if (this.#isForFastify) this.#checkVersion(session);
     await this.#change(id, isTouch, async (signal) => {
       const loaded = this.#loadedOf(id, session);
       const change = (stored: SessionRecord | undefined): SessionRecord | undefined =>
-        stored && (isTouch || given.data === loaded?.data ? touched(stored, given, loaded) : given);
-      await (isTouch || loaded ? this.map.update(keyOf(id), change, signal) : this.map.set(keyOf(id), given, signal));
-      if (!isTouch) this.loaded.set(session, { id, record: given });
+        stored && (isTouch || given.data === loaded?.record.data ? touched(stored, given, loaded?.record) : given);
+      const found =
+        isTouch || loaded
+          ? (await this.map.update(key, change, signal, loaded?.found)).found
+          : { key, value: given, version: await this.map.set(key, given, signal) };
+      if (!isTouch) this.loaded.set(session, { id, record: given, found });
     });
+  }
+
+  #checkVersion(session: object): void {
+    if (this.#hasWarned || !isOfOldFastify(session)) return;
+    this.#hasWarned = true;
+    process.emitWarning(
+      'in @fastify/session before 11.2, regenerate() may leave the former session valid, and reload() may revive a destroyed one: upgrade to 11.2',
+    );
   }
 
   async compareAndSet(id: string, generation: string, session: { isModified?(): boolean }): Promise<undefined> {
@@ -84,18 +100,21 @@ class Sessions {
       stored !== undefined && generationOf(stored, id) === generation;
     const change = (stored: SessionRecord | undefined): SessionRecord | undefined => {
       if (!isExpected(stored)) return stored;
-      return isTouch ? touched(stored, given, this.#loadedOf(id, session) ?? presumedRead(stored, given)) : given;
+      return isTouch
+        ? touched(stored, given, this.#loadedOf(id, session)?.record ?? presumedRead(stored, given))
+        : given;
     };
     await this.#change(id, isTouch, async (signal) => {
-      if (!isExpected((await this.map.update(keyOf(id), change, signal)).former))
+      const { former, found } = await this.map.update(keyOf(id), change, signal);
+      if (!isExpected(former))
         throw Object.assign(new Error('the session has ended, or was regenerated'), { code: 'ENOENT' });
-      this.loaded.set(session, { id, record: given });
+      this.loaded.set(session, { id, record: given, found });
     });
   }
 
-  #loadedOf(id: string, session: object): SessionRecord | undefined {
-    const known = this.loaded.get(session);
-    return known?.id === id ? known.record : undefined;
+  #loadedOf(id: string, session: object): Loaded | undefined {
+    const known = this.loaded.get(session) ?? this.loaded.get(markOf(session) ?? session);
+    return known?.id === id ? known : undefined;
   }
 
   /** A touch undoes nothing, so later calls need not wait for it, and the requests of one page do not take turns. */
@@ -116,6 +135,14 @@ class Sessions {
 }
 
 function callsOf(sessions: Sessions): SessionStore {
+  /** A callback runs once. It throws, for example, if a handler of Fastify answers twice, and that must not end the server. */
+  const answer = <Result>(call: Promise<Result>, callback: Callback<Result> | undefined): void =>
+    void call
+      .then(
+        (result) => callback?.(null, result),
+        (error: unknown) => (callback ? callback(error) : sessions.map.log.failure(error)),
+      )
+      .catch((error: unknown) => sessions.map.log.failure(error, 'a callback has thrown'));
   const byId = (all: [string, SessionRecord][]): object =>
     Object.fromEntries(all.map(([id, record]) => [id, sessionOf(record)]));
   return {
@@ -154,8 +181,8 @@ export function sessionStore(
   map: StoreMap,
   options: SessionStoreOptions & { readonly session?: { readonly Store: abstract new () => object } } = {},
 ): SessionStore {
-  checkNames('sessionStore', options, ['session', 'idleMs', 'timeoutMs']);
-  const sessions = new Sessions(map, options);
+  checkNames('sessionStore', options, ['session', 'idleMs']);
+  const sessions = new Sessions(map, options, !('session' in options));
   const calls = callsOf(sessions);
   if (!('session' in options)) return Object.assign(calls, { on: lacksModule });
   const Store = options.session?.Store as (new () => ExpressStore) | undefined;

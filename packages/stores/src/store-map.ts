@@ -22,6 +22,14 @@ export interface StoreMap {
   delete(key: string, options: Abortable & { if?: number | undefined }): Promise<void>;
   getLimits?(options: Abortable): Promise<object | undefined>;
   setLimits?(limits: { keysMax: number; bytesMax: number }, options: Abortable): Promise<void>;
+  setDefaultLimits?(limits: { keysMax: number; bytesMax: number; evicts: boolean }, options: Abortable): Promise<void>;
+  getOldest?(count: number, options: Abortable): Promise<readonly Item[]>;
 }
 
 export const codeOf = (error: unknown): unknown => (error as { code?: unknown } | null)?.code;
+
+/** Deletes a key, unless it has changed since it was read. */
+export const deleteItem = (map: StoreMap, { key, version }: Item, signal: AbortSignal): Promise<void> =>
+  map.delete(key, { if: version, signal }).catch((error: unknown) => {
+    if (codeOf(error) !== 'PAXAKOS_MAP_CONFLICT') throw error;
+  });

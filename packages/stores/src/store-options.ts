@@ -7,6 +7,12 @@ export interface StoreOptions {
    * @defaultValue 5,000, which outlasts a change of the leader
    */
   readonly timeoutMs?: number;
+  /**
+   * With `'evict'`, a write to a full map deletes the keys of this map that were changed longest ago. With `'reject'`, it fails with
+   * `PAXAKOS_MAP_FULL`.
+   * @defaultValue `'reject'`
+   */
+  readonly whenFull?: 'reject' | 'evict';
 }
 
 /** This package cannot import `InvalidError`, so its errors only have the same fields. */
@@ -15,7 +21,8 @@ export function invalid(option: string, value: unknown, remedy: string): TypeErr
   return Object.assign(new TypeError(`${option} is ${shown}: ${remedy}`), { code: 'PAXAKOS_INVALID', option });
 }
 
-export function checkNames(store: string, options: unknown, names: readonly string[]): void {
+export function checkNames(store: string, options: unknown, own: readonly string[]): void {
+  const names = [...own, 'timeoutMs', 'whenFull'];
   const remedy = `pass an object with ${names.join(', ')}`;
   if (typeof options !== 'object' || options === null) throw invalid(`${store}: options`, options, remedy);
   for (const [name, value] of Object.entries(options))

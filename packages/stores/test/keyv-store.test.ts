@@ -1,9 +1,11 @@
 // Goal: the store passes the suite of Keyv, and keeps namespaces apart in the cases that this suite lacks.
 import { once } from 'node:events';
 import keyvTestSuite, { keyvIteratorTests } from '@keyv/test-suite';
+import { isVerifying } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { Keyv } from 'keyv';
 import { keyvStore, type StoreMap } from '../src/index.ts';
+import { libraries } from './libraries.ts';
 import { patient, startMaps, wallClock } from './store-cluster.ts';
 
 /** The suite is written for Vitest. These are the assertions that it uses. */
@@ -92,3 +94,26 @@ test.serial('keyvStore: two namespaces on one store keep their values, and get a
   t.deepEqual([await one.get('k'), await other.get('k')], [1, 2]);
   t.regex(String((await warned)[0]), /call keyvStore\(map\) for each Keyv/);
 });
+
+test.serial('keyvStore: Keyv 5 keeps its own has, setMany and deleteMany, which call its hooks', async (t) => {
+  const { map, node } = await startMaps(t);
+  const keyv = new Keyv({ store: keyvStore(map, patient) }).on('error', () => {});
+  const hooked: unknown[] = [];
+  for (const hook of ['postSet', 'postDelete']) keyv.hooks.addHandler(hook, () => hooked.push(hook));
+  t.deepEqual([await keyv.setMany([{ key: 'a', value: 1 }]), await keyv.deleteMany(['a', 'b'])], [[true], false]);
+  t.deepEqual(hooked, ['postSet', 'postDelete']);
+  await node.stop();
+  t.false(await keyv.has('a'));
+});
+
+if (isVerifying)
+  test.serial('keyvStore: the oldest Keyv sets, lists, deletes and clears within its namespace', async (t) => {
+    const [{ map }, { Keyv }] = [await startMaps(t), libraries.oldest()];
+    const [one, other] = ['one', 'other'].map(
+      (namespace) => new Keyv({ store: keyvStore(map, patient), namespace }),
+    ) as [Keyv, Keyv];
+    await Promise.all([one.set('a', 1), one.set('b', 2, 3_600_000), other.set('a', 3)]);
+    t.deepEqual([await one.delete('a'), await one.has('b'), await listOf(one)], [true, true, [['b', 2]]]);
+    await one.clear();
+    t.deepEqual([await one.get('b'), await other.get(['a', 'b'])], [undefined, [3, undefined]]);
+  });

@@ -1,13 +1,15 @@
 // Goal: a store limits its map, and a request gets a quick 503 if that map is full or the majority is gone.
 import { once } from 'node:events';
+import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises';
 import { isPaxakosError } from '@paxakos/core';
+import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import express from 'express';
 import { rateLimit } from 'express-rate-limit';
 import session from 'express-session';
 import { Keyv } from 'keyv';
-import { keyvStore, rateLimitStore, sessionStore } from '../src/index.ts';
-import { patient, startMaps, visit, wallClock } from './store-cluster.ts';
+import { keyvStore, rateLimitStore, type StoreMap, sessionStore } from '../src/index.ts';
+import { patient, replacing, startMaps, visit, wallClock, warningsOf } from './store-cluster.ts';
 
 test.serial('a store gives its map a limit before its first write, unless the map has one', async (t) => {
   const { map, other } = await startMaps(t);
@@ -73,3 +75,56 @@ test.serial('without a majority, each store fails after its timeoutMs, and works
   while (!(await keyv.set('k', 1)));
   t.like(await map.getLimits(), { keysMax: 16_384 });
 });
+
+test.serial('a limit that the program has removed stays removed, also before the first write', async (t) => {
+  const { map, other } = await startMaps(t);
+  await keyvStore(map, patient).set('k', 1);
+  for (const each of [map, other]) {
+    await each.setLimits({ keysMax: Number.POSITIVE_INFINITY, bytesMax: Number.POSITIVE_INFINITY });
+    await keyvStore(each, patient).set('k', 2);
+    t.is(await each.getLimits(), undefined);
+  }
+});
+
+test.serial('a flood of failures gets five warnings a minute', async (t) => {
+  const [{ map }, warnings] = [await startMaps(t), warningsOf(t)];
+  await map.setLimits({ bytesMax: 1 });
+  const store = keyvStore(map, patient);
+  await Promise.allSettled(Array.from({ length: 100 }, (_, at) => store.set(`${at}`, at)));
+  await turn();
+  t.is(warnings.length, 5);
+});
+
+test.serial('a block of the event loop does not count towards timeoutMs', async (t) => {
+  const { map } = await startMaps(t);
+  // The answer needs a further turn of the event loop, as one from a socket does.
+  const get: StoreMap['get'] = async (key, options) => {
+    await sleep(1);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_200);
+    await sleep(1);
+    return map.get(key, options);
+  };
+  t.is(await keyvStore(replacing(map, { get }), { timeoutMs: 1_000 }).get('k'), undefined);
+});
+
+test.serial('a clear that takes longer than timeoutMs succeeds, and so does a call behind it', async (t) => {
+  const { map, network } = await startMaps(t, ['a', 'b']);
+  await keyvStore(map, patient).set('k', 1);
+  const slowly = async (keys: { prefix: string }, options: object): Promise<number> =>
+    sleep(1_500).then(() => map.delete(keys, options));
+  const store = keyvStore(replacing(map, { delete: slowly }), { timeoutMs: 1_000 });
+  t.deepEqual(await Promise.all([store.clear(), store.get('k')]), [undefined, undefined]);
+  network.cut('a');
+  await t.throwsAsync(keyvStore(map, { timeoutMs: 100 }).clear(), { code: 'PAXAKOS_ABORTED' });
+  network.heal();
+});
+
+if (isVerifying)
+  test.serial('clear deletes 160,000 keys with the default timeoutMs', async (t) => {
+    const { map, node } = await startMaps(t);
+    await node.maps.setLimits({ keysMax: 200_000 });
+    for (let from = 0; from < 160_000; from += 1_000)
+      await Promise.all(Array.from({ length: 1_000 }, (_, at) => map.set(`keyv "":${from + at}`, { value: 1 })));
+    await keyvStore(map).clear();
+    t.deepEqual(await map.entries(), []);
+  });

@@ -1,9 +1,12 @@
 // Goal: limiters keep one exact count in a window that ends at its date. Method: the real library, and stores that share a map.
+import { setImmediate as turn } from 'node:timers/promises';
+import { until } from '@paxakos/testing';
 import test from 'ava';
 import express from 'express';
 import { rateLimit } from 'express-rate-limit';
 import { rateLimitStore, type StoreMap } from '../src/index.ts';
-import { patient, startMaps, visit, wallClock } from './store-cluster.ts';
+import { libraries } from './libraries.ts';
+import { patient, startMaps, visit, wallClock, warningsOf } from './store-cluster.ts';
 
 function storeOf(map: StoreMap, options = {}) {
   const store = rateLimitStore(map, { ...patient, ...options });
@@ -77,3 +80,74 @@ test.serial(
     t.deepEqual(complaints, []);
   },
 );
+
+test.serial('rateLimitStore: a known window ends with a reset or a deletion by another process', async (t) => {
+  const { map } = await startMaps(t);
+  const [one, other] = [storeOf(map, { prefix: 'p' }), storeOf(map, { prefix: 'p' })];
+  for (const reset of [() => other.resetKey('k'), () => other.resetAll(), () => map.delete('rate "p":k')]) {
+    for (const store of [one, other, one]) await store.increment('k');
+    await reset();
+    const hits = await Promise.all([one, other, one, other].map((store) => store.increment('k')));
+    const counts = hits.map(({ totalHits }) => totalHits).sort((a, b) => a - b);
+    t.deepEqual(counts, [1, 2, 3, 4]);
+    t.like(await one.get('k'), { totalHits: 4 });
+  }
+});
+
+test.serial(
+  'rateLimitStore: two limiters with the same default prefix get a warning, and keep their keys',
+  async (t) => {
+    const [{ map, other }, warnings] = [await startMaps(t), warningsOf(t)];
+    const limiter = async (of: StoreMap, limit: number | (() => number), options = {}): Promise<number> => {
+      const store = rateLimitStore(of, { ...patient, ...options });
+      rateLimit({ windowMs: 900_000, limit, store });
+      await store.increment('k');
+      await turn();
+      return warnings.length;
+    };
+    t.deepEqual(
+      [await limiter(map, 5), await limiter(map, 6), await limiter(other, 5), await limiter(map, () => 5)],
+      [0, 0, 0, 0],
+    );
+    t.deepEqual([await limiter(map, 5, { prefix: 'a' }), await limiter(map, 5, { prefix: 'a' })], [0, 0]);
+    t.deepEqual([await limiter(map, 5), await limiter(map, () => 6)], [1, 2]);
+    t.regex(warnings.join(), /"5\/900000".*pass a prefix.*"900000"/);
+    t.truthy(await map.get('rate "5/900000":k'));
+  },
+);
+
+for (const [version, load] of Object.entries({ newest: () => libraries.newest, oldest: libraries.oldest }))
+  test.serial(
+    `${version} express-rate-limit: a decrement that fails does not end the server, and is logged`,
+    async (t) => {
+      const [{ map }, warnings, { express, rateLimit }] = [await startMaps(t), warningsOf(t), load()];
+      await map.setLimits({ keysMax: 1 });
+      const app = express().use(
+        rateLimit({ limit: 2, skipSuccessfulRequests: true, store: rateLimitStore(map, patient) }),
+      );
+      const browser = await visit(t, app.use((_, response) => response.send('yes')).listen(0, '127.0.0.1'));
+      t.is(await browser.get('/'), '200 yes');
+      await until('the warning', () => warnings.some((text) => /rateLimitStore: .*has reached a limit/.test(text)));
+      await map.setLimits({ keysMax: 2 });
+      t.is(await browser.get('/'), '200 yes');
+    },
+  );
+
+test.serial('rateLimitStore: a reset that fails does not end a program that does not await it', async (t) => {
+  const [{ map, node }, warnings] = [await startMaps(t), warningsOf(t)];
+  const store = storeOf(map);
+  await node.stop();
+  void store.resetKey('k');
+  void store.resetAll();
+  await t.throwsAsync(store.resetKey('k'), { code: 'PAXAKOS_STOPPED' });
+  t.regex(warnings.join(), /rateLimitStore: .*stopped/);
+});
+
+test.serial('rateLimitStore: decrements that arrive after their window give the next one no credit', async (t) => {
+  const [{ map }, clock] = [await startMaps(t), wallClock(t)];
+  const store = storeOf(map);
+  await Promise.all([1, 2, 3].map(() => store.increment('k')));
+  clock.ms += 60_000;
+  await Promise.all([1, 2, 3].map(() => store.decrement('k')));
+  t.like([await store.increment('k'), await store.increment('k')], [{ totalHits: 1 }, { totalHits: 2 }]);
+});

@@ -1,13 +1,12 @@
 // Goal: sessions end at the date of their cookies, and a slow request never revives one or undoes a change. Method: the real libraries.
+import type { Server } from 'node:http';
 import { promisify } from 'node:util';
-import cookie from '@fastify/cookie';
-import fastifySession from '@fastify/session';
+import { isVerifying, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import express from 'express';
 import session from 'express-session';
-import fastify from 'fastify';
 import { type SessionStore, type StoreMap, sessionStore } from '../src/index.ts';
-import { gate, patient, startMaps, visit, wallClock } from './store-cluster.ts';
+import { libraries } from './libraries.ts';
+import { gate, patient, startMaps, visit, wallClock, warningsOf } from './store-cluster.ts';
 
 const secret = 'x'.repeat(32);
 const hourMs = 3_600_000;
@@ -30,7 +29,7 @@ function actions(slow: ReturnType<typeof gate>): Record<string, (data: Data) => 
 }
 
 const servers = {
-  async express(map: StoreMap, slow: ReturnType<typeof gate>, options = {}) {
+  async express(map: StoreMap, slow: ReturnType<typeof gate>, options = {}, { express, session } = libraries.newest) {
     const store = sessionStore(map, { session, ...patient });
     const app = express().set('env', 'test');
     app.use(
@@ -53,7 +52,7 @@ const servers = {
     return app.listen(0, '127.0.0.1');
   },
   'express with resave': (map: StoreMap, slow: ReturnType<typeof gate>) => servers.express(map, slow, { resave: true }),
-  async fastify(map: StoreMap, slow: ReturnType<typeof gate>) {
+  async fastify(map: StoreMap, slow: ReturnType<typeof gate>, { fastify, cookie, fastifySession } = libraries.newest) {
     const app = fastify();
     await app.register(cookie);
     const store = sessionStore(map, patient);
@@ -64,6 +63,9 @@ const servers = {
       cookie: { secure: false, maxAge: hourMs },
     });
     app.get('/logout', ({ session }) => session.destroy().then(() => ''));
+    app.get('/twice', async (_, reply) => {
+      void reply.send('first');
+    });
     app.get('/regenerate', ({ session }) => session.regenerate().then(() => ''));
     app.get<{ Params: { action: string } }>('/:action', async ({ session, params }) => {
       await actions(slow)[params.action]?.(session as Data);
@@ -74,7 +76,15 @@ const servers = {
   },
 };
 
-for (const [library, start] of Object.entries(servers)) {
+type Start = (map: StoreMap, slow: ReturnType<typeof gate>) => Promise<Server>;
+const versions: Record<string, Start> = {
+  ...servers,
+  '@fastify/session 11.1': (map, slow) => servers.fastify(map, slow, libraries.beforeGenerations()),
+  '@fastify/session 10.9': (map, slow) => servers.fastify(map, slow, libraries.oldest()),
+  ...(isVerifying && { 'oldest express': (map, slow) => servers.express(map, slow, {}, libraries.oldest()) }),
+};
+
+for (const [library, start] of Object.entries(versions)) {
   async function setUp(t: ExecutionContext) {
     const [{ map }, slow, clock] = [await startMaps(t), gate(), wallClock(t)];
     const browser = await visit(t, await start(map, slow));
@@ -109,8 +119,9 @@ for (const [library, start] of Object.entries(servers)) {
     },
   );
 
+  // In 10.9, `regenerate` does not destroy the former session.
   for (const slowPath of ['/slowRead', '/slowChange'])
-    for (const path of ['/logout', '/regenerate'])
+    for (const path of library.endsWith('10.9') ? ['/logout'] : ['/logout', '/regenerate'])
       test.serial(`${library}: ${slowPath} does not revive a session after ${path}`, async (t) => {
         const { browser, overtake } = await setUp(t);
         await overtake(slowPath, path);
@@ -143,6 +154,28 @@ for (const [library, start] of Object.entries(servers)) {
     t.like(await map.entries(), [{ version: (before?.version ?? 0) + 1 }]);
   });
 }
+
+test.serial('sessionStore: only a @fastify/session before 11.2 gets a warning, which names that version', async (t) => {
+  const [{ map }, warnings] = [await startMaps(t), warningsOf(t)];
+  for (const [library, count] of [
+    ['fastify', 0],
+    ['@fastify/session 11.1', 1],
+  ] as const) {
+    const browser = await visit(t, await (versions[library] as Start)(map, gate()));
+    for (const path of ['/login', '/rename']) await browser.get(path);
+    t.is(warnings.filter((text) => text.includes('@fastify/session before 11.2')).length, count);
+  }
+});
+
+test.serial('fastify: a handler that answers twice does not end the server, and the log has the cause', async (t) => {
+  const [{ map }, warnings] = [await startMaps(t), warningsOf(t)];
+  const browser = await visit(t, await servers.fastify(map, gate()));
+  await browser.get('/login');
+  t.is(await browser.get('/twice'), '200 first');
+  await until('the warning', () => warnings.length > 0);
+  t.regex(warnings.join(), /sessionStore: a callback has thrown: .*headers/);
+  t.is(await browser.get('/read'), '200 ada');
+});
 
 test.serial('sessionStore: the calls for tools work, and the stored form stays', async (t) => {
   const [{ map }, clock] = [await startMaps(t), wallClock(t)];

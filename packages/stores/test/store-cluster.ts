@@ -5,6 +5,7 @@ import { coordinated, maps } from '@paxakos/coordination';
 import { createNode } from '@paxakos/core';
 import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
 import type { ExecutionContext } from 'ava';
+import type { StoreMap } from '../src/index.ts';
 
 /** No test depends on the speed of the machine. */
 export const patient = { timeoutMs: 600_000 };
@@ -26,8 +27,8 @@ export async function startMaps(t: ExecutionContext, ids = ['a'], options = {}) 
       .start();
   const nodes = await Promise.all(ids.map(start));
   t.teardown(() => Promise.all(nodes.map((node) => node.stop())));
-  const { one, other } = (nodes[0] as (typeof nodes)[number]).maps;
-  return { map: one, other, network };
+  const node = nodes[0] as (typeof nodes)[number];
+  return { map: node.maps.one, other: node.maps.other, network, node };
 }
 
 /** Moves the wall clock, and no timer. Tests that call it must be serial. */
@@ -67,3 +68,16 @@ export function gate() {
   };
   return { arrived, wait, open: () => departure.abort() };
 }
+
+/** Collects the warnings of the process. Tests that call it must be serial. */
+export function warningsOf(t: ExecutionContext): readonly string[] {
+  const warnings: string[] = [];
+  const listen = ({ message }: Error): void => void warnings.push(message);
+  process.on('warning', listen);
+  t.teardown(() => process.off('warning', listen));
+  return warnings;
+}
+
+/** Returns a map with some other calls. */
+export const replacing = (map: StoreMap, calls: object): StoreMap =>
+  new Proxy(map, { get: (_, name) => Reflect.get(calls, name) ?? Reflect.get(map, name)?.bind(map) });

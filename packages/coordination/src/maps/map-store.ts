@@ -64,6 +64,8 @@ export interface MapStore {
   lookUp<Result>(fn: (items: ItemSource) => Result, options: StoreReadOptions, hints?: LookUpHints): Promise<Result>;
   /** Resolves to all items of a map, in the order of their versions. */
   items(map: string, options: StoreReadOptions): Promise<readonly MapItem[]>;
+  /** Resolves to the first of them, up to the size of a page. */
+  oldest(map: string, count: number, options: StoreReadOptions): Promise<readonly MapItem[]>;
   /** Resolves to the items that a range had at one moment, in its order. */
   range(range: KeyRange, options: StoreReadOptions): Promise<readonly MapItem[]>;
   /** The same for a watch, which outlasts an outage. The result has all changes up to `since`, or without it all committed ones. */

@@ -178,7 +178,12 @@ export function mapsOver(
     },
   };
   // Programs list their maps with `Object.keys`, and may have a map with the name of one of these calls.
-  for (const [name, value] of Object.entries(limitCalls(parts)))
+  for (const [name, value] of Object.entries(
+    limitCalls(
+      parts,
+      schemas.map(([map]) => map),
+    ),
+  ))
     if (!Object.hasOwn(api, name)) Object.defineProperty(api, name, { value, writable: true, configurable: true });
   return Object.defineProperty(api, openerKey, { value: opener });
 }
@@ -203,6 +208,8 @@ const inertMap: ClusterMap<never> = {
   getMany: refuse,
   getLimits: refuse,
   setLimits: refuse,
+  setDefaultLimits: refuse,
+  getOldest: refuse,
   watchEntries: disabledWatch('maps'),
   entries: refuse,
   set: refuse,

@@ -177,6 +177,7 @@ export class MapTable {
     return {
       map_keys: own.keys,
       map_bytes: own.bytes,
+      ...this.ownLimits.fullestWithin(this.room.usage),
       ...separate,
       ...(this.room.hasJobRoom && { jobs: jobs.keys, job_bytes: jobs.bytes }),
     };

@@ -1,3 +1,4 @@
+import type { LimitUse } from '@paxakos/link';
 import { bytesOf } from './change-history.ts';
 import type { MapOperation } from './map-entry.ts';
 import type { MapItems } from './map-items.ts';
@@ -9,6 +10,13 @@ const limitedMapsMax = 1_024;
 export const unlimited: number = Number.MAX_SAFE_INTEGER;
 
 export type FrozenOwnLimit = readonly [map: string, keysMax: number, bytesMax: number];
+
+/**
+ * A note about a map is stored as a limit of a map that nobody uses, so each release with format 8 keeps it. `lifted`: the application has
+ * removed a limit. `evicts`: the writers make room, so the map is meant to be full.
+ */
+export const noteOf = (note: 'lifted' | 'evicts', map: string): string => `\0${note} ${map}`;
+export const isNote = (name: string): boolean => /^\0(lifted|evicts) /.test(name);
 
 /** The limits of single maps. The limits of all maps together apply too. */
 export class OwnLimits {
@@ -68,6 +76,25 @@ export class OwnLimits {
   usageWithin(all: MapLimits): Readonly<Record<string, RoomUsage>> | undefined {
     if (this.#limits.size === 0) return undefined;
     return Object.fromEntries(Array.from(this.#limits.keys(), (map) => [map, this.usageOf(map, all) as RoomUsage]));
+  }
+
+  /** Returns the use of each map that would refuse changes at its limits. */
+  refusingWithin(all: MapLimits): readonly (readonly [map: string, use: RoomUsage])[] {
+    return Object.entries(this.usageWithin(all) ?? {}).filter(
+      ([map]) => !isNote(map) && !this.#limits.has(noteOf('evicts', map)),
+    );
+  }
+
+  /** Returns the fullest of these maps, for metrics. */
+  fullestWithin(all: MapLimits): Readonly<Record<string, LimitUse>> {
+    const uses = this.refusingWithin(all).map(([, use]) => use);
+    if (uses.length === 0) return {};
+    const fuller = (one: LimitUse, other: LimitUse): LimitUse =>
+      other.used / other.max > one.used / one.max ? other : one;
+    return {
+      own_map_keys: uses.map((use): LimitUse => ({ used: use.keyCount, max: use.keysMax })).reduce(fuller),
+      own_map_bytes: uses.map((use): LimitUse => ({ used: use.bytes, max: use.bytesMax })).reduce(fuller),
+    };
   }
 
   freeze(): readonly FrozenOwnLimit[] {

@@ -41,10 +41,13 @@ export class InvalidError extends PaxakosError {
   }
 }
 
+/** `stopOnSignals` leaves a text here once it stops the nodes of this process. Several copies of core may be installed. */
+const stopAdvice = (): string => Reflect.get(globalThis, Symbol.for('paxakos.stopAdvice')) ?? '';
+
 /** The node is stopping or has stopped. Code: `PAXAKOS_STOPPED`. */
 export class StoppedError extends PaxakosError {
   constructor(what: string) {
-    super('PAXAKOS_STOPPED', `${what}: the node has been stopped`);
+    super('PAXAKOS_STOPPED', `${what}: the node has been stopped${stopAdvice()}`);
   }
 }
 
@@ -419,7 +422,7 @@ export class DecorationAppendError extends AppendError {
 /** The node is stopping, has stopped, or has failed permanently. Code: `PAXAKOS_SHUT_DOWN`. */
 export class ShutDownError extends AppendError {
   constructor(effect: AppendEffect, cause?: unknown) {
-    super('PAXAKOS_SHUT_DOWN', effect, 'this node is shut down', cause === undefined ? {} : { cause });
+    super('PAXAKOS_SHUT_DOWN', effect, `this node is shut down${stopAdvice()}`, cause === undefined ? {} : { cause });
   }
 }
 

@@ -116,6 +116,8 @@ function signalExitListeners(): number {
 async function stopAll(starts: readonly Start[]): Promise<void> {
   // A request may use any node of the process.
   await Promise.all(starts.map(async ({ drain }) => drain?.()));
+  // Core adds this text to the errors of the calls that come too late.
+  ofProcess('stopAdvice', () => ', because the process has got a signal: await open requests in stopOnSignals.drain');
   await Promise.all(starts.map(stop));
 }
 

@@ -1,11 +1,12 @@
-import { InvalidError } from '@paxakos/core/contracts';
+import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts';
 import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
 import { warnInTransaction } from '../../shared/running-transaction.ts';
 import { checkedSignal } from '../../shared/shared-call.ts';
 import type { KeyAddress } from '../../state/key-selection.ts';
 import { defaultLimits, isLibraryMap, type MapLimits, type MapUsage } from '../../state/map-room.ts';
-import { unlimited } from '../../state/own-limits.ts';
+import { isNote, noteOf, unlimited } from '../../state/own-limits.ts';
 import type { MapParts } from '../map-parts.ts';
+import type { DefaultLimits } from './versioned-map.ts';
 
 /** The options of `getLimits` and `setLimits`. */
 export interface MapLimitsOptions {
@@ -46,25 +47,103 @@ export const limitsKey: KeyAddress = { map: 'paxakos/limits', key: 'maps' };
 
 const highestLimits: MapLimits = { keysMax: 4_000_000, bytesMax: 2 * 1024 ** 3 };
 
-export function limitCalls({ store, writer }: MapParts): MapLimitCalls {
-  const signalOf = (call: string, options: MapLimitsOptions): AbortSignal | undefined => {
-    warnInTransaction('maps', call);
-    checkNames(call, options, ['signal']);
-    return checkedSignal(call, options.signal);
-  };
+type Change = MapLimits & { readonly map?: string };
+
+function signalOf(call: string, options: MapLimitsOptions): AbortSignal | undefined {
+  warnInTransaction('maps', call);
+  checkNames(call, options, ['signal']);
+  return checkedSignal(call, options.signal);
+}
+
+/** With `names`, which are the maps of this process, a limit of an unknown map gets a warning. */
+export function limitCalls(parts: MapParts, names?: readonly string[]): MapLimitCalls {
+  const { store } = parts;
   return {
-    getLimits: async (options = {}) => store.usage(signalOf('getLimits', options)),
+    getLimits: async (options = {}) => withoutNotes(await store.usage(signalOf('getLimits', options))),
     async setLimits(limits, options = {}) {
       const signal = signalOf('setLimits', options);
-      const step = { kind: 'limits', ...checkedLimits(limits) } as const;
-      await writer.commit({ conditions: [], operations: [], step }, signal);
+      const change = checkedLimits(limits);
+      const { map, keysMax, bytesMax } = change;
+      // The state forgets a map without limits, and `setDefaultLimits` would take it for a new one. Both changes share an entry.
+      const isLifted = map !== undefined && [keysMax, bytesMax].includes(unlimited);
+      await Promise.all([
+        commitLimits(parts, change, signal),
+        isLifted && setNote(parts, noteOf('lifted', map), true, signal),
+      ]);
+      if (map !== undefined && names?.includes(map) === false) await warnIfUnused(parts, map, signal);
       // The limits have changed, so a failure of the read must not claim that the call had no effect.
-      return store.usage(signal).catch((error: Error) => Promise.reject(Object.assign(error, { effect: 'unknown' })));
+      return store
+        .usage(signal)
+        .then(withoutNotes, (error: Error) => Promise.reject(Object.assign(error, { effect: 'unknown' })));
     },
   };
 }
 
-function checkedLimits(limits: Partial<MapLimits> & { readonly map?: string }): MapLimits & { readonly map?: string } {
+/** Carries out `setDefaultLimits` of a map. */
+export async function setDefaultLimits(
+  parts: MapParts,
+  map: string,
+  given: DefaultLimits,
+  options: MapLimitsOptions = {},
+): Promise<void> {
+  const signal = signalOf('setDefaultLimits', options);
+  checkNames('setDefaultLimits', given, ['keysMax', 'bytesMax', 'evicts']);
+  const { evicts = false, ...limits } = given;
+  if (typeof evicts !== 'boolean') throw new InvalidError('setDefaultLimits.evicts', evicts, 'pass true or false');
+  const change = checkedLimits({ ...limits, map });
+  const { maps = {} } = await parts.store.usage(signal);
+  const has = (name: string): boolean => Object.hasOwn(maps, name);
+  await Promise.all([
+    !has(map) && !has(noteOf('lifted', map)) && commitLimits(parts, change, signal),
+    has(noteOf('evicts', map)) !== evicts && setNote(parts, noteOf('evicts', map), evicts, signal),
+  ]);
+}
+
+const commit = ({ writer }: MapParts, change: Change, signal: AbortSignal | undefined): Promise<unknown> =>
+  writer.commit({ conditions: [], operations: [], step: { kind: 'limits', ...change } }, signal);
+
+const lacksPlace = (error: unknown): boolean =>
+  isPaxakosError(error, 'PAXAKOS_INVALID') && error.option === 'setLimits.map';
+
+/** If no further map can have limits, a note gives up its place. */
+async function commitLimits(parts: MapParts, change: Change, signal: AbortSignal | undefined): Promise<unknown> {
+  for (;;) {
+    try {
+      return await commit(parts, change, signal);
+    } catch (error) {
+      const note = lacksPlace(error) && Object.keys((await parts.store.usage(signal)).maps ?? {}).findLast(isNote);
+      if (!note) throw error;
+      await setNote(parts, note, false, signal);
+    }
+  }
+}
+
+/** A note for which the state has no place is left out. */
+async function setNote(parts: MapParts, note: string, isSet: boolean, signal: AbortSignal | undefined): Promise<void> {
+  await commit(parts, { map: note, keysMax: isSet ? 1 : unlimited, bytesMax: unlimited }, signal).catch(
+    (error: unknown) => {
+      if (!lacksPlace(error)) throw error;
+    },
+  );
+}
+
+function withoutNotes({ maps = {}, ...usage }: MapUsage): MapUsage {
+  const limited = Object.entries(maps).filter(([name]) => !isNote(name));
+  return limited.length === 0 ? usage : { ...usage, maps: Object.fromEntries(limited) };
+}
+
+/** Other processes may have further maps, so a name with keys is no mistake. */
+async function warnIfUnused({ store }: MapParts, map: string, signal: AbortSignal | undefined): Promise<void> {
+  const first = await store
+    .range({ map, prefix: '', after: '', limit: 1 }, { consistency: 'linearizable', ...(signal && { signal }) })
+    .catch(() => []);
+  if (first.length === 0)
+    store.warn(
+      `setLimits.map is ${showText(map)}, but the option maps lacks this name, and the map is empty: check its spelling`,
+    );
+}
+
+function checkedLimits(limits: Partial<MapLimits> & { readonly map?: string }): Change {
   if (limits?.keysMax === undefined && limits?.bytesMax === undefined)
     throw new InvalidError('setLimits', limits, 'pass keysMax, bytesMax or both, such as { keysMax: 1_000_000 }');
   checkNames('setLimits', limits, ['map', 'keysMax', 'bytesMax']);

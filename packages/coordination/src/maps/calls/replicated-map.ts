@@ -7,15 +7,17 @@ import type { MapItem, MapOperation, Transaction } from '../../state/map-entry.t
 import { isLibraryMap, type MapLimits, type RoomUsage } from '../../state/map-room.ts';
 import type { MapParts } from '../map-parts.ts';
 import type { ItemSource, StoreReadOptions } from '../map-store.ts';
+import { readKeysMax } from '../remote/key-query.ts';
 import { MapWatch } from '../watches/map-watch.ts';
 import { watchRange } from '../watches/range-watch.ts';
 import { deletePrefix } from './delete-prefix.ts';
 import { increment } from './increment.ts';
 import type { MapFormat } from './map-format.ts';
-import { limitCalls, type MapLimitsOptions } from './map-limits.ts';
+import { limitCalls, type MapLimitsOptions, setDefaultLimits } from './map-limits.ts';
 import { checkedKeys, checkedRange, checkedText, rangeNames } from './range-options.ts';
 import type {
   ClusterMap,
+  DefaultLimits,
   DeleteOptions,
   IncrementOptions,
   KeyChange,
@@ -90,6 +92,17 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
   async setLimits(limits: Partial<MapLimits>, options?: MapLimitsOptions): Promise<void> {
     checkNames('setLimits', limits, ['keysMax', 'bytesMax']);
     await limitCalls(this.#parts).setLimits({ ...limits, map: this.#format.name }, options);
+  }
+
+  setDefaultLimits(limits: DefaultLimits, options?: MapLimitsOptions): Promise<void> {
+    return setDefaultLimits(this.#parts, this.#format.name, limits, options);
+  }
+
+  async getOldest(count: number, options?: MapReadOptions): Promise<readonly KeyValue<Value>[]> {
+    this.#note('getOldest');
+    checkedInteger('getOldest: count', count, 1, readKeysMax);
+    const items = await this.#parts.store.oldest(this.#format.name, count, readOptionsOf('getOldest', options));
+    return this.#format.readAll(items);
   }
 
   async entries(options: RangeOptions = {}): Promise<readonly KeyValue<Value>[]> {

@@ -227,10 +227,43 @@ export interface MapListCalls<Value = unknown> {
   setLimits(limits: Partial<MapLimits>, options?: Pick<MapReadOptions, 'signal'>): Promise<void>;
 }
 
+/** The argument of `setDefaultLimits`. */
+export interface DefaultLimits extends Partial<MapLimits> {
+  /**
+   * Declares that the writers of the map delete old keys when it is full. Its limits then cause no warning and no alert.
+   * @defaultValue `false`
+   */
+  readonly evicts?: boolean;
+}
+
+/** The calls of a map for a library that manages its size, such as a store. A fake may leave them out. */
+export interface MapRoomCalls<Value = unknown> {
+  /**
+   * Limits this map, unless `setLimits` has set or removed a limit of it. It serves a library, such as a store.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.sessions.setDefaultLimits({ keysMax: 16_384 });
+   * ```
+   */
+  setDefaultLimits(limits: DefaultLimits, options?: Pick<MapReadOptions, 'signal'>): Promise<void>;
+  /**
+   * Resolves to the `count` keys that were changed longest ago, the oldest first. `count` is up to 4,096, and the list ends with the key
+   * at which it reaches 1 MiB.
+   *
+   * @example
+   * ```ts
+   * const [oldest] = await replica.maps.cache.getOldest(1);
+   * ```
+   */
+  getOldest(count: number, options?: MapReadOptions): Promise<readonly KeyValue<Value>[]>;
+}
+
 /** A map of a node or a client. It adds counters and ranges to `VersionedMap`, so that a stand-in for that interface needs neither. */
 export interface ClusterMap<Value = unknown, Input = Value>
   extends VersionedMap<Value, Input>,
-    Omissible<MapListCalls<Value>> {
+    Omissible<MapListCalls<Value>>,
+    Omissible<MapRoomCalls<Value>> {
   /**
    * Resolves to keys with their values, as they were at one moment. If the options name a bound, `reverse` or `limit`, the keys are
    * sorted. Otherwise, the most recently changed key comes last.

@@ -24,6 +24,7 @@ import type {
   WatchStart,
 } from '../map-store.ts';
 import { ChangeFeed } from '../watches/change-feed.ts';
+import { pageOf } from './item-page.ts';
 
 /** The retry interval and the time limit for a transaction with an unknown result, in milliseconds. */
 const repeatMs = 100;
@@ -71,6 +72,10 @@ export class LocalMapStore implements MapStore {
 
   items(map: string, options: StoreReadOptions): Promise<readonly MapItem[]> {
     return this.lookUp((table) => table.select({ map, key: '', isPrefix: true }), options);
+  }
+
+  oldest(map: string, limit: number, options: StoreReadOptions): Promise<readonly MapItem[]> {
+    return this.lookUp((table) => pageOf(table, { map, key: '', isPrefix: true, after: 0, limit }).items, options);
   }
 
   range(range: KeyRange, options: StoreReadOptions): Promise<readonly MapItem[]> {

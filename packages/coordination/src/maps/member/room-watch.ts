@@ -93,12 +93,14 @@ function usesOf({ room, ownLimits }: MapTable): readonly Tightest[] {
   const shared = room.names.flatMap((name) =>
     (['keys', 'bytes'] as const).map((unit): Tightest => ({ ...room.useOf(name)[unit], unit, room: name })),
   );
-  const own = Object.entries(ownLimits.usageWithin(room.usage) ?? {}).map(([map, use]) =>
-    tighter(
-      { used: use.keyCount, max: use.keysMax, unit: 'keys', room: 'application', map },
-      { used: use.bytes, max: use.bytesMax, unit: 'bytes', room: 'application', map },
-    ),
-  );
+  const own = ownLimits
+    .refusingWithin(room.usage)
+    .map(([map, use]) =>
+      tighter(
+        { used: use.keyCount, max: use.keysMax, unit: 'keys', room: 'application', map },
+        { used: use.bytes, max: use.bytesMax, unit: 'bytes', room: 'application', map },
+      ),
+    );
   return [shared.reduce(tighter), ...own];
 }
 

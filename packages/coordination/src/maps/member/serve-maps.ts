@@ -5,7 +5,6 @@ import { type MapItem, mapsVersion } from '../../state/map-entry.ts';
 import type { MapTable } from '../../state/map-table.ts';
 import { limitsKey } from '../calls/map-limits.ts';
 import {
-  type ItemPage,
   pageBytes,
   type RangePage,
   type RangeRequest,
@@ -14,12 +13,11 @@ import {
   sliceServices,
 } from '../remote/map-pages.ts';
 import { WaitingWatches } from '../watches/waiting-watches.ts';
+import { pageOf } from './item-page.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 import { accessTo, screenChanges, screenPage, screenRange } from './screen-maps.ts';
 import { serveKeys } from './serve-keys.ts';
 
-/** So many items always exceed the size of a page. */
-const pageItemsMax = Math.ceil(pageBytes / bytesOf({ map: '', key: '' }));
 /** A page of more items would hold the member up, and a busy map could outrun its history before the next one. */
 const rangeItemsMax = 4_096;
 
@@ -77,12 +75,23 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
 }
 
 function checkedSelection(request: unknown): SelectionRequest {
-  const { map, key, isPrefix, after, since = 0, isWatch } = (request ?? {}) as SelectionRequest;
+  const {
+    map,
+    key,
+    isPrefix,
+    after,
+    since = 0,
+    limit = Number.MAX_SAFE_INTEGER,
+    isWatch,
+  } = (request ?? {}) as SelectionRequest;
   checkRequest(
     request,
-    typeof map === 'string' && typeof key === 'string' && [after, since].every(Number.isSafeInteger),
+    typeof map === 'string' &&
+      typeof key === 'string' &&
+      [after, since, limit].every(Number.isSafeInteger) &&
+      limit > 0,
   );
-  return { map, key, isPrefix: isPrefix === true, after, since, isWatch: isWatch === true };
+  return { map, key, isPrefix: isPrefix === true, after, since, limit, isWatch: isWatch === true };
 }
 
 function checkedRange(request: unknown): RangeRequest {
@@ -90,22 +99,6 @@ function checkedRange(request: unknown): RangeRequest {
   const isTexts = [map, prefix, after, before ?? ''].every((each) => typeof each === 'string');
   checkRequest(request, isTexts && [limit, since].every(Number.isSafeInteger) && limit > 0);
   return { map, prefix, after, limit, since, ...(typeof before === 'string' && { before }), reverse: reverse === true };
-}
-
-function pageOf(table: MapTable, request: SelectionRequest): ItemPage {
-  const { version } = table;
-  const { after, since = 0 } = request;
-  if (after > 0 && table.refusalOf(request, since) !== undefined)
-    return { version, items: [], outdated: null, isLast: true };
-  const outdated = after === 0 ? [] : table.changesIn(request, since).map(({ key }) => key);
-  const items: MapItem[] = [];
-  let bytes = 0;
-  for (const item of after < version ? table.selectAfter(request, after, pageItemsMax) : []) {
-    if (bytes >= pageBytes) return { version, items, outdated, isLast: false };
-    items.push(item);
-    bytes += bytesOf(item);
-  }
-  return { version, items, outdated, isLast: true };
 }
 
 function rangePageOf(table: MapTable, request: RangeRequest): RangePage {

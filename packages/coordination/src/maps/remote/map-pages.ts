@@ -14,6 +14,8 @@ export interface SelectionRequest extends KeySelection {
   readonly after: number;
   /** For a page other than the first: the version of the table at the previous page. */
   readonly since?: number;
+  /** The number of items that the client needs. A member of 0.6 ignores it. */
+  readonly limit?: number;
   /** True if a page belongs to a watch. */
   readonly isWatch?: boolean;
 }

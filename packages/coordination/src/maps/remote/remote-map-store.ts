@@ -66,6 +66,12 @@ export class RemoteMapStore implements MapStore {
     return (await readSelection(this.#link, { map, key: '', isPrefix: true }, options)).items;
   }
 
+  async oldest(map: string, limit: number, { consistency, signal }: StoreReadOptions): Promise<readonly MapItem[]> {
+    const request: SelectionRequest = { map, key: '', isPrefix: true, after: 0, limit };
+    const { value } = await this.#link.query<ItemPage>('maps/page', request, { mode: modeOf(consistency), signal });
+    return value.items.slice(0, limit);
+  }
+
   async range(range: KeyRange, { consistency, signal }: StoreReadOptions): Promise<readonly MapItem[]> {
     return (await readRange(this.#link, range, { mode: modeOf(consistency), signal })).items;
   }

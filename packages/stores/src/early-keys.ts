@@ -1,0 +1,74 @@
+// Release 0.1 did not learn the namespace of Keyv 6. It stored those values as keys without a namespace, in the form `NAMESPACE::KEY`.
+// They stay readable until they are replaced or deleted.
+import { type Dated, type DatedMap, type Found, fittingKey } from './dated-map.ts';
+
+/** A stored value of Keyv. */
+export interface Entry extends Dated {
+  readonly value: unknown;
+  /** Exists unless the key of Keyv is the namespace, a colon, and the end of the map's key. */
+  readonly key?: string;
+  /** Marks a key without a namespace that looks like an early one. */
+  readonly isBare?: boolean;
+}
+
+const prefixOf = (namespace: string): string => `keyv "":\n${namespace}::`;
+const isEarly = (entry: Entry | undefined): entry is Entry => entry !== undefined && entry.isBare !== true;
+
+/** The early keys of a map. Without a namespace, there are none. */
+export class EarlyKeys {
+  readonly #map: DatedMap<Entry>;
+  /** A namespace without early keys costs one read. */
+  readonly #hasAny = new Map<string, Promise<boolean>>();
+
+  constructor(map: DatedMap<Entry>) {
+    this.#map = map;
+  }
+
+  async get(namespace: string | undefined, key: string, signal: AbortSignal): Promise<Found<Entry> | undefined> {
+    if (namespace === undefined || !(await this.#exist(namespace))) return undefined;
+    const found = await this.#map.get(fittingKey(prefixOf(namespace) + key), signal);
+    return isEarly(found?.value) ? found : undefined;
+  }
+
+  /** Resolves to whether the key has existed. */
+  async delete(namespace: string | undefined, key: string, signal: AbortSignal): Promise<boolean> {
+    if (namespace === undefined || !(await this.#exist(namespace))) return false;
+    const change = (entry: Entry | undefined): Entry | undefined => (isEarly(entry) ? undefined : entry);
+    return isEarly((await this.#map.update(fittingKey(prefixOf(namespace) + key), change, signal)).former);
+  }
+
+  async *entries(namespace: string | undefined): AsyncGenerator<[key: string, value: unknown], void> {
+    if (namespace === undefined) return;
+    for await (const { value } of this.#map.entries(prefixOf(namespace)))
+      if (isEarly(value)) yield [String(value.key).slice(namespace.length + 2), value.value];
+  }
+
+  /** Later calls see none of these keys, also if they do not await this one. */
+  async clear(namespace: string | undefined): Promise<void> {
+    if (namespace === undefined) return;
+    this.#hasAny.set(namespace, Promise.resolve(false));
+    const keys: string[] = [];
+    try {
+      for await (const { key, value } of this.#map.entries(prefixOf(namespace))) if (isEarly(value)) keys.push(key);
+      await this.#map.many(keys.map((key) => this.#map.delete(key)));
+    } catch (error) {
+      this.#hasAny.delete(namespace);
+      throw error;
+    }
+  }
+
+  #exist(namespace: string): Promise<boolean> {
+    const hasAny = this.#hasAny.get(namespace) ?? this.#find(namespace);
+    this.#hasAny.set(namespace, hasAny);
+    return hasAny;
+  }
+
+  async #find(namespace: string): Promise<boolean> {
+    try {
+      return (await this.entries(namespace).next()).done !== true;
+    } catch (error) {
+      this.#hasAny.delete(namespace);
+      throw error;
+    }
+  }
+}

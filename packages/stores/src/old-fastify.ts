@@ -1,0 +1,16 @@
+// Before 11.2, `@fastify/session` saves a copy of the session that it has read, with the same call as a new one. The store must tell them
+// apart, or else a slow request would revive a destroyed session. So it adds a mark, which the library copies, and which JSON leaves out.
+
+const markKey = '__paxakosRead';
+
+export const isOfOldFastify = (session: object): boolean =>
+  'encryptedSessionId' in session && !('isPersisted' in session);
+
+/** The mark is inherited, so that a program which calls `get` itself does not see it. A session of 11.2 or later needs none. */
+export const withMark = (session: object): object =>
+  '__fastifySessionMetadata' in session ? session : Object.setPrototypeOf(session, { [markKey]: () => {} });
+
+export function markOf(session: object): object | undefined {
+  const mark: unknown = Reflect.get(session, markKey);
+  return typeof mark === 'function' ? mark : undefined;
+}
