@@ -158,6 +158,8 @@ async function watch([name, ...args]) {
 
 /** Makes the tests accept the current public API, unless it breaks that of a release. */
 async function accept() {
+  // The comparison with the older releases is a further case.
+  process.env.PAXAKOS_VERIFY = 'true';
   const broken =
     (await unit(['scripts', 'test/released-api.test.mjs'])) ||
     (await unit(['scripts', 'test/upgrade/older-apis.test.mjs', '--match=release *']));
