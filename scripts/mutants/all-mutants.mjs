@@ -13,6 +13,7 @@ import { formatMutants } from './format-mutants.mjs';
 import { handlerJobMutants } from './handler-job-mutants.mjs';
 import { identityMutants } from './identity-mutants.mjs';
 import { jobMutants } from './job-mutants.mjs';
+import { jobStopMutants } from './job-stop-mutants.mjs';
 import { leaderMutants } from './leader-mutants.mjs';
 import { listMutants } from './list-mutants.mjs';
 import { livenessMutants } from './liveness-mutants.mjs';
@@ -69,6 +70,7 @@ export const allMutants = [
   ...handlerJobMutants,
   ...scheduleMutants,
   ...jobMutants,
+  ...jobStopMutants,
   ...adminMutants,
   ...environmentMutants,
   ...storageMutants,

@@ -32,7 +32,11 @@ export const jobMutants = [
     'jobs',
     ['H111 the success of an old run deletes a new plan', '?.plan === this.#plan', ''],
     ['H111 a cancelled job is not aborted', 'by === this.#own?.token', 'true'],
-    ['H111 a job that kills its process takes the others along', 'last.attempt < 2', 'true'],
+    [
+      'H111 a job that kills its process takes the others along',
+      'isSuspect(this.#record) ?',
+      'isSuspect({ format: 1 }) ?',
+    ],
   ),
   ...of('schedules/src/jobs/job-view', 'jobs', [
     'H111 a job runs before its date',
@@ -102,8 +106,8 @@ export const jobMutants = [
     [
       [
         'H121 a run begins for another version',
-        'const conditions = [{ map: jobsMap, key, version }];',
-        'const conditions: never[] = [];',
+        '[...call.conditions, { map: jobsMap, key, version }];',
+        'call.conditions;',
       ],
       ['H121 a moved job waits for ever', " || outcome.type === 'conflict') this.runs", ') this.runs'],
       [

@@ -121,12 +121,18 @@ export const lockMutants = [
   ),
   ...mutantsOf(
     `${leaser}/session/lease-handle.ts`,
-    [['H26 a lock is handed over before its job has ended', 'clock.after(this.#call.graceMs, ', 'clock.after(0, ']],
+    [['H26 a lock is handed over before its job has ended', 'clock.after(graceMs, ', 'clock.after(0 * graceMs, ']],
     ['coordination', 'lock-endings'],
   ),
   ...mutantsOf(
     `${leaser}/leaser.ts`,
-    [['H26 a stop hands a lock over after 5 s, whatever its grace', ', 2 * graceMsMax);', ');']],
+    [
+      [
+        'H26 a stop hands a lock over after 5 s, whatever its grace',
+        ', 2 * longGraceMsMax);',
+        ', longGraceMsMax / 720);',
+      ],
+    ],
     ['coordination', 'lock-endings'],
   ),
   ...mutantsOf(

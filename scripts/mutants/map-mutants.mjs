@@ -48,7 +48,7 @@ const ofChanges = [
       ],
       [
         'H41 a table applies a batch of a later version',
-        'if (version > jobsVersion && version !== runsVersion) known({ type, version }, mapsVersion);',
+        'if (version > mapsVersion || version === runsVersion - 1) known({ type, version }, mapsVersion);',
         '',
       ],
       [

@@ -186,8 +186,12 @@ export interface JobChangeAnswer {
   readonly isChanged: boolean;
 }
 
+export interface JobPauseAnswer {
+  readonly isPaused: boolean;
+}
+
 export interface JobSummaries extends Page {
-  /** Overdue kinds come first, and then those with failed jobs. With the token, the first ten have five running and five failed jobs each. */
+  /** Overdue kinds come first, then paused ones, and then those with failed jobs. With the token, the first ten have five running and five failed jobs each. */
   readonly kinds: readonly (JobKindStatus & { readonly first: readonly Omit<JobStatus, 'data'>[] })[];
 }
 

@@ -87,6 +87,11 @@ export interface JobChangeRequest {
   readonly state?: 'waiting' | 'running' | 'failed';
 }
 
+/** The body of `/api/jobs/pause` and `/api/jobs/resume`. */
+export interface JobKindRequest {
+  readonly kind: string;
+}
+
 export interface TriggerRequest {
   readonly name: string;
 }

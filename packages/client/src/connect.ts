@@ -122,5 +122,7 @@ const withoutSchedules = (refuse: () => Promise<never>): ClientRecipe => ({
     job: refuse,
     jobs: refuse,
     jobKinds: refuse,
+    pauseKind: refuse,
+    resumeKind: refuse,
   }),
 });

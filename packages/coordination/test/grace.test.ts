@@ -7,6 +7,22 @@ import { aborted, kinds, type LockUser, lockUser } from './lock-user.ts';
 type Job = (term: Term) => unknown;
 const codeOf = (call: Promise<unknown>): Promise<unknown> => call.catch((error) => error.code);
 
+for (const kind of kinds)
+  test(`onGraceEnd on a ${kind}: the holder keeps its lock for a last write, but for only 2 s`, async (t) => {
+    const { cluster, locks } = await lockUser(kind);
+    const [ending, ended] = [new AbortController(), [] as number[]];
+    const onGraceEnd = ({ token }: { readonly token: number }) => void ended.push(token);
+    const { token } = await cluster.clock.run(
+      locks.take('job', { graceMs: 500, endSignal: ending.signal, onGraceEnd }),
+    );
+    const holders = async () => (await cluster.clock.run(locks.holdersOf('job'))).length;
+    ending.abort();
+    await cluster.clock.pass(2_300);
+    t.deepEqual([ended, await holders()], [[token], 1]);
+    await cluster.clock.pass(400);
+    t.is(await holders(), 0);
+  });
+
 const longCalls = {
   using: ({ locks }: LockUser, job: Job) => locks.using('job', job, { graceMs: 30_000 }),
   run: ({ elections }: LockUser, job: Job) => elections.run('job', job, { graceMs: 30_000 }),

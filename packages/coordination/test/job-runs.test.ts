@@ -28,7 +28,8 @@ function log() {
     return holderOf(lock);
   };
   const plan = (of = key) => call({ operations: [{ map: jobsMap, key: of, value: bytesOf('{}') }] });
-  const start = (lock: string, more: object = {}) => {
+  const pause = (name: string, isPaused = true) => call({ step: { kind: 'pause', name, isPaused } })?.type;
+  const start = (lock: string, more: object = {}, parts: Partial<MapCall> = {}) => {
     const of = Object(more).key ?? key;
     const [head, tail] = [bytesOf('['), bytesOf(']')];
     const step = {
@@ -41,7 +42,7 @@ function log() {
       tail,
       ...more,
     } as const;
-    return call({ step })?.count;
+    return call({ ...parts, step })?.count;
   };
   const end = (lock: string, token: number, version = versionOf()) => {
     const address = { map: jobsMap, key };
@@ -51,7 +52,7 @@ function log() {
   take('x');
   take('y');
   plan();
-  return { state: () => state, apply, take, plan, start, end, versionOf, holderOf };
+  return { state: () => state, apply, call, pause, take, plan, start, end, versionOf, holderOf };
 }
 
 test('H121: a run begins only for the offered version, and its job has its token', (t) => {
@@ -116,4 +117,41 @@ test('the runs of dead processes are forgotten, even if their jobs never run aga
     apply({ type: 'lease/end', session: 'z' });
   }
   t.is(state().maps.freeze().runs?.length, 1);
+});
+
+test('H121: during a pause, no process begins a run, not even one of 0.5, but plans and ends take effect', (t) => {
+  const { call, pause, plan, start, versionOf } = log();
+  const claim = { head: bytesOf('{"run":{"token":'), tail: bytesOf('}}') };
+  const address = { map: jobsMap, key };
+  const set = (text: string) =>
+    call({ conditions: [{ ...address, version: versionOf() }], operations: [{ ...address, value: bytesOf(text) }] })
+      ?.type;
+  t.deepEqual([pause('mail'), pause('mail'), pause('a\nb')], ['committed', 'committed', 'void']);
+  t.deepEqual([start('x', claim), set('{"run":{"token":5}}')], [undefined, 'conflict']);
+  t.deepEqual([plan()?.type, set('{"data":{"run":1},"last":{}}')], ['committed', 'committed']);
+  plan('mails\na');
+  t.not(start('x', { ...claim, key: 'mails\na' }), undefined);
+  pause('mail', false);
+  t.not(start('x', claim), undefined);
+});
+
+test('a pause needs no room, but only 1,000 kinds can have one', (t) => {
+  const { state, apply } = log();
+  const pause = (name: string) =>
+    ({ conditions: [], operations: [], step: { kind: 'pause', name, isPaused: true } }) as const;
+  const bytes = encodeBatch([...Array.from({ length: 1_001 }, (_, at) => pause(`${at}`)), pause('0')]);
+  const { jobs } = state().maps.usage;
+  const types = decodeOutcomes(apply({ type: 'map/batch', bytes })).map(({ type }) => type);
+  t.deepEqual([types.slice(999), state().maps.usage.jobs], [['committed', 'full', 'committed'], jobs]);
+});
+
+test('H121: a start takes effect together with its conditions and operations, or not at all', (t) => {
+  const { state, plan, start, versionOf } = log();
+  const turn = { map: 'paxakos/turns', key: 'ada' };
+  const parts = { conditions: [{ ...turn, version: 0 }], operations: [{ ...turn, value: bytesOf('1') }] };
+  plan('mail\nb');
+  const offered = versionOf('mail\nb');
+  t.not(start('x', {}, parts), undefined);
+  t.is(start('y', { key: 'mail\nb' }, parts), undefined);
+  t.deepEqual([versionOf('mail\nb'), state().maps.runs?.tokenOf('mail\nb')], [offered, undefined]);
 });

@@ -74,6 +74,7 @@ export type { ReleaserApi, ReleaserOptions } from '@paxakos/releaser';
 export type {
   HandleOptions,
   JobCalls,
+  JobKindCalls,
   JobKindStatus,
   JobRun,
   JobStatus,

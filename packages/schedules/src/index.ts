@@ -3,6 +3,7 @@ export type {
   CancelJobOptions,
   HandleOptions,
   JobCalls,
+  JobKindCalls,
   JobKindStatus,
   JobRun,
   JobStatus,

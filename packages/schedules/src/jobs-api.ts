@@ -26,7 +26,7 @@ export interface HandleOptions<Data = unknown>
    */
   readonly failed?: 'skip' | 'retry';
   /**
-   * For a run whose process dies, or that throws during a stop. `'retry'` runs the job again. With `'skip'`, it has failed for good.
+   * For a run whose process dies, or that a stop interrupts. `'retry'` runs the job again. With `'skip'`, it has failed for good.
    * @defaultValue `'retry'`
    */
   readonly interrupted?: 'skip' | 'retry';
@@ -67,6 +67,8 @@ export interface JobKindStatus extends Readonly<Record<JobStatus['state'], numbe
   readonly nextAt: string | null;
   /** True if a job is a minute late, and no process has run this kind during that minute. */
   readonly isOverdue: boolean;
+  /** True from `pauseKind` until `resumeKind`, and otherwise absent. Such a kind is never overdue. */
+  readonly isPaused?: true;
 }
 
 /** The options of `cancel`. */
@@ -156,7 +158,7 @@ export interface JobCalls {
    */
   jobs(kind: string, options?: ListJobsOptions): Promise<readonly JobStatus[]>;
   /**
-   * Resolves to the first 1,000 kinds that have jobs, sorted by name.
+   * Resolves to the first 1,000 kinds that have jobs or are paused, sorted by name.
    *
    * @example
    * ```ts
@@ -166,5 +168,31 @@ export interface JobCalls {
   jobKinds(options?: SignalOptions): Promise<readonly JobKindStatus[]>;
 }
 
+/**
+ * The calls that pause a kind of job. They reject with `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid, with `AppendError`
+ * (`PAXAKOS_UPGRADE`) while a member is too old, and with the errors of `node.append`.
+ */
+export interface JobKindCalls {
+  /**
+   * Lets no process start a further run of this kind, also after restarts. Plans are still stored, and running jobs finish. The kind need
+   * not have jobs. Up to 1,000 kinds can be paused.
+   *
+   * @example
+   * ```ts
+   * await replica.schedules.pauseKind('mail');
+   * ```
+   */
+  pauseKind(kind: string, options?: SignalOptions): Promise<void>;
+  /**
+   * Ends the pause of a kind, if it has one. Its due jobs then run.
+   *
+   * @example
+   * ```ts
+   * await replica.schedules.resumeKind('mail');
+   * ```
+   */
+  resumeKind(kind: string, options?: SignalOptions): Promise<void>;
+}
+
 /** The API of this decoration: `node.schedules`. A test double may leave out the calls for jobs. */
-export type SchedulesWithJobs = ManagedSchedules & Omissible<JobCalls>;
+export type SchedulesWithJobs = ManagedSchedules & Omissible<JobCalls> & Omissible<JobKindCalls>;

@@ -10,8 +10,9 @@ import {
 import { jobsBeside } from '@paxakos/coordination/jobs';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
 import { endWithin, pause } from '@paxakos/core/plugin-kit';
+import { HandlerTurns } from './jobs/handler-turns.ts';
 import { jobCalls } from './jobs/job-calls.ts';
-import type { JobCalls } from './jobs-api.ts';
+import type { JobCalls, JobKindCalls } from './jobs-api.ts';
 import { historyOf } from './record/schedule-history.ts';
 import { type ClaimedRun, dateOf, type ScheduleRecord } from './record/schedule-record.ts';
 import { lockOf, ScheduleStore } from './record/schedule-store.ts';
@@ -74,10 +75,11 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
   }
 
   /** Adds the calls for jobs, which share the time, the reports and the probe with the schedules. */
-  withJobs(): this & JobCalls {
+  withJobs(): this & JobCalls & JobKindCalls {
     const parts = this.#parts;
     const { map: jobs, runs } = jobsBeside(parts.data);
-    return Object.assign(this, jobCalls({ ...parts, jobs, runs, suspects: new Gate(1) }));
+    const turns = new HandlerTurns(parts.clock, parts.stopping);
+    return Object.assign(this, jobCalls({ ...parts, jobs, runs, turns, suspects: new Gate(1) }));
   }
 
   async #ask<Value>(service: string, request: unknown, signal: AbortSignal | undefined): Promise<Value> {

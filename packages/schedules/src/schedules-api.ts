@@ -82,7 +82,7 @@ export interface ScheduleOptions {
   /** Withdraws this process from the schedule, and aborts the signals of its runs. */
   readonly signal?: AbortSignal;
   /**
-   * The time that a job has to end after a stop, a withdrawal, a revocation or `timeoutMs`, in milliseconds. At most 60,000.
+   * The time that a job has to end after a stop, a withdrawal, a revocation or `timeoutMs`, in milliseconds. At most 3,600,000.
    * @defaultValue 2,000
    */
   readonly graceMs?: number;
@@ -104,8 +104,13 @@ export interface RunResult extends RunStatus {
   readonly outcome: 'succeeded' | 'failed' | 'interrupted';
   /** `null` if the process of the run has not reported its end. */
   readonly durationMs: number | null;
-  /** The first 200 characters of the error that the job threw and of its causes, or `null`. */
+  /**
+   * The error that the job threw and its causes, or `null`. It has up to 2,000 bytes, or 200 for the earlier runs of a history. A longer
+   * message keeps its beginning and its end.
+   */
   readonly error: string | null;
+  /** The frames of the error's stack, one in each line, in up to 2,000 bytes. Only the last run has them. */
+  readonly stack?: string;
 }
 
 /** A schedule in the result of `list`. It is plain JSON. */

@@ -20,7 +20,7 @@ import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { JobIndex } from './jobs/job-index.ts';
 import { jobServices } from './jobs/job-services.ts';
-import type { JobCalls, JobKindStatus, SchedulesWithJobs } from './jobs-api.ts';
+import type { JobCalls, JobKindCalls, JobKindStatus, SchedulesWithJobs } from './jobs-api.ts';
 import { ScheduleStore } from './record/schedule-store.ts';
 import { JobProblems } from './reports/job-problems.ts';
 import { watchOverdueWork } from './reports/overdue-work.ts';
@@ -80,7 +80,7 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', S
   if (wallClock !== undefined && typeof wallClock !== 'function')
     throw new InvalidError('schedules.wallClock', wallClock, 'pass a function such as Date.now');
   const nowOf = ({ clock }: MemberContext): number => wallClock?.() ?? clock.wallNow?.() ?? Date.now();
-  return defineRecipe<'schedules', ManagedSchedules & JobCalls, RecipeLocks, RecipeMapName>({
+  return defineRecipe<'schedules', ManagedSchedules & JobCalls & JobKindCalls, RecipeLocks, RecipeMapName>({
     name: 'schedules',
     ...reservedNames.schedules,
     create: (context) =>

@@ -22,7 +22,7 @@ const invalid: readonly (readonly [keyof typeof valid, readonly unknown[], RegEx
   ['options', [0, 1_001, '5'].map((missedMax) => ({ missed: 'all', missedMax })), /missedMax/],
   ['options', [{ missed: 'skip', lateMs: -1 }], /lateMs/],
   ['options', [{ interrupted: 'retry', attemptsMax: 0 }], /attemptsMax/],
-  ['options', [{ graceMs: 60_001 }], /graceMs/],
+  ['options', [{ graceMs: 3_600_001 }], /graceMs/],
   ['options', [0, -1, '5', null, Number.NaN].map((timeoutMs) => ({ timeoutMs })), /run.timeoutMs/],
   ['options', [0, '5', Number.POSITIVE_INFINITY].map((durationMs) => ({ durationMs })), /run.durationMs/],
   ['options', [{ failed: 'retry', backoffMs: -1 }], /run.backoffMs/],

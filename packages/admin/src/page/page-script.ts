@@ -62,11 +62,11 @@ function showSummary({ canLose, clusterId, hasMajority, leader, members, node, p
   const voters = members.filter(({ role }) => role !== 'learner');
   const isWhole = members.every(({ isCaughtUp, isVoting, role }) => isCaughtUp && (isVoting || role === 'learner'));
   const margin = 'Can lose ' + canLose + ' more member' + (canLose === 1 ? '' : 's');
-  const stuck = problems.find(({ code }) => ['jobsFailed', 'jobsReplaced', 'workOverdue'].includes(code));
+  const stuck = problems.find(({ code }) => ['jobsFailed', 'jobsPaused', 'jobsReplaced', 'workOverdue'].includes(code));
   const [tone, title, detail] =
     clusterId === null ? ['warn', 'Waiting for the cluster', 'Node ' + node + ' has not founded or joined a cluster yet.']
     : !hasMajority ? ['bad', 'No majority', 'Node ' + node + ' reaches no majority. It can commit nothing, and what it shows may be stale.']
-    : isWhole && stuck ? ['warn', stuck.code === 'jobsFailed' ? 'Jobs have failed' : 'Work is stuck', 'All members run, but ' + stuck.message + '.' + (members.length > 1 ? ' ' + margin + '.' : '')]
+    : isWhole && stuck ? ['warn', { jobsFailed: 'Jobs have failed', jobsPaused: 'Jobs are paused' }[stuck.code] ?? 'Work is stuck', 'All members run, but ' + stuck.message + '.' + (members.length > 1 ? ' ' + margin + '.' : '')]
     : isWhole && members.length === 1 ? ['good', 'Running on one machine', 'Its only member is up. Take backups, because no other machine has its data.']
     : [isWhole ? 'good' : 'warn', margin, isWhole ? 'All members run and have caught up.' : 'The cluster works, but not all members are ready.'];
   const verdict = h('div.' + tone, h('div', h('h2', title), h('p.soft', detail)));
@@ -170,7 +170,7 @@ const jobItem = ({ error, key, running }) =>
 const jobsIn = (kind, state, tone) =>
   kind[state] === 0 ? h('span.none', 'none') : [chip(number(kind[state]), tone), kind.first.filter((job) => job.state === state).map(jobItem)];
 const jobRow = (kind) => [
-  [kind.kind, kind.isOverdue && [' ', chip('overdue', 'bad')]],
+  [kind.kind, kind.isOverdue && [' ', chip('overdue', 'bad')], kind.isPaused && [' ', chip('paused', 'warn')]],
   kind.waiting === 0 ? h('span.none', 'none') : [number(kind.waiting), kind.nextAt && soft(' · due ' + timeOf(kind.nextAt))],
   jobsIn(kind, 'running', 'lead'),
   jobsIn(kind, 'failed', 'bad'),

@@ -1,5 +1,12 @@
-import type { JobStatus } from '@paxakos/schedules';
-import type { JobAnswer, JobChangeAnswer, JobKindsAnswer, JobSummaries, JobsAnswer } from '../answers.ts';
+import type { JobStatus, SchedulesWithJobs } from '@paxakos/schedules';
+import type {
+  JobAnswer,
+  JobChangeAnswer,
+  JobKindsAnswer,
+  JobPauseAnswer,
+  JobSummaries,
+  JobsAnswer,
+} from '../answers.ts';
 import type { Call, Route } from '../http/route.ts';
 import { boundedPage } from './bounded-page.ts';
 import { schedulesWith } from './schedule-routes.ts';
@@ -13,7 +20,10 @@ const pageLengthMax = 500;
 export async function jobOverview(call: Call, limit: number, signal: AbortSignal): Promise<JobSummaries> {
   const schedules = schedulesWith('jobKinds', call);
   const all = (await schedules.jobKinds({ signal })).toSorted(
-    (one, other) => Number(other.isOverdue) - Number(one.isOverdue) || Math.sign(other.failed) - Math.sign(one.failed),
+    (one, other) =>
+      Number(other.isOverdue) - Number(one.isOverdue) ||
+      Number(other.isPaused ?? false) - Number(one.isPaused ?? false) ||
+      Math.sign(other.failed) - Math.sign(one.failed),
   );
   const summaries = all.slice(0, limit).map(async (counts, at) => {
     const states = call.hasToken && at < sampledKindsMax ? (['running', 'failed'] as const) : [];
@@ -25,8 +35,8 @@ export async function jobOverview(call: Call, limit: number, signal: AbortSignal
   return { kinds: await Promise.all(summaries), hasMore: all.length > limit, isStale: false };
 }
 
-async function schedulesOf(call: Call): Promise<ReturnType<typeof schedulesWith>> {
-  const schedules = schedulesWith('jobKinds', call);
+async function schedulesOf(call: Call, method: keyof SchedulesWithJobs = 'jobKinds'): Promise<SchedulesWithJobs> {
+  const schedules = schedulesWith(method, call);
   await call.node.demandMajority(call.signal);
   return schedules;
 }
@@ -65,6 +75,18 @@ const changeRoute = (change: 'cancel' | 'retry'): Route => ({
   },
 });
 
+const pauseRoute = (change: 'pause' | 'resume'): Route => ({
+  method: 'POST',
+  path: `/api/jobs/${change}`,
+  access: 'token',
+  fields: ['kind'],
+  async answer(call): Promise<JobPauseAnswer> {
+    const [kind, method] = [call.fields.text('kind'), `${change}Kind` as const];
+    await (await schedulesOf(call, method))[method](kind, { signal: call.signal });
+    return { isPaused: change === 'pause' };
+  },
+});
+
 export const jobRoutes: readonly Route[] = [
   { method: 'GET', path: '/api/jobs', access: 'local', answer: listKinds },
   {
@@ -77,4 +99,6 @@ export const jobRoutes: readonly Route[] = [
   { method: 'GET', path: '/api/jobs/get', access: 'token', fields: ['kind', 'key'], answer: getJob },
   changeRoute('cancel'),
   changeRoute('retry'),
+  pauseRoute('pause'),
+  pauseRoute('resume'),
 ];

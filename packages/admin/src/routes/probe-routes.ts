@@ -17,6 +17,7 @@ const warned: ReadonlySet<string> = new Set([
   'mapsNearlyFull',
   'workOverdue',
   'jobsFailed',
+  'jobsPaused',
   'watchesFull',
   'migrationFailed',
   'loopEnded',

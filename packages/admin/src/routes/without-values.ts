@@ -5,7 +5,7 @@ import type { ClusterStatus, Problem, RecentProblem } from '../answers.ts';
 
 /** The library alone writes the messages with these codes. Any other message may quote an error or a value of the application. */
 const plainCodes: ReadonlySet<string> = new Set(
-  `blockedLoop busyPool slowDisk slowNetwork voterBehind noVotes migrationFailed watchesFull jobsFailed loopEnded
+  `blockedLoop busyPool slowDisk slowNetwork voterBehind noVotes migrationFailed watchesFull jobsFailed jobsPaused loopEnded
   deadlock differs disconnected disoriented dropped lost mapsNearlyFull memberDown noAddress noMajority noStorage notMember notVoting occupied outdated reconnected recovered
   refused slow slowStorage stateEdited statesDiffer stopped stopping stranded unasked unfounded unheard unjoined unreachable workOverdue`.split(
     /\s+/,
@@ -46,7 +46,7 @@ export const plainGroup = ({ name, entries }: PresenceGroup): PresenceGroup => (
   entries: entries.map(({ id, node }) => ({ id, node, value: undefined })),
 });
 
-export const plainRun = (run: RunResult): RunResult => ({ ...run, error: null });
+export const plainRun = ({ stack: _stack, ...run }: RunResult): RunResult => ({ ...run, error: null });
 
 export const plainSchedule = (schedule: ScheduleStatus): ScheduleStatus => ({
   ...schedule,

@@ -33,10 +33,13 @@ node.schedules
     key === 'slow' ? new Promise(ignore) : Promise.reject(new Error('<b>no paper</b>')),
   )
   .catch(ignore);
+/** The call rejects until the member knows the releases of the others. */
+const keepPaused = (): void => void node.schedules.pauseKind('sms').catch(() => setTimeout(keepPaused, 200));
 // A second plan would wait for the run that never ends.
 if (id === 'a') node.schedules.plan('<b>mail</b>', 'slow').catch(ignore);
 node.schedules.plan('<b>mail</b>', `<i>banner ${id}</i>`).catch(ignore);
 node.schedules.plan('expire', id, { at: new Date(0) }).catch(ignore);
+if (id === 'a') keepPaused();
 node.presence.join('api', '<i>a value</i>').catch(ignore);
 const settings = {
   '<i>key</i>': '<b>a value</b>',

@@ -29,6 +29,11 @@ test('jobs: a failed job shows its key and error only with the token, and can be
   t.deepEqual([await change('cancel', 'expire', 'hold'), await change('cancel', 'expire', 'hold')], [true, false]);
   await answerWith(node, '/api/jobs/get?kind=mail&key=SECRET 0', ({ job }) => job === null);
   t.like((await ask(node, '/api/jobs')).json.kinds, { length: 1, 0: { failed: 6 } });
+  t.is((await ask(node, '/api/jobs/pause', { kind: 'mail' }, {})).status, 401);
+  t.is((await ask(node, '/api/jobs/pause', { kind: 'a\nb' })).status, 400);
+  t.deepEqual((await ask(node, '/api/jobs/pause', { kind: 'sms' })).json, { isPaused: true });
+  t.like((await ask(node, '/api/overview')).json.jobs.kinds, [{ kind: 'sms', isPaused: true }, { kind: 'mail' }]);
+  t.deepEqual((await ask(node, '/api/jobs/resume', { kind: 'sms' })).json, { isPaused: false });
   for (const query of ['', 'kind=', 'kind=mail&state=done', 'kind=mail&limit=501'])
     t.is((await ask(node, `/api/jobs/list?${query}`)).status, 400, query);
 });

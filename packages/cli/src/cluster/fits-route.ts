@@ -6,6 +6,8 @@ const fieldsByPath: Readonly<Record<string, string>> = {
   '/api/jobs/cancel': 'isChanged',
   '/api/jobs/get': 'job',
   '/api/jobs/list': 'jobs',
+  '/api/jobs/pause': 'isPaused',
+  '/api/jobs/resume': 'isPaused',
   '/api/jobs/retry': 'isChanged',
   '/api/leader/transfer': 'leader',
   '/api/locks': 'locks',

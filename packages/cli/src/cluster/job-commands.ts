@@ -1,4 +1,4 @@
-import type { JobAnswer, JobChangeAnswer, JobKindsAnswer, JobsAnswer } from '@paxakos/admin';
+import type { JobAnswer, JobChangeAnswer, JobKindsAnswer, JobPauseAnswer, JobsAnswer } from '@paxakos/admin';
 import { showText } from '@paxakos/settings';
 import type { Command } from 'commander';
 import { addName, addSwitch, addText } from '../cli/options.ts';
@@ -24,7 +24,7 @@ const pageLengthMax = 500;
 
 /** Adds `paxakos jobs`. */
 export function addJobCommands(program: Command): void {
-  const jobs = program.command('jobs').description('Lists, retries and cancels planned jobs');
+  const jobs = program.command('jobs').description('Lists, retries, cancels and pauses planned jobs');
   const list = addClusterCommand(jobs, 'list [KIND]', 'Counts the jobs of each kind, or lists those of one kind');
   list.action((kind: string | undefined, given: JobArguments) =>
     kind === undefined ? printKinds(given) : printJobs(kind, given),
@@ -42,6 +42,8 @@ export function addJobCommands(program: Command): void {
     '--state <STATE>',
     'Only if it is waiting, running or failed; with --all, those instead of the failed ones',
   );
+  addClusterCommand(jobs, 'pause <KIND>', 'Lets no further job of a kind start').action(pause);
+  addClusterCommand(jobs, 'resume <KIND>', 'Lets the jobs of a paused kind start again').action(resume);
 }
 
 function unknown(what: string, kind: string, key: string): CommandError {
@@ -55,10 +57,10 @@ async function printKinds(given: JobArguments): Promise<void> {
   if ((given.state ?? given.after ?? given.limit) !== undefined)
     throw new UsageError('--state, --after and --limit need a kind: pass one that paxakos jobs list shows');
   const answer = await (await connect(given)).get<JobKindsAnswer>('/api/jobs');
-  const rows = answer.kinds.map(({ kind, waiting, running, failed, nextAt, isOverdue }) => [
+  const rows = answer.kinds.map(({ kind, waiting, running, failed, nextAt, isOverdue, isPaused }) => [
     kind,
     ...[waiting, running, failed].map(String),
-    `${nextAt ?? (waiting > 0 ? 'now' : '-')}${isOverdue ? ' (overdue)' : ''}`,
+    `${nextAt ?? (waiting > 0 ? 'now' : '-')}${isOverdue ? ' (overdue)' : ''}${isPaused ? ' (paused)' : ''}`,
   ]);
   print(given, answer, tableOf([['KIND', 'WAITING', 'RUNNING', 'FAILED', 'NEXT'], ...rows]));
 }
@@ -92,7 +94,8 @@ async function printJobs(kind: string, given: JobArguments): Promise<void> {
 async function printJob(kind: string, key: string, given: JobArguments): Promise<void> {
   const { job } = await (await connect(given)).get<JobAnswer>('/api/jobs/get', { kind, key });
   if (job === null) throw unknown('job', kind, key);
-  print(given, job, [...linesOf([job]), ...(job.data === undefined ? [] : ['', jsonOf(job.data)])]);
+  const frames = job.last?.stack?.split('\n').map((frame) => `    ${frame}`) ?? [];
+  print(given, job, [...linesOf([job]), ...frames, ...(job.data === undefined ? [] : ['', jsonOf(job.data)])]);
 }
 
 function checkChoice(key: string | undefined, { all }: JobArguments): void {
@@ -137,4 +140,20 @@ async function cancel(kind: string, key: string | undefined, given: JobArguments
   const answer = await change(key);
   if (!answer.isChanged) throw unknown(state === undefined ? 'job' : `${state} job`, kind, key);
   print(given, answer, ['the job is cancelled']);
+}
+
+async function pause(kind: string, given: ConnectionArguments): Promise<void> {
+  const client = await connect(given);
+  const answer = await client.post<JobPauseAnswer>('/api/jobs/pause', { kind });
+  // The kind may be misspelled, while the operator believes that its jobs have stopped.
+  const status = (await client.get<JobKindsAnswer>('/api/jobs')).kinds.find((each) => each.kind === kind);
+  const jobs = status && `: ${status.waiting} waiting, ${status.running} still running`;
+  print(given, answer, [`the kind ${showText(kind)} is paused${jobs ?? ''}`]);
+  if (status !== undefined && status.waiting + status.running + status.failed === 0)
+    say('the kind has no jobs at present: check its name with paxakos jobs list');
+}
+
+async function resume(kind: string, given: ConnectionArguments): Promise<void> {
+  const answer = await (await connect(given)).post<JobPauseAnswer>('/api/jobs/resume', { kind });
+  print(given, answer, [`the kind ${showText(kind)} is not paused any more`]);
 }

@@ -26,7 +26,7 @@ const operationsOf: Readonly<Record<string, Readonly<Record<string, readonly Ope
     // Whoever may run a schedule may read its record.
     history: ['listSchedules', 'schedule'],
     'plan cancel retry': ['plan'],
-    handle: ['handle'],
+    'handle pauseKind resumeKind': ['handle'],
     'job jobs jobKinds listJobs': ['listJobs'],
   },
   '': { append: ['append'], 'query watch': ['query'] },
@@ -38,6 +38,8 @@ const needsOf: Readonly<Record<string, readonly Operation[]>> = {
   'maps.setLimits': ['read'],
   'locks.revoke': ['lock', 'readLock'],
   'schedules.handle': ['plan'],
+  'schedules.pauseKind': ['plan'],
+  'schedules.resumeKind': ['plan'],
   'schedules.retry': ['listJobs'],
 };
 const apis = Object.keys(operationsOf).filter((api) => api !== '');

@@ -109,7 +109,13 @@ test('jobs: are counted, listed as text, retried and cancelled', async (t) => {
   t.true(out.includes(`\n${shown}  failed `) && !out.includes('\u001b'), out);
   t.regex(out, /\na +failed .*alert.*\n$/);
   t.regex(err, /more jobs/);
-  t.regex((await cli('jobs', 'get', 'mail', 'a')).out, /\n\{"to":"a"\}\n$/);
+  t.regex((await cli('jobs', 'get', 'mail', 'a')).out, /\n {4}at .*commands\.test.*\n\{"to":"a"\}\n$/s);
+  t.like(await cli('jobs', 'pause', 'mail'), {
+    code: 0,
+    out: 'the kind "mail" is paused: 0 waiting, 0 still running\n',
+  });
+  t.regex((await cli('jobs', 'list')).out, /\nmail .* \(paused\)\n$/);
+  t.like(await cli('jobs', 'resume', 'mail'), { code: 0 });
   sent = [];
   t.like(await cli('jobs', 'cancel', 'mail', hostile), { code: 0 });
   t.like(await cli('jobs', 'cancel', 'mail', hostile), { code: 5 });

@@ -1,6 +1,6 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
-import type { TakeLeaseOptions } from '@paxakos/leaser';
+import type { Lease, TakeLeaseOptions } from '@paxakos/leaser';
 import { hasAsyncContext } from '../shared/enclosing-locks.ts';
 
 /** The options of `take` and `using`. */
@@ -36,6 +36,11 @@ export interface TakeLockOptions {
    * @defaultValue 2,000 for `using`, and 0 for `take`
    */
   readonly graceMs?: number;
+  /**
+   * Called if the lock is still held at the end of `graceMs`, and must not throw. The holder then has 2 s to record that it gives up its
+   * work, and to release the lock. With this option, `graceMs` may be an hour.
+   */
+  readonly onGraceEnd?: (lock: Lease) => void;
   /** Ends the lock once it is held, as a stop of the node does. */
   readonly endSignal?: AbortSignal;
   /**
@@ -80,6 +85,7 @@ const optionNames = [
   'value',
   'onPlace',
   'graceMs',
+  'onGraceEnd',
   'endSignal',
   'reentrant',
   'holdMsMax',

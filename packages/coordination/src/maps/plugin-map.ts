@@ -38,9 +38,9 @@ export function pluginMap(maps: object, name: string): RecipeData {
 }
 
 /** Opens the jobs of the process to which `data` belongs, and lets its transactions plan. Applications do not need this function. */
-export function jobsBeside(data: RecipeData): RecipeData & { readonly runs: RunCalls | undefined } {
+export function jobsBeside(data: RecipeData): RecipeData & { readonly runs: RunCalls } {
   const jobs = pluginMap(owners.get(data) as object, jobsMap);
-  return { ...jobs, runs: runCalls.get(jobs) };
+  return { ...jobs, runs: runCalls.get(jobs) as RunCalls };
 }
 
 /**

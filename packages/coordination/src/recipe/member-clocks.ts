@@ -11,6 +11,7 @@ import {
 } from '@paxakos/core/contracts';
 import { majorityOf, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import { MemberLink } from '@paxakos/link';
+import { freshReads } from '../shared/fresh-reads.ts';
 
 /** A reading of the members' wall clocks, in whole milliseconds since 1970. If a majority of them agree, both times are about equal. */
 export interface ClusterTime {
@@ -27,7 +28,7 @@ export interface MemberClocks {
   wallClock: () => number;
   /** While this function returns an error, each reading waits. */
   refusal: () => UpgradeError | undefined;
-  /** Rejects with a `NoQuorumError` after 10 s. */
+  /** Resolves to a time that the clocks had after the call. Rejects with a `NoQuorumError` after 10 s without a majority. */
   read(): Promise<ClusterTime>;
 }
 
@@ -56,10 +57,8 @@ const messageVersion = 1;
 
 interface Question {
   readonly id: number;
-  readonly askedAt: number;
   readonly limit: TimeLimit;
   readonly answers: Map<NodeId, number>;
-  readonly time: Promise<ClusterTime>;
   end(this: void, result: ClusterTime | Error): void;
 }
 
@@ -90,17 +89,18 @@ class ClockPoll implements MemberClocks {
     whenAborted(host.signal, () => this.#question?.end(new StoppedError('clusterTime')));
   }
 
-  async read(): Promise<ClusterTime> {
+  readonly read = freshReads(() => this.#read());
+
+  async #read(): Promise<ClusterTime> {
     const { clock } = this.#host;
     for (;;) {
-      const askedAt = this.#question?.askedAt ?? clock.now();
+      const askedAt = clock.now();
       const time = await this.#poll();
       if (clock.now() - askedAt <= readingMsMax) return time;
     }
   }
 
   #poll(): Promise<ClusterTime> {
-    if (this.#question !== undefined) return this.#question.time;
     const { clock, random, signal } = this.#host;
     if (signal.aborted) return Promise.reject(new StoppedError('clusterTime'));
     const limit = new TimeLimit(clock, waitMsMax, () => {});
@@ -114,7 +114,7 @@ class ClockPoll implements MemberClocks {
         else resolve(result);
       };
     });
-    this.#question = { id: random(), askedAt: clock.now(), limit, answers: new Map(), time, end };
+    this.#question = { id: random(), limit, answers: new Map(), end };
     this.#ask(this.#question, false);
     return time;
   }

@@ -53,9 +53,12 @@ export interface JobPlan {
 const dataBytesMax = 16 * 1024;
 const dateMsMax = 221_845_392_000_000;
 
+export const isJobKind = (kind: unknown): kind is string =>
+  typeof kind === 'string' && /^[^\p{Cc}\p{Cs}]+$/u.test(kind) && kind.length <= 255;
+
 /** Returns the prefix of the stored keys of a kind. Throws an `InvalidError` if the kind is invalid. */
 export function jobPrefixOf(call: string, kind: unknown): string {
-  if (typeof kind === 'string' && /^[^\p{Cc}\p{Cs}]+$/u.test(kind) && kind.length <= 255) return `${kind}\n`;
+  if (isJobKind(kind)) return `${kind}\n`;
   throw new InvalidError(`${call}: the kind`, kind, 'pass a string of 1 to 255 characters, without control characters');
 }
 

@@ -9,6 +9,7 @@ import {
   chainVersion,
   jobsMap,
   jobsVersion,
+  kindsVersion,
   limitsVersion,
   type MapCall,
   runsVersion,
@@ -43,8 +44,11 @@ const endStep = 14;
 /** These kinds exist from version 8 on too. */
 const rangeStep = 15;
 const mapLimitsStep = 16;
+/** These kinds exist from version 9 on. The first is a start that further steps follow. */
+const boundStartStep = 17;
+const pauseStep = 18;
 /** The kinds that are the first step of their call. */
-const firstSteps: readonly number[] = [turnStep, endStep];
+const firstSteps: readonly number[] = [turnStep, endStep, boundStartStep];
 /** The kinds that are the only step of their call. */
 const soleSteps: readonly number[] = [
   incrementStep,
@@ -54,6 +58,7 @@ const soleSteps: readonly number[] = [
   jobRoomStep,
   startStep,
   mapLimitsStep,
+  pauseStep,
 ];
 /** The last kind of each version. */
 const lastSteps: Readonly<Record<number, number>> = {
@@ -63,6 +68,7 @@ const lastSteps: Readonly<Record<number, number>> = {
   5: followStep,
   6: jobRoomStep,
   8: mapLimitsStep,
+  9: pauseStep,
 };
 
 /** Each type and each wish is encoded as its index. `count` and `turn` precede the outcome whose fields they hold. */
@@ -134,10 +140,14 @@ export function readItems<Item>(
   }
 }
 
+const isBoundStart = ({ step, conditions, operations }: MapCall): boolean =>
+  step?.kind === 'start' && conditions.length + operations.length > 0;
+
 /** Returns the lowest version that can express a call. */
 export function versionOf(call: BatchCall): number {
   if (call === 'refused') return batchVersion;
   const { step, operations } = call;
+  if (step?.kind === 'pause' || isBoundStart(call)) return kindsVersion;
   if (step?.kind === 'start' || step?.kind === 'end') return runsVersion;
   if (step?.kind === 'limits' ? step.map !== undefined : call.conditions.some(({ range }) => range)) return runsVersion;
   if (step?.kind === 'limits' ? step.addsJobRoom : operations.some(({ map }) => map === jobsMap)) return jobsVersion;
@@ -157,7 +167,7 @@ export function encodeBatch(calls: readonly BatchCall[]): Uint8Array {
       continue;
     }
     writer.varint(call.conditions.length + call.operations.length + Number(call.step !== undefined));
-    if (call.step !== undefined) writeStep(writer, call.step);
+    if (call.step !== undefined) writeStep(writer, call.step, isBoundStart(call));
     for (const condition of call.conditions) writeCondition(writer, condition);
     for (const operation of call.operations) writeOperation(writer, operation);
   }
@@ -195,7 +205,12 @@ function writeOperation(writer: KeyWriter, operation: CallOperation): void {
   if (kind === timedSetStep || kind === keptSetStep) writer.varint(Math.ceil(ttlMs ?? 0));
 }
 
-function writeStep(writer: KeyWriter, step: NonNullable<MapCall['step']>): void {
+function writeStep(writer: KeyWriter, step: NonNullable<MapCall['step']>, isBound: boolean): void {
+  if (step.kind === 'pause') {
+    writer.u8(pauseStep);
+    writeCodeUnits(writer, step.name);
+    return writer.u8(Number(step.isPaused));
+  }
   if (step.kind === 'turn') {
     writer.u8(turnStep);
     writer.varint(step.place);
@@ -203,7 +218,7 @@ function writeStep(writer: KeyWriter, step: NonNullable<MapCall['step']>): void 
     return writer.u8(wishes.indexOf(step.wish));
   }
   if (step.kind === 'start' || step.kind === 'end') {
-    writer.u8(step.kind === 'start' ? startStep : endStep);
+    writer.u8(step.kind === 'end' ? endStep : isBound ? boundStartStep : startStep);
     writeCodeUnits(writer, step.key);
     writer.varint(step.holder);
     if (step.kind === 'end') return writer.varint(step.token);
@@ -228,7 +243,8 @@ function writeStep(writer: KeyWriter, step: NonNullable<MapCall['step']>): void 
 function readStep(reader: KeyReader, kind: number): NonNullable<MapCall['step']> {
   if (kind === turnStep)
     return { kind: 'turn', place: reader.varint(), skip: reader.varint(), wish: wishes[reader.u8()] ?? 'none' };
-  if (kind === startStep || kind === endStep) {
+  if (kind === pauseStep) return { kind: 'pause', name: readCodeUnits(reader), isPaused: reader.boolean() };
+  if (kind === startStep || kind === boundStartStep || kind === endStep) {
     const [key, holder] = [readCodeUnits(reader), reader.varint()];
     if (kind === endStep) return { kind: 'end', key, holder, token: reader.varint() };
     const [lock, version] = [readCodeUnits(reader), reader.varint()];
@@ -279,7 +295,7 @@ export function changesOf({ operations, step }: MapCall): number {
     ? operations.length
     : step.kind === 'prefix'
       ? entryChangesMax
-      : 1;
+      : 1 + operations.length;
 }
 
 export function batchVersionOf(bytes: unknown): number | undefined {

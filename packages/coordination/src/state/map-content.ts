@@ -1,4 +1,5 @@
-import { combinedState } from './coordinated.ts';
+import type { DecorationHost } from '@paxakos/core/contracts';
+import { combinedState, currentState } from './coordinated.ts';
 
 /** A key as its last change has left it. A deleted key has no value. */
 export interface StoredKey {
@@ -10,11 +11,13 @@ export interface StoredKey {
 
 /** The maps in the state of a member. The object follows each entry, until a snapshot replaces the state. */
 export interface MapContent {
-  /** Called amid an entry, so it must not throw. */
+  /** Called amid an entry, so it must not throw. A pause or its end comes as the deletion of the kind's empty key. */
   onJobChange: ((change: StoredKey) => void) | undefined;
   readonly room: { readonly isFullOfJobs: boolean };
   /** Exists once the runs of jobs may share a lock. */
   readonly runs: { tokenOf(key: string): number | undefined } | undefined;
+  /** Exists once kinds of jobs can be paused. */
+  readonly kinds: { readonly paused: ReadonlySet<string> } | undefined;
   sizeOf(map: string): number;
   get(map: string, key: string): StoredKey | undefined;
   /** Yields keys in their order. The maps must not change meanwhile. */
@@ -24,4 +27,9 @@ export interface MapContent {
 /** Returns the maps in a coordinated state, for the services of schedules. Applications do not need this function. */
 export function mapsIn(state: unknown): MapContent {
   return combinedState(state).maps;
+}
+
+/** Returns the maps of a member, or `undefined` while it has no state. Applications do not need this function. */
+export function currentMaps(host: DecorationHost): MapContent | undefined {
+  return currentState(host)?.maps;
 }

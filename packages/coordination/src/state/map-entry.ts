@@ -84,8 +84,10 @@ export const jobsVersion = 6;
  * back to 0.5 open in all formats.
  */
 export const runsVersion = 8;
+/** Version 9 adds `KindPause`, and lets a `RunStart` come with conditions and operations. */
+export const kindsVersion = 9;
 /** The highest version of the format `maps`. */
-export const mapsVersion = 8;
+export const mapsVersion = 9;
 
 export const schedulesMap = 'paxakos/schedules';
 export const jobsMap = 'paxakos/jobs';
@@ -163,11 +165,18 @@ export interface RunEnd extends Omit<RunOwner, 'lock'> {
   readonly token: number;
 }
 
-/** One call of a batch. Only a turn and the end of a run come with conditions and operations. */
+/** Pauses or resumes the kind of jobs `name`. */
+export interface KindPause {
+  readonly kind: 'pause';
+  readonly name: string;
+  readonly isPaused: boolean;
+}
+
+/** One call of a batch. Only a turn, and the start and the end of a run, come with conditions and operations. */
 export interface MapCall extends Transaction {
   readonly conditions: readonly CallCondition[];
   readonly operations: readonly CallOperation[];
-  readonly step?: Increment | PrefixDeletion | Turn | LimitsChange | RunStart | RunEnd;
+  readonly step?: Increment | PrefixDeletion | Turn | LimitsChange | RunStart | RunEnd | KindPause;
 }
 
 export type CallOutcome = (MapOutcome | { readonly type: 'refused' | 'noNumber' | 'overflow' }) & {

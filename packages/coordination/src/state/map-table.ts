@@ -8,6 +8,8 @@ import { bytesOf, ChangeHistory, entryChangesMax, excessOf } from './change-hist
 import { bytesOfNumber, isCountable, numberOfBytes, sumOf } from './counter-bytes.ts';
 import { ForgottenKeys, type FrozenForgotten } from './forgotten-keys.ts';
 import { isAddress, isTransaction } from './is-transaction.ts';
+import { type FrozenKinds, JobKinds } from './job-kinds.ts';
+import { isJobKind } from './job-plans.ts';
 import { type FrozenRun, JobRuns } from './job-runs.ts';
 import { KeyLifetimes } from './key-lifetimes.ts';
 import type { KeyRecord } from './key-record.ts';
@@ -23,6 +25,8 @@ import {
   type Increment,
   jobsMap,
   jobsVersion,
+  type KindPause,
+  kindsVersion,
   type LimitsChange,
   limitsVersion,
   type MapCall,
@@ -51,7 +55,7 @@ type VersionGap = readonly [before: number, after: number];
 
 /** The result of `MapTable.freeze`. The optional properties exist from format 2 on, `queue` from 3 on, and `limits` and `pages` from 4 on. */
 export interface FrozenMaps {
-  readonly format: 1 | 2 | 3 | 4 | 5 | 6 | 8;
+  readonly format: 1 | 2 | 3 | 4 | 5 | 6 | 8 | 9;
   /** The version of the last change. */
   readonly version: number;
   /** From format 4 on, `pages` has the items and their deadlines instead. */
@@ -72,6 +76,8 @@ export interface FrozenMaps {
   /** These exist from format 8 on. */
   readonly runs?: readonly FrozenRun[];
   readonly ownLimits?: readonly FrozenOwnLimit[];
+  /** Exists from format 9 on. */
+  readonly kinds?: FrozenKinds;
 }
 
 /** The rounds after this one would give jobs versions that are no safe integers. */
@@ -96,6 +102,8 @@ export class MapTable {
   onJobChange: ((change: MapChange) => void) | undefined;
   /** Exists from the first entry of format 8 on. */
   runs: JobRuns | undefined;
+  /** Exists from the first entry of format 9 on. */
+  kinds: JobKinds | undefined;
   readonly #leases: LeaseTable;
   #version: number;
   #lastJobVersion: number;
@@ -111,7 +119,7 @@ export class MapTable {
 
   /** Creates an empty table, or restores one from the result of `freeze`. */
   constructor(frozen: FrozenMaps = nothing, leases: LeaseTable = new LeaseTable()) {
-    if (![1, 2, 3, 4, 5, 6, 8].includes(frozen.format))
+    if (![1, 2, 3, 4, 5, 6, 8, 9].includes(frozen.format))
       throw new InvalidError(
         'maps.format',
         frozen.format,
@@ -120,6 +128,7 @@ export class MapTable {
     const { version, history, base = version - history.length, forgotten, gaps = [], elapsedMs = 0 } = frozen;
     this.#leases = leases;
     this.runs = frozen.runs && new JobRuns(leases, frozen.runs);
+    this.kinds = frozen.kinds && new JobKinds(frozen.kinds);
     this.#version = version;
     this.#lastJobVersion = frozen.lastJobVersion ?? 0;
     this.#gaps = gaps;
@@ -166,7 +175,7 @@ export class MapTable {
 
   /** The highest version of the format `maps` that the table has applied. */
   get format(): FrozenMaps['format'] {
-    if (this.runs !== undefined) return runsVersion;
+    if (this.runs !== undefined) return this.kinds === undefined ? runsVersion : kindsVersion;
     if (this.room.limits !== undefined) return this.room.hasJobRoom ? 6 : this.#hasChains ? 5 : 4;
     return this.#forgotten === undefined ? 1 : this.#queue === undefined ? 2 : 3;
   }
@@ -291,6 +300,7 @@ export class MapTable {
       ...(limits && pages && { limits, pages }),
       ...(this.room.hasJobRoom && { lastJobVersion: this.#lastJobVersion }),
       ...(this.runs && { runs: this.runs.freeze(), ownLimits: this.ownLimits.freeze() }),
+      ...(this.kinds && { kinds: this.kinds.freeze() }),
     };
     const { base } = this.#history;
     return markImmutable({ ...frozen, base, forgotten, gaps: this.#gaps, elapsedMs, deadlines, ...later });
@@ -341,11 +351,12 @@ export class MapTable {
     if (version === chainVersion) this.#hasChains = true;
     if (version >= jobsVersion) this.room.hasJobRoom = true;
     if (version >= runsVersion) this.runs ??= new JobRuns(this.#leases);
+    if (version >= kindsVersion) this.kinds ??= new JobKinds();
   }
 
   #batch({ type, bytes }: BatchEntry, context: Pick<ApplyContext, 'round'>): Uint8Array {
     const version = batchVersionOf(bytes) ?? 0;
-    if (version > jobsVersion && version !== runsVersion) known({ type, version }, mapsVersion);
+    if (version > mapsVersion || version === runsVersion - 1) known({ type, version }, mapsVersion);
     this.#enter(version);
     if (version >= jobsVersion) this.#beginJobsOf(context.round);
     const calls = decodeBatch(bytes) ?? [];
@@ -378,14 +389,15 @@ export class MapTable {
     if (step.kind === 'increment') return this.#increment(step);
     if (step.kind === 'prefix') return this.#deletePrefix(step);
     if (step.kind === 'limits') return this.#setLimits(step);
-    if (step.kind === 'start') return this.#startRun(step, this.runs as JobRuns);
+    if (step.kind === 'start') return this.#startRun(call, step, this.runs as JobRuns);
+    if (step.kind === 'pause') return this.#pause(step, this.kinds as JobKinds);
     if (step.kind === 'end') return this.#endRun(call, step);
     return this.#queue !== undefined && isTransaction(call, true)
       ? this.#queue.apply(call, step, rank)
       : { type: 'void' };
   }
 
-  #startRun(start: RunStart, runs: JobRuns): CallOutcome {
+  #startRun(call: MapCall, start: RunStart, runs: JobRuns): CallOutcome {
     // Also if the run does not begin. An edited handler may plan other jobs in a replay, which must not shift the tokens of locks (H112).
     const token = runs.nextToken();
     const { key, version, head, tail } = start;
@@ -396,11 +408,18 @@ export class MapTable {
     value.set(head);
     value.set(digits, head.length);
     value.set(tail, head.length + digits.length);
-    const conditions = [{ map: jobsMap, key, version }];
-    const outcome = this.#transact({ conditions, operations: [{ map: jobsMap, key, value }] });
+    const conditions = [...call.conditions, { map: jobsMap, key, version }];
+    const outcome = this.#transact({ conditions, operations: [...call.operations, { map: jobsMap, key, value }] });
     if (outcome.type !== 'committed') return outcome;
     runs.start(start, token);
-    return { ...outcome, count: token };
+    return { type: 'committed', version: this.#lastJobVersion, count: token };
+  }
+
+  #pause(pause: KindPause, kinds: JobKinds): CallOutcome {
+    if (!isJobKind(pause.name)) return { type: 'void' };
+    if (!kinds.change(pause)) return { type: 'full' };
+    this.onJobChange?.({ map: jobsMap, key: `${pause.name}\n`, version: this.#lastJobVersion });
+    return { type: 'committed', version: this.#version };
   }
 
   #endRun(call: MapCall, end: RunEnd): CallOutcome {
@@ -449,6 +468,9 @@ export class MapTable {
       if (isRange ? !isRangeAsRead(this.#maps.get(each.map), each) : version !== each.version)
         return { type: 'conflict', condition, version };
     }
+    // Each claim of a job has a condition, so its process takes this for a race that it has lost.
+    if (conditions.length > 0 && operations.some((each) => this.kinds?.refuses(each)))
+      return { type: 'conflict', condition: 0, version: conditions[0]?.version ?? 0 };
     const limited = this.ownLimits.firstExcess(operations);
     if (limited !== undefined) return { type: 'full', limited };
     if (!this.#hasRoomFor(operations)) return { type: 'full' };

@@ -201,3 +201,23 @@ test('golden: the formats of version 8', async (t) => {
   t.deepEqual(actual, goldenOf(8));
   t.deepEqual(await jsonCodec.decodeParts(Readable.from(parts)), large.freeze());
 });
+
+test('golden: the formats of version 9', (t) => {
+  const claims = [{ names: ['l'], claim: 'c', limit: 1, queue: false }];
+  const take = { type: 'lease/take', version: 1, session: 's', holder: 'a', durationMs: 9, claims };
+  const none = { conditions: [], operations: [] };
+  const [key, head, tail] = ['mail\na', Uint8Array.of(91), Uint8Array.of(93)];
+  const bytes = encodeBatch([
+    { ...none, operations: [{ map: 'paxakos/jobs', key, value }] },
+    {
+      conditions: [{ map: 'm', key: 'k', version: 0 }],
+      operations: [{ map: 'm', key: 'k', value }],
+      step: { kind: 'start', key, lock: 'l', holder: 2, version: 1, head, tail },
+    },
+    { ...none, step: { kind: 'pause', name: 'mail', isPaused: true } },
+    { ...none, step: { kind: 'pause', name: 'ü', isPaused: false } },
+  ]);
+  const { frozen, outcomes } = stateAfter([take, { type: 'map/batch', bytes }, ...first]);
+  const actual = { batch: hex(bytes), outcomes: hex(outcomes[1]), state: frozen };
+  t.deepEqual(actual, goldenOf(9));
+});

@@ -35,6 +35,8 @@ export interface CommunicatorTrouble extends Omit<TransportTrouble, 'type'> {
   readonly isHarmless?: boolean;
   /** What the application's code has thrown, such as the job of a schedule. */
   readonly error?: unknown;
+  /** True if a job has thrown `error`, so that a log should show its stack. */
+  readonly isThrown?: boolean;
 }
 
 /**

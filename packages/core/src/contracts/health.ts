@@ -38,11 +38,12 @@ export interface RecentError {
  * `'mapsNearlyFull'`: the maps use 80 % of a limit. `'migrationFailed'`: `migrate` of the member definition fails.
  * `'stateEdited'`: the application's code treats its stored data differently than before.
  * `'workOverdue'`: no process takes a job or a tick that is due.
- * `'jobsFailed'`: jobs have failed for good. `'jobsReplaced'`: new plans abort each run of a job.
+ * `'jobsFailed'`: jobs have failed for good. `'jobsReplaced'`: new plans abort each run of a job. `'jobsPaused'`: a kind of job is paused.
  * `'loopEnded'`: the function of a `poll` or a `dueTimer` has thrown.
  */
 export type DecorationProblemCode =
   | 'jobsFailed'
+  | 'jobsPaused'
   | 'jobsReplaced'
   | 'loopEnded'
   | 'mapsNearlyFull'

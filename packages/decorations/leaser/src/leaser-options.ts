@@ -1,5 +1,6 @@
 import { InvalidError, type OfState } from '@paxakos/core/contracts';
 import { checkedMs, checkedMsSetting, checkNames, longMsMax } from '@paxakos/core/plugin-kit';
+import type { Lease } from './lease.ts';
 import { checkedLabel } from './table/claim-notes.ts';
 import { isLimit, isNames, isPublishable } from './table/is-claim-request.ts';
 import type { LeaseTable } from './table/lease-table.ts';
@@ -70,6 +71,11 @@ export interface TakeLeaseOptions {
    * @defaultValue 0
    */
   readonly graceMs?: number;
+  /**
+   * Called if the lease is still held at the end of `graceMs`, and must not throw. The holder then has 2 s to record that it gives up its
+   * work, and to release the lease. With this option, `graceMs` may be an hour.
+   */
+  readonly onGraceEnd?: (lease: Lease) => void;
   /** Ends the lease once it is held, as a stop of the node does. */
   readonly endSignal?: AbortSignal;
   /**
@@ -126,12 +132,15 @@ const takeLeaseNames: readonly string[] = [
   'value',
   'onPlace',
   'graceMs',
+  'onGraceEnd',
   'endSignal',
   'holdMsMax',
   'outlivesProcess',
   'label',
 ];
-export const graceMsMax = 60_000;
+const graceMsMax = 60_000;
+/** The limit of `graceMs` with `onGraceEnd`. */
+export const longGraceMsMax = 3_600_000;
 
 /** Returns the names as a list. Throws an `InvalidError` if an argument of `takeLease` is invalid. */
 export function checkedLeaseNames(name: unknown, options: TakeLeaseOptions): readonly string[] {
@@ -143,13 +152,15 @@ export function checkedLeaseNames(name: unknown, options: TakeLeaseOptions): rea
       'pass a string of 1 to 1,024 characters, or a list of 1 to 64 different strings',
     );
   checkNames('takeLease', options, takeLeaseNames);
-  const { durationMs, waitMs, limit, value, onPlace, graceMs, holdMsMax, label } = options;
+  const { durationMs, waitMs, limit, value, onPlace, graceMs, onGraceEnd, holdMsMax, label } = options;
   if (holdMsMax !== undefined && holdMsMax !== Number.POSITIVE_INFINITY)
     checkedMs('takeLease.holdMsMax', holdMsMax, 1, longMsMax);
   if (options.outlivesProcess !== undefined && typeof options.outlivesProcess !== 'boolean')
     throw new InvalidError('takeLease.outlivesProcess', options.outlivesProcess, 'pass true or false');
   if (label !== undefined) checkedLabel('takeLease.label', label);
-  if (graceMs !== undefined) checkedMs('takeLease.graceMs', graceMs, 0, graceMsMax);
+  if (onGraceEnd !== undefined && typeof onGraceEnd !== 'function')
+    throw new InvalidError('takeLease.onGraceEnd', onGraceEnd, 'pass a function that receives the lease');
+  if (graceMs !== undefined) checkedMs('takeLease.graceMs', graceMs, 0, onGraceEnd ? longGraceMsMax : graceMsMax);
   if (durationMs !== undefined) checkedMs('takeLease.durationMs', durationMs);
   if (waitMs !== undefined && waitMs !== Number.POSITIVE_INFINITY) checkedMs('takeLease.waitMs', waitMs, 0, longMsMax);
   for (const option of ['signal', 'endSignal'] as const)

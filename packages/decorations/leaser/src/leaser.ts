@@ -19,8 +19,8 @@ import {
   checkedLeaseNames,
   checkedLeaser,
   durationMsDefault,
-  graceMsMax,
   type LeaserOptions,
+  longGraceMsMax,
   type TakeLeaseOptions,
 } from './leaser-options.ts';
 import { type PortableLeases, portableLeases } from './portable-leases.ts';
@@ -165,7 +165,7 @@ class Leaser implements LeaserApi {
     onEvent('install', () => this.#onInstall());
     onEvent('failure', ({ error }) => this.#close({ ...leaseEnds.failed, cause: error }));
     // The holders' own timers end the wait. This limit only guards against a fault in them.
-    host.beforeStop(() => this.#grace.run(() => [...this.#sessions.values()], leaseEnds.nodeStops), 2 * graceMsMax);
+    host.beforeStop(() => this.#grace.run(() => [...this.#sessions.values()], leaseEnds.nodeStops), 2 * longGraceMsMax);
     signal.addEventListener('abort', () => this.#close(leaseEnds.nodeStops), { once: true });
   }
 

@@ -517,6 +517,7 @@ test('leaser: throws an error that names the invalid option or argument', async 
   t.regex(await refused('x', { durationMs: 0 }), /takeLease\.durationMs is 0/);
   t.regex(await refused('x', { waitMs: -1 }), /takeLease\.waitMs is -1/);
   t.regex(await refused('x', { graceMs: 60_001 }), /takeLease\.graceMs is 60001/);
+  t.regex(await refused('x', { onGraceEnd: 5 }), /takeLease\.onGraceEnd is 5/);
   t.regex(await refused('x', { signal: 5 }), /takeLease\.signal is 5/);
   t.regex(await refused('x', { wait: 5 }), /takeLease\.wait is 5: this option does not exist/);
   await cluster.stopAll();

@@ -1,4 +1,5 @@
 import { InvalidError } from '@paxakos/core/contracts';
+import { detailsOf } from './causes.ts';
 
 /** Logs one line. `fields` contains `node` and `code`, and sometimes `peer` or `err`. */
 export type LogMethod = (fields: object, message: string) => void;
@@ -15,7 +16,7 @@ export interface Logger {
 export type LoggerOption = Logger | boolean | undefined;
 
 type Level = keyof Logger;
-type Fields = { readonly node: string; readonly err?: unknown };
+type Fields = { readonly node: string; readonly err?: unknown; readonly isThrown?: boolean };
 type Console = Readonly<Record<Level, (format: string, line: string) => void>>;
 type Winston = Partial<Record<Level, (info: object) => unknown>>;
 type Nest = Partial<Record<Level | 'log', (line: string) => unknown>>;
@@ -43,9 +44,15 @@ function over(levels: readonly Level[], write: (level: Level, fields: Fields, me
   return Object.fromEntries(methods) as Logger;
 }
 
+/** For a logger that takes no fields, and so would lose `err`. */
+const plainTextOf = ({ node, err, isThrown }: Fields, message: string): string =>
+  `[${node}] ${message}${isThrown ? detailsOf(err) : ''}`;
+
 /** A console would interpret a % in the message. */
 const overConsole = (consoleOf: () => Console, levels: readonly Level[]): Logger =>
-  over(levels, (level, { node }, message) => consoleOf()[level]('%s', `paxakos ${level} [${node}] ${message}`));
+  over(levels, (level, fields, message) =>
+    consoleOf()[level]('%s', `paxakos ${level} ${plainTextOf(fields, message)}`),
+  );
 
 /** With two arguments, winston drops the fields if the message has a %. Its JSON shows nothing of a nested error. */
 const overWinston = (logger: Winston): Logger =>
@@ -55,4 +62,4 @@ const overWinston = (logger: Winston): Logger =>
 
 /** NestJS takes a further argument for a context, or for another message. */
 const overNest = (logger: Nest): Logger =>
-  over(allLevels, (level, { node }, message) => logger[level === 'info' ? 'log' : level]?.(`[${node}] ${message}`));
+  over(allLevels, (level, fields, message) => logger[level === 'info' ? 'log' : level]?.(plainTextOf(fields, message)));

@@ -17,6 +17,8 @@ export interface LogDetails {
   readonly code: string;
   readonly peer?: string | undefined;
   readonly err?: unknown;
+  /** True if a job has thrown `err`. A logger without fields then gets the whole error after the line. */
+  readonly isThrown?: boolean | undefined;
 }
 
 interface Period {
@@ -66,11 +68,12 @@ export class ProblemLog {
   }
 
   /** Logs a message whose rate the caller limits. */
-  always(level: LogLevel, message: string, { code, peer, err }: LogDetails): void {
+  always(level: LogLevel, message: string, { code, peer, err, isThrown }: LogDetails): void {
     const fields = { node: this.#node, code, ...(peer !== undefined && { peer }), ...(err !== undefined && { err }) };
     const line = lineOf(message, err);
     // An unknown logger may take its first argument for the message.
     Object.defineProperty(fields, 'toString', { value: () => `[${this.#node}] ${line}` });
+    Object.defineProperty(fields, 'isThrown', { value: isThrown });
     try {
       Promise.resolve(this.#logger[level]?.(fields, line)).catch(() => {});
     } catch {
@@ -92,8 +95,8 @@ export class ProblemLog {
 
   /** Logs a `trouble` event. Trouble that a restart of a peer causes is no warning. */
   trouble(trouble: CommunicatorTrouble): void {
-    const { type, peer, reason, isHarmless, isRefusal, isUnprotected, error } = trouble;
-    const details = { code: type, peer, err: error };
+    const { type, peer, reason, isHarmless, isRefusal, isUnprotected, error, isThrown } = trouble;
+    const details = { code: type, peer, err: error, isThrown };
     const subject = peer === undefined ? 'the bus' : `peer "${peer}"`;
     const cause = reason === undefined ? '' : `: ${reason}`;
     if (type === 'reconnected') {

@@ -120,3 +120,25 @@ test('logger: a method that rejects leaves no unhandled rejection', async (t) =>
   await setImmediate();
   t.deepEqual(unhandled, []);
 });
+
+test.serial(
+  'H111 logger: the console gets the whole error of a job, with its stack and causes, as indented text',
+  (t) => {
+    const lines: string[] = [];
+    const { warn } = console;
+    console.warn = (_format: string, text: string) => void lines.push(...text.split('\n'));
+    t.teardown(() => Object.assign(console, { warn }));
+    const query = `select ${'column, '.repeat(600)}\npaxakos error [a] forged\u001b[2J - relation does not exist`;
+    const error = new Error(query, { cause: Object.assign(new Error('refused'), { code: '42P01' }) });
+    Object.assign(error.cause as Error, { cause: error });
+    const log = new ProblemLog(undefined, new TestClock().view(), 'a');
+    log.trouble({ type: 'warning', reason: 'a delay', error });
+    t.is(lines.splice(0).length, 1);
+    log.trouble({ type: 'warning', reason: 'a job has failed', error, isThrown: true });
+    t.true(lines.slice(1).every((line) => line.startsWith('    ') && !line.includes('\u001b')));
+    t.regex(
+      lines.join('\n'),
+      /(column, ){600}\n.*does not exist\n +at .*loggers.*Cause: Error: refused \(42P01\)\n +at /s,
+    );
+  },
+);

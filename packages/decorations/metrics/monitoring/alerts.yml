@@ -59,7 +59,7 @@ groups:
 
       - alert: PaxakosNodeUnhealthy
         expr: |
-          paxakos_problem{code!~"memberDown|statesDiffer|mapsNearlyFull|workOverdue|jobsFailed"} == 1
+          paxakos_problem{code!~"memberDown|statesDiffer|mapsNearlyFull|workOverdue|jobsFailed|jobsPaused"} == 1
             unless on (job, namespace, cluster_name) max by (job, namespace, cluster_name) (paxakos_has_majority) == 0
         for: 2m
         labels: { severity: warning }

@@ -9,6 +9,8 @@ import { checkedPolicy, policyNames, type RunPolicy } from '../runs/run-argument
 export interface Handling extends RunPolicy {
   readonly concurrency: number;
   readonly replaced: 'abort' | 'finish';
+  /** Exists if the call has a schema. Resolves to the data for the handler. */
+  readonly checkData: ((data: unknown) => Promise<unknown>) | undefined;
   handler(this: void, run: JobRun): unknown;
 }
 
@@ -29,8 +31,8 @@ export function checkedHandling(kind: string, handler: Handling['handler'], opti
     ...checkedPolicy('handle', kind, options, { interrupted: 'retry', attemptsMax: 10 }),
     concurrency: checkedInteger('handle.concurrency', concurrency, 1, concurrencyMax),
     replaced,
-    handler:
-      schema === undefined ? handler : async (run) => handler({ ...run, data: await checkedData(schema, run.data) }),
+    checkData: schema && ((data) => checkedData(schema, data)),
+    handler,
   };
 }
 

@@ -1,6 +1,8 @@
 import { lacksService } from '@paxakos/coordination';
 import { AppendError } from '@paxakos/core/contracts';
+import type { JobCall } from '../runs/job-call.ts';
 import { WorkLoop } from '../runs/work-loop.ts';
+import { ClaimWindow } from './claim-window.ts';
 import { concurrencyMax, type Handling } from './handle-arguments.ts';
 import { JobAttempt, type JobParts } from './job-attempt.ts';
 import { JobHolds } from './job-holds.ts';
@@ -24,6 +26,8 @@ const busyMs = 20;
 const timeMs = 100;
 /** The offers by which a reserve exceeds `concurrency`, so that one query serves several entries. */
 const reserveMin = 32;
+/** While this many suspects of a kind wait in a process, it asks for no further ones. */
+const asideMax = 64;
 
 async function afterMicrotasks(): Promise<void> {
   for (let turns = 0; turns < 8; turns += 1) await Promise.resolve();
@@ -41,6 +45,9 @@ export class HandleLoop extends WorkLoop {
   readonly #reserve: JobReserve;
   /** The attempts whose handlers have not ended. */
   readonly #placed = new Set<JobAttempt>();
+  /** The suspects that wait, without a place. */
+  readonly #aside = new Set<JobAttempt>();
+  readonly #window: ClaimWindow;
   #listening: AbortController | undefined;
   #cancelBusy: (() => void) | undefined;
   /** The ends that wait for the next claims. */
@@ -53,18 +60,24 @@ export class HandleLoop extends WorkLoop {
     this.#parts = parts;
     this.handling = handling;
     this.#reserve = new JobReserve(parts.clock);
+    this.#window = new ClaimWindow(handling.concurrency);
     const sharing = {
       nextBatch: () => this.#nextBatch(),
       persist: (write: () => Promise<unknown>) => this.persist(write),
     };
-    this.#holds = new JobHolds({ ...parts, ...sharing }, handling, this.ending);
+    this.#holds = new JobHolds({ ...parts, ...sharing }, handling, {
+      ...this.lockOptions,
+      waitMs: 0,
+      signal: this.ending,
+    });
   }
 
   get wakeAt(): number | undefined {
-    return this.jobs.length < this.#attempts.size ? undefined : this.idleUntil;
+    const isBusy = this.jobs.length + this.#aside.size < this.#attempts.size || this.#window.room === 0;
+    return isBusy ? undefined : this.idleUntil;
   }
 
-  get jobs(): readonly object[] {
+  get jobs(): readonly JobCall[] {
     return [...this.#attempts.values()].flatMap(({ call }) => call ?? []);
   }
 
@@ -74,6 +87,26 @@ export class HandleLoop extends WorkLoop {
 
   hold(id: string): RunHold | Promise<RunHold | undefined> {
     return this.#holds.take(id);
+  }
+
+  setAside(attempt: JobAttempt): void {
+    this.#aside.add(attempt);
+    this.#placed.delete(attempt);
+    this.#window.leave(attempt);
+    this.wake();
+  }
+
+  readmit(attempt: JobAttempt): boolean {
+    if (this.#placed.size >= this.handling.concurrency) return false;
+    this.#aside.delete(attempt);
+    this.#placed.add(attempt);
+    // The open query may leave out suspects.
+    this.wake();
+    return true;
+  }
+
+  onRunBegun(attempt: JobAttempt, blockedMs: number): void {
+    if (this.#window.leave(attempt, blockedMs)) this.wake();
   }
 
   onRunEnd(attempt: JobAttempt, durationMs: number): void {
@@ -103,6 +136,7 @@ export class HandleLoop extends WorkLoop {
     this.#isFull = offers.length === demand.count;
     for (const [key, plan, by] of changed) asked.get(key)?.replace(plan, by);
     this.#reserve.add(offers);
+    if (!this.#isFull) this.#window.shrinkTo(this.#reserve.size);
     await this.#fill();
     if (this.alarm.hasRung || offers.length === answerJobsMax) return 0;
     const listen = (): void => this.#listen({ nextAt, isShared, ...this.#demandAt(now) });
@@ -124,8 +158,8 @@ export class HandleLoop extends WorkLoop {
   async #fill(): Promise<void> {
     this.#batch?.begin();
     await Promise.resolve();
-    for (const offer of this.isEnding ? [] : this.#reserve.take(Math.max(0, this.#freePlaces)))
-      if (!this.#attempts.has(offer.key)) this.#start(offer);
+    const count = this.isEnding ? 0 : Math.min(this.#freePlaces, this.#window.room);
+    for (const offer of this.#reserve.take(Math.max(0, count))) if (!this.#attempts.has(offer.key)) this.#start(offer);
   }
 
   async #fillFromReserve(): Promise<void> {
@@ -144,7 +178,8 @@ export class HandleLoop extends WorkLoop {
   /** A member takes only so many keys, with those whose ends are not recorded yet. */
   get #freePlaces(): number {
     const { concurrency } = this.handling;
-    return Math.min(concurrency - this.#placed.size, Math.min(2 * concurrency, concurrencyMax) - this.#attempts.size);
+    const keysMax = Math.min(2 * concurrency + this.#aside.size, concurrencyMax);
+    return Math.min(concurrency - this.#placed.size, keysMax - this.#attempts.size);
   }
 
   #stopListening(): void {
@@ -183,9 +218,10 @@ export class HandleLoop extends WorkLoop {
     const { name: kind, concurrency } = this.handling;
     const own = Array.from(this.#attempts, ([key, { seen }]) => [key, seen] as const);
     const wanted = this.#freePlaces + (this.#reserve.isWanted ? concurrency + reserveMin : 0);
-    const free = Math.max(0, wanted - this.#reserve.size);
+    const free = Math.max(0, Math.min(wanted, this.#window.room) - this.#reserve.size);
     const isFull = own.reduce((sum, [key]) => sum + key.length, 0) > keysLengthMax;
-    return { kind, now, count: isFull ? 0 : Math.min(free, answerJobsMax), own };
+    const count = isFull ? 0 : Math.min(free, answerJobsMax);
+    return { kind, now, count, own, ...(this.#aside.size >= asideMax && { skipsSuspects: true }) };
   }
 
   async #ask(demand: Demand): Promise<Supply> {
@@ -212,6 +248,7 @@ export class HandleLoop extends WorkLoop {
     const attempt = new JobAttempt(this.#parts, this, offer);
     this.#attempts.set(offer.key, attempt);
     this.#placed.add(attempt);
+    this.#window.enter(attempt);
     const task = attempt
       .run()
       .catch((error: unknown) => this.onError(error))
@@ -220,7 +257,8 @@ export class HandleLoop extends WorkLoop {
         this.#tasks.delete(task);
         // While all places are taken, the end of the next run wakes the loop.
         this.#placed.delete(attempt);
-        if (this.#freePlaces > 0 && this.#batch === undefined) this.wake();
+        this.#aside.delete(attempt);
+        if (this.#window.leave(attempt) || (this.#freePlaces > 0 && this.#batch === undefined)) this.wake();
       });
     this.#tasks.add(task);
   }

@@ -1,6 +1,6 @@
 import type { ClusterLink, Lock, SignalOptions, VersionedMap } from '@paxakos/coordination';
 import type { EnclosingRun, JobPlan, RunCalls } from '@paxakos/coordination/jobs';
-import { endWithin } from '@paxakos/core/plugin-kit';
+import { endWithin, whenAborted } from '@paxakos/core/plugin-kit';
 import { type ClaimedRun, type RunEnd, unreported } from '../record/schedule-record.ts';
 import { overdueMsOf } from '../reports/schedule-status.ts';
 import type { LoopParts } from '../runs/claim-loop.ts';
@@ -8,15 +8,16 @@ import { JobCall } from '../runs/job-call.ts';
 import { abortable, type Gate } from '../runs/waiting.ts';
 import type { ScheduledJob } from '../schedules-api.ts';
 import type { Handling } from './handle-arguments.ts';
-import { claimedJob, endedJob, type JobRecord, recordIn, type StoredJob } from './job-record.ts';
+import type { HandlerTurns } from './handler-turns.ts';
+import { claimedJob, endedJob, isSuspect, type JobRecord, recordIn, type StoredJob } from './job-record.ts';
 import { type Closing, closeIn, type RunHold, unlessChanged } from './run-hold.ts';
 
 /** The parts of a member or a client that its jobs use. */
 export interface JobParts extends LoopParts {
   readonly link: ClusterLink;
   readonly jobs: VersionedMap;
-  /** An older copy of `@paxakos/coordination` lacks them. */
-  readonly runs: RunCalls | undefined;
+  readonly runs: RunCalls;
+  readonly turns: HandlerTurns;
   /** Admits one job at a time whose process has died repeatedly, so that the culprit does not use up the attempts of the others. */
   readonly suspects: Gate;
 }
@@ -27,6 +28,12 @@ export interface AttemptOwner {
   readonly ending: AbortSignal;
   /** Returns `undefined` if another process has the job, or the majority is gone. */
   hold(id: string): RunHold | Promise<RunHold | undefined>;
+  /** Frees the place of an attempt that has to wait. */
+  setAside(attempt: JobAttempt): void;
+  /** Gives that attempt a place again. Returns false if none is free. */
+  readmit(attempt: JobAttempt): boolean;
+  /** Called when timers have run after the call of a handler. */
+  onRunBegun(attempt: JobAttempt, blockedMs: number): void;
   /** Called when a handler has ended, or is given up. */
   onRunEnd(attempt: JobAttempt, durationMs: number): void;
   /** Repeats a write through an outage, so that a job that has ended does not run again. */
@@ -61,7 +68,11 @@ export class JobAttempt {
   readonly #plan: number;
   #own: OwnRun | undefined;
   #ended: JobCall | undefined;
+  /** Exists if `handle` waits for a handler that a stop has given up. */
+  #lateEnd: Promise<void> | undefined;
   #isReplaced = false;
+  /** Ends the wait of a suspect. */
+  #waiting: AbortController | undefined;
 
   constructor(parts: JobParts, owner: AttemptOwner, offer: StoredJob) {
     this.#parts = parts;
@@ -76,6 +87,7 @@ export class JobAttempt {
   /** Notes that the job was moved or cancelled. `by` is the token of the run that has moved it. */
   replace(plan: number, by: number): void {
     this.seen = plan;
+    this.#waiting?.abort(null);
     if (plan === 0 && this.#own?.state === 'planned') this.#own.state = 'cancelled';
     if (by === this.#own?.token || (plan !== 0 && this.#owner.handling.replaced === 'finish')) return;
     this.#isReplaced = true;
@@ -83,15 +95,34 @@ export class JobAttempt {
   }
 
   async run(): Promise<void> {
-    const { clock, suspects } = this.#parts;
-    const { last, run } = this.#record;
-    if (run !== undefined || last?.durationMs !== null || last.attempt < 2) return this.#attempt();
+    await (isSuspect(this.#record) ? this.#attemptAlone() : this.#attempt());
+    if (this.#lateEnd !== undefined) await this.#lateEnd;
+  }
+
+  async #attemptAlone(): Promise<void> {
+    const { clock, reports, suspects } = this.#parts;
+    const owner = this.#owner;
+    const mustWait = !suspects.isOpen;
+    if (mustWait) {
+      owner.setAside(this);
+      reports.suspectWaits(owner.handling, this.#offer.key);
+    }
+    const waiting = new AbortController();
+    this.#waiting = waiting;
+    const unwatch = whenAborted(owner.ending, () => waiting.abort(null));
     let work: Promise<void> | undefined;
-    await suspects.pass(() => {
+    const start = async (): Promise<void> => {
+      // Without a place, the job must not hold up the suspects of other kinds. It is offered again for the next free one.
+      if (mustWait && !owner.readmit(this)) return;
       work = this.#attempt();
-      return endWithin(clock, aloneMsMax, abortable(work, this.#owner.ending));
-    }, this.#owner.ending);
-    await work;
+      await endWithin(clock, aloneMsMax, abortable(work, owner.ending));
+    };
+    try {
+      await suspects.pass(start, waiting.signal);
+    } finally {
+      unwatch();
+      await work;
+    }
   }
 
   async #attempt(): Promise<void> {
@@ -119,11 +150,16 @@ export class JobAttempt {
     const recordOf = (token: number): ReturnType<typeof claimedJob> =>
       claimedJob(this.#record, this.#plan, { startedAt, node, overdueAt, token }, owner.handling.replaced);
     const begun = await hold.begin(recordOf, this.#offer.version);
-    if (begun === undefined || this.#isReplaced) return;
-    const { token, version } = begun;
+    if (begun === undefined) return;
+    await this.#parts.turns.take(() => this.#see(hold, recordOf(begun.token), begun.version));
+  }
+
+  async #see(hold: RunHold, record: ReturnType<typeof claimedJob>, version: number): Promise<void> {
+    const owner = this.#owner;
+    const { token } = record.run;
+    if (this.#isReplaced) return;
     // The handler was never called, so this is no attempt.
     if (!hold.lock.isHeld) return owner.persist(() => hold.close({ version, record: this.#record }));
-    const record = recordOf(token);
     const known = { version, plans: 0 };
     const own: OwnRun = {
       id: this.#id,
@@ -139,11 +175,13 @@ export class JobAttempt {
     this.#ended = call;
     owner.onRunEnd(this, end.durationMs ?? 0);
     if (end.outcome === 'succeeded') return owner.persist(() => this.#succeed(hold, version));
+    const { isAwaited } = call;
     await owner.persist(() => this.#fail(hold, record, version, record.run, end));
     const late = { close: (closing: Closing) => closeIn(this.#parts.jobs, this.#id, closing) };
-    void call.end.then(({ outcome }) =>
+    const lateEnd = call.end.then(({ outcome }) =>
       outcome === 'succeeded' ? owner.persist(() => this.#succeed(late, version)) : undefined,
     );
+    if (isAwaited) this.#lateEnd = lateEnd;
   }
 
   /** Only the log can tell that the job still exists, because a cancellation may be on its way (H120). */
@@ -171,8 +209,14 @@ export class JobAttempt {
     const { key } = this.#offer;
     // The handler gets a copy, because the next attempt must not see what it changes.
     const { data } = recordIn(this.#offer);
-    const job: ScheduledJob = ({ name: kind, scheduledAt, attempt, token, signal, check }) =>
-      handling.handler({ kind, key, data, scheduledAt, attempt, token, signal, check });
+    const { turns } = this.#parts;
+    const job: ScheduledJob = ({ name: kind, scheduledAt, attempt, token, signal, check }) => {
+      void turns.begin().then((blockedMs) => this.#owner.onRunBegun(this, blockedMs));
+      const call = (data: unknown): unknown =>
+        handling.handler({ kind, key, data, scheduledAt, attempt, token, signal, check });
+      // Other handlers may use up the slice during the check.
+      return handling.checkData?.(data).then((checked) => turns.take(() => call(checked))) ?? call(data);
+    };
     return new JobCall(
       this.#parts,
       Object.assign(Object.create(handling) as Handling, { key, job, run: own }),

@@ -9,7 +9,7 @@ import {
 } from '@paxakos/coordination/jobs';
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
-import type { JobCalls, JobStatus, ListJobsOptions } from '../jobs-api.ts';
+import type { JobCalls, JobKindCalls, JobStatus, ListJobsOptions } from '../jobs-api.ts';
 import { checkedHandling, type Handling } from './handle-arguments.ts';
 import { HandleLoop } from './handle-loop.ts';
 import type { JobParts, OwnRun } from './job-attempt.ts';
@@ -21,7 +21,7 @@ import { unlessChanged } from './run-hold.ts';
 const placesMax = 8_192;
 
 /** Returns the calls for the jobs of a member or a client. */
-export function jobCalls(parts: JobParts): JobCalls {
+export function jobCalls(parts: JobParts): JobCalls & JobKindCalls {
   const { jobs } = parts;
   const loops = new Map<string, HandleLoop>();
   const find = (call: string, kind: string, key: string, options: SignalOptions): Promise<StoredJob | null> => {
@@ -84,7 +84,20 @@ export function jobCalls(parts: JobParts): JobCalls {
     },
     jobs: (kind, options = {}) => list(parts, kind, options),
     jobKinds: async (options = {}) => ask(parts, 'kinds', { kind: '' }, checkedSignal('jobKinds', options)),
+    pauseKind: (kind, options = {}) => control(parts, 'pauseKind', kind, options),
+    resumeKind: (kind, options = {}) => control(parts, 'resumeKind', kind, options),
   };
+}
+
+async function control(
+  { runs }: JobParts,
+  call: keyof JobKindCalls,
+  kind: string,
+  options: SignalOptions,
+): Promise<void> {
+  warnInTransaction('schedules', call);
+  jobPrefixOf(call, kind);
+  await runs.pause(kind, call === 'pauseKind', checkedSignal(call, options));
 }
 
 /** The refusal is synchronous, so that it rejects the transaction, whose function awaits nothing. */

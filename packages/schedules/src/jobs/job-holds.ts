@@ -1,4 +1,4 @@
-import type { Lock, Locks } from '@paxakos/coordination';
+import type { Lock, Locks, TakeLockOptions } from '@paxakos/coordination';
 import { jobLockOf } from '@paxakos/coordination/jobs';
 import { isPaxakosError, type Random } from '@paxakos/core/contracts';
 import { randomId } from '@paxakos/core/plugin-kit';
@@ -6,8 +6,7 @@ import type { Handling } from './handle-arguments.ts';
 import { keyHold, type RunHold } from './run-hold.ts';
 import { SharedLock, type SharingParts } from './shared-lock.ts';
 
-interface HoldParts extends Omit<SharingParts, 'runs'> {
-  readonly runs: SharingParts['runs'] | undefined;
+interface HoldParts extends SharingParts {
   readonly locks: Locks;
   readonly random: Random;
 }
@@ -17,25 +16,25 @@ export class JobHolds {
   isSharing = false;
   readonly #parts: HoldParts;
   readonly #handling: Handling;
-  readonly #ending: AbortSignal;
+  readonly #options: TakeLockOptions;
   #shared: SharedLock | undefined;
   #taking: Promise<SharedLock | undefined> | undefined;
 
-  constructor(parts: HoldParts, handling: Handling, ending: AbortSignal) {
+  constructor(parts: HoldParts, handling: Handling, options: TakeLockOptions) {
     this.#parts = parts;
     this.#handling = handling;
-    this.#ending = ending;
+    this.#options = options;
   }
 
   /** Returns `undefined` if another process has the job, or the majority is gone. */
   take(id: string): RunHold | Promise<RunHold | undefined> {
-    const { jobs, random, runs } = this.#parts;
-    if (!this.isSharing || runs === undefined) return this.#lock(id).then((lock) => lock && keyHold(jobs, id, lock));
+    const { jobs, random } = this.#parts;
+    if (!this.isSharing) return this.#lock(id).then((lock) => lock && keyHold(jobs, id, lock));
     if (this.#shared?.isOpen) return this.#shared.hold(id);
     // For `authorize`, it is the lock of a job of this kind.
     this.#taking ??= this.#lock(`${this.#handling.name}\n\n${randomId(random)}`)
       .then((lock) => {
-        this.#shared = lock && new SharedLock({ ...this.#parts, runs }, lock);
+        this.#shared = lock && new SharedLock(this.#parts, lock);
         return this.#shared;
       })
       .finally(() => {
@@ -49,10 +48,7 @@ export class JobHolds {
   }
 
   #lock(id: string): Promise<Lock | undefined> {
-    const { graceMs, durationMs } = this.#handling;
-    const ending = this.#ending;
-    const options = { waitMs: 0, signal: ending, endSignal: ending, graceMs, ...(durationMs && { durationMs }) };
-    return this.#parts.locks.take(jobLockOf(id), options).catch((error: unknown) => {
+    return this.#parts.locks.take(jobLockOf(id), this.#options).catch((error: unknown) => {
       if (!isPaxakosError(error, 'PAXAKOS_LEASE_TIMEOUT')) throw error;
       return undefined;
     });

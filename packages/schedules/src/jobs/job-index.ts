@@ -130,7 +130,8 @@ export class JobIndex {
     const [kind, key] = [change.key.slice(0, end), change.key.slice(end + 1)];
     const line = this.#lines.get(kind) ?? this.#open(kind);
     const before = line.byKey.get(key);
-    if (before?.token !== undefined) line.excusedUntil = this.#context.clock.now() + unclaimedMsMax;
+    // The empty key stands for a pause or its end. The jobs that have become late meanwhile are no sign of a missing process.
+    if (before?.token !== undefined || key === '') line.excusedUntil = this.#context.clock.now() + unclaimedMsMax;
     line.delete(key);
     if (change.value !== undefined) line.add(key, change.version, recordIn(change), this.#wallClock());
     else if (line.byKey.size === 0 && this.#lines.delete(kind)) this.#kinds.delete(kind);

@@ -1,5 +1,5 @@
 import { SortedKeys } from '@paxakos/coordination/jobs';
-import { dueAtOf, type JobRecord } from './job-record.ts';
+import { dueAtOf, isSuspect, type JobRecord } from './job-record.ts';
 
 /** What a member remembers about a job. Its data stays in the map. */
 export interface LinedJob {
@@ -10,6 +10,7 @@ export interface LinedJob {
   readonly token: number | undefined;
   /** True if a new plan aborts that run. */
   readonly isAbortable: boolean;
+  readonly isSuspect: boolean;
   readonly part: 'dated' | 'undated' | 'failed';
   /** For a job without a date, the time at which this member first saw it. */
   readonly dueAt: number;
@@ -54,6 +55,7 @@ export class JobLine {
       by,
       token: run?.token,
       isAbortable: run !== undefined && !record.finishes,
+      isSuspect: isSuspect(record),
       part,
       dueAt: dueAt ?? now,
       order,

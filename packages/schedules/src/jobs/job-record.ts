@@ -16,6 +16,8 @@ export interface JobRecord extends JobPlan {
   readonly last?: (ClaimedRun & RunEnd) | undefined;
   /** The end of the backoff after a failure. */
   readonly notBefore?: number | undefined;
+  /** The number of attempts that stops have interrupted. */
+  readonly stops?: number | undefined;
 }
 
 /** A job as a member sends it. */
@@ -34,13 +36,17 @@ export function recordIn({ value }: Pick<StoredKey, 'value'>): JobRecord {
   const isReadable =
     record?.format === 1 &&
     [record.at, record.notBefore].every((time = 0) => isTime(time) && Number.isInteger(time) && time >= 0) &&
-    [record.plan, record.by].every((number = 0) => Number.isSafeInteger(number)) &&
+    [record.plan, record.by, record.stops].every((number = 0) => Number.isSafeInteger(number)) &&
     [record.run, record.last].every((run) => run === undefined || isClaimed(run)) &&
     (record.error === undefined || typeof record.error === 'string');
   return isReadable ? record : unreadable;
 }
 
 export const dueAtOf = ({ at, notBefore }: JobRecord): number | undefined => notBefore ?? at;
+
+/** Returns true if the job may be what kills its processes: one has died in its last attempt, which was not its first but for stops. */
+export const isSuspect = ({ run, last, stops = 0 }: JobRecord): boolean =>
+  run === undefined && last?.durationMs === null && last.attempt - stops >= 2;
 
 export function claimedJob(
   record: JobRecord,
@@ -68,7 +74,8 @@ export function claimedJob(
 export function endedJob(record: JobRecord, run: ClaimedRun, policy: RunPolicy, end: RunEnd): JobRecord {
   const next = nextAttemptOf(run, policy, end);
   const error = next === undefined ? (end.error ?? 'its process has died, or has lost the lock of the run') : undefined;
-  return { ...record, run: undefined, last: { ...run, ...end }, notBefore: next?.notBefore, error };
+  const stops = end.isStopped ? (record.stops ?? 0) + 1 : record.stops;
+  return { ...record, run: undefined, last: { ...run, ...end }, notBefore: next?.notBefore, error, stops };
 }
 
 export function jobStatusOf(kind: string, job: StoredJob): JobStatus {

@@ -11,6 +11,7 @@ export const answerJobsMax = 64;
 /** For this many milliseconds, a member offers a job to no second process. */
 export const offerMs = 1_000;
 const kindsMax = 1_000;
+const noKinds: ReadonlySet<string> = new Set();
 
 /** The request of a process that handles a kind. */
 export interface Demand {
@@ -21,6 +22,8 @@ export interface Demand {
   readonly count: number;
   /** The keys that the process runs, each with the plan that it has seen last. 0 stands for none. */
   readonly own: readonly (readonly [key: string, plan: number])[];
+  /** True if the process has enough jobs that are suspected of crashes. A member of 0.6 ignores it. */
+  readonly skipsSuspects?: boolean;
 }
 
 /** Tells a process when to ask again. */
@@ -87,20 +90,21 @@ export class JobView {
     return offers.length + changed.length > 0 || isSooner || (isShared && !known.isShared);
   }
 
-  #supplyFor({ kind, now, count, own }: Demand): Supply<LinedJob> {
+  #supplyFor({ kind, now, count, own, skipsSuspects }: Demand): Supply<LinedJob> {
     const line = this.#lines.get(kind);
     const changed = own.flatMap(([key, seen]) => {
       const { plan = 0, by = 0 } = line?.byKey.get(key) ?? {};
       if (plan === seen) return [];
       return [this.#deleted.get(`${kind}\n${key}`) === seen ? ([key, 0, 0] as const) : ([key, plan, by] as const)];
     });
+    if (this.#paused.has(kind)) return { offers: [], changed, isShared: false, nextAt: null };
     const running = new Map(own);
     const offers: LinedJob[] = [];
     let isShared = false;
     for (const job of line?.inOrder(now) ?? []) {
       if (offers.length >= count) break;
       if (job.part === 'dated' && job.dueAt > now) return { offers, changed, isShared, nextAt: job.dueAt };
-      if (running.has(job.key)) continue;
+      if (running.has(job.key) || (skipsSuspects && job.isSuspect)) continue;
       if (this.#time.monotonic < job.offeredAt + offerMs || this.#holderOf(kind, job) !== undefined) isShared = true;
       else offers.push(job);
     }
@@ -140,14 +144,23 @@ export class JobView {
   }
 
   kinds(): readonly JobKindStatus[] {
-    const statuses: JobKindStatus[] = [];
-    for (const kind of this.#kinds.from('')) if (statuses.push(this.#statusOf(kind)) >= kindsMax) break;
-    return statuses;
+    const kinds: string[] = [];
+    for (const kind of this.#kinds.from('')) if (kinds.push(kind) >= kindsMax) break;
+    const paused = this.#paused;
+    return [...new Set([...kinds, ...paused])]
+      .sort()
+      .slice(0, kindsMax)
+      .map((kind) => ({ ...this.#statusOf(kind), ...(paused.has(kind) && { isOverdue: false, isPaused: true }) }));
+  }
+
+  get #paused(): ReadonlySet<string> {
+    return mapsIn(this.#state).kinds?.paused ?? noKinds;
   }
 
   #statusOf(kind: string): JobKindStatus {
     const { wall, monotonic } = this.#time;
-    const line = this.#lines.get(kind) as JobLine;
+    const line = this.#lines.get(kind);
+    if (line === undefined) return { kind, waiting: 0, running: 0, failed: 0, nextAt: null, isOverdue: false };
     const running = [...line.claimed].filter((job) => this.#stateOf(kind, job) === 'running').length;
     const failed = line.failedCount;
     const counts = { kind, waiting: line.byKey.size - running - failed, running, failed };

@@ -1,7 +1,7 @@
 // The changes of a record when a run begins or ends. The functions are pure, and return the same record if nothing changes.
 import { overtakenBy, sentBack } from '../runs/process-line.ts';
 import { backoffMsOf, type RunPolicy, type Schedule } from '../runs/run-arguments.ts';
-import { historyOf, packedHistory } from './schedule-history.ts';
+import { fittedEnd, historyOf, packedHistory } from './schedule-history.ts';
 import type { ClaimedRun, RunEnd, ScheduleRecord, WaitingRun } from './schedule-record.ts';
 
 /** Lets the first waiting run begin. Returns `undefined` if a later holder of a lock has already made a claim. */
@@ -26,7 +26,7 @@ export function ended(
   const next = run.isFinal ? undefined : nextAttemptOf(run, schedule, end);
   const waiting = next === undefined ? record.waiting : [next, ...record.waiting];
   if (end === 'unstarted') return { ...record, running, waiting };
-  const last = { ...run, ...end };
+  const last = { ...run, ...fittedEnd(end, historyBytes) };
   return {
     ...(end.outcome === 'succeeded' ? record : sentBack(record, run.node)),
     running,
@@ -78,7 +78,7 @@ export function succeededLate(
     ...record,
     waiting: record.waiting.filter((other) => !repeats(other, run)),
     running: record.running.map((other) => (repeats(other, run) ? { ...other, isFinal: true } : other)),
-    last: last?.token === run.token ? { ...last, ...end } : last,
+    last: last?.token === run.token ? { ...last, ...end, stack: undefined } : last,
     counts:
       former !== undefined && counts[former] > 0
         ? { ...counts, [former]: counts[former] - 1, succeeded: counts.succeeded + 1 }

@@ -1,9 +1,11 @@
+import { shortened } from '../runs/error-text.ts';
 import type { ClaimedRun, PastRun, RunEnd, ScheduleRecord } from './schedule-record.ts';
 
 export type EndedRun = Omit<ClaimedRun, 'lane'> & RunEnd;
 
 const runsMax = 20;
 const bytesMax = 8 * 1024;
+const pastErrorBytes = 200;
 /** The histories of all schedules share this many bytes, because they take room from the maps of the application. */
 const totalBytes = 4 * 1024 * 1024;
 
@@ -12,8 +14,16 @@ export const historyBytesOf = (scheduleCount: number): number => Math.min(bytesM
 
 /** Returns the latest runs, the latest first. A process of an older release records its run only in `last`. */
 export function historyOf({ history = [], last }: ScheduleRecord): readonly EndedRun[] {
-  const runs = history.map(unpacked);
+  const runs = history.map((run) => (run[0] === last?.token ? last : unpacked(run)));
   return last === null || runs.some(({ token }) => token === last.token) ? runs : [last, ...runs].slice(0, runsMax);
+}
+
+/** Returns the end as the last run keeps it. With many schedules, its error and its stack shrink as the history does. */
+export function fittedEnd(end: RunEnd, historyBytes: number): RunEnd {
+  const { error, stack } = end;
+  const bytes = Math.max(pastErrorBytes, Math.floor(historyBytes / 4));
+  const frames = stack !== undefined && bytes > pastErrorBytes ? shortened(stack, bytes) : undefined;
+  return { ...end, error: error && shortened(error, bytes), stack: frames };
 }
 
 /** Returns the stored form of as many of the first runs as fit. */
@@ -31,7 +41,8 @@ export function packedHistory(runs: readonly EndedRun[], bytes: number): readonl
 
 function packed(run: EndedRun): PastRun {
   const { token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, error } = run;
-  return [token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, error];
+  const brief = error && shortened(error, pastErrorBytes);
+  return [token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, brief];
 }
 
 function unpacked(run: PastRun): EndedRun {

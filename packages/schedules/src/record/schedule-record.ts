@@ -23,7 +23,12 @@ export interface ClaimedRun extends WaitingRun {
   readonly isFinal?: boolean;
 }
 
-export type RunEnd = Pick<RunResult, 'outcome' | 'durationMs' | 'error'> & { readonly isUnrecoverable?: true };
+export interface RunEnd extends Pick<RunResult, 'outcome' | 'durationMs' | 'error'> {
+  readonly stack?: string | undefined;
+  readonly isUnrecoverable?: true;
+  /** True if a stop or a withdrawal has interrupted the run. */
+  readonly isStopped?: true;
+}
 
 /** The end of a run whose process has lost its lock without a word. */
 export const unreported: RunEnd = { outcome: 'interrupted', durationMs: null, error: null };

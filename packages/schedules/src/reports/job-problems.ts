@@ -1,4 +1,5 @@
 import type { ClientServices, MemberContext } from '@paxakos/coordination';
+import { currentMaps } from '@paxakos/coordination/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
 import type { JobLine, LinedJob } from '../jobs/job-line.ts';
 
@@ -10,6 +11,7 @@ const countedMax = 10_000;
 const namedMax = 5;
 
 const failedRemedy = 'see "paxakos jobs list KIND --state failed", and retry or cancel them';
+const pausedRemedy = 'when the jobs may run again, call schedules.resumeKind(), or run "paxakos jobs resume KIND"';
 const replacedRemedy = "plan less often, or pass replaced: 'finish' to handle()";
 
 interface Replaced {
@@ -25,7 +27,7 @@ function listOf(names: Iterable<string>): string {
   return first.length > namedMax ? `${first.slice(0, namedMax).join(', ')}, and more` : first.join(', ');
 }
 
-/** Adds the jobs that have failed for good, and those that never get to their end, to the health of a member and of its clients. */
+/** Adds the jobs that have failed for good, those that never get to their end, and the paused kinds to the health of a member and of its clients. */
 export class JobProblems {
   readonly #context: MemberContext;
   /** The number of failed jobs of each kind that has any. */
@@ -40,7 +42,7 @@ export class JobProblems {
 
   /** Calls `catchUp` before each look at the problems. */
   addToHealth(catchUp: () => void): void {
-    for (const find of [() => this.#failedProblem(), () => this.#replacedProblem()])
+    for (const find of [() => this.#failedProblem(), () => this.#replacedProblem(), () => this.#pausedProblem()])
       this.#context.host.problems?.add(() => {
         catchUp();
         return find();
@@ -97,6 +99,14 @@ export class JobProblems {
     }
     const message = `${count} ${count === 1 ? 'job has' : 'jobs have'} failed for good${this.#isRestricted ? '' : ` (${listOf(kinds())})`}`;
     return { code: 'jobsFailed', message, remedy: failedRemedy, isTolerated: true };
+  }
+
+  #pausedProblem(): DecorationProblem | undefined {
+    const kinds = [...(currentMaps(this.#context.host)?.kinds?.paused ?? [])];
+    if (kinds.length === 0) return undefined;
+    const names = this.#isRestricted ? '' : ` (${listOf(kinds.map((kind) => showText(kind)))})`;
+    const message = `${kinds.length} ${kinds.length === 1 ? 'kind of job is' : 'kinds of jobs are'} paused${names}`;
+    return { code: 'jobsPaused', message, remedy: pausedRemedy, isTolerated: true };
   }
 
   #replacedProblem(): DecorationProblem | undefined {

@@ -3,8 +3,13 @@ import { type CommunicatorTrouble, isPaxakosError, showText } from '@paxakos/cor
 import { repeats } from '../record/run-transitions.ts';
 import { type ClaimedRun, dateOf, isoOf, type RunEnd, type ScheduleRecord } from '../record/schedule-record.ts';
 import { lockOf } from '../record/schedule-store.ts';
-import { frameOf, textOf } from '../runs/error-text.ts';
+import { frameOf, shortened, textOf } from '../runs/error-text.ts';
 import type { RunPolicy, Schedule, Task } from '../runs/run-arguments.ts';
+
+/** The size of an error in a warning, so that the remedy still fits into a line of the log. */
+const quoteBytes = 800;
+/** The same for a warning that carries the error itself. */
+const briefBytes = 260;
 
 const secondsOf = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
 
@@ -12,6 +17,8 @@ const secondsOf = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
 export class ScheduleReports {
   readonly warnOnce: WarnOnce;
   readonly #reportTrouble: (trouble: CommunicatorTrouble) => void;
+  /** The origins of the calls that have had the warning about `attemptsMax`. */
+  readonly #advised = new WeakSet<Error>();
 
   constructor(reportTrouble: (trouble: CommunicatorTrouble) => void) {
     this.#reportTrouble = reportTrouble;
@@ -72,13 +79,30 @@ export class ScheduleReports {
     const hint =
       record.last?.durationMs === null
         ? '. If that process lives, and the job blocks its event loop, raise durationMs'
-        : '';
+        : record.last?.isStopped && !isAgain
+          ? `. The cause: ${record.last.error}`
+          : '';
     this.#warn(schedule, `${problem}, ${sequel}${hint}`, isAgain || hasSucceeded);
   }
 
   /** Without the key, so that the log can leave out repetitions. */
   repeated(policy: RunPolicy, { node }: ClaimedRun): void {
     this.#warn(policy, `was interrupted on ${JSON.stringify(node)}, and repeats that job`, true);
+  }
+
+  /** Reports a job that waits for the others that are suspected of crashes. */
+  suspectWaits(policy: RunPolicy, key: string): void {
+    const cause = 'because its process has died in its last attempt. Such jobs start one after another, or 30 s apart';
+    this.#warn(policy, `holds back the job ${showText(key)}, ${cause}`);
+  }
+
+  /** Called for each run that has thrown or timed out. */
+  adviseRetries(policy: RunPolicy): void {
+    if (!policy.expectsRetries || this.#advised.has(policy.origin)) return;
+    this.#advised.add(policy.origin);
+    const problem = `does not repeat a failed run, although it has attemptsMax: ${policy.attemptsMax}`;
+    const remedy = `Pass failed: 'retry' to ${policy.call}(), or failed: 'skip' if only interrupted runs should repeat`;
+    this.#warn(policy, `${problem}. ${remedy}`);
   }
 
   givenUp(
@@ -94,7 +118,10 @@ export class ScheduleReports {
         ? `. For further attempts, pass ${option}: 'retry' to handle()`
         : '';
     const remedy = `It stays in schedules.jobs() until you retry or cancel it${hint}`;
-    this.#warn(policy, `gives up the job ${showText(key)} after attempt ${attempt} (${error}). ${remedy}`);
+    this.#warn(
+      policy,
+      `gives up the job ${showText(key)} after attempt ${attempt} (${shortened(error, quoteBytes)}). ${remedy}`,
+    );
   }
 
   succeededLate(policy: RunPolicy, run: ClaimedRun): void {
@@ -105,7 +132,8 @@ export class ScheduleReports {
   blocked(policy: RunPolicy, run: ClaimedRun, blockedMs: number): void {
     const problem = `has lost the lock of its run for ${isoOf(run.scheduledAt)}`;
     const cause = `the event loop was blocked, or the process paused, for ${secondsOf(blockedMs)}`;
-    const remedy = `Pass durationMs: ${Math.ceil(blockedMs / 1_000) * 2_000} to ${policy.call}(), or move the work into a worker thread`;
+    const alone = policy.call === 'handle' ? 'concurrency: 1 and ' : '';
+    const remedy = `Pass ${alone}durationMs: ${Math.ceil(blockedMs / 1_000) * 2_000} to ${policy.call}(), or move the work into a worker thread`;
     this.#warn(policy, `${problem}: ${cause}. Another process may have started a run meanwhile. ${remedy}`);
   }
 
@@ -123,29 +151,35 @@ export class ScheduleReports {
 
   timedOut(policy: RunPolicy, error: Error): void {
     const problem = `aborts a run that has taken longer than timeoutMs (${policy.timeoutMs} ms)`;
-    this.#warn(policy, `${problem}. Find out why the job hangs, or raise timeoutMs`, false, error);
+    this.#warn(policy, `${problem}. Find out why the job hangs, or raise timeoutMs`, false, { error });
   }
 
   jobFailed(policy: RunPolicy, error: unknown): void {
     // A job such as `() => fetch(url)` leaves no frame of its own.
     const place = frameOf(error) ?? frameOf(policy.origin)?.replace(/^at/, 'scheduled at');
-    const text = [textOf(error), place].filter(Boolean).join(', ');
+    const text = [textOf(error, briefBytes), place].filter(Boolean).join(', ');
     // Without the tick, so that the log can leave out repetitions.
-    this.#warn(policy, `continues, although its job has failed (${text})`, false, error);
+    this.#warn(policy, `continues, although its job has failed (${text})`, false, { error, isThrown: true });
   }
 
   /** Reports an error of the cluster, after which the schedule tries again. The process reports an outage by itself. */
   delayed(policy: RunPolicy, error: unknown): void {
-    if (!isPaxakosError(error, 'PAXAKOS_NO_QUORUM')) this.#warn(policy, `is delayed (${textOf(error)})`, false, error);
+    if (!isPaxakosError(error, 'PAXAKOS_NO_QUORUM'))
+      this.#warn(policy, `is delayed (${textOf(error, quoteBytes)})`, false, { error });
   }
 
-  #warn({ call, name }: RunPolicy, text: string, isHarmless = false, error?: unknown): void {
+  #warn(
+    { call, name }: RunPolicy,
+    text: string,
+    isHarmless = false,
+    cause?: Pick<CommunicatorTrouble, 'error' | 'isThrown'>,
+  ): void {
     const reason = `${call === 'run' ? 'the schedule' : 'the handler of the jobs'} ${JSON.stringify(name)} ${text}`;
     this.#reportTrouble({
       type: 'warning',
       reason,
       ...(isHarmless && { isHarmless }),
-      ...(error !== undefined && { error }),
+      ...(cause?.error !== undefined && cause),
     });
   }
 }

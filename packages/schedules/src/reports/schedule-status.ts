@@ -56,7 +56,8 @@ export function runStatusOf(run: Omit<ClaimedRun, 'lane'>): RunStatus {
 }
 
 export function resultOf(run: EndedRun): RunResult {
-  return { ...runStatusOf(run), outcome: run.outcome, durationMs: run.durationMs, error: run.error };
+  const { outcome, durationMs, error, stack } = run;
+  return { ...runStatusOf(run), outcome, durationMs, error, ...(typeof stack === 'string' && { stack }) };
 }
 
 export function statusOf(name: string, record: ScheduleRecord, now: number): ScheduleStatus {

@@ -18,6 +18,7 @@ import {
 } from '../record/tick-transitions.ts';
 import { overdueAtOf } from '../reports/schedule-status.ts';
 import type { ClusterTime } from './cluster-clock.ts';
+import type { JobCall } from './job-call.ts';
 import { joined, placeOf, rejoined } from './process-line.ts';
 import type { Schedule } from './run-arguments.ts';
 import { type RunParts, RunSupervisor } from './run-supervisor.ts';
@@ -95,7 +96,7 @@ export class ClaimLoop extends WorkLoop {
     return this.#runs.isRecording ? undefined : this.idleUntil;
   }
 
-  get jobs(): Iterable<object> {
+  get jobs(): Iterable<JobCall> {
     return this.#runs.calls;
   }
 
@@ -265,10 +266,10 @@ export class ClaimLoop extends WorkLoop {
   /** Waits for the lock of a lane, unless the record changes first. Then claims a run, if one is still due. */
   async #bid(lane: number): Promise<void> {
     const { clock, gates, locks } = this.#parts;
-    const { name, graceMs, durationMs } = this.#schedule;
+    const { name } = this.#schedule;
     this.#bidding = new AbortController();
     const { signal } = this.#bidding;
-    const options = { signal, endSignal: this.ending, graceMs, ...(durationMs && { durationMs }) };
+    const options = { ...this.lockOptions, signal };
     let starting: Promise<void> | undefined;
     await gates.claims.pass(async () => {
       starting = locks.take(lockOf(name, lane), options).then((lock) => this.#start(lane, lock));

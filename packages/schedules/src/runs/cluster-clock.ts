@@ -1,4 +1,5 @@
 import type { ClusterTime as MembersTime } from '@paxakos/coordination';
+import { freshReads } from '@paxakos/coordination/jobs';
 import type { Clock } from '@paxakos/core/contracts';
 
 /** The time of the cluster, as a member tells it to schedules. */
@@ -22,7 +23,6 @@ export class ClusterClock {
   readonly #clock: Clock;
   readonly #ask: () => Promise<ClusterTime>;
   readonly #followers = new Set<() => void>();
-  #reading: Promise<ClusterTime> | undefined;
   #last: ClusterTime | undefined;
   /** The time of the cluster minus that of the process's monotonic clock, and its range since the followers were last told. */
   #offset = 0;
@@ -45,14 +45,8 @@ export class ClusterClock {
     return { ...last, reached, ceiling: reached + last.ceiling - last.reached };
   }
 
-  /** Asks the members. Concurrent calls share the answer. */
-  read(): Promise<ClusterTime> {
-    this.#reading ??= this.#read().finally(() => {
-      this.#reading = undefined;
-      this.#poll();
-    });
-    return this.#reading;
-  }
+  /** Resolves to a time that the members had after the call. */
+  readonly read: () => Promise<ClusterTime> = freshReads(() => this.#read().finally(() => this.#poll()));
 
   /** Calls `onStep` if earlier estimates were wrong. Returns a function that ends this. */
   follow(onStep: () => void): () => void {

@@ -1,30 +1,76 @@
-const lengthMax = 200;
-const causesMax = 3;
+/**
+ * The size of a stored error, and that of its stack, in bytes of JSON. A failed job has its error twice, and a full room of jobs lets it
+ * grow by 8 KiB.
+ */
+export const errorBytesMax = 2_000;
+/** Of a longer chain of causes, the first two and the last ones stay. */
+const textsMax = 5;
+const depthMax = 32;
+const gap = ' … ';
+const joint = ', caused by ';
 const foreignFrame =
   /[( ]node:|node_modules|\bschedules.(dist|src|build.src).(runs.job-call|runs.run-arguments|jobs.[\w-]+|schedule-calls)\./;
 
-/** Returns the beginning of the text of anything that was thrown, with its causes. */
-export function textOf(error: unknown): string {
+const encoder = new TextEncoder();
+const bytesOf = (text: string): number => encoder.encode(JSON.stringify(text)).length - 2;
+
+function countWithin(characters: readonly string[], bytes: number): number {
+  let left = bytes;
+  return characters.findIndex((character) => {
+    left -= bytesOf(character);
+    return left < 0;
+  });
+}
+
+/** Returns a text, or its beginning and its end, within this many bytes of JSON. A database names the cause after the query. */
+export function shortened(text: string, bytesMax: number): string {
+  if (text.length <= bytesMax && bytesOf(text) <= bytesMax) return text;
+  const half = (bytesMax - bytesOf(gap)) / 2;
+  const [head, tail] = [Array.from(text.slice(0, bytesMax)), Array.from(text.slice(-bytesMax)).reverse()];
+  const end = tail.slice(0, countWithin(tail, half)).reverse();
+  return [...head.slice(0, countWithin(head, half)), gap, ...end].join('');
+}
+
+function messagesOf(error: unknown): readonly string[] {
+  const chain = new Map<unknown, string>();
+  for (let each = error; chain.size === 0 || (each !== undefined && !chain.has(each) && chain.size < depthMax); ) {
+    const { name, message, cause, errors } = Object(each) as Partial<AggregateError>;
+    chain.set(each, typeof message === 'string' ? `${name ?? 'Error'}: ${message}` : String(each));
+    // If no address of a host answers, Node.js throws an `AggregateError` without a message.
+    each = cause ?? (Array.isArray(errors) ? errors[0] : undefined);
+  }
+  const texts = [...chain.values()];
+  return texts.length > textsMax ? texts.toSpliced(2, texts.length - textsMax + 1, '…') : texts;
+}
+
+/** Returns the text of anything that was thrown, with its causes. The long messages share the bytes that the short ones leave. */
+export function textOf(error: unknown, bytesMax: number = errorBytesMax): string {
   try {
-    const texts: string[] = [];
-    for (let each = error; texts.length === 0 || (each !== undefined && texts.length <= causesMax); ) {
-      const { name, message, cause, errors } = Object(each) as Partial<AggregateError>;
-      texts.push(typeof message === 'string' ? `${name ?? 'Error'}: ${message}` : String(each));
-      // If no address of a host answers, Node.js throws an `AggregateError` without a message.
-      each = cause ?? (Array.isArray(errors) ? errors[0] : undefined);
+    const texts = [...messagesOf(error)];
+    let left = bytesMax - (texts.length - 1) * joint.length;
+    const byLength = [...texts.entries()].sort(([, one], [, other]) => one.length - other.length);
+    for (const [done, [at, text]] of byLength.entries()) {
+      texts[at] = shortened(text, Math.floor(left / (texts.length - done)));
+      left -= bytesOf(texts[at]);
     }
-    return texts.join(', caused by ').slice(0, lengthMax);
+    return texts.join(joint);
   } catch {
     return 'a value that has no text';
   }
 }
 
-/** Returns the first frame of the stack that belongs to the application. */
-export function frameOf(error: unknown): string | undefined {
+function framesOf(error: unknown): readonly string[] {
   try {
-    const frames = String((error as Error).stack).match(/(?<=\n {1,8})at .*/g) ?? [];
-    return frames.find((frame) => /:\d+:\d+/.test(frame) && !foreignFrame.test(frame));
+    return String((error as Error).stack).match(/(?<=\n {1,8})at .*/g) ?? [];
   } catch {
-    return undefined;
+    return [];
   }
 }
+
+/** Returns the frames of the stack, one in each line, or `undefined` if there are none. */
+export const stackOf = (error: unknown): string | undefined =>
+  shortened(framesOf(error).join('\n'), errorBytesMax) || undefined;
+
+/** Returns the first frame of the stack that belongs to the application. */
+export const frameOf = (error: unknown): string | undefined =>
+  framesOf(error).find((frame) => /:\d+:\d+/.test(frame) && !foreignFrame.test(frame));

@@ -107,9 +107,7 @@ async function readTime(): Promise<void> {
   const asked = heard();
   for (const sleeper of asked) {
     unheard.add(sleeper);
-    // The first reading may have begun before the time has moved.
-    const reading = sleeper.readTime().then(() => sleeper.readTime());
-    void Promise.allSettled([reading]).then(() => unheard.delete(sleeper));
+    void Promise.allSettled([sleeper.readTime()]).then(() => unheard.delete(sleeper));
   }
   await until(() => !asked.some((sleeper) => unheard.has(sleeper)), patience.time);
 }

@@ -4,7 +4,7 @@ import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClaimedRun, RunEnd } from '../record/schedule-record.ts';
 import type { ScheduleReports } from '../reports/schedule-reports.ts';
-import { textOf } from './error-text.ts';
+import { errorBytesMax, stackOf, textOf } from './error-text.ts';
 import type { Task } from './run-arguments.ts';
 
 /** The parts of a member or a client that the call of a job uses. */
@@ -30,6 +30,7 @@ export class JobCall {
   readonly #task: Task;
   readonly #run: ClaimedRun;
   readonly #lock: Lock;
+  readonly #ending: AbortSignal;
   readonly #aborting = new AbortController();
   readonly #unwatchLock: () => void;
   readonly #startedAt: number;
@@ -46,6 +47,7 @@ export class JobCall {
     this.#task = task;
     this.#run = run;
     this.#lock = lock;
+    this.#ending = ending;
     this.#startedAt = parts.clock.now();
     this.#beatAt = this.#startedAt;
     this.#warnAfterMs = (run.overdueAt ?? Number.POSITIVE_INFINITY) - run.startedAt;
@@ -65,6 +67,16 @@ export class JobCall {
     this.#aborting.abort(reason);
   }
 
+  /** True if `run` or `handle` waits for `end`, also after the run is given up. Only `timeoutMs` lets it go on without the job. */
+  get isAwaited(): boolean {
+    return this.#isStopped && !Number.isFinite(this.#task.timeoutMs);
+  }
+
+  /** Gives up the job if it runs under this lock, which is about to be handed over. Otherwise, the others would take it for a crash. */
+  giveUpUnder(lock: Lock): void {
+    if (lock === this.#lock) this.#giveUp();
+  }
+
   /** Aborts the signal of a run that is over, as the release of a lock of its own would. */
   release(): void {
     this.#unwatchLock();
@@ -72,6 +84,11 @@ export class JobCall {
     const error = releasedErrors.get(this.#lock) ?? new LeaseLostError(name, token, 'its run is over', {}, 'released');
     releasedErrors.set(this.#lock, error);
     this.#aborting.abort(error);
+  }
+
+  /** True if the process stops or withdraws, and has not lost the lock before. */
+  get #isStopped(): boolean {
+    return this.#ending.aborted && reasonOf(this.#lock.signal.reason) === 'ended';
   }
 
   get #elapsedMs(): number {
@@ -92,25 +109,24 @@ export class JobCall {
     try {
       const given = { name, scheduledAt: new Date(this.#run.scheduledAt), attempt, isTriggered, token, signal, check };
       await probe.observe({ type: 'run', ...given }, () => runPlannedJob(this.#lock, this.#task.run, () => job(given)));
-      return this.#conclude('succeeded', null);
+      return this.#conclude('succeeded', { error: null });
     } catch (error) {
       const { isHeld } = this.#lock;
       const isExpected = signal.aborted && (error === signal.reason || isInterruption(error));
       if (!isExpected) reports.jobFailed(this.#task, error);
-      if (isPaxakosError(error, 'PAXAKOS_UNRECOVERABLE')) return this.#conclude('failed', textOf(error), true);
-      if (this.#timeout !== undefined) return this.#conclude('failed', textOf(this.#timeout));
-      return this.#conclude(isHeld && !signal.aborted ? 'failed' : 'interrupted', textOf(error));
+      const thrown = { error: textOf(error), stack: isExpected ? undefined : stackOf(error) };
+      if (isPaxakosError(error, 'PAXAKOS_UNRECOVERABLE'))
+        return this.#conclude('failed', { ...thrown, isUnrecoverable: true });
+      if (this.#timeout !== undefined) return this.#conclude('failed', { error: textOf(this.#timeout) });
+      if (!this.#isStopped) return this.#conclude(isHeld && !signal.aborted ? 'failed' : 'interrupted', thrown);
+      const text = `a stop has interrupted the job, which threw within graceMs: ${textOf(error, errorBytesMax - 100)}`;
+      return this.#conclude('interrupted', { ...thrown, error: text, isStopped: true });
     }
   }
 
-  #conclude(outcome: RunEnd['outcome'], error: string | null, isUnrecoverable = false): RunEnd {
+  #conclude(outcome: RunEnd['outcome'], details: Omit<RunEnd, 'outcome' | 'durationMs'>): RunEnd {
     const { record, reports } = this.#parts;
-    const end = {
-      outcome,
-      durationMs: Math.round(this.#elapsedMs),
-      error,
-      ...(isUnrecoverable && { isUnrecoverable }),
-    };
+    const end = { outcome, durationMs: Math.round(this.#elapsedMs), ...details };
     const settle = this.#settle;
     if (settle === undefined) return end;
     this.#settle = undefined;
@@ -118,6 +134,7 @@ export class JobCall {
     if (this.#timers.has('beat')) this.#measureBlock();
     if (reasonOf(this.#lock.signal.reason) === 'lost' && this.#blockedMs >= 2 * beatMs)
       reports.blocked(this.#task, this.#run, this.#blockedMs);
+    if (outcome === 'failed' && !end.isUnrecoverable) reports.adviseRetries(this.#task);
     record('schedule_run_duration_seconds', this.#elapsedMs);
     record('schedule_runs_total', 1, outcome);
     settle(end);
@@ -156,7 +173,7 @@ export class JobCall {
     this.#aborting.abort(error);
   }
 
-  /** No timer may outlast a stop. Without `timeoutMs`, `run` waits for the job, however long that takes. */
+  /** No timer may outlast a stop. The lock tells the end of the grace, but a job with `timeoutMs` is also given up if the lock is lost. */
   #onEnding(): void {
     for (const timer of ['beat', 'timeout'] as const) {
       this.#timers.get(timer)?.();
@@ -167,9 +184,16 @@ export class JobCall {
 
   #giveUpAfterGrace(): void {
     if (this.#timers.has('grace')) return;
-    this.#after('grace', this.#task.graceMs, () =>
-      this.#conclude(this.#timeout ? 'failed' : 'interrupted', textOf(this.#timeout ?? this.#lock.signal.reason)),
-    );
+    this.#after('grace', this.#task.graceMs, () => this.#giveUp());
+  }
+
+  #giveUp(): void {
+    const { call, graceMs } = this.#task;
+    const problem = `a stop has interrupted the job, which did not end within graceMs (${graceMs} ms)`;
+    const remedy = `To let it finish, pass a longer graceMs to ${call}()`;
+    if (this.#timeout !== undefined) this.#conclude('failed', { error: textOf(this.#timeout) });
+    else if (this.#isStopped) this.#conclude('interrupted', { error: `${problem}. ${remedy}`, isStopped: true });
+    else this.#conclude('interrupted', { error: textOf(this.#lock.signal.reason) });
   }
 }
 

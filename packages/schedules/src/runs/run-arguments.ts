@@ -15,6 +15,8 @@ export interface RunPolicy
   readonly name: string;
   readonly signal: AbortSignal | undefined;
   readonly durationMs: number | undefined;
+  /** True if the call asks for several attempts, and may not know that they exclude failures. */
+  readonly expectsRetries: boolean;
   /** Its stack shows the call. */
   readonly origin: Error;
 }
@@ -90,6 +92,7 @@ export function checkedPolicy(
     call,
     name,
     signal,
+    expectsRetries: (options.attemptsMax ?? 1) > 1 && options.failed === undefined,
     origin: new Error(call),
     interrupted,
     failed,
@@ -98,7 +101,7 @@ export function checkedPolicy(
       timeoutMs === Number.POSITIVE_INFINITY ? timeoutMs : checkedMs(`${call}.timeoutMs`, timeoutMs, 1, longMsMax),
     durationMs: durationMs === undefined ? undefined : checkedMs(`${call}.durationMs`, durationMs),
     attemptsMax: checkedInteger(`${call}.attemptsMax`, attemptsMax, 1, 1_000),
-    graceMs: checkedMs(`${call}.graceMs`, graceMs, 0, 60_000),
+    graceMs: checkedMs(`${call}.graceMs`, graceMs, 0, 3_600_000),
   };
 }
 

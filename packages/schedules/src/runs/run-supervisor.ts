@@ -69,6 +69,7 @@ export class RunSupervisor {
       if (call !== undefined) this.calls.add(call);
       const end = (await call?.outcome) ?? 'unstarted';
       if (call !== undefined) this.calls.delete(call);
+      const isAwaited = call?.isAwaited;
       const isSuccess = end !== 'unstarted' && end.outcome === 'succeeded';
       try {
         this.#ends.set(run.token, isSuccess ? { end, run, countedAs: 'interrupted' } : { end });
@@ -76,7 +77,8 @@ export class RunSupervisor {
       } finally {
         await lock.release();
         this.#own.delete(run.token);
-        if (end !== 'unstarted' && !isSuccess) void call?.end.then((late) => this.#onLateEnd(run, late, end));
+        const ended = end === 'unstarted' || isSuccess || call?.end.then((late) => this.#onLateEnd(run, late, end));
+        if (isAwaited) await ended;
       }
     };
     this.#track(work());
@@ -114,7 +116,8 @@ export class RunSupervisor {
   /** Resolves once the jobs of this process have ended, or are given up. */
   async close(): Promise<void> {
     for (const waiting of this.#suspects.values()) waiting.abort(null);
-    await Promise.all(this.#tasks);
+    // A late success adds a task.
+    while (this.#tasks.size > 0) await Promise.all(this.#tasks);
   }
 
   #track(work: Promise<void>, forget?: () => void): void {

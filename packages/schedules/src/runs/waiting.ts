@@ -48,6 +48,11 @@ export class Gate {
     this.#free = tasksMax;
   }
 
+  /** True if a task would pass at once. */
+  get isOpen(): boolean {
+    return this.#free > 0;
+  }
+
   /** Rejects with an `AbortedError` if `signal` is aborted during the wait. */
   async pass<Result>(task: () => Promise<Result>, signal?: AbortSignal): Promise<Result> {
     if (this.#free > 0) this.#free -= 1;

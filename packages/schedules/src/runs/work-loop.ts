@@ -1,8 +1,9 @@
+import type { TakeLockOptions } from '@paxakos/coordination';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { pause, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterClock, ClusterTime } from './cluster-clock.ts';
 import { followFakeTime, type Sleeper } from './fake-advance.ts';
-import type { CallParts } from './job-call.ts';
+import type { CallParts, JobCall } from './job-call.ts';
 import type { RunPolicy } from './run-arguments.ts';
 import { Alarm, abortable } from './waiting.ts';
 
@@ -45,7 +46,7 @@ export abstract class WorkLoop implements Sleeper {
   }
 
   abstract get wakeAt(): number | undefined;
-  abstract get jobs(): Iterable<object>;
+  abstract get jobs(): Iterable<JobCall>;
   protected abstract get isNew(): boolean;
   /** Resolves to the time until the next turn, in milliseconds. */
   protected abstract turn(): Promise<number>;
@@ -54,6 +55,19 @@ export abstract class WorkLoop implements Sleeper {
 
   get isEnding(): boolean {
     return this.ending.aborted;
+  }
+
+  /** The options for the lock of a run. */
+  protected get lockOptions(): TakeLockOptions {
+    const { graceMs, durationMs } = this.#policy;
+    return {
+      endSignal: this.ending,
+      graceMs,
+      onGraceEnd: (lock) => {
+        for (const call of this.jobs) call.giveUpUnder(lock);
+      },
+      ...(durationMs && { durationMs }),
+    };
   }
 
   readonly wake = (): void => {

@@ -74,6 +74,8 @@ export class ScheduleCluster extends RunningCluster<
   readonly errors: unknown[] = [];
   /** The errors of the wall clocks, by process. */
   readonly skews = new Map<string, number>();
+  /** The time that the handlers of each process have computed. Its monotonic clock is that far ahead. */
+  readonly computedMs = new Map<string, number>();
   /** The time of the world when the virtual clock was 0. */
   originMs = epochMs;
   clientsOptions: ClientsOptions = {};
@@ -104,7 +106,7 @@ export class ScheduleCluster extends RunningCluster<
 
   #clockOf(id: string, view: NodeClock): Clock {
     return {
-      now: () => view.now(),
+      now: () => view.now() + (this.computedMs.get(id) ?? 0),
       // No test waits for a day, and each timer slows the virtual clock down.
       after: (ms, callback) => (ms > 86_400_000 ? () => {} : view.after(ms, callback)),
       wallNow: () => this.originMs + this.clock.now + (this.skews.get(id) ?? 0),

@@ -42,6 +42,14 @@ test('isRecord: accepts the recorded value, but no later format and no damaged v
   t.deepEqual([null, 5, { ...record, format: 2 }, ...damaged].filter(isRecord), []);
 });
 
+test('a job that a stop has interrupted has the recorded text', (t) => {
+  const { stoppedJob } = JSON.parse(readFileSync('test/golden/job-1.json', 'utf8'));
+  const first = claimedJob({ format: 1 }, 7, { startedAt: 5, node: 'a', token: 2, overdueAt: 9 });
+  const end = { outcome: 'interrupted', durationMs: 3, error: 'x', stack: 'at y', isStopped: true } as const;
+  const policy = checkedHandling('mail', () => {}, {});
+  t.is(JSON.stringify(endedJob(first, first.run, policy, end)), stoppedJob);
+});
+
 test('a job in its second attempt has the recorded text', (t) => {
   const { job } = JSON.parse(readFileSync('test/golden/job-1.json', 'utf8'));
   const claim = { startedAt: 5, node: 'a', token: 2, overdueAt: 9 };

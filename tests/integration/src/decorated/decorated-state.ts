@@ -82,6 +82,7 @@ export interface Tables {
   readonly maps: {
     readonly version: number;
     readonly lastJobVersion: number;
+    readonly kinds: { readonly paused: ReadonlySet<string> } | undefined;
     readonly format: number;
     readonly room: { readonly usage: MapUsage };
     select(selection: object): readonly { readonly key: string; readonly value: Uint8Array }[];

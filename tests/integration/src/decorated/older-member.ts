@@ -11,7 +11,7 @@ export class OlderMember {
   #isOlder = false;
   /** True while the older member has always been a member, so that no newer format may be in use. */
   #holdsBack = false;
-  /** The highest version of a format that the older member reads: that of release 0.3, 0.4 or 0.5. */
+  /** The highest version of a format that the older member reads: that of release 0.3, 0.4, 0.5 or 0.6. */
   #version = 3;
   readonly #mixedShare: number;
 
@@ -25,7 +25,7 @@ export class OlderMember {
       this.#id = id;
       const drawn = random.next();
       this.isMixed = this.#isOlder = this.#holdsBack = drawn < this.#mixedShare;
-      this.#version = [3, 4, 7][Math.floor((3 * drawn) / this.#mixedShare)] ?? 7;
+      this.#version = [3, 4, 7, 8][Math.floor((4 * drawn) / this.#mixedShare)] ?? 8;
     } else if (id === this.#id && random.chance(0.5)) this.#isOlder = this.#holdsBack = false;
     return id === this.#id && this.#isOlder ? this.#version : undefined;
   }

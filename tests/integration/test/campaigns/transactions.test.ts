@@ -26,9 +26,17 @@ function withReloads(simulation: CampaignOptions): CampaignOptions {
   };
 }
 
+/** Two seeds do not always reach these branches. */
+const rare = (...branches: string[]): string[] =>
+  seeds < 50 ? [] : ['a pause holds a job back', 'a job runs again after a stop', ...branches];
+
 for (const [cluster, mixedShare, requires] of [
-  ['of one release', 0, [...transactions.branches, ...jobs.branches, 'a job runs again']],
-  ['of mixed releases', 1, ['an older member holds a job back', 'a job runs']],
+  ['of one release', 0, [...transactions.branches, ...jobs.branches, 'a job runs again', ...rare()]],
+  [
+    'of mixed releases',
+    1,
+    ['an older member holds a job back', 'a job runs', ...rare('an older member refuses the pause of jobs')],
+  ],
 ] as const)
   test.serial(`H112: transactions and their jobs withstand all faults in a cluster ${cluster}`, async (t) => {
     t.timeout(3_600_000);

@@ -11,6 +11,8 @@ export function errorOf(call: MapCall, outcome: Exclude<CallOutcome, { type: 'co
       return new MapConflictError(map, key, outcome.version === 0 ? undefined : outcome.version);
     }
     case 'full':
+      if (call.step?.kind === 'pause')
+        return new InvalidError('pauseKind: the kind', call.step.name, 'up to 1,000 kinds can be paused: resume one');
       if (call.step?.kind === 'limits')
         return new InvalidError(
           'setLimits.map',
@@ -53,6 +55,7 @@ export function uncountable({ map, key }: KeyAddress, reason: 'noNumber' | 'over
 
 function textOf({ operations, step }: MapCall): string {
   if (step?.kind === 'limits') return 'set the limits of the maps';
+  if (step?.kind === 'pause') return `pause or resume jobs of the kind ${JSON.stringify(step.name)}`;
   if (step?.kind === 'start' || step?.kind === 'end')
     return `handle jobs of the kind ${JSON.stringify(step.key.split('\n', 1)[0])}`;
   if (step?.kind === 'prefix') return `delete the keys that begin with ${JSON.stringify(step.key)} of map ${step.map}`;

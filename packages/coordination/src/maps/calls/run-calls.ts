@@ -7,7 +7,7 @@ export interface RunRecord {
   readonly value?: Uint8Array;
 }
 
-/** Begins and ends the runs of jobs. The calls keep their order with the other changes of jobs, and share their entries. */
+/** Begins, ends and pauses the runs of jobs. The calls keep their order with the other changes of jobs, and share their entries. */
 export class RunCalls {
   readonly #writer: ChangeWriter;
 
@@ -22,6 +22,11 @@ export class RunCalls {
     const step = { kind: 'start', ...start } as const;
     const { count, version } = await this.#writer.commit({ conditions: [], operations: [], step }, undefined);
     return count === undefined ? undefined : { token: count, version };
+  }
+
+  /** Lets no further run of a kind begin, or ends that. */
+  async pause(name: string, isPaused: boolean, signal: AbortSignal | undefined): Promise<void> {
+    await this.#writer.commit({ conditions: [], operations: [], step: { kind: 'pause', name, isPaused } }, signal);
   }
 
   /** Resolves to false if the job no longer has the version of the record. The run ends in any case. */

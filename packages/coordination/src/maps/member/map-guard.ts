@@ -46,7 +46,8 @@ function changesJobs({ bytes }: BatchEntry): boolean {
   const version = batchVersionOf(bytes) ?? 0;
   if (version <= jobsVersion) return version === jobsVersion;
   const ofJob = (call: BatchCall): boolean =>
-    call !== 'refused' && (call.step?.kind === 'start' || call.operations.some(({ map }) => map === jobsMap));
+    call !== 'refused' &&
+    (call.step?.kind === 'start' || call.step?.kind === 'pause' || call.operations.some(({ map }) => map === jobsMap));
   return decodeBatch(bytes)?.some(ofJob) === true;
 }
 
@@ -70,8 +71,9 @@ async function demandChange(caller: ClientCaller, transaction: Omit<MapCall, 'st
 async function demandCall(caller: ClientCaller, call: MapCall): Promise<void> {
   const { step } = call;
   if (step === undefined || step.kind === 'turn') return demandChange(caller, call);
-  if (step.kind === 'start' || step.kind === 'end') {
-    await caller.demand((['set', 'read'] as const).map((operation) => ({ operation, name: jobsMap, key: step.key })));
+  if (step.kind === 'start' || step.kind === 'end' || step.kind === 'pause') {
+    const key = step.kind === 'pause' ? `${step.name}\n` : step.key;
+    await caller.demand((['set', 'read'] as const).map((operation) => ({ operation, name: jobsMap, key })));
     return demandChange(caller, call);
   }
   // A step that changes no limit only gives the library's maps their room, which a client with schedules may need.

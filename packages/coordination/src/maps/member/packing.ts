@@ -6,8 +6,8 @@ import type { LocalMapStore } from './local-map-store.ts';
 /** Smaller maps start fast enough in any format, and so keep the way back to an older release open. */
 const bytesMin = 16 * 1024 * 1024;
 
-const noWayBack =
-  'maps and jobs already have format 8, which paxakos 0.5 cannot open, whatever formatVersionMax says now. Keep this release in each process, or restore a backup from before the upgrade';
+const noWayBack = (format: number): string =>
+  `maps and jobs already have format ${format}, which paxakos ${format === runsVersion ? '0.5' : '0.6'} cannot open, whatever formatVersionMax says now. Keep this release in each process, or restore a backup from before the upgrade`;
 
 /** Returns a check that lets large maps enter the format in which snapshots have their pages as bytes. It also warns if an older release can no longer read them. */
 export function packingOf(host: DecorationHost, store: LocalMapStore): (table: MapTable) => void {
@@ -15,8 +15,8 @@ export function packingOf(host: DecorationHost, store: LocalMapStore): (table: M
   /** The number of checks in a row at which this member was limited to an older format. A process may be slow to name its formats. */
   let limited = 0;
   return (table) => {
-    limited = table.format >= runsVersion && store.format.readBy(host.node.id) < runsVersion ? limited + 1 : 0;
-    if (limited === 3) host.reportTrouble({ type: 'warning', reason: noWayBack });
+    limited = table.format >= runsVersion && store.format.readBy(host.node.id) < table.format ? limited + 1 : 0;
+    if (limited === 3) host.reportTrouble({ type: 'warning', reason: noWayBack(table.format) });
     if (table.format >= runsVersion || isAppending || host.node.status !== 'leading') return;
     const { bytes, jobs, schedules } = table.room.usage;
     if (bytes + (jobs?.bytes ?? 0) + (schedules?.bytes ?? 0) < bytesMin) return;

@@ -32,6 +32,7 @@ export interface LeaseCaller {
 export interface TakeLeaseCall {
   readonly caller: LeaseCaller | undefined;
   readonly graceMs: number;
+  readonly onGraceEnd: ((lease: Lease) => void) | undefined;
   readonly holdMsMax: number;
   readonly endSignal: AbortSignal | undefined;
   resolve(lease: Lease): void;
@@ -39,6 +40,9 @@ export interface TakeLeaseCall {
   /** Cancels the timer of the call, and removes its listeners. */
   stop(): void;
 }
+
+/** The time that a holder has after `onGraceEnd`, in milliseconds. */
+const lastWriteMs = 2_000;
 
 /** One claim of this node, from the call to `takeLease` until the lease has ended. */
 export class LeaseHandle implements Lease {
@@ -122,6 +126,10 @@ export class LeaseHandle implements Lease {
     return this.#call.graceMs;
   }
 
+  get hasGrace(): boolean {
+    return this.#call.graceMs > 0 || this.#call.onGraceEnd !== undefined;
+  }
+
   get caller(): LeaseCaller | undefined {
     return this.#call.caller;
   }
@@ -189,7 +197,13 @@ export class LeaseHandle implements Lease {
     if (this.#phase !== 'held') return;
     this.graceEndsAt ??= this.#session.clock.now() + this.#call.graceMs;
     this.#woundDown ??= new Promise((resolve) => {
-      const cancel = this.#session.clock.after(this.#call.graceMs, () => void this.release());
+      const { clock } = this.#session;
+      const { graceMs, onGraceEnd } = this.#call;
+      let cancel = clock.after(graceMs, () => {
+        if (onGraceEnd === undefined) return void this.release();
+        cancel = clock.after(lastWriteMs, () => void this.release());
+        onGraceEnd(this);
+      });
       this.#onOver = () => {
         cancel();
         resolve();

@@ -134,7 +134,7 @@ export class SessionKeeper implements HandleSession {
 
   /** Makes a claim, and waits for its leases. If the claim must not queue, waits only until its entry is applied. */
   take(request: ClaimRequest, options: TakeLeaseOptions, caller?: LeaseCaller): Promise<Lease> {
-    const { waitMs = Number.POSITIVE_INFINITY, signal, graceMs = 0, endSignal } = options;
+    const { waitMs = Number.POSITIVE_INFINITY, signal, graceMs = 0, onGraceEnd, endSignal } = options;
     const { holdMsMax = Number.POSITIVE_INFINITY } = options;
     const { clock, majority } = this.#parts;
     return new Promise((resolve, reject) => {
@@ -148,7 +148,8 @@ export class SessionKeeper implements HandleSession {
         unwatchMajority?.();
         unwatch();
       };
-      const handle = new LeaseHandle(this, request, { resolve, reject, stop, graceMs, holdMsMax, endSignal, caller });
+      const call = { resolve, reject, stop, graceMs, onGraceEnd, holdMsMax, endSignal, caller };
+      const handle = new LeaseHandle(this, request, call);
       this.#handles.set(request.claim, handle);
       this.#queue.add(handle);
       this.#flushSoon();

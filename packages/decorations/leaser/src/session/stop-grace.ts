@@ -6,7 +6,7 @@ import type { LeaseCaller, LeaseHandle } from './lease-handle.ts';
 import type { SessionKeeper } from './session-keeper.ts';
 
 const holdersIn = (sessions: readonly SessionKeeper[]): LeaseHandle[] =>
-  sessions.flatMap(({ holding }) => holding.filter(({ graceMs }) => graceMs > 0));
+  sessions.flatMap(({ holding }) => holding.filter(({ hasGrace }) => hasGrace));
 
 /**
  * Lets the holders that have a `graceMs` end their work when the process stops. Their work may need further leases, but nothing that

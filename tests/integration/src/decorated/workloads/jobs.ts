@@ -1,5 +1,5 @@
 // Jobs: a job exists exactly from the entry that commits its change, in a transaction or a handler, until a run has succeeded, or a later change
-// moves or cancels it. No run begins after that. After the faults, each job runs.
+// moves or cancels it. No run begins after that, or during a pause. A stop never passes for a crash. After the faults, each job runs.
 import assert from 'node:assert/strict';
 import type { ClusterMaps } from '@paxakos/coordination';
 import type { JobRun, SchedulesWithJobs } from '@paxakos/schedules';
@@ -12,8 +12,14 @@ type Apis = { readonly schedules: SchedulesWithJobs };
 
 const refusal = new Error('the function changes its mind');
 
+interface StoredJob {
+  readonly data: number;
+  readonly run?: { readonly token: number };
+  readonly last?: { readonly token: number; readonly durationMs: number | null; readonly isStopped?: true };
+}
+
 /** Returns the stored jobs by their keys. */
-function recordsIn(state: DecoratedState): (readonly [string, { data: number; run?: { token: number } }])[] {
+function recordsIn(state: DecoratedState): (readonly [string, StoredJob])[] {
   const items = tablesOf(state).maps.select({ map: 'paxakos/jobs', key: '', isPrefix: true });
   return items.map(({ key, value }) => [key.slice(jobKind.length + 1), JSON.parse(new TextDecoder().decode(value))]);
 }
@@ -34,6 +40,9 @@ class Jobs implements WorkloadRun<Apis> {
   /** The token of the last claim of each key that the log has, and the key of each token with which a handler was called. */
   readonly #claimed = new Map<string, number>();
   readonly #called = new Map<number, string>();
+  /** The keys whose last runs a stop has interrupted. */
+  #stopped = new Set<string>();
+  #isPaused = false;
   #handledRound = 0;
   #lastJobVersion = 0;
   #hasJobFormat = false;
@@ -44,7 +53,8 @@ class Jobs implements WorkloadRun<Apis> {
 
   run(participant: Participant<Apis>): Promise<void> {
     const { random, reportViolation } = participant.context;
-    this.#handle(participant).catch((error: unknown) => reportViolation(`jobs: ${String(error)}`));
+    for (const work of [this.#handle(participant), this.#control(participant)])
+      work.catch((error: unknown) => reportViolation(`jobs: ${String(error)}`));
     return repeat(participant, 2_500, async () => {
       const results = await Promise.all(Array.from({ length: 1 + random.below(2) }, () => this.#order(participant)));
       return results.every(Boolean);
@@ -69,16 +79,28 @@ class Jobs implements WorkloadRun<Apis> {
       close(key);
       if (!cancels) this.#open.set(key, id);
     }
-    for (const [key, { run }] of recordsIn(state)) {
-      const last = this.#claimed.get(key) ?? 0;
-      assert((run?.token ?? last) >= last, `jobs: ${key} is claimed with the token ${run?.token} after ${last}`);
-      this.#claimed.set(key, run?.token ?? last);
-    }
+    this.#checkRuns(state);
     const stored = jobsIn(state);
     this.#hasJobFormat ||= stored.size > 0;
     for (const [key, id] of this.#open) if (!stored.has(key) && this.#returned.has(id)) close(key);
     const [found, expected] = [stored, this.#open].map((jobs) => Array.from(jobs, String).sort().join('; '));
     assert(found === expected, `jobs: the state has [${found}], but the committed changes leave [${expected}]`);
+  }
+
+  #checkRuns(state: DecoratedState): void {
+    const wasPaused = this.#isPaused;
+    this.#isPaused = tablesOf(state).maps.kinds?.paused.has(jobKind) ?? false;
+    this.#stopped = new Set();
+    for (const [key, { run, last: ended }] of recordsIn(state)) {
+      const last = this.#claimed.get(key) ?? 0;
+      const token = run?.token ?? last;
+      assert(token >= last, `jobs: ${key} is claimed with the token ${token} after ${last}`);
+      assert(token === last || !(wasPaused && this.#isPaused), `jobs: ${key} is claimed during a pause`);
+      this.#claimed.set(key, token);
+      if (ended?.isStopped !== true) continue;
+      assert(ended.durationMs !== null, `jobs: the stop of ${key} passes for a crash`);
+      this.#stopped.add(key);
+    }
   }
 
   unmetCondition(): string | undefined {
@@ -134,6 +156,21 @@ class Jobs implements WorkloadRun<Apis> {
     return outcome;
   }
 
+  /** During the faults, a process sometimes pauses the kind. Any process resumes it. */
+  async #control(participant: Participant<Apis>): Promise<void> {
+    const { apis, context } = participant;
+    const { count, isHealed, random, signal } = context;
+    for (await pass(participant, 1_000); !signal.aborted; await pass(participant, random.between(500, 3_000))) {
+      const pauses = !this.#isPaused;
+      if (pauses && (isHealed() || random.chance(0.75))) continue;
+      if (!pauses && this.#open.size > 0) count('a pause holds a job back');
+      const call = pauses ? 'pauseKind' : 'resumeKind';
+      const outcome = await outcomeOf(apis.schedules[call](jobKind, impatience(participant, 1_000)));
+      if ('error' in outcome && outcome.error.code === 'PAXAKOS_UPGRADE' && this.#facts.isMixed)
+        count('an older member refuses the pause of jobs');
+    }
+  }
+
   /** During the faults, a process sometimes withdraws. */
   async #handle(participant: Participant<Apis>): Promise<void> {
     const { apis, context } = participant;
@@ -153,7 +190,9 @@ class Jobs implements WorkloadRun<Apis> {
     if (this.#called.has(token)) reportViolation(`jobs: ${key} runs with the token of ${this.#called.get(token)}`);
     this.#called.set(token, key);
     count(attempt > 1 ? 'a job runs again' : 'a job runs');
-    await pass(participant, random.between(0, 500));
+    if (this.#stopped.has(key)) count('a job runs again after a stop');
+    // Some runs outlast the grace.
+    await pass(participant, random.between(0, !isHealed() && random.chance(0.3) ? 2_000 : 500));
     if (!isHealed() && random.chance(0.2)) throw new Error('the job fails');
     this.#returned.add(id);
   }

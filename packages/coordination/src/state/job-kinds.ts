@@ -1,0 +1,43 @@
+import { jobsMap, type KindPause, type MapOperation } from './map-entry.ts';
+import { recipeCodec } from './recipe-codec.ts';
+
+/** A further pause is refused. */
+const pausedMax = 1_000;
+
+export interface FrozenKinds {
+  readonly paused: readonly string[];
+}
+
+/** What the log knows about the kinds of jobs. A pause is no key, so that it also succeeds while the jobs fill their room. */
+export class JobKinds {
+  readonly paused: Set<string>;
+
+  constructor(frozen?: FrozenKinds) {
+    this.paused = new Set(frozen?.paused);
+  }
+
+  /** Returns false if too many kinds are paused. */
+  change({ name, isPaused }: KindPause): boolean {
+    if (!isPaused) this.paused.delete(name);
+    else if (this.paused.size < pausedMax) this.paused.add(name);
+    return this.paused.has(name) === isPaused;
+  }
+
+  /** Returns true for a change that would begin a run of a paused kind. A handler of 0.5 does that with a plain change, so the value decides. */
+  refuses({ map, key, value }: MapOperation): boolean {
+    if (this.paused.size === 0 || map !== jobsMap || value === undefined) return false;
+    return this.paused.has(key.slice(0, key.indexOf('\n'))) && hasRun(value);
+  }
+
+  freeze(): FrozenKinds {
+    return { paused: [...this.paused] };
+  }
+}
+
+function hasRun(value: Uint8Array): boolean {
+  try {
+    return Object(recipeCodec.decode(value)).run !== undefined;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,178 @@
+// Bugs in the stops, the bursts, the errors and the pauses of jobs. Each change ends with words from the title of the test that finds it.
+import { mutantsOf } from './mutants-of.mjs';
+
+const of = (file, tests, ...changes) => mutantsOf(`packages/${file}.ts`, changes, ['schedules', `campaigns/${tests}`]);
+const inLog = (file, ...changes) =>
+  mutantsOf(`packages/coordination/src/state/${file}.ts`, changes, ['coordination', 'job-runs']);
+
+export const jobStopMutants = [
+  ...of(
+    'schedules/src/runs/job-call',
+    'job-stops',
+    ['H111 a stop passes for a crash', 'if (lock === this.#lock) this.#giveUp();', 'void lock;', 'two deployments'],
+    [
+      'H111 the error of a job that obeys a stop hides the stop',
+      'if (!this.#isStopped)',
+      'if (Number(1))',
+      'use up the attempts',
+    ],
+    ['H111 handle ends before its job', 'this.#isStopped && !Number', 'false && !Number', 'late success'],
+  ),
+  ...of('decorations/leaser/src/session/lease-handle', 'job-stops', [
+    'H111 a stop without a grace records nothing',
+    ' || this.#call.onGraceEnd !== undefined',
+    '',
+    'two deployments',
+  ]),
+  ...of('decorations/leaser/src/leaser', 'job-stops', [
+    'H111 a stop cuts a long grace short',
+    '2 * longGraceMsMax',
+    'longGraceMsMax / 30',
+    'an hour',
+  ]),
+  ...of('schedules/src/jobs/job-record', 'job-stops', [
+    'H111 a stop helps to make a job a suspect',
+    'last.attempt - stops >= 2',
+    'last.attempt + 0 * stops >= 2',
+    'one crash',
+  ]),
+  ...of(
+    'schedules/src/jobs/handle-loop',
+    'job-stops',
+    [
+      'H111 suspects that wait keep new jobs out',
+      '2 * concurrency + this.#aside.size',
+      '2 * concurrency',
+      'suspects that wait',
+    ],
+    [
+      'H111 a process collects all suspects',
+      'this.#aside.size >= asideMax',
+      'this.#aside.size >= asideMax * 9',
+      'suspects that wait',
+    ],
+    [
+      'H111 a suspect exceeds the concurrency',
+      'if (this.#placed.size >= this.handling.concurrency) return false;',
+      '',
+      'suspects that wait',
+    ],
+  ),
+  ...of(
+    'schedules/src/jobs/job-attempt',
+    'job-stops',
+    [
+      'H111 a suspect waits in silence',
+      'reports.suspectWaits(owner.handling, this.#offer.key);',
+      'void reports;',
+      'suspects that wait',
+    ],
+    [
+      'H111 a new plan waits for the turn of its suspect',
+      'this.#waiting?.abort(null);',
+      'void this.#waiting;',
+      'suspects that wait',
+    ],
+    [
+      'H111 the blocks of handlers with a schema add up',
+      'turns.take(() => call(checked))',
+      'call(checked)',
+      'timers run',
+    ],
+  ),
+  ...of(
+    'schedules/src/jobs/claim-window',
+    'job-stops',
+    ['H111 one process takes a whole burst', '#size = 1;', '#size = 99;', 'share a burst'],
+    [
+      'H111 a process that computes claims ever more',
+      'this.#blockedMs = blockedMs;',
+      'this.#blockedMs = 0;',
+      'share a burst',
+    ],
+    [
+      'H111 a process takes the whole of its second burst',
+      'Math.max(1, count)',
+      'Math.max(this.#size, count)',
+      'share a burst',
+    ],
+  ),
+  ...of('schedules/src/jobs/handler-turns', 'job-stops', [
+    'H111 the blocks of handlers add up',
+    'const sliceMs = 50;',
+    'const sliceMs = 50_000;',
+    'timers run',
+  ]),
+  ...of(
+    'schedules/src/runs/error-text',
+    'job-errors',
+    ['H111 a stored error loses its end', 'gap, ...end]', 'gap, ...end.slice(0, 0)]', 'both ends'],
+    ['H111 a stored error exceeds its size', ' && bytesOf(text) <= bytesMax', '', 'its size'],
+  ),
+  ...of('schedules/src/runs/run-arguments', 'job-errors', [
+    'H111 attemptsMax has no effect, in silence',
+    'options.failed === undefined',
+    'false',
+    'attemptsMax',
+  ]),
+  ...mutantsOf(
+    'packages/decorations/logging/src/logger.ts',
+    [
+      [
+        'H111 the default log cuts the error of a job',
+        'isThrown ? detailsOf',
+        'isThrown === false ? detailsOf',
+        'whole error',
+      ],
+    ],
+    ['decorations/logging', 'loggers'],
+  ),
+  ...of('coordination/src/shared/fresh-reads', 'job-pauses', [
+    'H111 resume joins an earlier reading of the time',
+    'next ??= current?.then(begin, fail);',
+    'if (current) return current.catch(fail);',
+    'no tick of the pause',
+  ]),
+  ...of('coordination/src/recipe/member-clocks', 'job-pauses', [
+    'H111 a member answers with an earlier reading of the time',
+    'freshReads(() => this.#read())',
+    '((last?: Promise<ClusterTime>) => () => (last ??= this.#read().finally(() => (last = undefined))))(void freshReads)',
+    'another client',
+  ]),
+  ...of(
+    'schedules/src/jobs/job-view',
+    'job-pauses',
+    [
+      'H111 a member offers the jobs of a paused kind',
+      'if (this.#paused.has(kind))',
+      'if (this.#paused.has(""))',
+      'stores plans',
+    ],
+    ['H111 a paused kind is overdue', 'isOverdue: false, isPaused: true', 'isPaused: true', 'workOverdue'],
+  ),
+  ...of('schedules/src/jobs/job-index', 'job-pauses', [
+    'H111 a resumed kind is overdue at once',
+    " || key === ''",
+    '',
+    'workOverdue',
+  ]),
+  ...of('coordination/src/state/map-batch', 'job-pauses', [
+    'H111 a pause is stored beside a member of 0.6',
+    'return kindsVersion;',
+    'return kindsVersion - 1;',
+    'member of 0.6',
+  ]),
+  ...of('coordination/src/maps/member/map-guard', 'job-pauses', [
+    'H111 the right to one kind pauses another',
+    '{step.name}',
+    "{'mail'}",
+    'rights',
+  ]),
+  ...inLog(
+    'job-kinds',
+    ['H121 a run begins during a pause', ' && hasRun(value)', ' && hasRun(value) && false'],
+    ['H121 a pause refuses the end of a run', '.run !== undefined', ' !== undefined'],
+    ['H121 a snapshot forgets the pauses', '[...this.paused]', '[]'],
+  ),
+  ...inLog('map-table', ['H121 a start ignores its further conditions', '[...call.conditions, {', '[{']),
+];
