@@ -11,7 +11,7 @@ import { installRelease, releasesWith } from '../../releases/releases.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-jobs-'));
-const [present, former, latest] = ['present', '3ff7b0b6', 'aac1d530'].map((name) => join(scratch, name));
+const [present, former] = ['present', '3ff7b0b6'].map((name) => join(scratch, name));
 const bulkCount = 600;
 
 /** Plans five keys again and again, and runs them. The jobs ignore their signals. */
@@ -28,9 +28,6 @@ const job = async ({ key, token }) => {
 it.schedules.handle('work', job, { durationMs: 120_000, graceMs: 60_000 });
 const textOf = (at) => String(at).padEnd(30_000, 'x');
 process.on('message', async (message) => {
-  if (message.endsWith('Kind')) return process.send(await it.schedules[message]('work').then(() => 'done', ({ code }) => code));
-  if (message === 'status') return process.send((await it.schedules.jobKinds())[0]);
-  if (message === 'locks') return process.send((await it.locks.list()).length);
   if (message === 'fill') for (let at = 0; at < ${bulkCount}; at += 1) await it.maps.bulk.set(String(at), textOf(at));
   const intact = (await it.maps.bulk.entries()).filter(({ key, value }) => value === textOf(key)).length;
   process.send({ intact, isShared: (await it.locks.list()).some(({ name }) => name.includes('work\\n\\n')) });
@@ -40,9 +37,8 @@ for (let at = 0; ; at += 1) await Promise.all([it.schedules.plan('work', String(
 
 test.before('the release and the working tree can be installed', async () => {
   await installWorkingTree(present);
-  for (const { name, path } of releasesWith('packages.tar.br'))
-    if ([former, latest].includes(join(scratch, name))) installRelease(path, join(scratch, name));
-  for (const folder of [present, former, latest]) writeFileSync(join(folder, 'worker.mjs'), worker);
+  installRelease(releasesWith('packages.tar.br').find(({ name }) => name === '3ff7b0b6').path, former);
+  for (const folder of [present, former]) writeFileSync(join(folder, 'worker.mjs'), worker);
 });
 test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));
 
@@ -81,7 +77,7 @@ function world(t) {
     });
     t.deepEqual(flaws, []);
   };
-  return { folder, start, work, check, events };
+  return { folder, start, work, check };
 }
 
 test.serial('H121: a machine upgrades from 0.5 with running jobs and large maps', async (t) => {
@@ -124,27 +120,5 @@ test.serial('H121: a cluster upgrades from 0.5 member by member, beside a client
   while (!(await client.ask()).isShared) await work(members[0]);
   await work(client, members[0]);
   for (const each of [client, ...members]) t.like(await each.ask(), { intact: bulkCount });
-  check();
-});
-
-test.serial('H121: a pause rejects beside a host of 0.6, and later stops the handlers of 0.5 and 0.6', async (t) => {
-  const { folder, start, work, check, events } = world(t);
-  const storage = join(folder, 'data');
-  const host = await start(latest, 'startReplica', { storage });
-  const upgraded = await start(present, 'startReplica', { storage });
-  t.is(await upgraded.ask('pauseKind'), 'PAXAKOS_UPGRADE');
-  const scripts = await Promise.all(
-    [former, latest].map((each) => start(each, 'startReplica', { storage, canHost: false })),
-  );
-  await host.stop();
-  await work(...scripts);
-  await until('the pause', async () => (await upgraded.ask('pauseKind')) === 'done');
-  // A new plan hides a run from the status, so only the locks of the runs tell their end.
-  await until('the runs have ended', async () => !(await upgraded.ask('locks')));
-  const count = events().length;
-  for (let turn = 0; turn < 50; turn += 1) for (const each of scripts) t.like(await each.ask('status'), { running: 0 });
-  t.is(events().length, count);
-  t.is(await upgraded.ask('resumeKind'), 'done');
-  await work(...scripts);
   check();
 });

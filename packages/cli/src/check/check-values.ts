@@ -1,3 +1,4 @@
+import { validateWith } from '@paxakos/core/plugin-kit';
 import { showText } from '@paxakos/settings';
 import type { ClusterMap, KeyValue } from 'paxakos';
 
@@ -42,7 +43,7 @@ async function problemOf(name: string, map: ClusterMap, schema: Schema): Promise
 
 async function refusalOf(schema: Schema, value: unknown): Promise<string | undefined> {
   try {
-    const { issues } = await schema['~standard'].validate(value);
+    const { issues } = await validateWith(schema, value);
     if (issues === undefined) return undefined;
     const { message = 'refused', path = [] } = issues[0] ?? {};
     const place = path.map((step) => String(typeof step === 'object' ? Object(step).key : step)).join('.');

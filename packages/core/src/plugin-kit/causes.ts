@@ -4,10 +4,6 @@ import { escapeText, isPaxakosError } from '../contracts/index.ts';
 const causesMax = 4;
 const causeLengthMax = 300;
 
-/** The details of an error have at most this many errors. Each has at most this many characters of its message, and of its stack. */
-const errorsMax = 16;
-const detailLengthMax = 16_384;
-
 /** Returns the text of anything that code has thrown. */
 export function thrownText(error: unknown): string {
   try {
@@ -20,8 +16,8 @@ export function thrownText(error: unknown): string {
   }
 }
 
-/** A failed connection to a name with several addresses is an `AggregateError`, whose own message is empty. */
-function causesOf(error: unknown): readonly unknown[] {
+/** Returns the direct causes of an error. A failed connection to a name with several addresses is an `AggregateError` without a message. */
+export function causesOf(error: unknown): readonly unknown[] {
   try {
     const { cause, errors } = Object(error) as Partial<AggregateError>;
     return [...(cause === undefined ? [] : [cause]), ...(Array.isArray(errors) ? errors.slice(0, causesMax) : [])];
@@ -41,28 +37,4 @@ export function causesText(message: string, error: unknown): string {
     if (!`${message}${text}`.includes(own.replace(/^\w*Error: |…$/g, ''))) text += `. Cause: ${own}`;
   }
   return text;
-}
-
-const clipped = (text: string): string =>
-  text.length <= detailLengthMax ? text : `${text.slice(0, detailLengthMax / 2)} … ${text.slice(-detailLengthMax / 2)}`;
-
-function framesOf(error: unknown): string {
-  try {
-    const frames = String((error as Error).stack).match(/(?<=\n {1,8})at .*/g) ?? [];
-    return frames.map((frame) => `\n  ${frame}`).join('');
-  } catch {
-    return '';
-  }
-}
-
-/** Returns an error and its causes with their stacks, as the lines after a message. Each is indented, so that none passes for a message. */
-export function detailsOf(error: unknown): string {
-  const errors = new Set([error]);
-  for (const each of errors) for (const cause of causesOf(each)) if (errors.size < errorsMax) errors.add(cause);
-  return [...errors]
-    .flatMap((each, at) =>
-      `${at > 0 ? 'Cause: ' : ''}${clipped(textOf(each))}${clipped(framesOf(each))}`.split(/\r?\n/),
-    )
-    .map((line) => `\n    ${escapeText(line, 2 * detailLengthMax)}`)
-    .join('');
 }

@@ -20,7 +20,7 @@ export {
   withEffect,
 } from './append-line.ts';
 export { type BackoffOptions, backoff, indefinitely, never } from './backoff.ts';
-export { causesText, thrownText } from './causes.ts';
+export { causesOf, causesText, thrownText } from './causes.ts';
 export { checkNames } from './check-names.ts';
 export { checkedInteger, checkedMs, checkedMsSetting, longMsMax } from './checked-ms.ts';
 export { cleanNames, type TypedNames } from './clean-names.ts';
@@ -48,6 +48,17 @@ export {
   readMulticast,
   receiverListBytesMax,
 } from './receiver-lists.ts';
+export {
+  handlingPromises,
+  runSchema,
+  type Validation,
+  type Validator,
+  validateWith,
+  type ZodPayload,
+  type ZodSchema,
+  zodOf,
+  zodRunOf,
+} from './run-schema.ts';
 export { spelledFlags } from './spelled-flags.ts';
 export { isUrl, malformedAddress, splitAddress } from './split-address.ts';
 export { afterThaw, isThenable, syncResult } from './state-results.ts';

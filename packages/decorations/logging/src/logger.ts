@@ -1,5 +1,5 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import { detailsOf } from './causes.ts';
+import { detailsOf } from './error-details.ts';
 
 /** Logs one line. `fields` contains `node` and `code`, and sometimes `peer` or `err`. */
 export type LogMethod = (fields: object, message: string) => void;

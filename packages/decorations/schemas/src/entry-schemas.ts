@@ -1,4 +1,5 @@
 import { type AnyLogEntry, InvalidError } from '@paxakos/core/contracts';
+import { validateWith } from '@paxakos/core/plugin-kit';
 import { escapeText, showText } from '@paxakos/settings';
 
 /** The result of a validation: the fields to append, or the problems. */
@@ -62,7 +63,7 @@ export function validated(
   const onThrow = (error: unknown): never => refuse(`the schema has thrown ${String(error)}`);
   let result: FieldsResult<object> | Promise<FieldsResult<object>>;
   try {
-    result = schema['~standard'].validate(fields);
+    result = validateWith(schema, fields);
   } catch (error) {
     return onThrow(error);
   }

@@ -69,3 +69,12 @@ test('H123 schemas: an entry without a schema waits for an earlier check, until 
   await cluster.stopAll();
   t.deepEqual([await hanging, await patient], ['PAXAKOS_SHUT_DOWN', 'PAXAKOS_SHUT_DOWN']);
 });
+
+test('schemas: a refinement of Zod that rejects refuses its entry, and leaves no rejection unhandled', async (t) => {
+  const down = () => Promise.reject(new Error('the service is down'));
+  const cluster = await started({ add: z.object({ value: z.number().refine(down) }) });
+  for (const id of ['1', '2'])
+    t.regex(String(await cluster.clock.failure(cluster.node('a').append(entry(id, { value: 1 })))), /service is down/);
+  await new Promise(setImmediate);
+  await cluster.stopAll();
+});

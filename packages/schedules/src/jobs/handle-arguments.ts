@@ -1,7 +1,7 @@
 import { checkedSignal, type ValueSchema } from '@paxakos/coordination';
 import { jobPrefixOf } from '@paxakos/coordination/jobs';
 import { InvalidError } from '@paxakos/core/contracts';
-import { checkedInteger } from '@paxakos/core/plugin-kit';
+import { checkedInteger, validateWith } from '@paxakos/core/plugin-kit';
 import type { HandleOptions, JobRun } from '../jobs-api.ts';
 import { checkedPolicy, policyNames, type RunPolicy } from '../runs/run-arguments.ts';
 
@@ -37,7 +37,7 @@ export function checkedHandling(kind: string, handler: Handling['handler'], opti
 }
 
 async function checkedData(schema: ValueSchema, data: unknown): Promise<unknown> {
-  const result = await schema['~standard'].validate(data);
+  const result = await validateWith(schema, data);
   if (result.issues === undefined) return result.value;
   throw new InvalidError(
     'data of the job',

@@ -1,12 +1,11 @@
 import type { Clock } from '@paxakos/core/contracts';
-import { endWithin } from '@paxakos/core/plugin-kit';
+import { endWithin, runSchema } from '@paxakos/core/plugin-kit';
 import { type AsyncContext, loadAsyncHooks } from '../../shared/async-hooks.ts';
 import { andThen } from '../../shared/in-order.ts';
 import { contentOf } from '../../shared/plain-values.ts';
 import type { WarnOnce } from '../../shared/warn-once.ts';
 import type { SchemaResult, ValueSchema } from '../calls/value-schema.ts';
 import { AsyncReads, defaultsMsMax, type Verdict } from './async-reads.ts';
-import { runSchema } from './run-schema.ts';
 import { ValueDefaults } from './value-defaults.ts';
 import { withoutChecks } from './without-checks.ts';
 

@@ -1,6 +1,6 @@
 // A read needs only the defaults of a schema. Zod can give them without its refinements, which may ask other services.
+import { handlingPromises, type ZodPayload, zodOf, zodRunOf } from '@paxakos/core/plugin-kit';
 import type { SchemaResult, ValueSchema } from '../calls/value-schema.ts';
-import { handlingPromises, type Payload, runOf, zodOf } from './run-schema.ts';
 
 type Result = SchemaResult<unknown>;
 
@@ -8,9 +8,9 @@ type Result = SchemaResult<unknown>;
 export function withoutChecks(schema: ValueSchema): ValueSchema | undefined {
   const zod = zodOf(schema);
   if (zod !== undefined && zod._zod === undefined) return unrefined(schema) as ValueSchema;
-  const run = runOf(zod);
+  const run = zodRunOf(zod);
   if (run === undefined || mayChooseByChecks(schema, new Set())) return undefined;
-  const resultIn = ({ value, issues }: Payload): Result =>
+  const resultIn = ({ value, issues }: ZodPayload): Result =>
     issues.length > 0 ? { issues: issues as never } : { value };
   const validate = (value: unknown): Result | Promise<Result> => {
     const payload = handlingPromises([], () => run({ value, issues: [] }, { skipChecks: true }));

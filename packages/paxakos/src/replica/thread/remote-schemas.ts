@@ -1,7 +1,9 @@
 // The schemas in the option `maps` are functions of the application's thread. The member needs them only for the values that an operator
 // sets, so its thread asks for each such value. Nothing else in the member waits for the answer.
+
 import type { MessagePort } from 'node:worker_threads';
 import type { SchemaResult, ValueSchema } from '@paxakos/coordination';
+import { validateWith } from '@paxakos/core/plugin-kit';
 
 type MapSchemas = Readonly<Record<string, true | ValueSchema>>;
 
@@ -21,7 +23,7 @@ export function answerForSchemas(port: MessagePort, maps: object): void {
   const answer = async ({ id, map, value }: Question): Promise<void> => {
     const post = (result: Answer['result']): void => port.postMessage({ id, result } satisfies Answer);
     try {
-      const result = await (Reflect.get(maps, map) as ValueSchema)['~standard'].validate(value);
+      const result = await validateWith(Reflect.get(maps, map) as ValueSchema, value);
       post(result.issues ? { issues: result.issues.map(({ message }) => ({ message })) } : { value: result.value });
     } catch (error) {
       post({ issues: [{ message: `the schema has thrown ${String(error)}` }] });

@@ -1,18 +1,27 @@
 // Zod's `validate` first makes a synchronous attempt, and drops the promise of an asynchronous check. If that rejects, the process ends.
-import type { SchemaResult, ValueSchema } from '../calls/value-schema.ts';
 
-type Result = SchemaResult<unknown>;
+/** The result of a Standard Schema. */
+export type Validation =
+  | { readonly value: unknown; readonly issues?: undefined }
+  | { readonly issues: readonly { readonly message: string }[] };
 
-export interface Payload {
+/** The part of a Standard Schema that validates. */
+export interface Validator<Result = Validation> {
+  readonly '~standard': { validate(value: unknown): Result | Promise<Result> };
+}
+
+/** What a run of Zod 4 works on. */
+export interface ZodPayload {
   readonly value: unknown;
   readonly issues: readonly unknown[];
 }
 
 interface Parsed {
   readonly data?: unknown;
-  readonly error?: Pick<Result, 'issues'>;
+  readonly error?: Pick<Validation, 'issues'>;
 }
 
+/** The parts of a schema of Zod 3 or 4 that paxakos uses. */
 export interface ZodSchema {
   /** The interface of Zod 4 for libraries. It returns a promise only if a check does. */
   readonly _zod?: { run?: Run };
@@ -21,21 +30,22 @@ export interface ZodSchema {
   safeParseAsync(value: unknown): Promise<Parsed>;
 }
 
-type Run = (payload: Payload, context: object) => Payload | Promise<Payload>;
+type Run = (payload: ZodPayload, context: object) => ZodPayload | Promise<ZodPayload>;
 
 const ignore = (): void => {};
 
-const resultOf = ({ data, error }: Parsed): Result =>
+const resultOf = ({ data, error }: Parsed): Validation =>
   error?.issues === undefined ? { value: data } : { issues: error.issues };
 
-export function zodOf(schema: ValueSchema): ZodSchema | undefined {
+/** Returns the schema if it comes from Zod. */
+export function zodOf(schema: Validator): ZodSchema | undefined {
   const standard = schema['~standard'];
   const isZod = Object(standard).vendor === 'zod' && 'safeParseAsync' in schema;
   return isZod ? (schema as unknown as ZodSchema) : undefined;
 }
 
 /** Zod Mini has no method `refine`, and its `run` drops the promise of a transform. */
-export const runOf = (zod: ZodSchema | undefined): Run | undefined =>
+export const zodRunOf = (zod: ZodSchema | undefined): Run | undefined =>
   zod?.refine === undefined ? undefined : zod._zod?.run;
 
 /**
@@ -43,17 +53,18 @@ export const runOf = (zod: ZodSchema | undefined): Run | undefined =>
  * caller only needs the result of Zod 3 if that is synchronous.
  */
 export function runSchema(
-  schema: ValueSchema,
+  schema: Validator,
   value: unknown,
   isAsync: boolean | undefined,
   isProbe = false,
-): Result | Promise<Result> {
+): Validation | Promise<Validation> {
   const zod = zodOf(schema);
   if (zod === undefined) return schema['~standard'].validate(value);
   const dropped: unknown[] = [];
-  const parseAsync = (): Promise<Result> => handlingPromises(dropped, () => zod.safeParseAsync(value)).then(resultOf);
+  const parseAsync = (): Promise<Validation> =>
+    handlingPromises(dropped, () => zod.safeParseAsync(value)).then(resultOf);
   if (isAsync) return parseAsync();
-  const run = runOf(zod);
+  const run = zodRunOf(zod);
   if (run === undefined)
     try {
       return resultOf(handlingPromises(dropped, () => zod.safeParse(value)));
@@ -62,7 +73,7 @@ export function runSchema(
       // Its asynchronous run leaves a rejection unhandled if the checks of two fields reject.
       return isProbe && zod._zod === undefined ? Promise.resolve({ issues: [] }) : parseAsync();
     }
-  const attempt = (): Payload | Promise<Payload> => run({ value, issues: [] }, {});
+  const attempt = (): ZodPayload | Promise<ZodPayload> => run({ value, issues: [] }, {});
   // A synchronous schema should not pay for the watch.
   const payload = isAsync === undefined ? handlingPromises(dropped, attempt) : attempt();
   // Only the public calls give the issues their messages.
@@ -83,4 +94,14 @@ export function handlingPromises<Outcome>(met: unknown[], work: () => Outcome): 
   } finally {
     Reflect.set(globalThis, 'Promise', real);
   }
+}
+
+const returnsPromises = new WeakMap<object, boolean>();
+
+/** Calls `runSchema` for a caller that keeps nothing about its schema. */
+export function validateWith<Result>(schema: Validator<Result>, value: unknown): Result | Promise<Result> {
+  const known = returnsPromises.get(schema);
+  const result = runSchema(schema as Validator, value, known);
+  if (known !== true && ('then' in result || known === undefined)) returnsPromises.set(schema, 'then' in result);
+  return result as Result | Promise<Result>;
 }

@@ -1,0 +1,30 @@
+import { escapeText } from '@paxakos/core/contracts';
+import { causesOf, thrownText } from '@paxakos/core/plugin-kit';
+
+/** The details of an error have at most this many errors. Each has at most this many characters of its message, and of its stack. */
+const errorsMax = 16;
+const detailLengthMax = 16_384;
+
+const clipped = (text: string): string =>
+  text.length <= detailLengthMax ? text : `${text.slice(0, detailLengthMax / 2)} … ${text.slice(-detailLengthMax / 2)}`;
+
+function framesOf(error: unknown): string {
+  try {
+    const frames = String((error as Error).stack).match(/(?<=\n {1,8})at .*/g) ?? [];
+    return frames.map((frame) => `\n  ${frame}`).join('');
+  } catch {
+    return '';
+  }
+}
+
+/** Returns an error and its causes with their stacks, as the lines after a message. Each is indented, so that none passes for a message. */
+export function detailsOf(error: unknown): string {
+  const errors = new Set([error]);
+  for (const each of errors) for (const cause of causesOf(each)) if (errors.size < errorsMax) errors.add(cause);
+  return [...errors]
+    .flatMap((each, at) =>
+      `${at > 0 ? 'Cause: ' : ''}${clipped(thrownText(each))}${clipped(framesOf(each))}`.split(/\r?\n/),
+    )
+    .map((line) => `\n    ${escapeText(line, 2 * detailLengthMax)}`)
+    .join('');
+}
