@@ -43,13 +43,13 @@ export const directoryMutants = [
   ...mutantsOf(
     'packages/core/src/node/operate/member-formats.ts',
     [
-      ['H115 the storage does not wait for a silent member', 'versions.includes(undefined)', 'versions.includes(0)'],
+      ['H115 the storage does not wait for a silent member', '(versions.includes(undefined)', '(versions.includes(0)'],
       ['H115 code that fails closes the way back', ' || !this.#canApply()', ''],
       ['H115 the storage ignores a new standby', 'revise();\n      this.guideStorage();', 'revise();'],
       [
         'H115 the storage ignores the other members',
-        '[view.self.id, ...this.#versions.started].map',
-        '[view.self.id].map',
+        ', ...this.#versions.started].map((id) => this.#versionOf(id, storageFormat',
+        '].map((id) => this.#versionOf(id, storageFormat',
       ],
     ],
     ['core', 'node/storage-format'],

@@ -41,8 +41,8 @@ export const formatMutants = [
     [
       [
         'P11 a new ticket overwrites the encoded payload',
-        'at = put(ticket, bytes, at + 1);',
-        'at = put(ticket, bytes, at + 1) - 1;',
+        'at = put(ticketBytes, bytes, at + 1);',
+        'at = put(ticketBytes, bytes, at + 1) - 1;',
       ],
     ],
     ['core', 'communicator/entry-bytes'],

@@ -3,7 +3,10 @@ import test from 'ava';
 import { SessionTable } from '../../src/node/apply/session-table.ts';
 
 /** Returns the numbers that take effect. Each ticket is `[number, predecessor, settled]`. */
-function effects(tickets: readonly (readonly [number, number?, number?])[], snapshots: boolean): number[] {
+function effects(
+  tickets: readonly (readonly [number, (number | undefined)?, number?])[],
+  snapshots: boolean,
+): number[] {
   let table = new SessionTable();
   return tickets.flatMap(([number, predecessor, settled = 0], at) => {
     const follows = predecessor === undefined ? {} : { follows: number - predecessor };
@@ -16,13 +19,13 @@ function effects(tickets: readonly (readonly [number, number?, number?])[], snap
 }
 
 for (const snapshots of [false, true]) {
-  const title = (text: string): string => `H123 tickets${snapshots ? ' between snapshots' : ''}: ${text}`;
+  const title = (text: string): string => `tickets${snapshots ? ' between snapshots' : ''}: ${text}`;
 
-  test(title('an entry before its predecessor is skipped, and its next copy takes effect'), (t) => {
+  test(`H123 ${title('an entry before its predecessor is skipped, and its next copy takes effect')}`, (t) => {
     t.deepEqual(effects([[2, 1], [1], [3, 2], [2, 1], [2, 1], [3, 2]], snapshots), [1, 2, 3]);
   });
 
-  test(title('an entry that was given up takes no effect after a later one'), (t) => {
+  test(`H123 ${title('an entry that was given up takes no effect after a later one')}`, (t) => {
     t.deepEqual(effects([[1], [3, 1], [2, 1]], snapshots), [1, 3]);
     t.deepEqual(effects([[2, undefined, 1], [1], [3, 2, 1]], snapshots), [2, 3]);
   });

@@ -43,6 +43,7 @@ test('AppendError.isRetryable: is true for four codes, whatever the effect', (t)
     PAXAKOS_ABORTED: false,
     PAXAKOS_SESSION_EXPIRED: false,
     PAXAKOS_DECORATION: false,
+    PAXAKOS_OUT_OF_TURN: false,
     PAXAKOS_SHUT_DOWN: false,
   } satisfies Record<AppendError['code'], boolean>;
   for (const [code, isRetryable] of Object.entries(codes) as [AppendError['code'], boolean][])

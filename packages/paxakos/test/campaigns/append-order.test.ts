@@ -229,7 +229,13 @@ test('H123: a member that reads no order gets no ticket that names one', async (
   for (const formatVersionMax of [8, 9]) {
     const clock = new TestClock();
     const network = memoryNetwork({ clock: clock.view(), random: seeded(1) });
-    const order = defineDecoration()({ name: 'order', install: ({ keepOrder }) => void keepOrder() ?? {} });
+    const order = defineDecoration()({
+      name: 'order',
+      install({ keepOrder }) {
+        keepOrder();
+        return {};
+      },
+    });
     const nodes = await Promise.all(
       ['a', 'b', 'c'].map((id, at) => {
         const common = { id, members: ['a', 'b', 'c'], state, clock: clock.view(), random: seeded(at + 1) };
