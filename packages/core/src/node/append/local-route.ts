@@ -110,7 +110,7 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
   readonly #route: LocalRoute;
   readonly #listener: AttemptListener;
   readonly #hasTicket: boolean;
-  /** True if the caller is on this node, and has brought no ticket. */
+  /** True if the caller is on this node, and the ticket is a node's own one. A wrapper passes that on as the option `session`. */
   readonly #isOwn: boolean;
   #phase: 'batched' | 'submitted' | 'applying' | 'ended' = 'batched';
   #round: RoundNum = 0;
@@ -125,7 +125,7 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
     this.leadership = append.leadership;
     this.sparesLeader = append.sparesLeader === true;
     this.#hasTicket = append.ticket !== undefined;
-    this.#isOwn = append.options !== undefined && append.options.session === undefined;
+    this.#isOwn = append.options !== undefined && append.ticket?.keepsOutcome === false;
     this.#listener = listener;
   }
 
