@@ -5,9 +5,9 @@ import { spelled, wordLike } from './rule-spelling.ts';
 /** The operations for which `authorize` is asked, by API and method. */
 const operationsOf: Readonly<Record<string, Readonly<Record<string, readonly Operation[]>>>> = {
   maps: {
-    'get getMany entries read getLimits': ['read'],
+    'get getMany getOldest entries read getLimits': ['read'],
     'watch watchEntries': ['watch'],
-    'set increment setLimits': ['set'],
+    'set increment setLimits setDefaultLimits': ['set'],
     delete: ['delete'],
     'transaction update write': ['set', 'delete'],
   },
@@ -36,6 +36,7 @@ const needsOf: Readonly<Record<string, readonly Operation[]>> = {
   'maps.increment': ['read'],
   'maps.transaction': ['read'],
   'maps.setLimits': ['read'],
+  'maps.setDefaultLimits': ['read'],
   'locks.revoke': ['lock', 'readLock'],
   'schedules.handle': ['plan'],
   'schedules.pauseKind': ['plan'],

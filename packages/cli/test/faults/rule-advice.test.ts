@@ -35,6 +35,9 @@ const calls: Record<string, Call> = {
   'maps.config.watchEntries': ({ maps }) => first(maps.config.watchEntries({ reverse: true, limit: 1 })),
   'maps.config.getLimits': ({ maps }) => maps.config.getLimits(),
   'maps.config.setLimits': ({ maps }) => maps.config.setLimits({ keysMax: 100 }),
+  // A change of `evicts` is stored even if the map has its limits already.
+  'maps.config.setDefaultLimits': ({ maps }) => maps.config.setDefaultLimits({ keysMax: 100, evicts: true }),
+  'maps.config.getOldest': ({ maps }) => maps.config.getOldest(1),
   'maps.config.set': ({ maps }) => maps.config.set('k', 1),
   'maps.config.increment': ({ maps }) => maps.config.increment('k'),
   'maps.config.watch': ({ maps }) => first(maps.config.watch('k')),
@@ -79,6 +82,8 @@ const calls: Record<string, Call> = {
   },
   'schedules.job': ({ schedules }) => schedules.job('mail', 'k'),
   'schedules.jobs': ({ schedules }) => schedules.jobs('mail'),
+  'schedules.pauseKind': ({ schedules }) => schedules.pauseKind('mail'),
+  'schedules.resumeKind': ({ schedules }) => schedules.resumeKind('mail'),
   'schedules.jobKinds': ({ schedules }) => schedules.jobKinds(),
 };
 

@@ -1,5 +1,5 @@
 // Goal: a large entry is committed over real connections of 1 MB/s, even if it is appended on a node that does not lead, and
-// other appends continue (H83). Method: three nodes with the default features of `startNode`, in this process, over a bus without a
+// the appends of other nodes continue (H83). Method: three nodes with the default features of `startNode`, in this process, over a bus without a
 // broker, and with a proxy in front of each node. Over Redis, many large entries must not overflow the buffers of the server.
 import { volatileStorage } from '@paxakos/core/memory';
 import { freePort, type RedisServer, TcpProxy } from '@paxakos/servers';
@@ -87,7 +87,8 @@ for (const [name, bus] of casesOf(directBuses, 'TCP')) {
     });
     let beside = 0;
     for (; !isCommitted; beside += 1) {
-      const commit = await append(beside % 3, op());
+      // The later appends of the same node wait for the large one (H123).
+      const commit = await append((follower + 1 + (beside % 2)) % 3, op());
       await commit.applied();
     }
     await large;
