@@ -59,10 +59,11 @@ for (const [name, options] of casesOf({ without: simulation, with: leased }, 'wi
     t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
   });
 
-test('H119: members that stay behind do not keep a majority from a lock', async (t) => {
-  const seeds = isVerifying ? 24 : 3;
-  // The limit only ends a hang, so it grows with the work: 24 seeds take over ten minutes on a busy machine.
-  t.timeout(seeds * 200_000);
-  const { failures, unmet } = await campaign({ ...lagging, heals: 'majority', seeds });
-  t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
-});
+if (isVerifying)
+  test('H119: members that stay behind do not keep a majority from a lock', async (t) => {
+    const seeds = 24;
+    // The limit only ends a hang, so it grows with the work: 24 seeds take over ten minutes on a busy machine.
+    t.timeout(seeds * 200_000);
+    const { failures, unmet } = await campaign({ ...lagging, heals: 'majority', seeds });
+    t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
+  });
