@@ -23,17 +23,23 @@ export const orderMutants = [
         'if (previous === undefined || number > 0) return { session',
       ],
       [
-        'H123 the window does not shrink after a setback',
-        'Math.min(Math.max(2 * this.#successes, 2), this.#room)',
-        'this.#room',
-      ],
-      [
         'H123 waiting appends do not hear of an outage',
         'for (const caller of callers) caller.onOutage?.(shared);',
         'void shared;',
       ],
     ],
     order,
+  ),
+  ...mutantsOf(
+    `${core}/plugin-kit/append-line.ts`,
+    [
+      [
+        'H123 the window does not shrink after a setback',
+        'Math.min(Math.max(2 * this.#successes, 2), this.#room)',
+        'this.#room',
+      ],
+    ],
+    ['core', 'plugin-kit/append-line'],
   ),
   ...mutantsOf(
     `${core}/node/append/append-call.ts`,
