@@ -49,7 +49,6 @@ export {
   receiverListBytesMax,
 } from './receiver-lists.ts';
 export {
-  handlingPromises,
   runSchema,
   type Validation,
   type Validator,
@@ -83,3 +82,4 @@ export {
   writeWireError,
 } from './wire-error.ts';
 export { WorkPauses, WorkSlices } from './work-slices.ts';
+export { zodPartsOf } from './zod-promises.ts';

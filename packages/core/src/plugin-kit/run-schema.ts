@@ -1,4 +1,5 @@
 // Zod's `validate` first makes a synchronous attempt, and drops the promise of an asynchronous check. If that rejects, the process ends.
+import { watchZodPromises, zodPromiseCount } from './zod-promises.ts';
 
 /** The result of a Standard Schema. */
 export type Validation =
@@ -32,8 +33,6 @@ export interface ZodSchema {
 
 type Run = (payload: ZodPayload, context: object) => ZodPayload | Promise<ZodPayload>;
 
-const ignore = (): void => {};
-
 const resultOf = ({ data, error }: Parsed): Validation =>
   error?.issues === undefined ? { value: data } : { issues: error.issues };
 
@@ -49,7 +48,7 @@ export const zodRunOf = (zod: ZodSchema | undefined): Run | undefined =>
   zod?.refine === undefined ? undefined : zod._zod?.run;
 
 /**
- * Like `validate` of the schema, but handles the promises that Zod drops. `isAsync` is `undefined` at the first call. With `isProbe`, the
+ * Like `validate` of the schema, but handles the promises that Zod drops. `isAsync` spares the synchronous attempt. With `isProbe`, the
  * caller only needs the result of Zod 3 if that is synchronous.
  */
 export function runSchema(
@@ -60,48 +59,31 @@ export function runSchema(
 ): Validation | Promise<Validation> {
   const zod = zodOf(schema);
   if (zod === undefined) return schema['~standard'].validate(value);
-  const dropped: unknown[] = [];
-  const parseAsync = (): Promise<Validation> =>
-    handlingPromises(dropped, () => zod.safeParseAsync(value)).then(resultOf);
+  watchZodPromises(zod);
+  const parseAsync = (): Promise<Validation> => zod.safeParseAsync(value).then(resultOf);
   if (isAsync) return parseAsync();
   const run = zodRunOf(zod);
+  const promises = zodPromiseCount();
   if (run === undefined)
     try {
-      return resultOf(handlingPromises(dropped, () => zod.safeParse(value)));
+      return resultOf(zod.safeParse(value));
     } catch (error) {
-      if (dropped.length === 0) throw error;
-      // Its asynchronous run leaves a rejection unhandled if the checks of two fields reject.
+      if (zodPromiseCount() === promises) throw error;
+      // A second run would call the services behind the checks again.
       return isProbe && zod._zod === undefined ? Promise.resolve({ issues: [] }) : parseAsync();
     }
-  const attempt = (): ZodPayload | Promise<ZodPayload> => run({ value, issues: [] }, {});
-  // A synchronous schema should not pay for the watch.
-  const payload = isAsync === undefined ? handlingPromises(dropped, attempt) : attempt();
+  const payload = run({ value, issues: [] }, {});
   // Only the public calls give the issues their messages.
   if (!('then' in payload))
     return payload.issues.length > 0 ? resultOf(zod.safeParse(value)) : { value: payload.value };
   return payload.then((ended) => (ended.issues.length > 0 ? parseAsync() : { value: ended.value }));
 }
 
-/** Collects and handles the promises that Zod meets. It asks `instanceof Promise` for each, and offers no other access to them. */
-export function handlingPromises<Outcome>(met: unknown[], work: () => Outcome): Outcome {
-  const real = globalThis.Promise;
-  const isPromise = (value: unknown): boolean => value instanceof real && met.push(value.catch(ignore)) > 0;
-  const get = (_: unknown, key: string | symbol): unknown =>
-    key === Symbol.hasInstance ? isPromise : Reflect.get(real, key);
-  Reflect.set(globalThis, 'Promise', new Proxy(real, { get }));
-  try {
-    return work();
-  } finally {
-    Reflect.set(globalThis, 'Promise', real);
-  }
-}
-
-const returnsPromises = new WeakMap<object, boolean>();
+const returnsPromises = new WeakSet<object>();
 
 /** Calls `runSchema` for a caller that keeps nothing about its schema. */
 export function validateWith<Result>(schema: Validator<Result>, value: unknown): Result | Promise<Result> {
-  const known = returnsPromises.get(schema);
-  const result = runSchema(schema as Validator, value, known);
-  if (known !== true && ('then' in result || known === undefined)) returnsPromises.set(schema, 'then' in result);
+  const result = runSchema(schema as Validator, value, returnsPromises.has(schema));
+  if ('then' in result) returnsPromises.add(schema);
   return result as Result | Promise<Result>;
 }

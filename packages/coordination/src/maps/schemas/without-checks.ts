@@ -1,19 +1,20 @@
 // A read needs only the defaults of a schema. Zod can give them without its refinements, which may ask other services.
-import { handlingPromises, type ZodPayload, zodOf, zodRunOf } from '@paxakos/core/plugin-kit';
+import { type ZodPayload, zodOf, zodPartsOf, zodRunOf } from '@paxakos/core/plugin-kit';
 import type { SchemaResult, ValueSchema } from '../calls/value-schema.ts';
 
 type Result = SchemaResult<unknown>;
+type Definition = { readonly type?: string; readonly discriminator?: string; readonly options?: readonly unknown[] };
 
 /** Returns a schema with the same defaults and no refinements, if there is one. It is asynchronous if a transform is, and with Zod 4.0. */
 export function withoutChecks(schema: ValueSchema): ValueSchema | undefined {
   const zod = zodOf(schema);
   if (zod !== undefined && zod._zod === undefined) return unrefined(schema) as ValueSchema;
   const run = zodRunOf(zod);
-  if (run === undefined || mayChooseByChecks(schema, new Set())) return undefined;
+  if (run === undefined || mayChooseByChecks(schema)) return undefined;
   const resultIn = ({ value, issues }: ZodPayload): Result =>
     issues.length > 0 ? { issues: issues as never } : { value };
   const validate = (value: unknown): Result | Promise<Result> => {
-    const payload = handlingPromises([], () => run({ value, issues: [] }, { skipChecks: true }));
+    const payload = run({ value, issues: [] }, { skipChecks: true });
     return 'then' in payload ? payload.then(resultIn) : resultIn(payload);
   };
   return { '~standard': { version: 1, validate } };
@@ -28,22 +29,14 @@ const simpleTypes: ReadonlySet<string> = new Set([
   'literal',
   'enum',
 ]);
-/** A recursive schema may create new parts without end. */
-const partsMax = 10_000;
 
 /** A union without a discriminator takes the first variant whose checks pass. */
-function mayChooseByChecks(part: unknown, seen: Set<unknown>, depth = 0): boolean {
-  if (typeof part !== 'object' || part === null || seen.has(part)) return false;
-  if (seen.add(part).size > partsMax || depth > 500) return true;
-  const { def = part, innerType } = Object(Reflect.get(part, '_zod'));
+function mayChooseByChecks(schema: ValueSchema): boolean {
+  const { isWhole, parts } = zodPartsOf(schema, true);
   const isCompound = (option: unknown): boolean => !simpleTypes.has(Object(option)._zod?.def.type);
-  if (def.type === 'union' && def.discriminator === undefined && def.options?.filter(isCompound).length > 1)
-    return true;
-  // The getter of a default would run the application's function.
-  const inner = Object.keys(def)
-    .filter((key) => def === part || key !== 'defaultValue')
-    .map((key) => def[key]);
-  return [innerType, ...inner].some((each) => mayChooseByChecks(each, seen, depth + 1));
+  const chooses = ({ type, discriminator, options }: Definition = {}): boolean =>
+    type === 'union' && discriminator === undefined && (options ?? []).filter(isCompound).length > 1;
+  return !isWhole || parts.some(({ _zod }) => chooses(_zod?.def));
 }
 
 /** Copies a part of a schema of Zod 3. A union without a discriminator stays, because its refinements choose the variant. */

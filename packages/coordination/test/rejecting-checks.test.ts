@@ -1,0 +1,75 @@
+// AVA fails a file that leaves a rejection unhandled.
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { validateWith } from '@paxakos/core/plugin-kit';
+import test from 'ava';
+import { z } from 'zod';
+import * as mini from 'zod/mini';
+import { z as z3 } from 'zod/v3';
+
+const down = async (): Promise<boolean> => {
+  throw new Error('the service is down');
+};
+const slow = () => nextTurn(true);
+const fails = (): never => {
+  throw new Error('the service is down');
+};
+
+function shapesOf(zod): Record<string, [schema: never, value: unknown]> {
+  const [bad, late] = [zod.string().refine(down), zod.string().refine(slow)];
+  const pair = { a: 'x', b: 'y' };
+  const tree = () => zod.object({ a: late, b: bad, next: zod.lazy(tree).optional() });
+  return {
+    'two fields': [zod.object({ a: bad, b: bad }), pair],
+    'a field after a slow one': [zod.object({ a: late, b: bad }), pair],
+    'a record': [zod.record(zod.string(), bad), pair],
+    'a map': [zod.map(bad, bad), new Map(Object.entries(pair))],
+    'two transforms': [zod.object({ a: zod.string().transform(down), b: zod.string().transform(down) }), pair],
+    'a transform that throws after a check': [zod.object({ a: bad, b: zod.preprocess(fails, zod.string()) }), pair],
+    'a check that throws after another': [bad.refine(fails), 'x'],
+    'two checks after a slow field': [zod.object({ a: late }).refine(down).refine(down), pair],
+    'two fields after a slow pipe': [
+      zod
+        .any()
+        .refine(slow)
+        .pipe(zod.object({ a: bad.refine(down), b: bad, c: zod.preprocess(fails, zod.any()) })),
+      { ...pair, c: 1 },
+    ],
+    'a union': [zod.union([zod.object({ a: bad, b: bad }), zod.object({ b: bad })]), pair],
+    'a schema that contains itself': [tree(), { ...pair, next: { ...pair, next: pair } }],
+  };
+}
+
+test('H118: a lazy part may name a schema that does not exist yet, and a part that Zod has already built is covered', async (t) => {
+  const schema = z.object({ a: z.string().refine(Boolean), list: z.array(z.lazy(() => later)) });
+  t.deepEqual(validateWith(schema, { a: 'x', list: [] }), { value: { a: 'x', list: [] } });
+  const later = z
+    .object({ a: z.string().refine(slow) })
+    .refine(down)
+    .refine(down);
+  await t.throwsAsync(async () => validateWith(schema, { a: 'x', list: [{ a: 'y' }] }), { message: /is down/ });
+  const used = z.lazy(() =>
+    z
+      .object({ a: z.string().refine(slow) })
+      .refine(down)
+      .refine(down),
+  );
+  t.false(used.safeParse(1).success);
+  await t.throwsAsync(async () => validateWith(used, { a: 'x' }), { message: /is down/ });
+  await nextTurn();
+});
+
+const miniField = mini.string().check(mini.refine(slow));
+const miniChecks = mini.object({ a: miniField }).check(mini.refine(down), mini.refine(down));
+const libraries = {
+  'Zod 3': shapesOf(z3),
+  'Zod 4': shapesOf(z),
+  'Zod Mini': { 'two checks after a slow field': [miniChecks, { a: 'x' }] },
+};
+
+for (const [library, shapes] of Object.entries(libraries))
+  for (const [shape, [schema, value]] of Object.entries(shapes))
+    test(`H118: with ${library}, a rejection in ${shape} reaches only the caller`, async (t) => {
+      for (const _ of ['first', 'later'])
+        await t.throwsAsync(async () => validateWith(schema, value), { message: 'the service is down' });
+      await nextTurn();
+    });
