@@ -165,6 +165,7 @@ export class NodeCore {
       awaited: (isPlaced) => this.health.awaited(isPlaced),
       refusalOf: (type) => this.versions.refusalOf(type),
       commitOf: (round) => this.applier.commitOf(round),
+      isApplying: () => this.applier.hasAwaitedSlice,
     });
     const checkType = (type: unknown): void => {
       this.applier.checkType(type);

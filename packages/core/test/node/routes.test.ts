@@ -149,6 +149,19 @@ test('append: a burst reaches the replica over several turns, in order', async (
   await cluster.stopAll();
 });
 
+test('append: the callers of a run that is applied in slices append in one run again', async (t) => {
+  const cluster = new TestCluster();
+  await cluster.startAll({ concurrency: 16_384 });
+  const a = cluster.node('a');
+  await cluster.clock.run(a.append(add(1)));
+  const sizes: number[] = [];
+  cluster.node('b').on('directive', ({ kind, rounds }) => kind === 'accept' && sizes.push(rounds.to - rounds.from + 1));
+  const once = async (): Promise<unknown> => (await a.append(add(1))).applied();
+  await cluster.clock.run(Promise.all(Array.from({ length: 3_000 }, () => once().then(once))));
+  t.deepEqual(sizes, [3_000, 3_000]);
+  await cluster.stopAll();
+});
+
 test('append: ends if its retry policy or its route aborts the signal', async (t) => {
   const [inPolicy, inRoute] = [new AbortController(), new AbortController()];
   const cluster = await routed((append, listener) => {

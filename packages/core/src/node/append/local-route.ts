@@ -26,6 +26,9 @@ import { outOfTurn, SkippedEntry } from '../apply/session-filter.ts';
 /** The maximum number of attempts that reach the replica in one turn of the event loop. A burst must not delay votes and heartbeats. */
 const attemptsOfTurnMax = 4_096;
 
+/** New attempts wait for at most this many slices of entries. */
+const slicesMax = 4;
+
 /** The dependencies of the local route. */
 export interface LocalRouteParts {
   readonly clock: Clock;
@@ -36,6 +39,8 @@ export interface LocalRouteParts {
   refusalOf(type: string | undefined): AppendError | undefined;
   errorOf(failure: AttemptFailure): AppendError;
   commitOf(round: RoundNum): OutcomeSlot;
+  /** Returns true if the next turn applies further entries for which appends wait. */
+  isApplying(): boolean;
 }
 
 /** The route to this node's own replica. The attempts of one turn reach it together, so their entries become one run. */
@@ -45,6 +50,7 @@ export class LocalRoute implements Route {
   readonly open: NumberMap<LocalAttempt> = new NumberMap();
   #batch: LocalAttempt[] = [];
   #key = 0;
+  #slices = 0;
   #cancelFlush: (() => void) | undefined;
   #refusal: CancelError | undefined;
 
@@ -67,6 +73,13 @@ export class LocalRoute implements Route {
   }
 
   readonly #flush = (): void => {
+    // The appends of a run end slice by slice. If their callers' next ones left so, the runs would get ever shorter, each with its own sync.
+    if (this.#slices < slicesMax && this.parts.isApplying()) {
+      this.#slices += 1;
+      this.#cancelFlush = this.parts.clock.after(0, this.#flush);
+      return;
+    }
+    this.#slices = 0;
     const requests = this.#batch.splice(0, attemptsOfTurnMax).filter((attempt) => attempt.submit());
     this.#cancelFlush = this.#batch.length === 0 ? undefined : this.parts.clock.after(0, this.#flush);
     if (requests.length > 0) this.parts.feed({ type: 'append', requests });

@@ -43,6 +43,7 @@ export class Applier {
   readonly #slots = new NumberMap<OutcomeSlot>();
   readonly #queue = new Fifo<Proposal>();
   #due = false;
+  #isBetweenSlices = false;
   #cancelSlice = (): void => {};
   #change: unknown;
   /** The members and the window size that the state has set while applying the current entry. */
@@ -85,6 +86,11 @@ export class Applier {
     return this.#running;
   }
 
+  /** True if a later turn goes on with an entry whose outcome is awaited. */
+  get hasAwaitedSlice(): boolean {
+    return this.#isBetweenSlices && this.#slots.get(this.#round + 1) !== undefined;
+  }
+
   /** Installs a state that contains all rounds up to `round`. Drops the entries that are waiting to be applied. */
   install(state: AnyState, round: RoundNum, sessions?: Iterable<Uint8Array>): void {
     this.sessions.table = new SessionTable(sessions);
@@ -124,7 +130,7 @@ export class Applier {
     this.#unknownType = undefined;
     this.#queue.clear();
     this.#cancelSlice();
-    this.#due = false;
+    this.#due = this.#isBetweenSlices = false;
     for (const slot of this.#slots.values()) slot.fail(error);
     this.#slots.clear();
   }
@@ -169,11 +175,11 @@ export class Applier {
   }
 
   #slice(): void {
-    this.#due = false;
+    this.#due = this.#isBetweenSlices = false;
     if (this.state === undefined) return;
     this.#apply(sliceEntries);
     if (this.#queue.size === 0 || this.#due) return;
-    this.#due = true;
+    this.#due = this.#isBetweenSlices = true;
     this.#cancelSlice = this.#parts.clock.after(0, () => this.#slice());
   }
 
