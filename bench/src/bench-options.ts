@@ -35,6 +35,8 @@ export interface BenchOptions {
   readonly jobs: boolean;
   /** If true, measures a route of Express with a limiter and a session, beside the Redis stores. */
   readonly stores: boolean;
+  /** If true, measures the memory of a busy member. */
+  readonly memory: boolean;
   /** If true, measures linearizable reads while the leader appends. */
   readonly reads: boolean;
   /** If true, measures what metrics cost. */
@@ -49,7 +51,7 @@ export interface BenchOptions {
 
 const known =
   '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, --metrics, --edit-guard, ' +
-  '--one-machine, --overlap, --replicas, --takeover, --maps, --starts [--all] [--project DIRECTORY], --jobs, --stores, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
+  '--one-machine, --overlap, --replicas, --memory, --takeover, --maps, --starts [--all] [--project DIRECTORY], --jobs, --stores, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
 
 const flags = {
   bus: { type: 'string' },
@@ -65,6 +67,7 @@ const flags = {
   project: { type: 'string' },
   jobs: { type: 'boolean', default: false },
   stores: { type: 'boolean', default: false },
+  memory: { type: 'boolean', default: false },
   takeover: { type: 'boolean', default: false },
   raw: { type: 'boolean', default: false },
   all: { type: 'boolean', default: false },
@@ -76,6 +79,15 @@ const flags = {
   ...compareFlags,
 } as const;
 
+const aloneKinds = ['one-machine', 'overlap', 'replicas', 'memory', 'takeover', 'maps', 'starts', 'jobs', 'stores'];
+
+function checkAlone(given: readonly string[]): void {
+  const kind = aloneKinds.find((name) => given.includes(name));
+  const permitted = [kind, 'scale', ...(kind === 'starts' ? ['all', 'project'] : [])];
+  if (kind !== undefined && given.some((name) => !permitted.includes(name)))
+    throw new Error(`--${kind} can be combined only with --scale: leave out the other options`);
+}
+
 /** Parses the options. If they are invalid, throws an error whose message is a single line. */
 export function parseBenchOptions(args: readonly string[]): BenchOptions {
   try {
@@ -86,12 +98,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
     });
     const given = tokens.flatMap((token) => (token.kind === 'option' ? [token.name] : []));
     if (values.page !== undefined && given.length > 1) throw new Error('--page takes no other option: leave them out');
-    for (const kind of ['one-machine', 'overlap', 'replicas', 'takeover', 'maps', 'starts', 'jobs', 'stores'] as const)
-      if (
-        values[kind] &&
-        given.some((name) => name !== kind && name !== 'scale' && !(values.starts && ['all', 'project'].includes(name)))
-      )
-        throw new Error(`--${kind} can be combined only with --scale: leave out the other options`);
+    checkAlone(given);
     const peers = compareOptionsOf(values, given);
     const { bus = 'tcp', all, idle, raw, reads, authenticated: isAuthenticated } = values;
     const scale = positive('scale', values.scale);
@@ -133,6 +140,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       project: values.project,
       jobs: values.jobs,
       stores: values.stores,
+      memory: values.memory,
       reads,
       editGuard: values['edit-guard'],
       metrics: values.metrics,

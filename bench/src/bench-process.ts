@@ -2,6 +2,7 @@
 import type { BenchNode } from './bench-node.ts';
 import type { BenchClient, BenchMember, BenchReplica } from './compare/coordinator.ts';
 import type { FloorFollower, FloorLeader } from './compare/floor.ts';
+import type { BusyMember } from './memory/busy-member.ts';
 import type { BankReplica } from './overlap/bank-replica.ts';
 import type { BullmqClient } from './peers/bullmq-client.ts';
 import type { EtcdClient } from './peers/etcd-client.ts';
@@ -26,6 +27,7 @@ export interface Programs {
   readonly lockfile: typeof LockfileClient;
   readonly bullmq: typeof BullmqClient;
   readonly web: typeof WebServer;
+  readonly busy: typeof BusyMember;
 }
 
 /** A process loads only the code of its own participant, so that its memory is that of a real program. */
@@ -44,6 +46,7 @@ const programs: { readonly [Name in keyof Programs]: () => Promise<Programs[Name
   lockfile: async () => (await import('./peers/lockfile-client.ts')).LockfileClient,
   bullmq: async () => (await import('./peers/bullmq-client.ts')).BullmqClient,
   web: async () => (await import('./stores/web-server.ts')).WebServer,
+  busy: async () => (await import('./memory/busy-member.ts')).BusyMember,
 };
 
 /** The method of the first request is the name of a program. */

@@ -5,6 +5,7 @@ import { type BenchOptions, parseBenchOptions } from './bench-options.ts';
 import { compare } from './compare/compare.ts';
 import { printJobs } from './large/print-jobs.ts';
 import { printStarts } from './large/print-starts.ts';
+import { printMemory } from './memory/print-memory.ts';
 import { printEditGuardCost } from './print-edit-guard-cost.ts';
 import { printHandOver } from './print-hand-over.ts';
 import { printMaps } from './print-maps.ts';
@@ -97,6 +98,7 @@ async function main(options: BenchOptions): Promise<void> {
   else if (options.starts) await printStarts(options);
   else if (options.jobs) await printJobs(options);
   else if (options.stores) await printStores(options);
+  else if (options.memory) await printMemory(options);
   else if (options.takeover) await printTakeover(options);
   else if (options.handOver) await printHandOver(options);
   else if (options.metrics) await printMetricsCost(options, Math.ceil(40 * options.scale));

@@ -28,7 +28,7 @@ const exportVisits = () =>
   });
 
 server.on('request', ({ url }, response) => {
-  // A busy connection would outlast the drain.
+  // A busy connection would keep the drain from ending.
   const answer = (status: number, text: string) =>
     response.writeHead(status, server.listening ? {} : { connection: 'close' }).end(text);
   (url === '/export' ? exportVisits() : visit()).then(

@@ -17,7 +17,7 @@ async function route(request: string): Promise<Answer> {
 }
 
 server.on('request', ({ method, url }, response) => {
-  // A connection that stays open would outlast the drain.
+  // A connection that stays open would keep the drain from ending.
   const answer = ([status, text]: Answer) =>
     response.writeHead(status, server.listening ? {} : { connection: 'close' }).end(`${text}\n`);
   route(`${method} ${url}`).then(answer, (error) => answer([503, String(error)]));

@@ -1,4 +1,4 @@
-// Goal: each example of the reference runs, and has the result that it shows. Method: the examples of a page form one program, in the folder
+// Goal: each example of the reference and of the guide to jobs runs, and has the result that it shows. Method: the examples of a page form one program, in the folder
 // of a user. A comment behind a statement, or directly below it, is its result.
 import { readdirSync, readFileSync } from 'node:fs';
 import test from 'ava';
@@ -27,7 +27,7 @@ function checked(code: string): string {
 }
 let results = 0;
 
-for (const page of readdirSync(pages).filter((name) => name !== 'limits.md'))
+for (const page of [...readdirSync(pages).filter((name) => name !== 'limits.md'), '../guides/jobs.md'])
   test(`reference: the examples of ${page} have the results that they show`, async (t) => {
     const folder = new UserFolder(t);
     const blocks = [...readFileSync(new URL(page, pages), 'utf8').matchAll(/^```js\n(.*?)^```/gms)].map(
@@ -36,7 +36,7 @@ for (const page of readdirSync(pages).filter((name) => name !== 'limits.md'))
     const imports = new Set([`import * as shown from '${checker}';`]);
     const steps: string[] = [];
     for (const block of blocks) {
-      const file = /^\/\/ (\w+\.js)\n/.exec(block)?.[1];
+      const file = /^\/\/ ([\w.]+\.js)\n/.exec(block)?.[1];
       if (file !== undefined) folder.write(file, block);
       else {
         for (const line of block.match(/^import .*/gm) ?? []) imports.add(line);

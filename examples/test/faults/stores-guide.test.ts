@@ -1,5 +1,6 @@
 // Goal: each store works under its real library in several processes, through a reload, a SIGKILL and a downtime.
 
+import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '@paxakos/servers';
@@ -136,6 +137,21 @@ if (isVerifying)
     t.deepEqual([count(200), count(429)], [100, answers.length - 100]);
     t.is(new Set(answers.map(({ reset }) => reset)).size, 1);
   });
+
+test.serial(
+  'CommonJS: a service that registers its middlewares while it loads keeps a session and a count',
+  async (t) => {
+    const folder = new UserFolder(t);
+    const guide = readFileSync(new URL('../../../../docs/guides/stores.md', import.meta.url), 'utf8');
+    folder.write('package.json', '{}');
+    folder.write('app.js', withPatientStores(/^\/\/ app\.cjs\n.*?(?=```)/ms.exec(guide)?.[0] ?? ''));
+    const { get, terminal } = await serve(folder, 'app');
+    const first = await get();
+    t.like(await get(first.cookie), { text: 'visit 2\n', reset: first.reset ?? 'a date' });
+    t.is(await terminal.end('SIGTERM'), 0);
+    t.notRegex(terminal.errors, /Error|ExperimentalWarning/);
+  },
+);
 
 test.serial('prices: a value outlasts the SIGKILL and the reload of its hosts', async (t) => {
   const folder = await folderWith(t, 'prices');

@@ -36,7 +36,7 @@ export class OldCluster {
         'from',
         nodes,
         'pass the directories of all nodes',
-        'has no directory of a founded cluster',
+        'has no directory of an existing cluster',
       );
     this.name = first.cluster;
     this.founding = first.founding;

@@ -59,7 +59,7 @@ const jobGauge = (
 const jobGauges = {
   jobs_waiting: jobGauge('waiting', 'The planned jobs of the cluster that wait for their date or for a process'),
   jobs_running: jobGauge('running', 'The planned jobs of the cluster that a process runs'),
-  jobs_failed: jobGauge('failed', 'The planned jobs of the cluster that have failed for good'),
+  jobs_failed: jobGauge('failed', 'The planned jobs of the cluster that have failed permanently'),
   job_kinds_overdue: jobGauge('isOverdue', 'The kinds with overdue jobs that no process handles'),
 };
 

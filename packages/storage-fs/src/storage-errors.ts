@@ -43,7 +43,7 @@ function poisoned(directory: string, cause: unknown): StorageError {
 /** Returns the error for a directory that the storage no longer holds. From then on, nothing is acknowledged. */
 function lost(directory: string, what: string, cause?: unknown): StorageError {
   const remedy = 'make sure that nothing else uses or deletes it, then restart the node';
-  const ifGone = `If the log is gone, a restart may found an empty cluster, so recover first. ${recoveryAdvice()}`;
+  const ifGone = `If the log is gone, a restart may create an empty cluster, so recover first. ${recoveryAdvice()}`;
   const message = `${directory}: ${what} while the node was running: ${remedy}; until then nothing is acknowledged. ${ifGone}`;
   return new StorageError('PAXAKOS_STORAGE_POISONED', message, cause === undefined ? undefined : { cause });
 }

@@ -82,7 +82,7 @@ export class MapRoom {
       }
       if (!this.#hasWarned)
         process.emitWarning(
-          `${this.#store} cannot limit its map, which may take the room of all maps: ${error.message}`,
+          `${this.#store} cannot limit its map, which may use up the space of all maps: ${error.message}`,
         );
       this.#hasWarned = true;
     });

@@ -97,6 +97,42 @@ test.serial(
   },
 );
 
+/** The usual words of the field, with the guide and the section that answer them. */
+const answers = {
+  enqueue: 'jobs#enqueue-a-job',
+  delay: 'jobs#delay-a-job',
+  'exponential backoff': 'jobs#retries-and-backoff',
+  'dead letter': 'jobs#failed-jobs',
+  deduplication: 'jobs#deduplication',
+  FIFO: 'jobs#order',
+  'graceful shutdown': 'jobs#graceful-shutdown',
+  'compare-and-swap': 'maps#change-a-value-safely-compare-and-swap',
+  pagination: 'lists#pagination',
+  TTL: 'maps#let-a-key-expire-ttl',
+  'count the keys': 'maps#count-the-keys',
+  mutex: 'safe-lock#take-the-lock',
+  semaphore: 'safe-lock#semaphores-and-read-write-locks',
+  tryLock: 'safe-lock#skip-if-the-lock-is-taken-trylock',
+  'health check': 'operate#health-checks-and-readiness',
+  readiness: 'operate#health-checks-and-readiness',
+  'split brain': 'operate#split-brain',
+  failover: 'operate#failover',
+  CommonJS: 'stores#commonjs-without-top-level-await',
+};
+
+test.serial('the search shows the answer to each usual word among its first three results', async (t) => {
+  const missed = {};
+  for (const [word, answer] of Object.entries(answers)) {
+    const page = await open(t, base);
+    await page.getByRole('button', { name: 'Search' }).click();
+    await page.getByRole('searchbox').fill(word);
+    await page.locator('a.result').first().waitFor();
+    const links = await page.locator('a.result').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
+    if (!links.slice(0, 3).includes(`${base}docs/guides/${answer.replace('#', '.html#')}`)) missed[word] = links;
+  }
+  t.deepEqual(missed, {});
+});
+
 for (const [screen, viewport] of Object.entries({
   wide: { width: 1_280, height: 720 },
   phone: { width: 360, height: 740 },

@@ -24,7 +24,7 @@ const stopping: Problem = { code: 'stopping', message: 'this node is stopping', 
 const notVoting: Problem = {
   code: 'notVoting',
   message: 'this node does not vote, because it is new or has lost its disk',
-  remedy: 'wait until it has joined; only if most disks are lost for good, force it to vote',
+  remedy: 'wait until it has joined; only if most disks are permanently lost, force it to vote',
 };
 
 function problemsOf(report: NodeStatus | undefined, isVoter: boolean): readonly Problem[] {

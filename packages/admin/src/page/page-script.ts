@@ -64,7 +64,7 @@ function showSummary({ canLose, clusterId, hasMajority, leader, members, node, p
   const margin = 'Can lose ' + canLose + ' more member' + (canLose === 1 ? '' : 's');
   const stuck = problems.find(({ code }) => ['jobsFailed', 'jobsPaused', 'jobsReplaced', 'workOverdue'].includes(code));
   const [tone, title, detail] =
-    clusterId === null ? ['warn', 'Waiting for the cluster', 'Node ' + node + ' has not founded or joined a cluster yet.']
+    clusterId === null ? ['warn', 'Waiting for the cluster', 'Node ' + node + ' has not formed or joined a cluster yet.']
     : !hasMajority ? ['bad', 'No majority', 'Node ' + node + ' reaches no majority. It can commit nothing, and what it shows may be stale.']
     : isWhole && stuck ? ['warn', { jobsFailed: 'Jobs have failed', jobsPaused: 'Jobs are paused' }[stuck.code] ?? 'Work is stuck', 'All members run, but ' + stuck.message + '.' + (members.length > 1 ? ' ' + margin + '.' : '')]
     : isWhole && members.length === 1 ? ['good', 'Running on one machine', 'Its only member is up. Take backups, because no other machine has its data.']

@@ -148,12 +148,12 @@ test('page: lists the processes of a single machine, and asks for no token if no
   await saveScreenshots(page, 'machine');
 });
 
-test('the head of the page is not green while a job has failed for good', async (t) => {
+test('the head of the page is not green while a job has failed permanently', async (t) => {
   const node = await startAlone(t);
   void node.schedules.handle('mail', () => Promise.reject(new Error('no server')));
   await node.schedules.plan('mail', 'ada');
   const { page } = await openPage(browser, `${node.admin.url}`);
-  await see(page, '#verdict.warn', '1 job has failed for good');
+  await see(page, '#verdict.warn', '1 job has failed permanently');
   await node.schedules.cancel('mail', 'ada');
   await see(page, '#verdict.good', 'Running on one machine');
   t.is(await page.isVisible('#verdict.warn'), false);

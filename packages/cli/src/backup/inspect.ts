@@ -56,7 +56,7 @@ async function inspectNode(path: string, given: OutputArguments): Promise<void> 
   const rows =
     snapshot === undefined
       ? [
-          ['cluster', `${cluster ?? '-'} (${clusterId ?? 'not founded'})`],
+          ['cluster', `${cluster ?? '-'} (${clusterId ?? 'not formed yet'})`],
           ['node', node ?? '-'],
         ]
       : rowsOf(snapshot);

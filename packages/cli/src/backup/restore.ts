@@ -48,8 +48,8 @@ export async function restoreOne(path: string, directory: string, given: Restore
 
 function confirmLoss(given: RestoreArguments, { cluster, round }: SnapshotImage): Promise<void> {
   return confirm(given, [
-    `This founds a new cluster "${cluster}" from round ${round}. All changes after that round are lost.`,
-    'Every member of the old cluster must be stopped for good. Otherwise, two clusters give out the same locks.',
+    `This creates a new cluster "${cluster}" from round ${round}. All changes after that round are lost.`,
+    'Every member of the old cluster must be stopped permanently. Otherwise, two clusters give out the same locks.',
   ]);
 }
 

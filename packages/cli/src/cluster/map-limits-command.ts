@@ -56,8 +56,8 @@ async function run(given: LimitsArguments): Promise<void> {
   ];
   print(given, answer, tableOf([['LIMIT', 'USED', 'MAX', 'SHARE'], ...rows]));
   if (isFull(answer)) say('warning: the maps are full: delete keys, or raise the limit');
-  if (isFull(schedules)) say('warning: the room of schedules is full: remove some, or raise the limit');
-  if (isFull(jobs)) say('warning: the room of jobs is full: handle or cancel some, or raise the limit');
+  if (isFull(schedules)) say('warning: the quota of schedules is used up: remove some, or raise the limit');
+  if (isFull(jobs)) say('warning: the quota of jobs is used up: handle or cancel some, or raise the limit');
   for (const [name, room] of own)
     if (isFull(room)) say(`warning: the map ${showText(name)} is full: delete keys, or raise its limit with --map`);
 }

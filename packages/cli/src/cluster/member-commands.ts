@@ -108,7 +108,7 @@ async function forceActive(named: string | undefined, given: ChangeArguments): P
   await confirm(given, [
     `${id} will vote although it has forgotten its earlier votes. Entries that only the lost disks had are gone,`,
     'even acknowledged ones, and their fencing tokens can be issued again. If a lost disk returns, the cluster can split.',
-    'Go on only if most disks are gone for good, and every member that still has its disk is running.',
+    'Go on only if most disks are permanently gone, and every member that still has its disk is running.',
   ]);
   if (!force) await withProgress(() => `waiting until ${id} has fetched the log`, caughtUp(client, id, given));
   const answer = await client.post<NodeStatus>('/api/force-active', { id, force });

@@ -61,7 +61,8 @@ export class LockWait {
         if (!(cause instanceof CommandError) || cause.exitCode === exitCodes.usage) throw cause;
         const { code, message } = cause;
         if (code === 'PAXAKOS_LEASE_TIMEOUT') throw await this.#timeout(client, cause);
-        if (code === 'PAXAKOS_ADMIN_BUSY' && performance.now() < this.#end) this.#tell('until the line has room');
+        if (code === 'PAXAKOS_ADMIN_BUSY' && performance.now() < this.#end)
+          this.#tell('until the queue has a free place');
         else if (!memberFaults.includes(code) || ++this.#failures >= this.#clients.length)
           throw new CommandError(message, { cause, code, exitCode: runExitCodes.failed });
       }

@@ -70,7 +70,7 @@ function readSettings(given: ServeArguments, host: string = hostname()): MemberS
   if (/^memory:/i.test(transport ?? ''))
     throw new UsageError('the bus is memory:, which no other process can reach: use paxakos dev');
   const data = settingOf('--data', given.data);
-  if (data === undefined) throw source.missing('--data', 'a directory that outlasts the process');
+  if (data === undefined) throw source.missing('--data', 'a directory that survives a restart');
   return {
     ...place,
     ...(transport !== undefined && { transport }),

@@ -126,7 +126,7 @@ test('jobs: are counted, listed as text, retried and cancelled', async (t) => {
   sent = undefined;
   for (const key of ['a', 'b']) await client.schedules.plan('mail', key);
   await client.schedules.plan('mail', 'later', { at: new Date('8000-01-01') });
-  while (!(await cli('status')).out.includes('a: 2 jobs have failed for good (2 of the kind "mail")'));
+  while (!(await cli('status')).out.includes('a: 2 jobs have failed permanently (2 of the kind "mail")'));
   t.like(await cli('status'), { code: 0 });
   t.like(await cli('jobs', 'cancel', 'mail'), { code: 2 });
   t.like(await cli('jobs', 'cancel', 'mail', '--all'), { code: 0, out: '2 failed jobs are cancelled\n' });

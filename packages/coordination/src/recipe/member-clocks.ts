@@ -191,7 +191,7 @@ class ClockPoll implements MemberClocks {
     const cause =
       this.#voters.length - silent.length < majorityOf(this.#voters.length)
         ? `${silent.join(', ')} do not tell their time`
-        : (this.refusal()?.message ?? 'the cluster is not founded');
+        : (this.refusal()?.message ?? 'the cluster has not formed yet');
     error.message = `schedules and recipes wait for the time, because ${cause}. Check that all members are running, with schedules switched on`;
     // The node itself reports a founding that takes long.
     if (this.#host.node.clusterId !== undefined) this.#host.reportTrouble({ type: 'warning', reason: error.message });

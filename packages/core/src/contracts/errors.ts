@@ -334,7 +334,7 @@ export class UnfoundedError extends AppendError {
   constructor(waitingFor: readonly NodeId[]) {
     const names = waitingFor.map((id) => JSON.stringify(id)).join(', ');
     const text = waitingFor.length === 0 ? 'the founders have not agreed yet' : `no message from the founders ${names}`;
-    super('PAXAKOS_UNFOUNDED', 'none', `the cluster is not founded: ${text}`);
+    super('PAXAKOS_UNFOUNDED', 'none', `the cluster has not formed yet: ${text}`);
     this.waitingFor = waitingFor;
   }
 

@@ -20,7 +20,7 @@ const types: ReadonlySet<string> = new Set<TroubleEvent['type']>(['distrust', 'd
 export const unusedBackup: CommunicatorTrouble = {
   type: 'differs',
   reason:
-    'this node ignores its backup, because it belongs to a cluster that was not founded from it: to restore the backup, stop all members, and restore it on each of them',
+    'this node ignores its backup, because it belongs to a cluster that was not created from that backup: to restore the backup, stop all members, and restore it on each of them',
 };
 
 export function isTrouble(event: ReplicaEvent): event is TroubleEvent {

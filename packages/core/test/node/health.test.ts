@@ -56,7 +56,7 @@ test('health: names the missing founders, and works after the node has stopped',
   const a = await cluster.start('a');
   t.like(await healthOf(cluster, 'a'), {
     isFounded: false,
-    problems: ['the cluster is not founded: no message from b, c'],
+    problems: ['the cluster has not formed yet: no message from b, c'],
   });
   await cluster.stopAll();
   t.like(await a.health(), { isHealthy: false, status: 'stopped' });

@@ -292,7 +292,7 @@ test('unfounded: the append error, node.waitingFor and the founding event all na
   t.deepEqual(a.waitingFor, ['c']);
   const error = await cluster.clock.failure(a.append(add(), { retry: () => undefined }));
   t.like(error, { code: 'PAXAKOS_UNFOUNDED', effect: 'none', waitingFor: ['c'] });
-  t.regex(String(error), /the cluster is not founded: no message from the founders "c"/);
+  t.regex(String(error), /the cluster has not formed yet: no message from the founders "c"/);
   await cluster.start('c');
   await cluster.clock.until(() => a.participation.type === 'active');
   t.deepEqual(a.waitingFor, []);

@@ -53,7 +53,7 @@ test('logging: names the missing founder within 10 s, rarely repeats that, and r
   await cluster.clock.pass(6_500);
   t.deepEqual(of('a'), [], 'the founders may start a few seconds apart');
   await cluster.clock.pass(1_500);
-  t.regex(of('a').join(), /^warn a: the cluster is not founded: no message from c\. All founders must run/);
+  t.regex(of('a').join(), /^warn a: the cluster has not formed yet: no message from c\. All founders must run/);
   await cluster.clock.pass(300_000);
   await start('c');
   await cluster.clock.pass(2_000);

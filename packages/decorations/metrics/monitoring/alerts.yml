@@ -136,7 +136,7 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: Planned jobs of {{ $labels.job }} have failed for good, or no process handles them.
+          summary: Planned jobs of {{ $labels.job }} have failed permanently, or no process handles them.
           description: paxakos jobs list shows which ones. Retry or cancel them, or start a process that handles their kind.
 
       - alert: PaxakosScheduledRunsFailed

@@ -134,7 +134,7 @@ export class MemberReports {
     if (answering.length > 0) {
       const message = `no member serves this client, although ${listOf(answering)} can be reached${causes && `; ${causes}`}`;
       const remedy =
-        'check that a majority of the members is running and connected, and that they have room for more clients';
+        'check that a majority of the members is running and connected, and that they are below their limit of clients';
       return { code: 'noMajority', message, remedy };
     }
     const message = `no member of the cluster ${showText(this.#cluster)} answers: ${causes}`;

@@ -45,7 +45,7 @@ function obstacleTo({ folder, needs }: InstalledPackage): string | undefined {
     const version = carriedVersions[name] ?? 'none';
     if (!isInRange(version, range)) return `the newer one needs ${name} ${range}, and paxakos has ${version}`;
   }
-  return sharesCore(folder) ? undefined : 'the newer one would load a second core, as it does beside a bundle';
+  return sharesCore(folder) ? undefined : 'the newer one would load a second core, as it does next to a bundle';
 }
 
 /** A second core has other classes, so a plugin would not recognise the errors of its node. */

@@ -61,7 +61,7 @@ test('startReplica: names the founders that are missing, and a member that was r
   await until('the problem', () => problems.length > 0);
   const told = async (pattern: RegExp) =>
     (await (await starting).health()).details.some(({ message }) => pattern.test(message));
-  t.regex(problems.join(), /not founded: no message from b/);
+  t.regex(problems.join(), /not formed yet: no message from b/);
   await using other = await startNode({
     ...cluster,
     id: 'b',

@@ -97,7 +97,7 @@ export class JobProblems {
     function* kinds(): Iterable<string> {
       for (const [kind, each] of failed) yield `${each} of the kind ${showText(kind)}`;
     }
-    const message = `${count} ${count === 1 ? 'job has' : 'jobs have'} failed for good${this.#isRestricted ? '' : ` (${listOf(kinds())})`}`;
+    const message = `${count} ${count === 1 ? 'job has' : 'jobs have'} failed permanently${this.#isRestricted ? '' : ` (${listOf(kinds())})`}`;
     return { code: 'jobsFailed', message, remedy: failedRemedy, isTolerated: true };
   }
 

@@ -133,7 +133,7 @@ test('health counts the jobs that have failed for good, and cancel can spare all
   await cluster.started(300);
   await cluster.plan('1', 1_000);
   await cluster.clock.pass(2_000);
-  t.is(await problemOf(cluster, 'jobsFailed'), '299 jobs have failed for good (299 of the kind "mail")');
+  t.is(await problemOf(cluster, 'jobsFailed'), '299 jobs have failed permanently (299 of the kind "mail")');
   const cancelling = range(1, 300).map((key) => cluster.api.cancel('mail', `${key}`, { state: 'failed' }));
   t.is((await cluster.clock.run(Promise.all(cancelling))).indexOf(false), 0);
   t.like(await cluster.jobs(), { length: 1, 0: { key: '1' } });
@@ -146,7 +146,7 @@ test('with authorize, health names neither kinds nor keys', async (t) => {
   await edit(await cluster.begin(), {});
   void cluster.handle('a', { kind: 'secret', job: () => Promise.reject(new Error('no server')) });
   await cluster.clock.run(cluster.api.plan('secret', 'k')).then(() => cluster.clock.pass(200));
-  t.is(await problemOf(cluster, 'jobsFailed'), '1 job has failed for good');
+  t.is(await problemOf(cluster, 'jobsFailed'), '1 job has failed permanently');
   t.is(
     await problemOf(cluster, 'jobsReplaced'),
     'new plans abort each run of a job, which the log of each member names',

@@ -22,7 +22,7 @@ const conflictReason =
 
 /** The reasons that a node reports because of another cluster, a stranger, or a founder whose program lists different members. */
 const intruderReason =
-  /^the peer reports a vote that this node never cast|^another cluster named|^the peer belongs to the cluster|^the peer founds the cluster with|^the founding that the peer reports|clusters with the same name answer|has the id of this node|under the id of this node/;
+  /^the peer reports a vote that this node never cast|^another cluster named|^the peer belongs to the cluster|^the peer creates the cluster with|^the founding that the peer reports|clusters with the same name answer|has the id of this node|under the id of this node/;
 
 export class InvariantsChecker implements Checker {
   readonly name = 'invariants';

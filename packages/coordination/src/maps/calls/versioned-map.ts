@@ -170,8 +170,8 @@ export interface VersionedMap<Value = unknown, Input = Value> {
    */
   delete(key: string, options?: DeleteOptions): Promise<void>;
   /**
-   * Watches one key, all keys with a prefix, or all keys. Yields the values at the time of this call, and then each change as soon as
-   * this node applies it. No change is skipped or repeated. The watch ends when the node stops.
+   * Watches one key, all keys with a prefix, or all keys. Yields the current values, and then each change, once and in order. On a node,
+   * the watch begins at the call. On a replica or a client, it begins when its request reaches the member. It ends with `stop()`.
    *
    * @throws `MapCompactedError` (`PAXAKOS_MAP_COMPACTED`) if the reader is behind by more than 4,096 selected changes or 4 MiB, or if
    * `after` is too old or has never existed in this cluster.

@@ -371,7 +371,7 @@ export class HealthCheck {
       ...(unheard.length > 0 ? [`no message from ${unheard.join(', ')}`] : []),
       ...this.#obstacles(waitingFor),
     ];
-    return problem('unfounded', `the cluster is not founded: ${causes.join('; ')}`);
+    return problem('unfounded', `the cluster has not formed yet: ${causes.join('; ')}`);
   }
 
   /** Returns the known reasons why these members are not heard. */

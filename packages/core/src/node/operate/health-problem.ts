@@ -16,7 +16,7 @@ export const remedies: Readonly<Record<OwnCode, string>> = {
     'the catchUp decoration fetches one from a member that has a state; without such a member, fix the cause and restart',
   handlerThrew: faultRemedy,
   outdated: 'until then, the node votes but applies nothing',
-  notMember: 'call members.add on a member, because the members option only founds a cluster',
+  notMember: 'call members.add on a member, because the members option only creates a new cluster',
   slowStorage: 'append more slowly, or use a faster disk',
   noStorage: 'set the storage option, or pass storage: false if that is intended',
   unfounded: 'all founders must run at the same time once, with the same members and cluster options, on the same bus',

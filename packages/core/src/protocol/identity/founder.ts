@@ -146,7 +146,7 @@ export class Founder {
       `the members ${JSON.stringify(members)}, concurrency ${concurrency} and ${snapshot ? `a backup of round ${snapshot.round}` : 'no backup'}`;
     this.#shared.distrust(
       peer,
-      `the peer founds the cluster with ${textOf(founding)}, and this node with ${textOf(this.#stated)}: give all founders the same members, concurrency and snapshot`,
+      `the peer creates the cluster with ${textOf(founding)}, and this node with ${textOf(this.#stated)}: give all founders the same members, concurrency and snapshot`,
     );
   }
 

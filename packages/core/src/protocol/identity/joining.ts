@@ -126,7 +126,7 @@ export class Joining {
     if (now < due) return effects.wakeAt(due);
     this.#silentSince = undefined;
     const obstacle = settings.clusterId === undefined ? 'storage of this node' : 'clusterId option';
-    const reason = `this node is waiting for the cluster ${cluster}: start it, or remove the ${obstacle} to found a new one`;
+    const reason = `this node is waiting for the cluster ${cluster}: start it, or remove the ${obstacle} to create a new one`;
     effects.emit({ type: 'difference', reason });
   }
 

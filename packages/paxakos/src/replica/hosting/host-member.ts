@@ -84,7 +84,7 @@ const needsBus = 'the cluster has other members; pass id, members and transport,
 async function refuseEmptied(directory: string): Promise<void> {
   if (await hasLog(directory)) return;
   const remedy =
-    'stop all processes, and run paxakos restore FILE --data DIRECTORY. Without that, a restart founds an empty cluster';
+    'stop all processes, and run paxakos restore FILE --data DIRECTORY. Without that, a restart creates an empty cluster';
   throw new StorageError('PAXAKOS_STORAGE_POISONED', `the log in ${directory} was deleted: ${remedy}`);
 }
 

@@ -121,7 +121,7 @@ async function watchLoad(
 function threadEnded(cause: Error): PaxakosError {
   const isFull = codeOf(cause) === 'ERR_WORKER_OUT_OF_MEMORY';
   const remedy = isFull ? 'raise --max-old-space-size, and restart this process' : 'restart this process';
-  const message = `the member's thread has ended (${reasonOf(cause)}): ${remedy}`;
+  const message = `the worker thread that runs paxakos has exited (${reasonOf(cause)}): ${remedy}`;
   return new PaxakosError('PAXAKOS_THREAD_ENDED', message, { cause });
 }
 
@@ -168,7 +168,7 @@ function notLoaded(error: unknown, hasModule = false): string {
     return `the thread cannot load the member module (${reasonOf(error)}). Move that call into the program`;
   if (hasModule)
     return `the thread cannot load the member module (${reasonOf(error)}). It has no loader but tsx, so compile the module, and keep its file`;
-  return `${problem}. Keep paxakos out of the bundle, or install it beside the bundle`;
+  return `${problem}. Keep paxakos out of the bundle, or install it next to the bundle`;
 }
 
 const reasonOf = (error: unknown): string =>
