@@ -5,6 +5,7 @@ import { readTogether, SharedReads } from '../../shared/shared-reads.ts';
 import type { KeyAddress } from '../../state/key-selection.ts';
 import { batchVersion, type MapItem } from '../../state/map-entry.ts';
 import { decodeResults, encodeKeys, type KeyResult, readKeysMax } from './key-query.ts';
+import { OldMemberKeys } from './old-member-keys.ts';
 
 /** The maximum length of the keys in one request. Even as JSON with escapes, they fit into a query. */
 const textMax = 128 * 1024;
@@ -18,6 +19,11 @@ class GetCall extends SharedCall<MapItem | undefined> implements KeyAddress {
     this.map = map;
     this.key = key;
   }
+}
+
+function checked(results: readonly KeyResult[]): readonly KeyResult[] {
+  checkRequest(results, results.length > 0);
+  return results;
 }
 
 /** Reads single keys for a client. The calls of one turn share a request, and so a linearizable read. */
@@ -67,15 +73,9 @@ export class KeyFetcher {
     signal: AbortSignal | undefined,
   ): Promise<readonly KeyResult[]> {
     const options = { mode: this.#mode, signal, isBinary };
-    const request = isBinary ? encodeKeys(keys) : keys.map(({ map, key }) => [map, key]);
-    const { value } = await this.#link.query<readonly (MapItem | null)[]>(
-      isBinary ? 'maps/get' : 'maps/keys',
-      request,
-      options,
-    );
-    const results = (isBinary ? decodeResults(value) : value.map((item) => item ?? ('absent' as const))) ?? [];
-    checkRequest(value, results.length > 0);
-    return results;
+    if (!isBinary) return checked(await new OldMemberKeys(this.#link, options).demand(keys));
+    const { value } = await this.#link.query('maps/get', encodeKeys(keys), options);
+    return checked(decodeResults(value) ?? []);
   }
 
   #settle(call: GetCall, result: KeyResult): void {

@@ -1,23 +1,12 @@
 // Reads many keys from a member, page by page. Each result is the content at the version of its last page.
 
 import { MapCompactedError } from '@paxakos/errors';
-import type { ClusterLink, QueryOptions } from '@paxakos/link';
-import { lacksService } from '@paxakos/link';
+import { lacksService, type QueryOptions } from '@paxakos/link';
 import type { KeyRange } from '../../state/key-selection.ts';
 import { beyond, isInSpan, selectRange, spanOf } from '../../state/key-span.ts';
 import type { MapItem } from '../../state/map-entry.ts';
-import { type ItemPage, type RangePage, rangeServices, type SelectionRequest, sliceServices } from './map-pages.ts';
-
-/** The maximum number of pages that one call reads. The largest maps fill about 3,000 pages, unless they change meanwhile. */
-const pagesMax = 8_192;
-
-type Link = Pick<ClusterLink, 'query'>;
-type Selection = Omit<SelectionRequest, 'after'>;
-
-interface Content {
-  readonly version: number;
-  readonly items: MapItem[];
-}
+import { type RangePage, rangeServices, sliceServices } from './map-pages.ts';
+import { byVersion, type Content, type Link, pagesMax, type Selection } from './old-member-pages.ts';
 
 /** Resolves to the items of a range, in its order. An older member reads all keys with its prefix. */
 export async function readRange(link: Link, range: KeyRange, options: QueryOptions, isWatch = false): Promise<Content> {
@@ -66,23 +55,4 @@ async function byKey(link: Link, service: string, range: KeyRange, options: Quer
     position = { ...(last === undefined ? position : beyond(position, last.key)), since: page.version };
   }
   throw new MapCompactedError(range.map, position.since);
-}
-
-async function byVersion(link: Link, selection: Selection, options: QueryOptions): Promise<Content> {
-  const items = new Map<string, MapItem>();
-  let position = { after: 0, since: 0 };
-  for (let pages = 0; pages < pagesMax; pages += 1) {
-    const { value: page } = await link.query<ItemPage>('maps/page', { ...selection, ...position }, options);
-    if (page.outdated === null) {
-      items.clear();
-      position = { after: 0, since: 0 };
-      continue;
-    }
-    // A key that was set again has moved to the end of its map, so it appears on this page or on a later one.
-    for (const key of page.outdated) items.delete(key);
-    for (const item of page.items) items.set(item.key, item);
-    if (page.isLast) return { version: page.version, items: [...items.values()] };
-    position = { after: page.items.at(-1)?.version ?? 0, since: page.version };
-  }
-  throw new MapCompactedError(selection.map, position.since);
 }
