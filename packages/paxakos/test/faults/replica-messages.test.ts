@@ -7,7 +7,7 @@ import type { Worker } from 'node:worker_threads';
 import { freePort } from '@paxakos/servers';
 import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
-import { type ReplicaOptions, startNode, startReplica } from '../../src/index.ts';
+import { flagsFromEnvironment, type ReplicaOptions, startNode, startReplica } from '../../src/index.ts';
 
 async function start(t: ExecutionContext, options: ReplicaOptions) {
   const replica = await startReplica({ logger: false, ...options, maps: { m: true } });
@@ -85,4 +85,29 @@ test('startReplica: a script finds its member again if the short way to a long p
   cpSync(`${storage}.old`, storage, { recursive: true, filter: (path) => !path.endsWith('.sock') });
   await start(t, { storage });
   t.is((await script.maps.m.get('k'))?.value, 1);
+});
+
+test('startReplica: refuses a misspelt flag, and names the known ones', async (t) => {
+  const flags = flagsFromEnvironment({ PAXAKOS_FLAG_VERFIY: 'off' });
+  await t.throwsAsync(start(t, { storage: dataFolder(t), flags }), { code: 'PAXAKOS_INVALID', message: /verify/ });
+});
+
+test('startReplica: a removed member that restarts logs its removal, and does not blame the network', async (t) => {
+  const folder = dataFolder(t);
+  const cluster = { members: ['a', 'b'], transport: `tcp+unix://${folder}` };
+  const own = { ...cluster, id: 'a', storage: join(folder, 'a') };
+  const options = { ...cluster, id: 'b', storage: join(folder, 'b'), locks: true, maps: { m: true } } as const;
+  const [first, other] = await Promise.all([start(t, own), startNode({ ...options, logger: false })]);
+  t.teardown(() => other.stop());
+  await other.members.remove('a');
+  await until('the removal', async () => /not a member/.test((await first.health()).problems.join()));
+  await first.stop();
+  const lines: string[] = [];
+  const note = (_: object, line: string): void => void lines.push(line);
+  const abort = new AbortController();
+  const starting = start(t, { ...own, logger: { warn: note, error: note }, signal: abort.signal }).catch(() => {});
+  await until('the warning', () => /was removed/.test(lines.join()));
+  abort.abort();
+  await starting;
+  t.notRegex(lines.join(), /Start the missing members/);
 });
