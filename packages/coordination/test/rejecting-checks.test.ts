@@ -58,12 +58,35 @@ test('H118: a lazy part may name a schema that does not exist yet, and a part th
   await nextTurn();
 });
 
+test('H118: the copies that a lazy part makes for each value do not pile up wrappers', (t) => {
+  const name = z3.string().refine(Boolean);
+  const schema = z3.lazy(() => z3.object({ name: name.describe('a name') }));
+  for (let count = 0; count < 20_000; count += 1) void validateWith(schema, { name: 'ada' });
+  t.is(name.parse('ada'), 'ada');
+});
+
+test('a valid value passes an asynchronous part of Zod Mini, and a compiled check that returns a promise', async (t) => {
+  const inner = mini.pipe(
+    mini.string(),
+    mini.transform(async (text) => text),
+  );
+  for (const schema of [z.object({ a: inner }), z.compile(z.object({ a: z.string().refine(() => slow()) }))])
+    t.deepEqual(await validateWith(schema, { a: 'x' }), { value: { a: 'x' } });
+});
+
 const miniField = mini.string().check(mini.refine(slow));
 const miniChecks = mini.object({ a: miniField }).check(mini.refine(down), mini.refine(down));
 const libraries = {
   'Zod 3': shapesOf(z3),
-  'Zod 4': shapesOf(z),
-  'Zod Mini': { 'two checks after a slow field': [miniChecks, { a: 'x' }] },
+  'Zod 4': {
+    ...shapesOf(z),
+    'a compiled schema': [z.compile(z.object({ a: z.string().refine(() => down()) })), { a: 'x' }],
+    'a check before a condition that throws': [z.string().refine(down).refine(slow, { when: fails }), 'x'],
+  },
+  'Zod Mini': {
+    'two checks after a slow field': [miniChecks, { a: 'x' }],
+    'a compiled schema': [mini.compile(mini.object({ a: mini.string().check(mini.refine(() => down())) })), { a: 'x' }],
+  },
 };
 
 for (const [library, shapes] of Object.entries(libraries))

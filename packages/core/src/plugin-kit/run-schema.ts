@@ -62,17 +62,26 @@ export function runSchema(
   watchZodPromises(zod);
   const parseAsync = (): Promise<Validation> => zod.safeParseAsync(value).then(resultOf);
   if (isAsync) return parseAsync();
-  const run = zodRunOf(zod);
   const promises = zodPromiseCount();
-  if (run === undefined)
-    try {
-      return resultOf(zod.safeParse(value));
-    } catch (error) {
-      if (zodPromiseCount() === promises) throw error;
-      // A second run would call the services behind the checks again.
-      return isProbe && zod._zod === undefined ? Promise.resolve({ issues: [] }) : parseAsync();
-    }
-  const payload = run({ value, issues: [] }, {});
+  try {
+    return attempt(zod, value, parseAsync);
+  } catch (error) {
+    if (zodPromiseCount() === promises && Object(error).constructor?.name !== '$ZodAsyncError') throw error;
+    // A second run would call the services behind the checks again.
+    return isProbe && zod._zod === undefined ? Promise.resolve({ issues: [] }) : parseAsync();
+  }
+}
+
+/** Is synchronous if the schema is. Throws if Zod meets a promise that it cannot await. */
+function attempt(
+  zod: ZodSchema,
+  value: unknown,
+  parseAsync: () => Promise<Validation>,
+): Validation | Promise<Validation> {
+  const run = zod._zod?.run;
+  if (run === undefined) return resultOf(zod.safeParse(value));
+  const mode = zodRunOf(zod) === undefined && { async: false };
+  const payload = run({ value, issues: [] }, { ...mode, isUncompiled: true });
   // Only the public calls give the issues their messages.
   if (!('then' in payload))
     return payload.issues.length > 0 ? resultOf(zod.safeParse(value)) : { value: payload.value };

@@ -8,9 +8,14 @@ const depthMax = 500;
 // biome-ignore lint/suspicious/noExplicitAny: the internals of two versions of Zod
 type Part = Record<string, any>;
 
+type Step = ((payload: object, context?: { async?: boolean; isUncompiled?: boolean }) => unknown) & {
+  __originalRun?: Step;
+};
+
 const ignore = (): void => {};
 const examined = new WeakSet<object>();
-const wrapped = new WeakSet<object>();
+const wrappers = new WeakSet<object>();
+const deferred = new WeakMap<object, unknown>();
 const withPromise = new WeakSet<object>();
 let count = 0;
 
@@ -43,15 +48,23 @@ export function zodPartsOf(schema: object, entersLazy: boolean): { parts: Part[]
   return { parts: [...depths.keys()], isWhole: true };
 }
 
-function wrap(owner: Part | undefined, name: string, onResult: (result: unknown) => void): void {
+/** The copies of a schema share its functions, so a wrapper may be there already. */
+function replace(owner: Part | undefined, name: string, wrapperOf: (original: Step) => Step): void {
   const original = owner?.[name];
-  if (typeof original !== 'function') return;
-  Reflect.set(owner as Part, name, function (this: unknown, first: unknown, second: unknown): unknown {
-    const result = original.call(this, first, second);
-    onResult(result);
-    return result;
-  });
+  if (typeof original !== 'function' || wrappers.has(original)) return;
+  const wrapper = wrapperOf(original);
+  wrappers.add(wrapper);
+  Reflect.set(owner as Part, name, wrapper);
 }
+
+const reporting =
+  (onResult: (result: unknown) => void) =>
+  (original: Step): Step =>
+    function (this: unknown, first, second) {
+      const result = original.call(this, first, second);
+      onResult(result);
+      return result;
+    };
 
 function handle(result: unknown): void {
   if (!(result instanceof Promise)) return;
@@ -63,14 +76,15 @@ function handle(result: unknown): void {
  * Zod 4 derives promises of its own, and drops them if the next field or check throws. So that error becomes a rejection too. All parts of a
  * run get the same context, and all checks of a part the same payload.
  */
-function wrapStep(internals: Part, name: 'run' | 'check'): void {
-  const original = internals[name];
-  if (typeof original !== 'function') return;
-  Reflect.set(internals, name, (payload: object, context?: { async?: boolean }): unknown => {
+function rejecting(original: Step): Step {
+  return function (this: unknown, payload, context) {
     const shared = context ?? payload;
+    // The code of `z.compile` calls the application's functions directly, and drops their promises.
+    const step = (context?.isUncompiled && original.__originalRun) || original;
     let result: unknown;
     try {
-      result = original.call(internals, payload, context);
+      if (deferred.has(payload)) throw deferred.get(payload);
+      result = step.call(this, payload, context);
     } catch (error) {
       if (context?.async === false || !withPromise.has(shared)) throw error;
       result = Promise.reject(error as Error);
@@ -78,7 +92,19 @@ function wrapStep(internals: Part, name: 'run' | 'check'): void {
     if (result instanceof Promise) withPromise.add(shared);
     handle(result);
     return result;
-  });
+  };
+}
+
+/** Likewise, the error of a condition `when` becomes that of its check. */
+function deferring(original: Step): Step {
+  return (payload) => {
+    try {
+      return original(payload);
+    } catch (error) {
+      if (!withPromise.has(payload)) throw error;
+      return deferred.set(payload, error);
+    }
+  };
 }
 
 function hasOwnCode({ _def, _zod }: Part): boolean {
@@ -88,13 +114,17 @@ function hasOwnCode({ _def, _zod }: Part): boolean {
 
 function watchPart(part: Part): void {
   const { _def: old, _zod: internals } = part;
-  if ((internals ?? old) === undefined || wrapped.has(part)) return;
-  wrapped.add(part);
   const def = internals?.def ?? old;
-  if (internals === undefined) wrap(part, '_parse', handle);
-  else for (const name of ['run', 'check'] as const) wrapStep(internals, name);
-  for (const name of ['refinement', 'transform']) wrap(def?.effect ?? def, name, handle);
-  wrap(def, 'getter', (inner) => watchZodPromises(inner as object));
+  if (def === undefined) return;
+  if (internals === undefined) replace(part, '_parse', reporting(handle));
+  for (const name of ['run', 'check']) replace(internals, name, rejecting);
+  for (const name of ['refinement', 'transform']) replace(def.effect ?? def, name, reporting(handle));
+  if (def.check === 'custom') replace(def, 'when', deferring);
+  replace(
+    def,
+    'getter',
+    reporting((inner) => watchZodPromises(inner as object)),
+  );
 }
 
 /** Marks each promise that a part of this schema returns as handled. The results and errors of the schema stay as they are. */

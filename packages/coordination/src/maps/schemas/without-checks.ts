@@ -7,6 +7,15 @@ type Definition = { readonly type?: string; readonly discriminator?: string; rea
 
 /** Returns a schema with the same defaults and no refinements, if there is one. It is asynchronous if a transform is, and with Zod 4.0. */
 export function withoutChecks(schema: ValueSchema): ValueSchema | undefined {
+  try {
+    return uncheckedZod(schema);
+  } catch {
+    // A `lazy` may name a schema that does not exist yet.
+    return undefined;
+  }
+}
+
+function uncheckedZod(schema: ValueSchema): ValueSchema | undefined {
   const zod = zodOf(schema);
   if (zod !== undefined && zod._zod === undefined) return unrefined(schema) as ValueSchema;
   const run = zodRunOf(zod);

@@ -74,7 +74,7 @@ export class LocalRoute implements Route {
 
   readonly #flush = (): void => {
     // The appends of a run end slice by slice. If their callers' next ones left so, the runs would get ever shorter, each with its own sync.
-    if (this.#slices < slicesMax && this.parts.isApplying()) {
+    if (this.#batch.length > 0 && this.#slices < slicesMax && this.parts.isApplying()) {
       this.#slices += 1;
       this.#cancelFlush = this.parts.clock.after(0, this.#flush);
       return;
