@@ -212,12 +212,18 @@ export interface MapSummaries extends Page {
   readonly maps: readonly MapSummary[];
 }
 
+/** A key with its value as it is stored. */
+export interface ShownKey extends KeyValue<unknown> {
+  /** The whole milliseconds until the key expires, at least 1. Absent if the key is permanent. */
+  readonly expiresInMs?: number;
+}
+
 export interface MapGetAnswer extends Freshness {
-  readonly item: KeyValue<unknown> | null;
+  readonly item: ShownKey | null;
 }
 
 export interface MapListAnswer extends Page {
-  readonly items: readonly KeyValue<unknown>[];
+  readonly items: readonly ShownKey[];
 }
 
 /** The limits of all maps of the application together, and how much of them is in use. */
@@ -235,6 +241,8 @@ export interface MapLimitsAnswer {
 
 export interface MapSetAnswer {
   readonly version: number;
+  /** Exists if the request has made a key permanent: the milliseconds that the key had left just before. */
+  readonly formerExpiresInMs?: number;
 }
 
 /** A warning or an error of the answering node. The message ends with the remedy. */

@@ -1,6 +1,14 @@
-import { type ClusterMap, deferredMap, type KeyValue, type MapLimitCalls } from '@paxakos/coordination';
+import { type ClusterMap, deferredMap, type MapLimitCalls, operatedMap, type StoredKey } from '@paxakos/coordination';
 import { InvalidError } from '@paxakos/core/contracts';
-import type { MapGetAnswer, MapLimitsAnswer, MapListAnswer, MapSetAnswer, MapsAnswer, WatchLine } from '../answers.ts';
+import type {
+  MapGetAnswer,
+  MapLimitsAnswer,
+  MapListAnswer,
+  MapSetAnswer,
+  MapsAnswer,
+  ShownKey,
+  WatchLine,
+} from '../answers.ts';
 import type { Call, Route } from '../http/route.ts';
 import { inTurn } from '../http/turns.ts';
 import { boundedPage } from './bounded-page.ts';
@@ -21,17 +29,23 @@ export async function readOptions({
   return { consistency: 'linearizable', signal };
 }
 
-const decoded = (item: KeyValue<() => unknown>): KeyValue<unknown> => ({ ...item, value: item.value() });
+const decoded = (item: StoredKey): ShownKey => ({ ...item, value: item.value() });
 
 async function get(call: Call): Promise<MapGetAnswer> {
-  const item = await deferredMap(mapIn(call)).get(call.fields.text('key'), await readOptions(call));
+  const item = await operatedMap(mapIn(call)).get(call.fields.text('key'), await readOptions(call));
   return { item: item ? await inTurn(call.signal, () => decoded(item)) : null, isStale: call.fields.flag('stale') };
 }
 
 async function list(call: Call): Promise<MapListAnswer> {
   const { prefix, after, limit } = rangeIn(call);
-  const range = { prefix, ...(call.fields.any('after') !== undefined && { after }), limit: limit + 1 };
-  const items = await deferredMap(mapIn(call)).entries({ ...range, ...(await readOptions(call)) });
+  const range = {
+    prefix,
+    after,
+    ...call.fields.some('before'),
+    reverse: call.fields.flag('reverse'),
+    limit: limit + 1,
+  };
+  const items = await operatedMap(mapIn(call)).entries(range, await readOptions(call));
   const page = await inTurn(call.signal, () => boundedPage(items, limit, decoded));
   return { ...page, isStale: call.fields.flag('stale') };
 }
@@ -52,7 +66,10 @@ async function set(call: Call): Promise<MapSetAnswer> {
   const { fields, node, signal } = call;
   const [map, key] = [mapIn(call), fields.text('key')];
   await node.demandMajority(signal);
-  return map.set(key, fields.any('value'), { ...fields.some('if', 'ttlMs', 'keepTtl'), signal });
+  const isPermanent = fields.any('ttlMs') === undefined && fields.any('keepTtl') !== true;
+  const former = isPermanent ? await map.getExpiry(key, { signal }) : undefined;
+  const { version } = await map.set(key, fields.any('value'), { ...fields.some('if', 'ttlMs', 'keepTtl'), signal });
+  return { version, ...(former?.expiresInMs !== undefined && { formerExpiresInMs: former.expiresInMs }) };
 }
 
 async function remove(call: Call): Promise<object> {
@@ -88,7 +105,13 @@ async function setLimits(call: Call): Promise<MapLimitsAnswer> {
 export const mapRoutes: readonly Route[] = [
   { method: 'GET', path: '/api/maps', access: 'local', answer: (call): MapsAnswer => ({ maps: namesOf(call) }) },
   { method: 'GET', path: '/api/map/get', access: 'token', fields: ['map', 'key', 'stale'], answer: get },
-  { method: 'GET', path: '/api/map/list', access: 'token', fields: ['map', ...rangeFields, 'stale'], answer: list },
+  {
+    method: 'GET',
+    path: '/api/map/list',
+    access: 'token',
+    fields: ['map', ...rangeFields, 'before', 'reverse', 'stale'],
+    answer: list,
+  },
   {
     method: 'GET',
     path: '/api/map/watch',

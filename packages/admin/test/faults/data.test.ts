@@ -34,6 +34,23 @@ test('maps: set, get, list, delete and watch, with conditions and pages', async 
   t.like(await watch.next(), { type: 'error', code: 'PAXAKOS_STOPPED' });
 });
 
+test('maps: get and list give the remaining time, and set says if it has removed a deadline', async (t) => {
+  const node = await startAlone(t);
+  const [map, key, hourMs] = ['config', 'b', 3_600_000];
+  await Promise.all([node.maps.config.set('a', 1), node.maps.config.set('c', 3)]);
+  const { version } = (await ask(node, '/api/map/set', { map, key, value: 1, ttlMs: hourMs })).json;
+  const kept = await ask(node, '/api/map/set', { map, key, value: 2, if: version, keepTtl: true });
+  t.deepEqual(kept.json, { version: version + 1 });
+  t.is((await ask(node, '/api/map/delete', { map, key, if: version })).status, 409);
+  const { item } = (await ask(node, '/api/map/get?map=config&key=b')).json;
+  const { items } = (await ask(node, '/api/map/list?map=config&reverse=true&before=c')).json;
+  t.like(items, [{ key, value: 2 }]);
+  t.deepEqual(items.slice(1), [{ key: 'a', value: 1, version: 1 }]);
+  const { formerExpiresInMs } = (await ask(node, '/api/map/set', { map, key, value: 3 })).json;
+  for (const ms of [item.expiresInMs, items[0].expiresInMs, formerExpiresInMs]) t.true(ms > hourMs / 2 && ms <= hourMs);
+  t.deepEqual((await ask(node, '/api/map/set', { map, key, value: 4 })).json, { version: version + 3 });
+});
+
 test('requests: a mistake gets its status, a message that names it, and a remedy', async (t) => {
   const node = await startAlone(t);
   const mistakes: [string, unknown, number, RegExp][] = [

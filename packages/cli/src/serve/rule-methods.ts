@@ -5,7 +5,7 @@ import { spelled, wordLike } from './rule-spelling.ts';
 /** The operations for which `authorize` is asked, by API and method. */
 const operationsOf: Readonly<Record<string, Readonly<Record<string, readonly Operation[]>>>> = {
   maps: {
-    'get getMany getOldest entries read getLimits': ['read'],
+    'get getMany getExpiry getOldest entries read getLimits': ['read'],
     'watch watchEntries': ['watch'],
     'set increment setLimits setDefaultLimits': ['set'],
     delete: ['delete'],

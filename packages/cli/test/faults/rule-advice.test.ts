@@ -37,6 +37,7 @@ const calls: Record<string, Call> = {
   'maps.config.setLimits': ({ maps }) => maps.config.setLimits({ keysMax: 100 }),
   // A change of `evicts` is stored even if the map has its limits already.
   'maps.config.setDefaultLimits': ({ maps }) => maps.config.setDefaultLimits({ keysMax: 100, evicts: true }),
+  'maps.config.getExpiry': ({ maps }) => maps.config.getExpiry('k'),
   'maps.config.getOldest': ({ maps }) => maps.config.getOldest(1),
   'maps.config.set': ({ maps }) => maps.config.set('k', 1),
   'maps.config.increment': ({ maps }) => maps.config.increment('k'),

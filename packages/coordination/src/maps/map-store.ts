@@ -23,6 +23,12 @@ export interface RangeContent {
   readonly items: readonly MapItem[];
 }
 
+/** The version of a key, and its remaining time if it expires. */
+export interface ItemExpiry {
+  readonly version: number;
+  readonly expiresInMs?: number;
+}
+
 export interface StoreReadOptions {
   readonly consistency: Consistency;
   readonly signal?: AbortSignal;
@@ -60,6 +66,12 @@ export interface MapStore {
   /** Aborted when the calls of a client end, which is after the graces of its jobs. */
   readonly closed?: AbortSignal;
   get(address: KeyAddress, options: StoreReadOptions): Promise<MapItem | undefined>;
+  expiryOf(address: KeyAddress, options: StoreReadOptions): Promise<ItemExpiry | undefined>;
+  /** Resolves to the items that `look` selects, with their remaining times. Only a member has this call. */
+  timed?(
+    look: (items: ItemSource) => Iterable<MapItem>,
+    options: StoreReadOptions,
+  ): Promise<readonly (MapItem & ItemExpiry)[]>;
   /** Settles as the last call of `fn` does, whose reads were true at one moment. A client calls `fn` several times. */
   lookUp<Result>(fn: (items: ItemSource) => Result, options: StoreReadOptions, hints?: LookUpHints): Promise<Result>;
   /** Resolves to all items of a map, in the order of their versions. */

@@ -23,7 +23,6 @@ import { ReplicatedMap } from './calls/replicated-map.ts';
 import { RunCalls } from './calls/run-calls.ts';
 import type { InputOf, InputSchema, ValueSchema } from './calls/value-schema.ts';
 import type { ClusterMap, VersionedMap } from './calls/versioned-map.ts';
-import { KeyExpirer } from './expiry/key-expirer.ts';
 import type { MapStore } from './map-store.ts';
 import { LibraryWriter } from './member/library-writer.ts';
 import { LocalMapStore } from './member/local-map-store.ts';
@@ -103,7 +102,6 @@ export function maps<Values extends object, Inputs = object>(
         if (isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
       });
       const store = new LocalMapStore(host);
-      new KeyExpirer(host, store);
       watchRoom(host, store);
       if (host.uses.clients !== undefined) serveMaps(host.uses.clients, store);
       guardMaps(host, store);
@@ -206,6 +204,7 @@ const refuse = disabledCall('maps');
 const inertMap: ClusterMap<never> = {
   get: refuse,
   getMany: refuse,
+  getExpiry: refuse,
   getLimits: refuse,
   setLimits: refuse,
   setDefaultLimits: refuse,

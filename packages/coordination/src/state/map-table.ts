@@ -12,7 +12,7 @@ import { type FrozenKinds, JobKinds } from './job-kinds.ts';
 import { isJobKind } from './job-plans.ts';
 import { type FrozenRun, JobRuns } from './job-runs.ts';
 import { KeyLifetimes } from './key-lifetimes.ts';
-import type { KeyRecord } from './key-record.ts';
+import type { KeyRecord, Lifetime } from './key-record.ts';
 import { isSelected, type KeyAddress, type KeyRange, type KeySelection } from './key-selection.ts';
 import { spanOf } from './key-span.ts';
 import { batchVersionOf, changesOf, decodeBatch, encodeOutcomes } from './map-batch.ts';
@@ -213,6 +213,10 @@ export class MapTable {
 
   get(map: string, key: string): MapItem | undefined {
     return this.#maps.get(map)?.get(key);
+  }
+
+  lifetimeOf(address: KeyAddress): Lifetime | undefined {
+    return this.#recordOf(address)?.lifetime;
   }
 
   /** Returns the selected items in the order of their versions. */

@@ -6,7 +6,7 @@ import { isCountable } from '../../state/counter-bytes.ts';
 import type { MapItem, MapOperation, Transaction } from '../../state/map-entry.ts';
 import { isLibraryMap, type MapLimits, type RoomUsage } from '../../state/map-room.ts';
 import type { MapParts } from '../map-parts.ts';
-import type { ItemSource, StoreReadOptions } from '../map-store.ts';
+import type { ItemSource, MapStore, StoreReadOptions } from '../map-store.ts';
 import { readKeysMax } from '../remote/key-query.ts';
 import { MapWatch } from '../watches/map-watch.ts';
 import { watchRange } from '../watches/range-watch.ts';
@@ -14,6 +14,7 @@ import { deletePrefix } from './delete-prefix.ts';
 import { increment } from './increment.ts';
 import type { MapFormat } from './map-format.ts';
 import { limitCalls, type MapLimitsOptions, setDefaultLimits } from './map-limits.ts';
+import { MapOperator, type OperatedMap } from './operated-map.ts';
 import { checkedKeys, checkedRange, checkedText, rangeNames } from './range-options.ts';
 import type {
   ClusterMap,
@@ -21,6 +22,7 @@ import type {
   DeleteOptions,
   IncrementOptions,
   KeyChange,
+  KeyExpiry,
   KeyValue,
   MapReadOptions,
   RangeOptions,
@@ -38,6 +40,13 @@ export function deferredMap(map: ClusterMap): Pick<ClusterMap<() => unknown>, 'g
   return (map as Partial<ReplicatedMap<unknown>>).deferred?.() ?? (map as ClusterMap<() => unknown>);
 }
 
+/** Returns the calls with which the tools of an operator use a map of a member. Applications do not need this function. */
+export function operatedMap(map: ClusterMap): OperatedMap {
+  const operated = (map as Partial<ReplicatedMap<unknown>>).operated?.();
+  if (operated !== undefined) return operated;
+  throw new InvalidError('maps', undefined, 'use a member of this release whose flag maps is on', 'cannot be operated');
+}
+
 /** One of the maps in the state of the cluster. */
 export class ReplicatedMap<Value> implements ClusterMap<Value> {
   readonly #format: MapFormat<Value>;
@@ -52,6 +61,19 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
 
   deferred(): ReplicatedMap<() => Value> {
     return new ReplicatedMap(this.#format.deferred(), this.#parts);
+  }
+
+  operated(): OperatedMap | undefined {
+    const { store } = this.#parts;
+    return store.timed && new MapOperator(this.#format, store as Required<MapStore>);
+  }
+
+  async getExpiry(key: string, options?: MapReadOptions): Promise<KeyExpiry | undefined> {
+    this.#note('getExpiry');
+    this.#format.checkKey(key);
+    const address = { map: this.#format.name, key };
+    const expiry = await this.#parts.store.expiryOf(address, readOptionsOf('getExpiry', options));
+    return expiry && { key, ...expiry };
   }
 
   async get(key: string, options?: MapReadOptions): Promise<KeyValue<Value> | undefined> {

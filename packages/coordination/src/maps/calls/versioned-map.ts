@@ -10,6 +10,14 @@ export interface KeyValue<Value> {
   readonly version: number;
 }
 
+/** The result of `getExpiry`. */
+export interface KeyExpiry {
+  readonly key: string;
+  readonly version: number;
+  /** The whole milliseconds until the key expires, at least 1. Absent if the key is permanent. */
+  readonly expiresInMs?: number;
+}
+
 /** A change to a key. */
 export interface KeyChange<Value> {
   readonly key: string;
@@ -259,11 +267,26 @@ export interface MapRoomCalls<Value = unknown> {
   getOldest(count: number, options?: MapReadOptions): Promise<readonly KeyValue<Value>[]>;
 }
 
+/** The calls of a map for the deadlines of its keys. A fake may leave them out. */
+export interface MapExpiryCalls {
+  /**
+   * Resolves to the version and the remaining time to live (TTL) of a key, or to `undefined` if the map does not contain the key.
+   *
+   * @throws `AppendError` (`PAXAKOS_UPGRADE`) if the member of a client is too old for this call.
+   * @example
+   * ```ts
+   * await replica.maps.sessions.getExpiry('ada'); // { key: 'ada', version: 7, expiresInMs: 59_200 }
+   * ```
+   */
+  getExpiry(key: string, options?: MapReadOptions): Promise<KeyExpiry | undefined>;
+}
+
 /** A map of a node or a client. It adds counters and ranges to `VersionedMap`, so that a stand-in for that interface needs neither. */
 export interface ClusterMap<Value = unknown, Input = Value>
   extends VersionedMap<Value, Input>,
     Omissible<MapListCalls<Value>>,
-    Omissible<MapRoomCalls<Value>> {
+    Omissible<MapRoomCalls<Value>>,
+    Omissible<MapExpiryCalls> {
   /**
    * Resolves to keys with their values, as they were at one moment. If the options name a bound, `reverse` or `limit`, the keys are
    * sorted. Otherwise, the most recently changed key comes last.

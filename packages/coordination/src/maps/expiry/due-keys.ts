@@ -1,6 +1,7 @@
 import { DueQueue } from '@paxakos/core/plugin-kit';
 import type { PageNews } from '../../state/key-lifetimes.ts';
 import type { KeyPage } from '../../state/key-page.ts';
+import type { Lifetime } from '../../state/key-record.ts';
 import type { MapCondition } from '../../state/map-entry.ts';
 import type { MapTable } from '../../state/map-table.ts';
 import { VersionTimes } from './version-times.ts';
@@ -56,13 +57,16 @@ export class DueKeys {
       this.#table?.lifetimes.news.set(page, 'all');
       for (let place = 0; place < page.count && keys.length < countMax; place += 1) {
         const { lifetime } = page.recordAt(place);
-        if (lifetime === undefined) continue;
-        const { since, ttlMs, deadline = Number.POSITIVE_INFINITY } = lifetime;
-        if (deadline <= inLog || this.#seen.timeOf(since) + ttlMs <= here)
-          keys.push({ map: page.map, key: page.keyAt(place), version: since });
+        if (lifetime !== undefined && this.leftMs(lifetime, here, inLog) <= 0)
+          keys.push({ map: page.map, key: page.keyAt(place), version: lifetime.since });
       }
     }
     return keys.sort((one, other) => one.version - other.version);
+  }
+
+  /** Returns the time that a key has left by the earlier of its two deadlines. A key that is too new for both has all its time. */
+  leftMs({ since, ttlMs, deadline = Number.POSITIVE_INFINITY }: Lifetime, here: number, inLog: number): number {
+    return Math.min(ttlMs, deadline - inLog, this.#seen.timeOf(since) + ttlMs - here);
   }
 
   /** A key that is deleted or renewed leaves its page due too early. That costs one reading of the page, but none for each change. */

@@ -2,9 +2,10 @@ import type { AnyLogEntry, DecorationHost } from '@paxakos/core/contracts';
 import { never, randomId } from '@paxakos/core/plugin-kit';
 import { entryChangesMax } from '../../state/change-history.ts';
 import { currentState } from '../../state/coordinated.ts';
+import type { Lifetime } from '../../state/key-record.ts';
 import type { ExpireEntry, TickEntry } from '../../state/map-entry.ts';
 import type { MapTable } from '../../state/map-table.ts';
-import type { LocalMapStore } from '../member/local-map-store.ts';
+import type { RestoreGate } from '../../state/restore-gate.ts';
 import { DueKeys } from './due-keys.ts';
 import { MajorityClock } from './majority-clock.ts';
 
@@ -22,6 +23,11 @@ const tickShare = 1 / 16;
 const tickMsMin = 1_000;
 const tickMsMax = 60_000;
 
+interface ExpirerStore {
+  readonly isBatchAllowed: boolean;
+  readonly gate: RestoreGate;
+}
+
 /**
  * Deletes keys whose time to live has elapsed. A key whose time begins anew before its deletion is committed is kept.
  *
@@ -30,7 +36,7 @@ const tickMsMax = 60_000;
  */
 export class KeyExpirer {
   readonly #host: DecorationHost;
-  readonly #store: Pick<LocalMapStore, 'isBatchAllowed' | 'gate'>;
+  readonly #store: ExpirerStore;
   readonly #clock: MajorityClock;
   readonly #due = new DueKeys();
   /** The time in the log after the last tick, and the time at which this node first saw it. */
@@ -40,7 +46,7 @@ export class KeyExpirer {
   /** The time at which a node last deleted expired keys. */
   #deletedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(host: DecorationHost, store: Pick<LocalMapStore, 'isBatchAllowed' | 'gate'>) {
+  constructor(host: DecorationHost, store: ExpirerStore) {
     this.#host = host;
     this.#store = store;
     this.#clock = new MajorityClock(host, checkMs);
@@ -50,6 +56,13 @@ export class KeyExpirer {
       else if (entry?.type === 'map/tick') this.#observe();
     });
     host.poll(() => this.#check());
+  }
+
+  /** Returns the whole milliseconds until a key of this table expires. A key that awaits its deletion has 1, which is a valid `ttlMs`. */
+  expiresInMs({ lifetimes: { elapsedMs } }: MapTable, lifetime: Lifetime): number {
+    const now = this.#clock.now();
+    const inLog = elapsedMs + (elapsedMs === this.#tick.elapsedMs ? now - this.#tick.seenAt : 0);
+    return Math.max(1, Math.ceil(this.#due.leftMs(lifetime, now, inLog)));
   }
 
   /** Appends at most one entry. Returns the time until the next check. */

@@ -15,8 +15,10 @@ import { batchVersion, type MapItem, mapsVersion } from '../../state/map-entry.t
 import type { MapUsage } from '../../state/map-room.ts';
 import type { MapTable } from '../../state/map-table.ts';
 import { type RestoreGate, restoreGateOf } from '../../state/restore-gate.ts';
+import { KeyExpirer } from '../expiry/key-expirer.ts';
 import type {
   ChangeContent,
+  ItemExpiry,
   MapStore,
   RangeContent,
   StoreReadOptions,
@@ -48,6 +50,7 @@ export class LocalMapStore implements MapStore {
   readonly #host: DecorationHost;
   readonly #pauses: WorkPauses;
   readonly #tickets: TicketQueue;
+  readonly #expirer: KeyExpirer;
   #appliedFormat = 1;
 
   constructor(host: DecorationHost) {
@@ -60,10 +63,35 @@ export class LocalMapStore implements MapStore {
     this.#pauses = new WorkPauses(host.clock);
     this.#tickets = new TicketQueue(host.clock, () => untilReady(host, () => host.node.session()));
     whenAborted(host.signal, () => this.#pauses.end());
+    this.#expirer = new KeyExpirer(host, this);
   }
 
   get({ map, key }: KeyAddress, options: StoreReadOptions): Promise<MapItem | undefined> {
     return this.lookUp((table) => table.get(map, key), options);
+  }
+
+  expiryOf(address: KeyAddress, options: StoreReadOptions): Promise<ItemExpiry | undefined> {
+    return this.lookUp((table) => this.expiryIn(table, address), options);
+  }
+
+  expiryIn(table: MapTable, { map, key }: KeyAddress): ItemExpiry | undefined {
+    const item = table.get(map, key);
+    return item && { version: item.version, ...this.#timeLeft(table, item) };
+  }
+
+  timed(
+    look: (table: MapTable) => Iterable<MapItem>,
+    options: StoreReadOptions,
+  ): Promise<readonly (MapItem & ItemExpiry)[]> {
+    return this.lookUp(
+      (table) => Array.from(look(table), (item) => ({ ...item, ...this.#timeLeft(table, item) })),
+      options,
+    );
+  }
+
+  #timeLeft(table: MapTable, item: MapItem): Pick<ItemExpiry, 'expiresInMs'> | undefined {
+    const lifetime = item.ttlMs === undefined ? undefined : table.lifetimeOf(item);
+    return lifetime && { expiresInMs: this.#expirer.expiresInMs(table, lifetime) };
   }
 
   lookUp<Result>(fn: (table: MapTable) => Result, options: StoreReadOptions): Promise<Result> {

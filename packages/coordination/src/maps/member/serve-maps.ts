@@ -1,6 +1,8 @@
 import { type AnswerScreen, type ClientAccess, type ClientServices, checkRequest, type QueryWait } from '@paxakos/link';
 import { bytesOf } from '../../state/change-history.ts';
 import { combinedState } from '../../state/coordinated.ts';
+import { isAddress } from '../../state/is-transaction.ts';
+import type { KeyAddress } from '../../state/key-selection.ts';
 import { type MapItem, mapsVersion } from '../../state/map-entry.ts';
 import type { MapTable } from '../../state/map-table.ts';
 import { limitsKey } from '../calls/map-limits.ts';
@@ -71,7 +73,19 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
     () => [accessTo(limitsKey)],
     () => (table) => table.usage,
   );
+  serve(
+    'maps/expiry',
+    checkedAddress,
+    (address) => [accessTo(address)],
+    (address) => (table) => store.expiryIn(table, address) ?? null,
+  );
   serveKeys(clients, store.clock);
+}
+
+function checkedAddress(request: unknown): KeyAddress {
+  const { map, key } = (request ?? {}) as KeyAddress;
+  checkRequest(request, isAddress({ map, key }));
+  return { map, key };
 }
 
 function checkedSelection(request: unknown): SelectionRequest {

@@ -8,6 +8,7 @@ import type { MapItem } from '../../state/map-entry.ts';
 import type { MapUsage } from '../../state/map-room.ts';
 import type {
   ChangeContent,
+  ItemExpiry,
   ItemSource,
   LookUpHints,
   MapStore,
@@ -50,6 +51,17 @@ export class RemoteMapStore implements MapStore {
 
   get(address: KeyAddress, { consistency, signal }: StoreReadOptions): Promise<MapItem | undefined> {
     return this.#fetchers[modeOf(consistency)].get(address, signal);
+  }
+
+  async expiryOf(address: KeyAddress, { consistency, signal }: StoreReadOptions): Promise<ItemExpiry | undefined> {
+    const options = { mode: modeOf(consistency), signal };
+    try {
+      return (await this.#link.query<ItemExpiry | null>('maps/expiry', address, options)).value ?? undefined;
+    } catch (error) {
+      if (!lacksService(error)) throw error;
+      const text = 'a member is too old for getExpiry, or has no maps: upgrade paxakos on all members';
+      throw Object.assign(new AppendError('PAXAKOS_UPGRADE', 'none', text), { cause: error });
+    }
   }
 
   async lookUp<Result>(
