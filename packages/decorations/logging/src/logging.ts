@@ -3,7 +3,7 @@ import { checkNames } from '@paxakos/core/plugin-kit';
 import { logEvents } from './event-lines.ts';
 import { HealthWatch } from './health-watch.ts';
 import { type LoggerOption, loggerOf } from './logger.ts';
-import { ProblemLog } from './problem-log.ts';
+import { type LogLevel, ProblemLog } from './problem-log.ts';
 
 /** The options of `logging`. */
 export interface LoggingOptions {
@@ -35,12 +35,13 @@ export function logging(
       if (options.logger === false) {
         // The node prints what has no listener.
         for (const type of ['hookError', 'trouble'] as const) host.onEvent(type, () => {});
-        return {};
+        return { logAction: () => {} };
       }
       const log = new ProblemLog(logger, host.clock, host.node.id);
       logEvents(host, log, host.uses.catchUp !== undefined);
       new HealthWatch(host, log);
-      return {};
+      // `admin` logs the actions of operators through this function.
+      return { logAction: (level: LogLevel, message: string) => log.action(level, message) };
     },
   });
 }

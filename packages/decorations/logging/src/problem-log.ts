@@ -7,6 +7,8 @@ import { type Logger, type LoggerOption, loggerOf } from './logger.ts';
 const repeatMs = 60_000;
 /** The maximum number of lines of one level within `repeatMs`. Anyone on the bus can cause different ones by inventing ids. */
 const linesMax = 60;
+/** The same for the actions of operators, which have a count of their own, so that neither kind of line keeps out the other. */
+const actionsMax = 600;
 /** The maximum length of a line, in characters. */
 const lineLengthMax = 2_000;
 
@@ -24,7 +26,7 @@ export interface LogDetails {
 interface Period {
   readonly endsAt: number;
   /** The lines of the period, without their numbers. */
-  readonly logged: Set<string>;
+  readonly logged: Set<string | symbol>;
   /** The number of lines that were left out since the last one. */
   omitted: number;
 }
@@ -34,7 +36,7 @@ export class ProblemLog {
   readonly #logger: Logger;
   readonly #clock: Clock;
   readonly #node: string;
-  readonly #periods = new Map<LogLevel, Period>();
+  readonly #periods = new Map<string, Period>();
   /** The peers whose loss was logged as a warning. `undefined` stands for the bus. */
   readonly #lost = new Set<string | undefined>();
 
@@ -48,23 +50,33 @@ export class ProblemLog {
   /** Logs a message, unless it repeats a recent one. Returns true if it was logged. */
   limited(level: LogLevel, message: string, details: LogDetails): boolean {
     if (this.#logger[level] === undefined) return false;
-    const now = this.#clock.now();
-    const last = this.#periods.get(level);
-    const period =
-      last && now < last.endsAt
-        ? last
-        : { endsAt: now + repeatMs, logged: new Set<string>(), omitted: last?.omitted ?? 0 };
-    this.#periods.set(level, period);
     const key = `${details.peer} ${shapeOf(lineOf(message, details.err))}`;
-    if (period.logged.has(key) || period.logged.size >= linesMax) {
+    const suffix = this.#admit(level, linesMax, key);
+    if (suffix !== undefined) this.always(level, message + suffix, details);
+    return suffix !== undefined;
+  }
+
+  /** Logs what an operator has done, even if it repeats a recent line. */
+  action(level: LogLevel, message: string): void {
+    const suffix = this.#admit(`${level} action`, actionsMax, Symbol());
+    if (suffix !== undefined) this.always(level, message + suffix, { code: 'action' });
+  }
+
+  /** Returns `undefined` if a line must be left out, and otherwise the text to add to it. */
+  #admit(lane: string, max: number, key: string | symbol): string | undefined {
+    const now = this.#clock.now();
+    const last = this.#periods.get(lane);
+    const period: Period =
+      last && now < last.endsAt ? last : { endsAt: now + repeatMs, logged: new Set(), omitted: last?.omitted ?? 0 };
+    this.#periods.set(lane, period);
+    if (period.logged.has(key) || period.logged.size >= max) {
       period.omitted += 1;
-      return false;
+      return undefined;
     }
     period.logged.add(key);
-    const omitted = period.omitted === 0 ? '' : ` (repeated lines left out before this one: ${period.omitted})`;
+    const { omitted } = period;
     period.omitted = 0;
-    this.always(level, message + omitted, details);
-    return true;
+    return omitted === 0 ? '' : ` (repeated lines left out before this one: ${omitted})`;
   }
 
   /** Logs a message whose rate the caller limits. */

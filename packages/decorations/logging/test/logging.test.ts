@@ -222,3 +222,15 @@ test('logging: names a slow disk once', async (t) => {
   ]);
   await cluster.stopAll();
 });
+
+test('ProblemLog: logs 600 equal actions a minute, counts the rest, and keeps room for problems', async (t) => {
+  const { lines, logger } = collector();
+  const clock = new TestClock();
+  const log = new ProblemLog(logger, clock.view(), 'a');
+  for (let times = 0; times < 605; times += 1) log.action('warn', 'a retry');
+  t.is(lines.length, 600);
+  t.true(log.limited('warn', 'a problem', { code: 'warning' }));
+  await clock.pass(60_000);
+  log.action('warn', 'a retry');
+  t.deepEqual(lines.slice(600), ['warn a: a problem', 'warn a: a retry (repeated lines left out before this one: 5)']);
+});
