@@ -19,6 +19,7 @@ export const adminBase = (): Omit<Decoration<'admin', object, AdminNeeds>, 'inst
     elections: optional(),
     leadership: optional(),
     locks: optional(),
+    logging: optional(),
     maps: optional(),
     memberVersion: optional(),
     metrics: optional(),

@@ -186,6 +186,17 @@ export interface JobChangeAnswer {
   readonly isChanged: boolean;
 }
 
+/** The answer of `/api/jobs/retry-all` and `/api/jobs/cancel-all`, which take up to 500 jobs. */
+export interface JobBatchAnswer {
+  /** The number of jobs that have changed. */
+  readonly count: number;
+  /** The `after` for the next request, or `null` if no further job is in that state. */
+  readonly after: string | null;
+  /** Exist if jobs cannot be retried, such as those with an invalid plan: their number, and the reason for one of them. */
+  readonly refusedCount?: number;
+  readonly refusal?: string;
+}
+
 export interface JobPauseAnswer {
   readonly isPaused: boolean;
 }

@@ -87,6 +87,15 @@ export interface JobChangeRequest {
   readonly state?: 'waiting' | 'running' | 'failed';
 }
 
+/** The body of `/api/jobs/retry-all` and `/api/jobs/cancel-all`. */
+export interface JobBatchRequest {
+  readonly kind: string;
+  /** For `/api/jobs/cancel-all`: the state of the jobs, by default `'failed'`. */
+  readonly state?: 'waiting' | 'running' | 'failed';
+  /** The `after` of the previous answer. */
+  readonly after?: string;
+}
+
 /** The body of `/api/jobs/pause` and `/api/jobs/resume`. */
 export interface JobKindRequest {
   readonly kind: string;

@@ -8,6 +8,7 @@ import {
 import type { AnyLogEntry, DecorationHost, Health, Need, NodeInfo } from '@paxakos/core/contracts';
 import { TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import type { Leadership } from '@paxakos/leadership';
+import { ProblemLog } from '@paxakos/logging';
 import type { Schedules } from '@paxakos/schedules';
 import type { NodeStatus, ProcessStatus } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
@@ -23,6 +24,7 @@ export type AdminNeeds = {
   readonly elections: Need<object, true>;
   readonly leadership: Need<Leadership, true>;
   readonly locks: Need<ManagedLocks, true>;
+  readonly logging: Need<{ logAction?(this: void, level: 'warn' | 'info', message: string): void }, true>;
   readonly maps: Need<object, true>;
   readonly memberVersion: Need<MemberVersionApi, true>;
   readonly metrics: Need<{ readonly registry: { readonly contentType: string; metrics(): Promise<string> } }, true>;
@@ -47,6 +49,8 @@ export class AdminNode {
   readonly recent: RecentProblems;
   readonly caughtUp: CatchUpCheck;
   readonly recipes: readonly InstalledRecipe[];
+  /** Uses the logger of the node, or else the default one. */
+  readonly logAction: (level: 'warn' | 'info', message: string) => void;
   hasStarted = false;
   isStopping = false;
   /** The number of requests in progress that remove, replace or promote a member. */
@@ -63,6 +67,8 @@ export class AdminNode {
   private constructor(host: AdminHost) {
     this.host = host;
     this.recipes = recipesOf(host);
+    const ownLog = new ProblemLog(undefined, host.clock, host.node.id);
+    this.logAction = host.uses.logging?.logAction ?? ((level, message) => ownLog.action(level, message));
     this.recent = new RecentProblems(host.clock);
     this.caughtUp = new CatchUpCheck(host, (waitMs, signal) => this.isCurrent(waitMs, signal));
     this.link = new MemberLink(host, {

@@ -2,6 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { showText } from '@paxakos/core/contracts';
 import { realTimers, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import type { AdminNode } from '../cluster/admin-node.ts';
+import { actionLogOf } from './action-log.ts';
 import { type Exchange, exchangeOf } from './exchange.ts';
 import { Fields, readBody, readQuery } from './fields.ts';
 import type { Admission } from './guard.ts';
@@ -49,6 +50,7 @@ export class Endpoint {
     const reply = new Reply(response);
     const limit = new CallLimit(response, this.node);
     let hasToken = false;
+    let logAction: ReturnType<typeof actionLogOf>;
     try {
       this.#guard.checkSite(request, this.node?.host.node.members.all ?? [], probePaths.includes(path));
       const route = this.#routeOf(request, response, path);
@@ -62,13 +64,17 @@ export class Endpoint {
       const timeoutMs = fields.integer('timeoutMs', 1, timeoutMsMax) ?? route.timeoutMs;
       limit.allow(timeoutMs ?? (route.isStream ? undefined : 10_000), route.method === 'POST' ? 'unknown' : undefined);
       const acceptsJson = request.headers.accept?.includes('application/json') === true;
+      logAction = actionLogOf(this.node, request, route, fields);
       const answer = await route.answer(this.#callOf({ fields, hasToken, acceptsJson, signal: limit.signal, reply }));
+      logAction?.({ answer });
+      logAction = undefined;
       if (answer) return reply.json(200, answer);
       limit.signal.throwIfAborted();
       reply.end();
     } catch (error) {
       const answer = answerOf(limit.signal.aborted ? limit.signal.reason : error, hasToken);
       const status = statusOf(answer);
+      logAction?.({ error: answer });
       if (reply.hasBegun) return reply.breakOff({ type: 'error', ...answer });
       reply.json(status, answer, { ...(status === 401 && { 'www-authenticate': 'Bearer' }) });
     } finally {

@@ -11,11 +11,17 @@ const html = `<!doctype html>
 <title>paxakos</title>
 <link rel="icon" href="data:,">
 <style>${pageStyle}</style>
-<header><h1 id="name">paxakos</h1><span id="where"></span><span id="live" class="chip" role="status">connecting</span></header>
+<header><h1 id="name">paxakos</h1><span id="where"></span><span id="live" class="chip" role="status">connecting</span><span id="session" hidden></span></header>
 <noscript>This page needs JavaScript. The same data is at api/overview.</noscript>
 <p id="notice" role="alert" hidden></p>
+<form id="login" hidden>
+<label for="token" class="soft">Values and buttons appear only with the admin token.</label><span id="wrong" role="alert" hidden></span>
+<input id="token" type="password" autocomplete="off" placeholder="Token" required><button>Unlock</button>
+</form>
 <main id="main">
 <section id="summary" hidden></section>
+<section id="view" hidden></section>
+<div id="cards">
 <section id="problems" hidden></section>
 <section id="members" hidden></section>
 <section id="processes" hidden></section>
@@ -26,11 +32,10 @@ const html = `<!doctype html>
 <section id="presence" hidden></section>
 <section id="maps" hidden></section>
 <section id="recent" hidden></section>
+</div>
 </main>
-<form id="login" hidden>
-<label for="token" class="soft">Values appear only with the admin token.</label><span id="wrong" hidden></span>
-<input id="token" type="password" autocomplete="off" placeholder="Token" required><button>Unlock</button>
-</form>
+<dialog id="dialog" aria-labelledby="question"></dialog>
+<div id="toast" role="status"></div>
 <script type="module">${pageScript}</script>
 </html>
 `;

@@ -16,7 +16,7 @@ export const pageStyle: string = `
 * { box-sizing: border-box; }
 [hidden] { display: none !important; }
 body {
-  margin: 0 auto; max-width: 1160px; padding: 20px 24px 40px; background: var(--page); color: var(--text);
+  margin: 0 auto; max-width: 1160px; padding: 20px 24px 72px; background: var(--page); color: var(--text);
   font: 14px/1.45 -apple-system, 'Segoe UI', Roboto, 'Noto Sans', 'Liberation Sans', 'DejaVu Sans', sans-serif;
   font-variant-numeric: tabular-nums; overflow-wrap: anywhere;
 }
@@ -34,8 +34,8 @@ h1 .soft { font-weight: 400; }
   display: inline-block; padding: 1px 9px; border-radius: 99px; font-size: 12px; font-weight: 600; white-space: nowrap;
   color: var(--tone, var(--soft)); background: var(--back, var(--chip));
 }
-main { display: grid; gap: 16px; grid-template-columns: minmax(0, 1fr); }
-section, form { background: var(--card); border: 1px solid var(--line); border-radius: 12px; }
+main, #cards { display: grid; gap: 16px; grid-template-columns: minmax(0, 1fr); }
+section, #login, dialog { background: var(--card); border: 1px solid var(--line); border-radius: 12px; }
 #notice { margin-bottom: 16px; padding: 12px 18px; border-radius: 12px; color: var(--tone); background: var(--back); font-weight: 600; }
 .old { opacity: 0.6; filter: grayscale(0.8); }
 #summary { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 16px 40px; padding: 20px 18px; }
@@ -70,16 +70,70 @@ td, .problem { border-top: 1px solid var(--line); }
 th:first-child, td:first-child { padding-left: 18px; }
 th:last-child, td:last-child { padding-right: 18px; }
 td:first-child { font-weight: 600; }
-code { font: 12.5px ui-monospace, 'SF Mono', Menlo, Consolas, 'Liberation Mono', 'DejaVu Sans Mono', monospace; }
+code, pre, textarea { font: 12.5px ui-monospace, 'SF Mono', Menlo, Consolas, 'Liberation Mono', 'DejaVu Sans Mono', monospace; }
 .problem { display: grid; grid-template-columns: 140px minmax(0, 1fr); gap: 4px 12px; padding: 10px 18px; align-items: baseline; }
 .problem .chip { justify-self: start; }
-form { display: flex; flex-wrap: wrap; align-items: center; gap: 10px; margin-top: 16px; padding: 12px 18px; }
-label { flex: 1 1 260px; }
-input, button { font: inherit; padding: 6px 12px; border: 1px solid var(--line); border-radius: 8px; color: inherit; background: var(--page); }
+#login { display: flex; flex-wrap: wrap; align-items: center; gap: 10px; margin-bottom: 16px; padding: 12px 18px; }
+#login label { flex: 1 1 260px; }
+input, textarea, button { font: inherit; padding: 6px 12px; border: 1px solid var(--line); border-radius: 8px; color: inherit; background: var(--page); }
 input { flex: 1 1 160px; min-width: 0; }
-button { color: var(--lead); background: var(--lead-back); font-weight: 600; cursor: pointer; }
+button { color: var(--lead); background: var(--lead-back); font-weight: 600; cursor: pointer; white-space: nowrap; }
+button.bad { color: var(--bad); background: var(--bad-back); }
+button.plain { color: var(--text); background: var(--card); }
+button:hover { border-color: currentColor; }
+button[aria-disabled='true'] { opacity: 0.5; border-color: var(--line); cursor: default; }
+td button, header button, #toast button { padding: 2px 10px; font-size: 13px; }
+a { color: var(--lead); text-underline-offset: 3px; }
+:focus-visible { outline: 2px solid var(--lead); outline-offset: 2px; }
+h2:focus-visible { outline: none; }
+:is(a, button, input) { scroll-margin-block: 80px; }
+.buttons { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; }
+#view th:last-child, #schedules:has(.buttons) th:last-child { width: 190px; }
+#schedules:has(.buttons) th:is(:nth-child(1), :nth-child(4), :nth-child(5)) { width: 19%; }
+#schedules:has(.buttons) th:nth-child(2) { width: 12%; }
+#schedules:has(.buttons) th:nth-child(3) { width: 10%; }
+#jobs th:nth-child(4) { width: 32%; }
+#jobs:has(.buttons) th:last-child { width: 110px; }
+tr:has(button):is(:hover, :focus-within), tr.open, tr.detail { background: color-mix(in srgb, var(--page) 60%, var(--card)); }
+#view .title { flex-wrap: wrap; }
+#view .title h2 { font-size: 18px; }
+#view .title .buttons { margin-left: auto; }
+.bar { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 8px 16px; padding: 4px 18px 12px; }
+.bar form { display: flex; flex: 0 1 340px; gap: 6px; }
+.back { padding: 13px 18px 0; }
+.pager { padding-top: 12px; border-top: 1px solid var(--line); }
+.tab { padding: 6px 12px; border-radius: 8px; color: var(--soft); font-weight: 600; text-decoration: none; }
+.tab:hover, .tab[aria-current] { color: var(--text); background: var(--chip); }
+.tab[aria-current] { box-shadow: inset 0 -2px var(--lead); }
+#view.jobs th:nth-child(2) { width: 20%; }
+#view.jobs th:nth-child(3), #view.map th:nth-child(3) { width: 9%; }
+#view.map th:nth-child(4) { width: 15%; }
+.date { font-size: 12px; }
+.key, pre { white-space: pre-wrap; }
+td button.key { padding: 0; border: 0; background: none; font-size: inherit; text-align: left; user-select: text; }
+button.key::before { content: '\\25b8\\a0' / ''; }
+button.key[aria-expanded='true']::before { content: '\\25be\\a0' / ''; }
+.brief { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
+tr.detail td { padding-top: 0; border: 0; font-weight: 400; }
+.detail dl { display: grid; grid-template-columns: 110px minmax(0, 1fr); gap: 8px 12px; align-items: baseline; padding-block: 4px 8px; }
+.detail dd { font-size: inherit; font-weight: 400; }
+pre { margin: 0; padding: 8px 12px; max-height: 340px; overflow: auto; border: 1px solid var(--line); border-radius: 8px; background: var(--card); }
+.alert { padding: 8px 12px; border-radius: 8px; color: var(--tone); background: var(--back); }
+#view > .alert { margin: 0 18px 12px; }
+dialog { width: min(640px, 100vw - 24px); max-width: none; padding: 20px; color: inherit; overscroll-behavior: contain; }
+dialog::backdrop { background: rgb(0 0 0 / 55%); }
+dialog form, dialog .body { display: grid; gap: 12px; grid-template-columns: minmax(0, 1fr); }
+dialog h2 { font-size: 17px; }
+dialog pre { max-height: 160px; }
+dialog .buttons { justify-content: flex-end; }
+textarea { font: 13px/1.45 ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace; resize: vertical; }
+#toast { position: fixed; inset: auto 12px 16px; display: flex; justify-content: center; pointer-events: none; }
+#toast .alert {
+  display: flex; align-items: center; gap: 12px; max-width: 720px; border: 1px solid; font-weight: 600; box-shadow: 0 4px 16px rgb(0 0 0 / 20%);
+}
+#toast button { pointer-events: auto; }
 @media (max-width: 860px) {
-  body { padding: 14px 12px 28px; }
+  body { padding: 14px 12px 72px; }
   #where { order: 1; flex-basis: 100%; }
   #verdict h2 { font-size: 18px; }
   table, tbody { display: block; }
@@ -94,6 +148,17 @@ button { color: var(--lead); background: var(--lead-back); font-weight: 600; cur
   #members td:nth-child(3) { grid-column: 1 / -1; }
   #members td:nth-child(n + 4)::before { content: attr(data-label); }
   #schedules td:not(:first-child) { grid-column: span 3; }
-  .problem { grid-template-columns: minmax(0, 1fr); }
+  #schedules td[data-label='Actions']:last-child { grid-column: 1 / -1; }
+  #view td:nth-child(3), #view.jobs td:nth-child(2), #view.map td:nth-child(4) { grid-column: span 3; }
+  td[data-label='Actions']:not(:first-child)::before { content: none; }
+  td:empty { display: none; }
+  td .buttons button { padding: 7px 14px; }
+  tr.detail { padding-top: 0; border: 0; }
+  .bar form { flex-grow: 1; }
+  .tab { padding-inline: 8px; }
+  input, textarea { font-size: 16px; }
+  .problem, .detail dl { grid-template-columns: minmax(0, 1fr); }
+  .detail dl { row-gap: 2px; }
+  .detail dd { margin-bottom: 6px; }
 }
 `;

@@ -1,6 +1,7 @@
 import type { Route } from '../http/route.ts';
 import { pageRoute } from '../page/page-route.ts';
 import { backupRoute } from './backup-route.ts';
+import { jobBatchRoutes } from './job-batches.ts';
 import { listingRoutes } from './listing-routes.ts';
 import { lockRoutes } from './lock-routes.ts';
 import { mapRoutes } from './map-routes.ts';
@@ -16,6 +17,7 @@ export function allRoutes(): readonly Route[] {
     ...probeRoutes,
     ...memberRoutes,
     ...listingRoutes,
+    ...jobBatchRoutes,
     ...recipeRoutes,
     ...lockRoutes(),
     ...mapRoutes,

@@ -2,8 +2,7 @@
 // test kills one by one. `SCREENSHOTS=FOLDER` also saves pictures.
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { join } from 'node:path';
-import { launchBrowser, openPage, type Page } from '@paxakos/browser';
+import { launchBrowser, openPage } from '@paxakos/browser';
 import { coordinated } from '@paxakos/coordination';
 import { createNode, defineDecoration } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
@@ -11,6 +10,7 @@ import { dataFolder, livenessMs } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { admin, type ProcessStatus } from '../../src/index.ts';
 import { answerWith, serve, startAlone, token } from '../admin-cluster.ts';
+import { saveScreenshots, see } from './page-helpers.ts';
 
 const name = '<script>document.title="broken"</script><img src=x>';
 const browser = await launchBrowser();
@@ -22,20 +22,6 @@ async function startProcess(t: ExecutionContext, id: string, folder: string) {
   t.teardown(kill);
   const [url] = (await once(child, 'message')) as [string];
   return { id, url, kill };
-}
-
-const see = (page: Page, selector: string, hasText: string | RegExp) =>
-  page.locator(selector, { hasText }).first().waitFor({ timeout: livenessMs });
-
-async function saveScreenshots(page: Page, scene: string) {
-  const folder = process.env.SCREENSHOTS;
-  if (folder === undefined) return;
-  for (const width of [390, 1_360])
-    for (const colorScheme of ['dark', 'light'] as const) {
-      await page.setViewportSize({ width, height: 700 });
-      await page.emulateMedia({ colorScheme });
-      await page.screenshot({ path: join(folder, `${scene}-${width}-${colorScheme}.png`), fullPage: true });
-    }
 }
 
 test('page: follows a failover, a lost majority and the death of its own node', async (t) => {
@@ -90,6 +76,12 @@ test('page: follows a failover, a lost majority and the death of its own node', 
   await see(page, '#maps', /may be stale.*config/);
   await saveScreenshots(page, 'outage');
   t.deepEqual(problems, []);
+  await page.getByRole('button', { name: 'Resume the schedule "nightly-report"' }).click();
+  await see(page, '#toast .bad', /no majority.*Start the missing members/i);
+  await page.getByRole('button', { name: 'Dismiss' }).click();
+  t.is(await page.textContent('#toast'), '');
+  await page.getByRole('link', { name: 'config' }).click();
+  await see(page, '#view', /may be stale.*perMinute/);
 
   own.kill();
   await see(page, '#notice', /This node does not answer.*What you see is \d+\ss old/);

@@ -1,0 +1,47 @@
+// The line that the log gets for each change that an operator requests.
+import type { IncomingMessage } from 'node:http';
+import { showText } from '@paxakos/core/contracts';
+import type { ErrorAnswer } from '../answers.ts';
+import type { AdminNode } from '../cluster/admin-node.ts';
+import type { Fields } from './fields.ts';
+import type { Route } from './route.ts';
+
+/** Programs hold locks as part of their work, with a request each second. */
+const routinePaths: readonly string[] = ['/api/locks/hold', '/api/locks/renew', '/api/locks/release'];
+/** Only these fields reach the log, so no value does. */
+const loggedFields = ['kind', 'map', 'name', 'id', 'to', 'key', 'prefix', 'state', 'if', 'force'];
+const loggedResults = ['isChanged', 'isRemoved', 'count', 'refusedCount', 'version'];
+
+export type ActionEnd = { readonly answer: unknown } | { readonly error: ErrorAnswer };
+
+function factsOf(source: unknown, names: readonly string[]): string {
+  const facts = names.flatMap((name) => {
+    const value: unknown = Reflect.get(Object(source), name);
+    if (typeof value === 'string') return `${name} ${showText(value)}`;
+    return typeof value === 'number' || typeof value === 'boolean' ? `${name} ${value}` : [];
+  });
+  return facts.length === 0 ? '' : ` (${facts.join(', ')})`;
+}
+
+/** The message of an error can quote a value, so the line has only its code. */
+function outcomeOf(end: ActionEnd): string {
+  if ('answer' in end) return `done${factsOf(end.answer, loggedResults)}`;
+  return `${end.error.effect === 'unknown' ? 'outcome unknown' : 'failed'} (${end.error.code})`;
+}
+
+/**
+ * Returns the function that logs the end of a request, or `undefined` if the request is no action. The default logger prints only
+ * warnings, so an action of the page is one. Other callers may be scripts that change keys all day.
+ */
+export function actionLogOf(
+  node: AdminNode | undefined,
+  { headers, socket }: IncomingMessage,
+  { method, path }: Route,
+  fields: Fields,
+): ((end: ActionEnd) => void) | undefined {
+  if (node === undefined || method !== 'POST' || routinePaths.includes(path)) return undefined;
+  const isPage = headers.origin !== undefined;
+  const caller = `${isPage ? 'the status page' : 'a caller'} at ${socket.remoteAddress ?? 'this machine'}`;
+  const action = path.slice('/api/'.length).replaceAll('/', ' ') + factsOf(fields.some(...loggedFields), loggedFields);
+  return (end) => node.logAction(isPage ? 'warn' : 'info', `${caller} has requested ${action}: ${outcomeOf(end)}`);
+}

@@ -1,0 +1,65 @@
+// Goal: all failed jobs change in bounded batches, and each action of an operator is logged without its values. Method: requests to a real
+// endpoint, whose node has a logger that collects the lines.
+import { coordinated, locks, maps, pluginMap } from '@paxakos/coordination';
+import { jobsMap } from '@paxakos/coordination/jobs';
+import { createNode } from '@paxakos/core';
+import { memoryNetwork } from '@paxakos/core/memory';
+import { logging } from '@paxakos/logging';
+import test from 'ava';
+import { admin } from '../../src/index.ts';
+import { answerWith, ask, bearer, startAlone, token } from '../admin-cluster.ts';
+
+test('jobs: retry-all takes each failed job once, in batches, and passes one that cannot be retried', async (t) => {
+  const node = await startAlone(t);
+  const runs: string[] = [];
+  void node.schedules.handle('mail', ({ key }) => Promise.reject(new Error(`run ${runs.push(key)}`)));
+  await Promise.all(Array.from({ length: 510 }, (_, at) => node.schedules.plan('mail', `${1_000 + at}`)));
+  await pluginMap(node.maps, jobsMap).map.set('mail\n0', { format: 99 });
+  await node.schedules.plan('mail', 'later', { at: new Date('8000-01-01') });
+  const settled = () => answerWith(node, '/api/jobs', ({ kinds }) => kinds[0].failed === 511);
+  const change = async (verb: string, more: object) =>
+    (await ask(node, `/api/jobs/${verb}-all`, { kind: 'mail', ...more })).json;
+  await settled();
+  const first = await change('retry', {});
+  t.like(first, { count: 499, after: '1498', refusedCount: 1 });
+  t.regex(first.refusal, /unknown format/);
+  await settled();
+  t.deepEqual(await change('retry', { after: first.after }), { count: 11, after: null });
+  await settled();
+  t.is(runs.length, 1_020);
+
+  for (const mistake of [{ kind: '' }, { state: 'done' }, { state: 1 }, { after: 1 }])
+    t.like(await change('cancel', mistake), { code: 'PAXAKOS_INVALID' }, JSON.stringify(mistake));
+  t.deepEqual(await change('cancel', { after: '1500' }), { count: 9, after: null });
+  t.deepEqual(await change('cancel', { state: 'waiting' }), { count: 1, after: null });
+  t.like((await ask(node, '/api/jobs')).json.kinds, [{ failed: 502, waiting: 0 }]);
+});
+
+test('actions: each change is one line in the log of the node, as a warning if the page has made it', async (t) => {
+  const lines: string[] = [];
+  const method = (level: string) => (fields: object, message: string) =>
+    'code' in fields && fields.code === 'action' && lines.push(`${level} ${message}`);
+  const transport = memoryNetwork().transport('a');
+  const node = await createNode({ id: 'a', members: ['a'], transport, state: coordinated(), storage: false })
+    .with(locks())
+    .with(maps({ config: true }))
+    .with(logging({ logger: { error: method('error'), warn: method('warn'), info: method('info') } }))
+    .with(admin({ port: 0, token }))
+    .start();
+  t.teardown(async () => void (await node.stop()));
+  await node.maps.config.get('founded');
+  const url = node.admin.url as string;
+  const change = { map: 'config', key: 'a\n"b', value: 'SECRET', if: 'absent' };
+  for (let times = 0; times < 3; times += 1) await ask(url, '/api/map/set', change, { ...bearer, origin: url });
+  await ask(url, '/api/map/delete', { map: 'config', key: 'c' });
+  await ask(url, '/api/map/delete', { map: 'config', key: 'without the token' }, {});
+  await ask(url, '/api/map/list?map=config');
+  await ask(url, '/api/locks/release', { hold: 'none' });
+  const set = 'warn the status page at 127.0.0.1 has requested map set (map "config", key "a\\n\\"b", if "absent")';
+  t.deepEqual(lines, [
+    `${set}: done (version 1)`,
+    `${set}: failed (PAXAKOS_MAP_CONFLICT)`,
+    `${set}: failed (PAXAKOS_MAP_CONFLICT)`,
+    'info a caller at 127.0.0.1 has requested map delete (map "config", key "c"): done',
+  ]);
+});
