@@ -5,9 +5,8 @@ import { addName, addSwitch, addText } from '../cli/options.ts';
 import { integerOf } from '../cli/settings.ts';
 import { CommandError, exitCodes, UsageError } from '../command-error.ts';
 import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
-import type { AdminClient } from './admin-client.ts';
 import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
-import { pagesOf } from './pages.ts';
+import { changeAll } from './job-batches.ts';
 
 interface JobArguments extends ConnectionArguments {
   readonly state?: string;
@@ -18,8 +17,6 @@ interface JobArguments extends ConnectionArguments {
 
 type Job = JobsAnswer['jobs'][number];
 
-/** `--all` sends this many requests at once, so that they share entries. */
-const requestsMax = 16;
 const pageLengthMax = 500;
 
 /** Adds `paxakos jobs`. */
@@ -50,8 +47,6 @@ function unknown(what: string, kind: string, key: string): CommandError {
   const message = `no ${what} of the kind ${showText(kind)} has the key ${showText(key)}: see paxakos jobs list`;
   return new CommandError(message, { exitCode: exitCodes.notFound });
 }
-
-const lastKeyOf = ({ jobs }: JobsAnswer): string | undefined => jobs.at(-1)?.key;
 
 async function printKinds(given: JobArguments): Promise<void> {
   if ((given.state ?? given.after ?? given.limit) !== undefined)
@@ -102,42 +97,30 @@ function checkChoice(key: string | undefined, { all }: JobArguments): void {
   if ((key === undefined) !== (all === true)) throw new UsageError('pass either the key of a job, or --all');
 }
 
-/** Changes the jobs of a kind that are in a state. Resolves to the number of those that have changed. */
-async function changeAll(
-  client: AdminClient,
-  selection: { readonly kind: string; readonly state: string },
-  change: (key: string) => Promise<JobChangeAnswer>,
-): Promise<number> {
-  let count = 0;
-  for await (const { jobs } of pagesOf(client, '/api/jobs/list', selection, lastKeyOf))
-    for (let at = 0; at < jobs.length; at += requestsMax) {
-      const answers = await Promise.all(jobs.slice(at, at + requestsMax).map(({ key }) => change(key)));
-      count += answers.filter(({ isChanged }) => isChanged).length;
-    }
-  return count;
-}
-
 async function retry(kind: string, key: string | undefined, given: JobArguments): Promise<void> {
   checkChoice(key, given);
   const client = await connect(given);
-  const change = (each: string): Promise<JobChangeAnswer> => client.post('/api/jobs/retry', { kind, key: each });
-  if (key !== undefined && !(await change(key)).isChanged) throw unknown('failed job', kind, key);
-  const count = key === undefined ? await changeAll(client, { kind, state: 'failed' }, change) : 1;
+  if (key !== undefined && !(await client.post<JobChangeAnswer>('/api/jobs/retry', { kind, key })).isChanged)
+    throw unknown('failed job', kind, key);
+  const { count, refusal, refusedCount } =
+    key === undefined ? await changeAll(client, 'retry', { kind }) : { count: 1 };
   print(given, { count }, [`${count} failed ${count === 1 ? 'job' : 'jobs'} will run again`]);
+  if (refusal !== undefined)
+    throw new CommandError(`${refusedCount} of the failed jobs cannot be retried. The first: ${refusal}`, {
+      code: 'PAXAKOS_INVALID',
+      exitCode: exitCodes.usage,
+    });
 }
 
 async function cancel(kind: string, key: string | undefined, given: JobArguments): Promise<void> {
   checkChoice(key, given);
   const client = await connect(given);
-  // With the state, a job stays that was planned anew after the listing.
   const state = given.state?.toLowerCase() ?? (key === undefined ? 'failed' : undefined);
-  const change = (each: string): Promise<JobChangeAnswer> =>
-    client.post('/api/jobs/cancel', { kind, key: each, state });
   if (key === undefined) {
-    const count = await changeAll(client, { kind, state: state as string }, change);
+    const { count } = await changeAll(client, 'cancel', { kind, state: state as string });
     return print(given, { count }, [`${count} ${state} ${count === 1 ? 'job is' : 'jobs are'} cancelled`]);
   }
-  const answer = await change(key);
+  const answer = await client.post<JobChangeAnswer>('/api/jobs/cancel', { kind, key, state });
   if (!answer.isChanged) throw unknown(state === undefined ? 'job' : `${state} job`, kind, key);
   print(given, answer, ['the job is cancelled']);
 }
