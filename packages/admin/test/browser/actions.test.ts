@@ -46,6 +46,8 @@ async function openShop(t: ExecutionContext, failedCount: number, width = 1_200)
 
 const focused = (page: Page) =>
   page.evaluate<string>("document.activeElement.getAttribute('aria-label') ?? document.activeElement.textContent");
+const focusReaches = (page: Page, name: string) =>
+  until(`the focus on ${name}`, async () => (await focused(page)) === name);
 const fitsWidth = (page: Page) => page.evaluate('document.documentElement.scrollWidth <= innerWidth');
 
 async function tabTo(page: Page, name: string, direction = 'Tab') {
@@ -126,10 +128,11 @@ test.serial('page: works with the keyboard alone, on a narrow screen', async (t)
   await enter(page, `Trigger ${schedule}`, 'Shift+Tab');
   t.is(await focused(page), 'Go back');
   await page.keyboard.press('Escape');
-  t.is(await focused(page), `Trigger ${schedule}`);
+  await focusReaches(page, `Trigger ${schedule}`);
   t.is(await itemOf('reported'), null);
   await page.keyboard.press('Enter');
   await enter(page, 'Trigger');
+  await focusReaches(page, `Trigger ${schedule}`);
   await exists('reported');
   for (const action of ['pause', 'resume', 'trigger']) await logged(`schedules ${action} (name "<b>report</b>"): done`);
   t.true(await fitsWidth(page));
@@ -143,7 +146,7 @@ test.serial('page: works with the keyboard alone, on a narrow screen', async (t)
   await enter(page, 'Cancel the job "order-1000"');
   await enter(page, 'Cancel the job');
   await see(page, 'nav', 'Failed 1,019');
-  t.is(await focused(page), 'order-1001');
+  await focusReaches(page, 'order-1001');
   await enter(page, `Cancel all failed jobs of "${kind}"`, 'Shift+Tab');
   const first = new Promise<() => Promise<void>>((resolve) => {
     void page.route(/cancel-all/, (route) => resolve(() => route.continue()), { times: 1 });
@@ -159,7 +162,7 @@ test.serial('page: works with the keyboard alone, on a narrow screen', async (t)
   t.like(await counts(), { failed: 0, running: 1, waiting: 1 });
   await enter(page, '← Overview', 'Shift+Tab');
   await see(page, '#jobs', kind);
-  t.is(await focused(page), kind);
+  await focusReaches(page, kind);
 
   await enter(page, 'config');
   await see(page, '#view h2', 'config');
@@ -172,11 +175,11 @@ test.serial('page: works with the keyboard alone, on a narrow screen', async (t)
   t.true(await fitsWidth(page));
   await page.keyboard.press('Control+Enter');
   await see(page, '#view tbody', '[7]');
-  t.is(await focused(page), 'Edit the key "link/1059"');
+  await focusReaches(page, 'Edit the key "link/1059"');
   await enter(page, 'Delete the key "link/1059"');
   await enter(page, 'Delete the key');
   await see(page, '#view', 'No key begins with "link/1059"');
-  t.is(await focused(page), 'Map config');
+  await focusReaches(page, 'Map config');
   t.deepEqual(problems(), []);
 });
 
@@ -243,10 +246,7 @@ test.serial('page: an edit or a deletion overwrites no newer change, and keeps t
 
 test.serial('page: a refresh keeps the focus, the scroll position, a selection and a half-typed edit', async (t) => {
   const { page, press, setKey, url } = await openShop(t, 1);
-  const cards = await page.evaluate(
-    "[...document.querySelectorAll('#cards > :not([hidden])')].map(({ id }) => id).join()",
-  );
-  t.regex(`${cards}`, /jobs,maps,.*elections,presence/);
+  await see(page, '#cards', /Maps.*No lock is held.*No election has a candidate.*No group has a process/s);
   await page.getByRole('link', { name: 'config' }).click();
   await page.getByRole('searchbox').fill('link/');
   await see(page, '#view tbody', /^link\/1000/);

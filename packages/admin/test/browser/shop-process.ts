@@ -18,7 +18,8 @@ async function sendMail(run: { readonly key: string; readonly signal: AbortSigna
   else if ((await config.get('isFixed')) === undefined) throw new Error('<b>no paper</b>\nin tray 2');
   await config.set(`sent/${run.key}`, true);
 }
-void node.schedules.handle(kind, sendMail);
+// A process that a busy machine has starved must not lose its runs.
+void node.schedules.handle(kind, sendMail, { durationMs: 600_000 });
 void node.schedules.run('<b>report</b>', '0 0 29 2 *', () => config.set('reported', true));
 const keys = [key, ...numbered('order-', Number(failedCount) - 1)];
 await Promise.all([

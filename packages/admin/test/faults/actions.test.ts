@@ -12,7 +12,9 @@ import { answerWith, ask, bearer, startAlone, token } from '../admin-cluster.ts'
 test('jobs: retry-all takes each failed job once, in batches, and passes one that cannot be retried', async (t) => {
   const node = await startAlone(t);
   const runs: string[] = [];
-  void node.schedules.handle('mail', ({ key }) => Promise.reject(new Error(`run ${runs.push(key)}`)));
+  void node.schedules.handle('mail', ({ key }) => Promise.reject(new Error(`run ${runs.push(key)}`)), {
+    durationMs: 600_000,
+  });
   await Promise.all(Array.from({ length: 510 }, (_, at) => node.schedules.plan('mail', `${1_000 + at}`)));
   await pluginMap(node.maps, jobsMap).map.set('mail\n0', { format: 99 });
   await node.schedules.plan('mail', 'later', { at: new Date('8000-01-01') });
