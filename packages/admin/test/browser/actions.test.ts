@@ -258,8 +258,8 @@ test.serial('page: a refresh keeps the focus, the scroll position, a selection a
   await button.focus();
   const before = await button.boundingBox();
   t.true(await page.evaluate('scrollY > 0'));
-  await Promise.all([setKey('link/1025a', 1), setKey('link/1026a', 1), setKey('link/1040', 'changed')]);
-  await see(page, '#view tbody', /1025a.*1026a.*changed/);
+  await Promise.all([setKey('link/1025a', 1), setKey('link/1039a', 1), setKey('link/1040', 'changed')]);
+  await see(page, '#view tbody', /1025a.*1039a.*changed/);
   t.is(await focused(page), 'Edit the key "link/1040"');
   t.true(Math.abs(((await button.boundingBox())?.y ?? 0) - (before?.y ?? 0)) <= 1);
   t.is(await page.evaluate('String(getSelection())'), 'link/1041');

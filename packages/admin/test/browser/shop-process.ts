@@ -5,7 +5,7 @@ import { startMember, token } from '../admin-cluster.ts';
 
 const [kind = '', key = '', failedCount = '0'] = process.argv.slice(2);
 const node = await startMember(
-  { id: 'a', members: ['a'], transport: memoryNetwork().transport('a') },
+  { id: 'a', members: [{ id: 'a' }], transport: memoryNetwork().transport('a') },
   { port: 0, token },
 );
 process.on('disconnect', () => process.exit());

@@ -20,7 +20,8 @@ for (const [member, count] of [
       if (member === 'old') request.url = request.url?.replace('-all', '-unknown');
       node.admin.handler(request, response);
     }).listen(0, '127.0.0.1');
-    t.teardown(async () => void (await Promise.all([node.stop(), server.close().closeAllConnections()])));
+    t.teardown(async () => void (await node.stop()));
+    t.teardown(() => server.close().closeAllConnections());
     await once(server, 'listening');
     void node.schedules.handle('mail', () => Promise.reject(new Error('no paper')));
     await Promise.all(Array.from({ length: count }, (_, at) => node.schedules.plan('mail', `${at}`)));
