@@ -186,6 +186,17 @@ export interface JobChangeAnswer {
   readonly isChanged: boolean;
 }
 
+/** The answer of `/api/jobs/retry-all` and `/api/jobs/cancel-all`, which take up to 500 jobs. */
+export interface JobBatchAnswer {
+  /** The number of jobs that have changed. */
+  readonly count: number;
+  /** The `after` for the next request, or `null` if no further job is in that state. */
+  readonly after: string | null;
+  /** Exist if jobs cannot be retried, such as those with an invalid plan: their number, and the reason for one of them. */
+  readonly refusedCount?: number;
+  readonly refusal?: string;
+}
+
 export interface JobPauseAnswer {
   readonly isPaused: boolean;
 }
@@ -212,12 +223,18 @@ export interface MapSummaries extends Page {
   readonly maps: readonly MapSummary[];
 }
 
+/** A key with its value as it is stored. */
+export interface ShownKey extends KeyValue<unknown> {
+  /** The whole milliseconds until the key expires, at least 1. Absent if the key is permanent. */
+  readonly expiresInMs?: number;
+}
+
 export interface MapGetAnswer extends Freshness {
-  readonly item: KeyValue<unknown> | null;
+  readonly item: ShownKey | null;
 }
 
 export interface MapListAnswer extends Page {
-  readonly items: readonly KeyValue<unknown>[];
+  readonly items: readonly ShownKey[];
 }
 
 /** The limits of all maps of the application together, and how much of them is in use. */
@@ -235,6 +252,8 @@ export interface MapLimitsAnswer {
 
 export interface MapSetAnswer {
   readonly version: number;
+  /** Exists if the request has made a key permanent: the milliseconds that the key had left just before. */
+  readonly formerExpiresInMs?: number;
 }
 
 /** A warning or an error of the answering node. The message ends with the remedy. */
