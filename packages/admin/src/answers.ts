@@ -226,6 +226,40 @@ export interface MapListAnswer extends Page {
   readonly items: readonly ShownKey[];
 }
 
+export interface MapDeletePrefixAnswer {
+  readonly count: number;
+}
+
+/** A page of an export. */
+export interface MapExportAnswer extends Freshness {
+  /** One JSON text for each key, without a line end. */
+  readonly lines: readonly string[];
+  /** Exists if there are more keys. Pass it as `cursor`. */
+  readonly cursor?: string;
+}
+
+/** What the import of one line would do. */
+export interface CheckedLine {
+  readonly line: number;
+  readonly key: string;
+  readonly isNew: boolean;
+  /** The growth of the map, as its limits count it. */
+  readonly addedBytes: number;
+  /** Exists if the schema of the map would store another value. */
+  readonly isChanged?: true;
+}
+
+export interface MapCheckImportAnswer {
+  /** An item for each line that is not empty. */
+  readonly keys: readonly CheckedLine[];
+}
+
+export interface MapImportAnswer {
+  /** The number of keys that were set, and of those that `keepExisting` has left as they were. */
+  readonly setCount: number;
+  readonly keptCount: number;
+}
+
 /** The limits of all maps of the application together, and how much of them is in use. */
 export interface MapLimitsAnswer {
   readonly keysMax: number;

@@ -73,6 +73,26 @@ export interface MapSetRequest extends Omit<MapDeleteRequest, 'if'> {
   readonly keepTtl?: boolean;
 }
 
+export interface MapDeletePrefixRequest {
+  readonly map: string;
+  /** `''` empties the map. */
+  readonly prefix: string;
+}
+
+/** The body of `/api/map/import` and `/api/map/check-import`. */
+export interface MapImportRequest {
+  readonly map: string;
+  /** Up to 1,024 lines of an export. */
+  readonly lines: readonly string[];
+  /**
+   * The number of the first of these lines in its file.
+   * @defaultValue 1
+   */
+  readonly firstLine?: number;
+  /** Leaves keys that exist as they are. */
+  readonly keepExisting?: boolean;
+}
+
 /** The body of `/api/maps/set-limits`. A limit that is left out stays. */
 export interface MapLimitsRequest {
   readonly keysMax?: number;

@@ -24,10 +24,12 @@ export function parseDuration(text: string): number | undefined {
   return ms > 0 ? ms : undefined;
 }
 
-/** Formats a duration in human-readable form: 4.2 s, 3 min 5 s, 2 h 10 min. */
+/** Formats a duration in human-readable form: 4.2 s, 3 min 5 s, 2 h 10 min, 30 d 4 h. */
 export function formatDuration(ms: number): string {
   if (ms < 59_950) return `${(ms / 1_000).toFixed(1)} s`;
   const seconds = Math.round(ms / 1_000);
   if (seconds < 3_600) return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
-  return `${Math.floor(seconds / 3_600).toLocaleString('en')} h ${Math.floor((seconds % 3_600) / 60)} min`;
+  const hours = Math.floor(seconds / 3_600);
+  if (hours < 72) return `${hours} h ${Math.floor((seconds % 3_600) / 60)} min`;
+  return `${Math.floor(hours / 24).toLocaleString('en')} d ${hours % 24} h`;
 }

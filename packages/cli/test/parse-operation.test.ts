@@ -1,7 +1,7 @@
 // Goal: operations are parsed correctly, and any other text is refused with a helpful reason.
 import test from 'ava';
 import { parseOperation } from '../src/demo/calculator/parse-operation.ts';
-import { type Line, LineSplitter, lineBytesMax, linesOf } from '../src/demo/node/lines-of.ts';
+import { type Line, LineSplitter, lineBytesMax, linesOf } from '../src/lines-of.ts';
 
 const parse = (text: string) => parseOperation(text, () => 'made');
 

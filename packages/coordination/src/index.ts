@@ -47,7 +47,7 @@ export type {
 } from './locks/locks-api.ts';
 export type { MapLimitCalls, MapLimitsOptions } from './maps/calls/map-limits.ts';
 export type { Omissible } from './maps/calls/omissible.ts';
-export type { OperatedMap, StoredKey } from './maps/calls/operated-map.ts';
+export type { OperatedMap, SetTrial, StoredKey } from './maps/calls/operated-map.ts';
 export { deferredMap, operatedMap } from './maps/calls/replicated-map.ts';
 export type { InputOf, InputSchema, SchemaResult, ValueSchema } from './maps/calls/value-schema.ts';
 export type {

@@ -55,7 +55,7 @@ export class Endpoint {
       hasToken = this.#guard.admit(request, route.access);
       this.#count(route, hasToken, limit);
       limit.allow(bodyMsMax, 'none');
-      const body = route.method === 'POST' ? await readBody(exchange, limit.signal) : {};
+      const body = route.method === 'POST' ? await readBody(exchange, limit.signal, route.bodyMibMax) : {};
       const values = { ...readQuery(query, route.access === 'open'), ...body };
       // Browsers and monitors add fields of their own, such as `verbose`.
       const fields = new Fields(values, route.access === 'open' ? Object.keys(values) : (route.fields ?? []));

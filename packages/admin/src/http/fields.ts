@@ -6,7 +6,7 @@ import { type Exchange, mountRemedy } from './exchange.ts';
 import { Refusal } from './refusal.ts';
 
 /** A map takes values of up to 1 MiB, and a client may write them less densely. */
-const bodyBytesMax = 2 * 1_024 * 1_024;
+const bodyMibDefault = 2;
 
 const stringsAndNumbers = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.e+-]*/gi;
 
@@ -63,10 +63,14 @@ export function readQuery(query: string, joinsRepeats: boolean): Record<string, 
 }
 
 /** Resolves to the JSON object in the body, or to an empty one if there is no body. */
-export async function readBody({ request, body: known }: Exchange, signal: AbortSignal): Promise<object> {
+export async function readBody(
+  { request, body: known }: Exchange,
+  signal: AbortSignal,
+  mibMax: number = bodyMibDefault,
+): Promise<object> {
   if (request.readableDidRead && known === undefined)
     throw new Refusal('PAXAKOS_ADMIN_INTERNAL', 'the application has consumed the body', mountRemedy, 'none');
-  const given = request.readableEnded || request.readableDidRead ? known : await readBytes(request, signal);
+  const given = request.readableEnded || request.readableDidRead ? known : await readBytes(request, signal, mibMax);
   if (Buffer.isBuffer(given) && !isUtf8(given))
     throw new InvalidError('the body', undefined, 'convert it to UTF-8', 'has another encoding');
   const body =
@@ -82,10 +86,14 @@ function parsed(text: string): unknown {
   } catch {
     return undefined;
   }
-  const changed = /\d{16}/.test(text) ? text.match(stringsAndNumbers)?.find(losesDigits) : undefined;
+  const changed = inexactNumberIn(text);
   if (changed === undefined) return body;
   throw new InvalidError('a number in the body', changed, 'it would lose digits, so send it as a string');
 }
+
+/** Returns the first integer of valid JSON that would lose digits. */
+export const inexactNumberIn = (json: string): string | undefined =>
+  /\d{16}/.test(json) ? json.match(stringsAndNumbers)?.find(losesDigits) : undefined;
 
 /** Returns true for an integer that becomes another one, such as an id of 64 bits. */
 function losesDigits(token: string): boolean {
@@ -94,12 +102,13 @@ function losesDigits(token: string): boolean {
   return !Number.isFinite(number) || BigInt(number) !== BigInt(token);
 }
 
-function readBytes(request: IncomingMessage, signal: AbortSignal): Promise<Buffer> {
+function readBytes(request: IncomingMessage, signal: AbortSignal, mibMax: number): Promise<Buffer> {
+  const bodyBytesMax = mibMax * 1_024 * 1_024;
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     let bytes = 0;
     const refuse = (): void =>
-      reject(new Refusal('PAXAKOS_ADMIN_TOO_LARGE', 'the body exceeds 2 MiB', 'send a smaller value', 'none'));
+      reject(new Refusal('PAXAKOS_ADMIN_TOO_LARGE', `the body exceeds ${mibMax} MiB`, 'send a smaller value', 'none'));
     if (Number(request.headers['content-length']) > bodyBytesMax) return refuse();
     request.on('data', (data: Buffer | string) => {
       const chunk = typeof data === 'string' ? Buffer.from(data, request.readableEncoding ?? 'utf8') : data;

@@ -30,6 +30,8 @@ export interface Route {
   readonly isStream?: boolean;
   /** Gives the route a limit of its own for the requests in progress. */
   readonly runningMax?: number;
+  /** The limit of the body in MiB, if it is not 2. */
+  readonly bodyMibMax?: number;
   /** Resolves to the JSON answer, or to nothing if it has used `reply`. */
   answer(call: Call): unknown;
 }

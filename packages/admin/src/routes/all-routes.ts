@@ -4,6 +4,7 @@ import { backupRoute } from './backup-route.ts';
 import { listingRoutes } from './listing-routes.ts';
 import { lockRoutes } from './lock-routes.ts';
 import { mapRoutes } from './map-routes.ts';
+import { mapTransferRoutes } from './map-transfer-routes.ts';
 import { memberRoutes } from './member-routes.ts';
 import { probeRoutes } from './probe-routes.ts';
 import { recipeRoutes } from './recipe-routes.ts';
@@ -19,6 +20,7 @@ export function allRoutes(): readonly Route[] {
     ...recipeRoutes,
     ...lockRoutes(),
     ...mapRoutes,
+    ...mapTransferRoutes,
     ...stateRoutes,
     backupRoute(),
   ];

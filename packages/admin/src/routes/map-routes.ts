@@ -1,6 +1,7 @@
 import { type ClusterMap, deferredMap, type MapLimitCalls, operatedMap, type StoredKey } from '@paxakos/coordination';
 import { InvalidError } from '@paxakos/core/contracts';
 import type {
+  MapDeletePrefixAnswer,
   MapGetAnswer,
   MapLimitsAnswer,
   MapListAnswer,
@@ -16,7 +17,7 @@ import { keepAlive } from './keep-alive.ts';
 import { rangeFields, rangeIn } from './listing-routes.ts';
 import { mapNamed, namesOf } from './usable-maps.ts';
 
-const mapIn = (call: Call): ClusterMap => mapNamed(call, call.fields.text('map'));
+export const mapIn = (call: Call): ClusterMap => mapNamed(call, call.fields.text('map'));
 
 /** A script acts on a value, so it gets an old one only if it asks for that. */
 export async function readOptions({
@@ -38,16 +39,10 @@ async function get(call: Call): Promise<MapGetAnswer> {
 
 async function list(call: Call): Promise<MapListAnswer> {
   const { prefix, after, limit } = rangeIn(call);
-  const range = {
-    prefix,
-    after,
-    ...call.fields.some('before'),
-    reverse: call.fields.flag('reverse'),
-    limit: limit + 1,
-  };
-  const items = await operatedMap(mapIn(call)).entries(range, await readOptions(call));
-  const page = await inTurn(call.signal, () => boundedPage(items, limit, decoded));
-  return { ...page, isStale: call.fields.flag('stale') };
+  const range = { prefix, after, limit, ...call.fields.some('before'), reverse: call.fields.flag('reverse') };
+  const found = await operatedMap(mapIn(call)).page(range, await readOptions(call));
+  const { items, hasMore } = await inTurn(call.signal, () => boundedPage(found.items, limit, decoded));
+  return { items, hasMore: hasMore || found.hasMore, isStale: call.fields.flag('stale') };
 }
 
 async function watch(call: Call): Promise<void> {
@@ -78,6 +73,13 @@ async function remove(call: Call): Promise<object> {
   await node.demandMajority(signal);
   await map.delete(key, { ...fields.some('if'), signal });
   return {};
+}
+
+async function removePrefix(call: Call): Promise<MapDeletePrefixAnswer> {
+  const { fields, node, signal } = call;
+  const [map, prefix] = [mapIn(call), fields.text('prefix')];
+  await node.demandMajority(signal);
+  return { count: await map.delete({ prefix }, { signal }) };
 }
 
 async function limits({ node, signal }: Call): Promise<MapLimitsAnswer> {
@@ -128,6 +130,14 @@ export const mapRoutes: readonly Route[] = [
     answer: set,
   },
   { method: 'POST', path: '/api/map/delete', access: 'token', fields: ['map', 'key', 'if'], answer: remove },
+  {
+    method: 'POST',
+    path: '/api/map/delete-prefix',
+    access: 'token',
+    fields: ['map', 'prefix'],
+    timeoutMs: 120_000,
+    answer: removePrefix,
+  },
   { method: 'GET', path: '/api/maps/limits', access: 'local', answer: limits },
   {
     method: 'POST',

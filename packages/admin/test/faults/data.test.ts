@@ -51,6 +51,38 @@ test('maps: get and list give the remaining time, and set says if it has removed
   t.deepEqual((await ask(node, '/api/map/set', { map, key, value: 4 })).json, { version: version + 3 });
 });
 
+test('import: both routes name the line of each kind of mistake, and change nothing', async (t) => {
+  const node = await startAlone(t);
+  const mistakes: [string, RegExp][] = [
+    ['[{"key":"a","value":1}]', /no complete JSON object/],
+    ['{"key":"a","value":{"n":1', /no complete JSON object/],
+    ["{'key':'a','value':1}", /not valid JSON/],
+    ['{"key":"a"}', /lacks the field "value"/],
+    ['{"value":1}', /lacks the field "key"/],
+    ['{"key":7,"value":1}', /has the key 7/],
+    ['{"key":"","value":1}', /1 to 1024 characters/],
+    ['{"key":"a","value":1,"ttl":60}', /unknown field "ttl"/],
+    ['{"key":"a","value":1,"expiresInMs":-1}', /"expiresInMs" -1/],
+    ['{"key":"a","value":1,"expiresInMs":"60"}', /"expiresInMs" "60"/],
+    ['{"key":"a","value":1,"expiresInMs":5,"ttlMs":5}', /has both/],
+    ['{"key":"a","value":12345678901234567891}', /would lose digits/],
+    ['{"key":"a","value":1e999}', /Infinity/],
+    ['{"key":"a","value":{"$bytes":"not base64"}}', /valid base64/],
+    ['{"key":"a","value":{"\\u005f_proto__":1}}', /__proto__/],
+    [`{"key":"a","value":"${'\\"'.repeat(600_000)}1234567890123456"}`, /up to 1 MiB/],
+  ];
+  for (const path of ['/api/map/check-import', '/api/map/import'])
+    for (const [line, message] of mistakes) {
+      const { status, json } = await ask(node, path, { map: 'config', lines: [' ', line], firstLine: 41 });
+      t.is(status, 400, line.slice(0, 80));
+      t.regex(json.message, /^line 42 /);
+      t.regex(json.message, message);
+    }
+  for (const lines of ['{}', [1], Array.from({ length: 1_025 }, () => '')])
+    t.like(await ask(node, '/api/map/import', { map: 'config', lines }), { status: 400, json: { option: 'lines' } });
+  t.deepEqual(await node.maps.config.entries(), []);
+});
+
 test('requests: a mistake gets its status, a message that names it, and a remedy', async (t) => {
   const node = await startAlone(t);
   const mistakes: [string, unknown, number, RegExp][] = [

@@ -1,16 +1,11 @@
-import { existsSync, fstatSync, fsyncSync } from 'node:fs';
-import { link, open, rename } from 'node:fs/promises';
-import { dirname } from 'node:path';
-import { giveToOwner } from '@paxakos/storage-fs/shared';
 import { type ConnectionArguments, connect, longMs } from '../cluster/connection.ts';
 import { warnIfStale } from '../cluster/pages.ts';
-import { CommandError, exitCodes, UsageError, writeError } from '../command-error.ts';
+import { CommandError, exitCodes, UsageError } from '../command-error.ts';
 import { print, say, sizeOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
-import { writeOutput } from '../terminal/standard-streams.ts';
 import { checkBackup } from './backup-source.ts';
 import { type SnapshotSummary, summaryOf } from './check-snapshot.ts';
-import { withDrafts } from './drafts.ts';
+import { withOutputFile } from './output-file.ts';
 
 /** The options of `paxakos backup`. */
 export interface BackupArguments extends ConnectionArguments {
@@ -21,48 +16,12 @@ type Written = SnapshotSummary & { readonly bytes: number; readonly isStale: boo
 
 /** Streams a backup into a new file, or to standard output. The file appears only if it is complete, checked and durable. */
 export async function backup(path: string, given: BackupArguments): Promise<void> {
-  const written = await (path === '-' ? toOutput(given) : toFile(path, given)).catch((error: unknown) => {
-    throw error instanceof Error && 'syscall' in error
-      ? writeError(path === '-' ? 'standard output' : path, error)
-      : error;
-  });
+  if (path === '-' && process.stdout.isTTY)
+    throw new UsageError('a backup is binary: redirect standard output, or name a file');
+  const written = await withOutputFile(path, (write) => download(given, write));
   const line = `wrote and checked round ${written.round} of the cluster "${written.cluster}", from ${written.node}: ${sizeOf(written.bytes)}`;
   if (path === '-') say(line);
   else print(given, { file: path, ...written }, [line]);
-}
-
-async function toOutput(given: BackupArguments): Promise<Written> {
-  if (process.stdout.isTTY) throw new UsageError('a backup is binary: redirect standard output, or name a file');
-  const written = await download(given, writeOutput);
-  // Some file systems report a full disk only now.
-  if (fstatSync(process.stdout.fd).isFile()) fsyncSync(process.stdout.fd);
-  return written;
-}
-
-function toFile(path: string, given: BackupArguments): Promise<Written> {
-  const refuseExisting = (): void => {
-    if (existsSync(path)) throw new CommandError(`${path} exists: choose a new name`, { exitCode: exitCodes.refused });
-  };
-  refuseExisting();
-  if (path.endsWith('/')) throw new UsageError(`${path} names a folder: add the name of the file`);
-  if (!existsSync(dirname(path))) throw new UsageError(`the folder ${dirname(path)} does not exist: create it first`);
-  return withDrafts([dirname(path)], async ([draft = '']) => {
-    // A backup contains all values.
-    const file = await open(draft, 'wx', 0o600);
-    try {
-      const written = await download(given, (chunk) => file.appendFile(chunk));
-      await giveToOwner(draft);
-      await file.sync();
-      // Unlike a rename, a link never replaces a file. Some file systems have no links.
-      await link(draft, path).catch(() => {
-        refuseExisting();
-        return rename(draft, path);
-      });
-      return written;
-    } finally {
-      await file.close();
-    }
-  });
 }
 
 async function download(given: BackupArguments, write: (chunk: Uint8Array) => Promise<void>): Promise<Written> {

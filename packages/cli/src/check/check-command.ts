@@ -7,13 +7,20 @@ import type { CheckArguments } from './check.ts';
 export function addCheckCommand(program: Command): void {
   const command = program
     .command('check [BACKUP]')
-    .description('Tries this release and a member module on a copy of the data; - is standard input');
+    .description('Tries this release and a member module or schemas on a copy of the data; - is standard input');
   addPath(command, '--member <FILE>', 'Module that exports the result of defineMember() as member');
+  addPath(command, '--schemas <FILE>', 'Module that exports the option maps of a program, with its schemas, as maps');
   addPath(command, '--data <DIR>', 'Instead of a backup: directory of a member, which may run');
   addSwitch(command, '--json', 'Print JSON');
   command.action(async (backup: string | undefined, given: CheckArguments) => {
     if ((backup === undefined) === (given.data === undefined))
       throw new UsageError('name either a backup, or the directory of a member with --data');
-    await (await import('./check.ts')).check(given.data ?? pathOf('BACKUP', backup as string), given);
+    try {
+      await (await import('./check.ts')).check(given.data ?? pathOf('BACKUP', backup as string), given);
+    } finally {
+      // The user's module may have opened a connection or a timer, which would hold up a deployment.
+      const exit = (): unknown => process.stdout.write('', () => process.stderr.write('', () => process.exit()));
+      setTimeout(exit, 1_000).unref();
+    }
   });
 }

@@ -13,14 +13,19 @@ interface Outcome {
 const pageLength = 256;
 const namedMax = 3;
 
-/** Returns a problem for each map that has values which its schema refuses. */
-export async function checkValues(maps: object, schemas: object = {}): Promise<readonly string[]> {
+/** Returns a problem for each map that has values which its schema refuses, and a note for each empty one, whose name may be wrong. */
+export async function checkValues(maps: object, schemas: object): Promise<{ problems: string[]; notes: string[] }> {
   const problems: string[] = [];
+  const notes: string[] = [];
   for (const [name, schema] of Object.entries(schemas) as [string, true | Schema][]) {
-    const problem = schema === true ? undefined : await problemOf(name, Reflect.get(maps, name), schema);
+    if (schema === true) continue;
+    const map: ClusterMap = Reflect.get(maps, name);
+    if ((await map.entries({ limit: 1, consistency: 'stale' })).length === 0)
+      notes.push(`the map ${showText(name)} has no keys, so its schema has checked nothing`);
+    const problem = await problemOf(name, map, schema);
     if (problem !== undefined) problems.push(problem);
   }
-  return problems;
+  return { problems, notes };
 }
 
 async function problemOf(name: string, map: ClusterMap, schema: Schema): Promise<string | undefined> {

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type DefinedMember, loadMember } from 'paxakos';
+import { loadMember } from 'paxakos';
 import { BackupFile } from '../backup/backup-file.ts';
 import { sourceNameOf } from '../backup/backup-source.ts';
 import { checkSnapshot } from '../backup/check-snapshot.ts';
@@ -11,55 +11,58 @@ import { CommandError } from '../command-error.ts';
 import { type OutputArguments, print } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import { copyDirectory } from './copy-directory.ts';
-import { type Trial, tryMember, type Verdict } from './trial-member.ts';
+import { loadSchemas } from './load-schemas.ts';
+import { type Code, type Trial, tryMember, type Verdict } from './trial-member.ts';
 
 export interface CheckArguments extends OutputArguments {
   readonly member?: string;
+  readonly schemas?: string;
   readonly data?: string;
 }
 
 /** Tries the code on a copy of a directory or a backup, and fails if a deployment would harm the data or the service. */
 export async function check(path: string, given: CheckArguments): Promise<void> {
   const definition = given.member === undefined ? undefined : (await loadMember(given.member)).definition;
+  const code = { definition, options: given.schemas === undefined ? undefined : await loadSchemas(given.schemas) };
   const source = sourceNameOf(path);
   const { problems, notes } = await withDrafts([tmpdir()], async ([copy = '']) => {
     const renamed = (text: string): string => text.replaceAll(copy, () => source);
-    const verdict = await (given.data === undefined ? checkBackup : checkDirectory)(path, copy, definition).catch(
+    const verdict = await (given.data === undefined ? checkBackup : checkDirectory)(path, copy, code).catch(
       (error: Error) => Promise.reject(Object.assign(error, { message: renamed(error.message) })),
     );
     return { ...verdict, problems: verdict.problems.map(renamed) };
   });
-  const code = given.member ?? 'this release, without a member module,';
+  const name = given.member ?? given.schemas ?? 'this release, without a member module,';
   const isFit = problems.length === 0;
   const lines = [...problems.map((each) => `problem: ${each}`), ...notes.map((each) => `note: ${each}`)];
-  print(given, { isFit, problems, notes }, isFit ? [`${code} fits ${source}`, ...lines] : lines);
-  if (!isFit) throw new CommandError(`${code} does not fit ${source}`, { isPrinted: true });
+  print(given, { isFit, problems, notes }, isFit ? [`${name} fits ${source}`, ...lines] : lines);
+  if (!isFit) throw new CommandError(`${name} does not fit ${source}`, { isPrinted: true });
 }
 
-async function checkDirectory(path: string, copy: string, definition: DefinedMember | undefined): Promise<Verdict> {
+async function checkDirectory(path: string, copy: string, code: Code): Promise<Verdict> {
   if (!(await hasLog(path))) throw await noLog(path);
   const content = await withProgress(() => `copying ${path}`, copyDirectory(path, copy));
   const hasOutcomes = existsSync(join(copy, 'outcomes'));
   const snapshot = content.snapshot ?? content.backup;
   const owner = (await readLog(content.records)).owner ?? (snapshot && (await checkSnapshot(snapshot)).image);
   const { node: id = 'a', cluster = 'paxakos' } = owner ?? {};
-  return await judge({ directory: copy, id, cluster, isStopped: content.isClean }, definition, hasOutcomes);
+  return await judge({ directory: copy, id, cluster, isStopped: content.isClean }, code, hasOutcomes);
 }
 
-async function checkBackup(path: string, copy: string, definition: DefinedMember | undefined): Promise<Verdict> {
+async function checkBackup(path: string, copy: string, code: Code): Promise<Verdict> {
   const file = new BackupFile(path);
   try {
     const { node: id, cluster } = (await file.check()).image;
-    return await judge({ directory: copy, id, cluster, backup: file.chunks(), isStopped: true }, definition, false);
+    return await judge({ directory: copy, id, cluster, backup: file.chunks(), isStopped: true }, code, false);
   } finally {
     file.close();
   }
 }
 
-async function judge(trial: Trial, definition: DefinedMember | undefined, hasOutcomes: boolean): Promise<Verdict> {
+async function judge(trial: Trial, code: Code, hasOutcomes: boolean): Promise<Verdict> {
   const unfit = (error: unknown): Verdict => ({ problems: [withCauses(error)], notes: [] });
-  const verdict = await withProgress(() => 'trying the code', tryMember(trial, definition)).catch(unfit);
-  if (hasOutcomes || definition?.state === undefined) return verdict;
+  const verdict = await withProgress(() => 'trying the code', tryMember(trial, code)).catch(unfit);
+  if (hasOutcomes || code.definition?.state === undefined) return verdict;
   return { ...verdict, notes: [...verdict.notes, 'this data records no outcomes, so a changed rule goes unnoticed'] };
 }
 

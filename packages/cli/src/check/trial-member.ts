@@ -3,6 +3,7 @@ import { pathToFileURL } from 'node:url';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { type DefinedMember, defineDecoration, type PaxakosNode, type SnapshotSource, startNode } from 'paxakos';
 import { checkValues } from './check-values.ts';
+import type { MapOptions } from './load-schemas.ts';
 
 export interface Trial {
   readonly directory: string;
@@ -11,6 +12,12 @@ export interface Trial {
   readonly backup?: SnapshotSource;
   /** True if the member has stopped cleanly. */
   readonly isStopped: boolean;
+}
+
+/** What the user wants to deploy. */
+export interface Code {
+  readonly definition: DefinedMember | undefined;
+  readonly options: MapOptions | undefined;
 }
 
 export interface Verdict {
@@ -39,7 +46,7 @@ const remedies: Readonly<Record<string, string>> = {
 };
 
 /** Rejects if the member could not start or serve. */
-export async function tryMember(trial: Trial, definition: DefinedMember | undefined): Promise<Verdict> {
+export async function tryMember(trial: Trial, { definition, options }: Code): Promise<Verdict> {
   const { directory, id, cluster, backup } = trial;
   let thrown: Error | undefined;
   const ejections = defineDecoration()({
@@ -62,6 +69,7 @@ export async function tryMember(trial: Trial, definition: DefinedMember | undefi
     schedules: true,
     presence: true,
     maps: {},
+    ...options,
     decorations: [ejections],
     storage: pathToFileURL(directory),
     transport: memoryNetwork().transport(id),
@@ -75,9 +83,9 @@ export async function tryMember(trial: Trial, definition: DefinedMember | undefi
     const consistency = node.members.all.length === 1 && isAlone ? 'linearizable' : 'stale';
     await node.read(() => {}, { consistency }).catch((error: unknown) => Promise.reject(thrown ?? error));
     await node.memberVersion?.tryMigrations();
-    const refused = await checkValues(node.maps, definition?.maps);
+    const values = await checkValues(node.maps, { ...definition?.maps, ...options?.maps });
     const { problems, notes } = verdictOf((await node.editGuard?.examine()) ?? [], isAlone && trial.isStopped);
-    return { problems: [...problems, ...refused], notes };
+    return { problems: [...problems, ...values.problems], notes: [...notes, ...values.notes] };
   } finally {
     await node.stop();
   }

@@ -1,30 +1,45 @@
 import { once } from 'node:events';
-import type { MapGetAnswer, MapListAnswer, MapSetAnswer, MapSizesAnswer, WatchLine } from '@paxakos/admin';
+import type {
+  MapDeletePrefixAnswer,
+  MapGetAnswer,
+  MapListAnswer,
+  MapSetAnswer,
+  MapSizesAnswer,
+  WatchLine,
+} from '@paxakos/admin';
 import { longMsMax } from '@paxakos/core/plugin-kit';
 import { showText } from '@paxakos/settings';
 import type { Command } from 'commander';
-import { addName, addSwitch, addText } from '../cli/options.ts';
+import { addName, addSwitch, addText, pathOf } from '../cli/options.ts';
 import { integerOf, millisecondsOf } from '../cli/settings.ts';
 import { CommandError, exitCodes, UsageError } from '../command-error.ts';
-import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
+import { formatDuration } from '../duration.ts';
+import { addConfirmation, type ConfirmArguments, confirm } from '../terminal/confirm.ts';
+import { countOf, jsonOf, print, say, tableOf } from '../terminal/output.ts';
+import { withProgress } from '../terminal/progress.ts';
 import { clientCodes, errorOf } from './admin-client.ts';
-import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
+import { addClusterCommand, type ConnectionArguments, connect, longMs } from './connection.ts';
+import type { ExportArguments } from './map-export.ts';
+import type { ImportArguments } from './map-import.ts';
 import { addLimitsCommand } from './map-limits-command.ts';
+import { withNewMember } from './map-upgrade.ts';
 import { printValue, readValue, type ValueArguments } from './map-values.ts';
 import { pagesOf, warnIfStale } from './pages.ts';
 
-interface MapArguments extends ConnectionArguments, ValueArguments {
+interface MapArguments extends ConnectionArguments, ValueArguments, ConfirmArguments {
   readonly stale?: boolean;
   readonly prefix?: string;
   readonly if?: string;
   readonly ttl?: string;
   readonly keepTtl?: boolean;
+  readonly permanent?: boolean;
+  readonly reverse?: boolean;
   readonly after?: string;
 }
 
 /** Adds `paxakos map`. */
 export function addMapCommands(program: Command): void {
-  const map = program.command('map').description('Reads, changes and watches maps');
+  const map = program.command('map').description('Reads, changes, watches, exports and imports maps');
   const get = addClusterCommand(map, 'get <MAP> <KEY>', 'Prints the value of a key').action(getKey);
   const set = addClusterCommand(
     map,
@@ -32,7 +47,11 @@ export function addMapCommands(program: Command): void {
     'Sets a key to JSON, or else to text; - is standard input',
   );
   set.action(setKey);
-  const remove = addClusterCommand(map, 'delete <MAP> <KEY>', 'Deletes a key').action(deleteKey);
+  const remove = addClusterCommand(map, 'delete <MAP> [KEY]', 'Deletes a key, or all keys with a prefix');
+  remove.action((name: string, key: string | undefined, given: MapArguments) => {
+    if ((key === undefined) === (given.prefix === undefined)) throw new UsageError('pass either a key, or --prefix');
+    return key === undefined ? deletePrefix(name, given) : deleteKey(name, key, given);
+  });
   const list = addClusterCommand(map, 'list [MAP]', 'Lists the keys of a map with their values, or else the maps');
   list.action((name: string | undefined, given: MapArguments) =>
     name === undefined ? listMaps(given) : listKeys(name, given),
@@ -40,17 +59,46 @@ export function addMapCommands(program: Command): void {
   const watch = addClusterCommand(map, 'watch <MAP> [KEY]', 'Prints the present values, and then each change').action(
     watchKeys,
   );
-  for (const each of [get, list]) addSwitch(each, '--stale', 'Accept an old answer, which needs no majority');
-  for (const each of [list, watch]) addName(each, '--prefix <PREFIX>', 'Only the keys that begin with this text');
+  const exporting = addTransferCommands(map);
+  for (const each of [get, list, exporting])
+    addSwitch(each, '--stale', 'Accept an old answer, which needs no majority');
+  for (const each of [list, watch, remove, exporting])
+    addName(each, '--prefix <PREFIX>', 'Only the keys that begin with this text');
   addText(set, '--if <VERSION>', 'Only if the key has this version; absent: only if it does not exist');
   addText(remove, '--if <VERSION>', 'Only if the key has this version');
+  addConfirmation(remove);
+  addSwitch(list, '--reverse', 'Begin with the greatest key');
   addText(set, '--ttl <10m>', 'Delete the key after this time');
   addSwitch(set, '--keep-ttl', 'Keep the deadline of a key that has one');
+  addSwitch(set, '--permanent', 'Remove the deadline without a warning');
   addSwitch(set, '--text', 'Store the value as text, even if it looks like JSON');
   addSwitch(set, '--raw', 'Store the value as text, and keep the last line end of standard input');
   addSwitch(get, '--raw', 'Write the exact text into a pipe or file: no escapes, and no added line end');
   addText(watch, '--after <VERSION>', 'Begin with the changes after this version');
   addLimitsCommand(map);
+}
+
+/** Adds `export` and `import`, which load their code only if they run. Returns `export`. */
+function addTransferCommands(map: Command): Command {
+  const exporting = addClusterCommand(
+    map,
+    'export <MAP> [FILE]',
+    'Writes JSON lines to a new file, or else to standard output',
+  );
+  exporting.action(async (name: string, file: string | undefined, given: ExportArguments) =>
+    (await import('./map-export.ts')).exportMap(name, pathOf('FILE', file ?? '-'), given),
+  );
+  const importing = addClusterCommand(
+    map,
+    'import <MAP> <FILE>',
+    'Checks JSON lines, and then sets their keys; - is standard input',
+  );
+  importing.action(async (name: string, file: string, given: ImportArguments) =>
+    (await import('./map-import.ts')).importMap(name, pathOf('FILE', file), given),
+  );
+  addSwitch(importing, '--keep-existing', 'Leave keys that exist as they are, instead of replacing them');
+  addSwitch(importing, '--dry-run', 'Only check the input, and count the keys that it would add and replace');
+  return exporting;
 }
 
 const versionOf = (name: string, text: string | undefined): number | undefined =>
@@ -64,11 +112,15 @@ async function getKey(map: string, key: string, given: MapArguments): Promise<vo
   warnIfStale(answer);
   if (item === null)
     throw new CommandError(`the map ${showText(map)} has no key ${showText(key)}`, { exitCode: exitCodes.notFound });
-  if (given.json === true) print(given, item, []);
-  else printValue(item.value, given);
+  if (given.json === true) return print(given, item, []);
+  printValue(item.value, given);
+  // Scripts take standard output for the value.
+  if (item.expiresInMs !== undefined) say(`expires in ${formatDuration(item.expiresInMs)}`);
 }
 
 async function setKey(map: string, key: string, typed: string, given: MapArguments): Promise<void> {
+  if (given.permanent === true && (given.ttl !== undefined || given.keepTtl === true))
+    throw new UsageError('--permanent cannot be combined with --ttl or --keep-ttl: use one of them');
   const options = {
     if: given.if?.toLowerCase() === 'absent' ? 'absent' : versionOf('--if', given.if),
     ttlMs: millisecondsOf('--ttl', given.ttl, 1, longMsMax),
@@ -77,6 +129,24 @@ async function setKey(map: string, key: string, typed: string, given: MapArgumen
   const value = await readValue(typed, given);
   const answer = await (await connect(given)).post<MapSetAnswer>('/api/map/set', { map, key, value, ...options });
   print(given, answer, [`version ${answer.version}`]);
+  const { formerExpiresInMs: leftMs } = answer;
+  if (leftMs === undefined || given.permanent === true) return;
+  const remedy = `To restore its deadline, repeat this with --ttl ${Math.ceil(leftMs / 1_000)}s. Next time, pass --keep-ttl or --permanent`;
+  say(
+    `warning: the key ${showText(key)} would have expired in ${formatDuration(leftMs)}, and is now permanent. ${remedy}`,
+  );
+}
+
+async function deletePrefix(map: string, given: MapArguments): Promise<void> {
+  const { prefix = '' } = given;
+  if (given.if !== undefined) throw new UsageError('--if needs a single key: leave it out, or pass a key');
+  // An unset variable of the shell gives this prefix too.
+  if (prefix === '')
+    await confirm(given, [`The prefix is empty, so this deletes all keys of the map ${showText(map)}.`]);
+  const client = await connect(given, longMs);
+  const deleting = client.post<MapDeletePrefixAnswer>('/api/map/delete-prefix', { map, prefix });
+  const answer = await withProgress(() => 'deleting keys', withNewMember(client, map, deleting));
+  print(given, answer, [`deleted ${countOf(answer.count, 'key')}`]);
 }
 
 async function deleteKey(map: string, key: string, given: MapArguments): Promise<void> {
@@ -93,6 +163,7 @@ async function deleteKey(map: string, key: string, given: MapArguments): Promise
 
 async function listMaps(given: MapArguments): Promise<void> {
   if (given.prefix !== undefined) throw new UsageError('--prefix needs a map: pass one that paxakos map list shows');
+  if (given.reverse === true) throw new UsageError('--reverse needs a map: pass one that paxakos map list shows');
   const answer = await (await connect(given)).get<MapSizesAnswer>('/api/maps/sizes');
   warnIfStale(answer);
   print(given, answer, tableOf([['MAP', 'KEYS'], ...answer.maps.map(({ name, keyCount }) => [name, `${keyCount}`])]));
@@ -100,19 +171,29 @@ async function listMaps(given: MapArguments): Promise<void> {
 }
 
 async function listKeys(map: string, given: MapArguments): Promise<void> {
-  const { prefix, stale = false } = given;
+  const { prefix, reverse = false, stale = false } = given;
   const client = await connect(given);
   const items: MapListAnswer['items'][number][] = [];
   const pages = pagesOf<MapListAnswer>(
     client,
     '/api/map/list',
-    { map, prefix, stale },
+    { map, prefix, stale, ...(reverse && { reverse }) },
     (page) => page.items.at(-1)?.key,
+    reverse ? 'before' : 'after',
   );
-  for await (const page of pages) items.push(...page.items);
+  const collect = async (): Promise<void> => {
+    for await (const page of pages) items.push(...page.items);
+  };
+  await withNewMember(client, map, collect());
   warnIfStale({ isStale: stale });
-  const rows = items.map(({ key, value, version }) => [key, `${version}`, jsonOf(value)]);
-  print(given, { items, isStale: stale }, tableOf([['KEY', 'VERSION', 'VALUE'], ...rows]));
+  const rows = items.map(({ key, value, version, expiresInMs }) => [
+    key,
+    `${version}`,
+    jsonOf(value),
+    expiresInMs === undefined ? '' : `in ${formatDuration(expiresInMs)}`,
+  ]);
+  const head = ['KEY', 'VERSION', 'VALUE', items.some((item) => 'expiresInMs' in item) ? 'EXPIRES' : ''];
+  print(given, { items, isStale: stale }, tableOf([head, ...rows]));
 }
 
 async function watchKeys(map: string, key: string | undefined, given: MapArguments): Promise<never> {

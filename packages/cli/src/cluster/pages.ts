@@ -10,15 +10,16 @@ export function warnIfStale({ isStale }: { readonly isStale: boolean }): void {
   if (isStale) say('warning: no majority has confirmed this answer, so it may be old');
 }
 
-/** Yields all pages of a list. `lastOf` returns the name after which the next page begins. */
+/** Yields all pages of a list. `lastOf` returns the name after which the next page begins, and `bound` is its field. */
 export async function* pagesOf<Answer extends Page>(
   client: AdminClient,
   path: string,
   fields: object,
   lastOf: (page: Answer) => string | undefined,
+  bound: 'after' | 'before' = 'after',
 ): AsyncGenerator<Answer> {
   for (let after: string | undefined; ; ) {
-    const page = await client.get<Answer>(path, { ...fields, after, limit: pageItems });
+    const page = await client.get<Answer>(path, { ...fields, [bound]: after, limit: pageItems });
     yield page;
     after = lastOf(page);
     if (!page.hasMore || after === undefined) return;

@@ -1,6 +1,6 @@
 import { type ClientRequest, request } from 'node:http';
+import { LineSplitter } from '../lines-of.ts';
 import type { Answer } from './node/answer.ts';
-import { LineSplitter } from './node/lines-of.ts';
 import type { NumberedOperation } from './operation-source.ts';
 
 /** An operation with its answer. */

@@ -3,9 +3,9 @@ import { stat } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { escapeText } from '@paxakos/settings';
 import { CommandError } from '../command-error.ts';
+import { type Line, lineBytesMax, linesOf } from '../lines-of.ts';
 import type { CalculatorOperation, OperationType } from './calculator/calculator-operation.ts';
 import { parseOperation } from './calculator/parse-operation.ts';
-import { type Line, lineBytesMax, linesOf } from './node/lines-of.ts';
 
 /** A line of the input that is not an operation. */
 export interface InvalidLine {

@@ -15,9 +15,12 @@ export interface OutputArguments {
 export const visible = (text: string): string => escapeText(text, Number.POSITIVE_INFINITY);
 
 /** Returns a value as one line of JSON. */
-export function jsonOf(value: unknown): string {
+export const jsonOf = (value: unknown): string => visibleJson(JSON.stringify(value) ?? 'null');
+
+/** Returns equivalent JSON that cannot control a terminal. */
+export function visibleJson(json: string): string {
   const unit = (each: string): string => `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  return (JSON.stringify(value) ?? 'null').replace(unsafeInJson, (character) => character.split('').map(unit).join(''));
+  return json.replace(unsafeInJson, (character) => character.split('').map(unit).join(''));
 }
 
 /** Prints a result on standard output: `value` with `--json`, and otherwise `lines`. */
@@ -40,6 +43,10 @@ export function tableOf(rows: readonly (readonly string[])[]): string[] {
   const lineOf = (row: readonly string[]): string => row.map((cell, at) => cell.padEnd(widths[at] ?? 0)).join('  ');
   return cells.map((row) => lineOf(row).trimEnd());
 }
+
+/** Returns a number of things for people, such as `1,000 keys`. */
+export const countOf = (count: number, thing: string): string =>
+  `${count.toLocaleString('en')} ${thing}${count === 1 ? '' : 's'}`;
 
 /** Returns a size for people, such as `1.5 MiB`. */
 export function sizeOf(bytes: number): string {

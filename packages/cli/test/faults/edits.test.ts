@@ -183,4 +183,26 @@ test('H118 check: names the map, the count and the first keys whose values a sch
       await check(...args),
       /^1 problem: .*"orders" refuses 590 of 600 .*"order-000" \("count: too few"\), "order-001".*"order-002" \S+ \S+ \S+ Let/,
     );
+
+  // A program without a member module. The timer stands for a connection that its module opens.
+  const schema = `setInterval(() => {}, 1000);
+    const order = { '~standard': { version: 1, validate: (value) => (value.count > 1 ? { value } : { issues: [{ message: 'few' }] }) } };`;
+  const modules = [
+    ['a.mjs', 'export const maps = { orders: order, other: true };', 1, /"orders" refuses 2 of 600 /],
+    ['b.mjs', 'export { order };', 0, /fits .*\nnote: the map "order" has no keys/],
+    ['c.mjs', 'export const maps = { orders: true };', 2, /exports no schemas of maps: write export const maps/],
+  ] as const;
+  const further = [
+    ['d.cjs', 'module.exports = { maps: { orders: order } };', 1, /refuses 2 of 600/],
+    ['e.mjs', 'export default { orders: order };', 1, /refuses 2 of 600/],
+    ['f.mjs', 'export { order as orders };', 1, /refuses 2 of 600/],
+    ['g.mjs', 'export const maps = { other: order, orders: undefined };', 2, /neither true nor .* "orders"/],
+    ['h.mjs', 'throw new Error("no database");', 2, /cannot be loaded \(no database\)/],
+  ] as const;
+  for (const [name, exports, code, pattern] of cases(modules, further)) {
+    write(name, schema + exports);
+    const run = await ran(t, ['check', '--schemas', join(folder, name), '--data', data]);
+    t.is(run.code, code, run.err);
+    t.regex(run.out + run.err, pattern);
+  }
 });

@@ -48,6 +48,11 @@ export class GuideShell {
     t.teardown(() => killHard(-(this.#shell.pid as number)));
   }
 
+  /** Opens a shell without a cluster. */
+  static empty(t: ExecutionContext): GuideShell {
+    return new GuideShell(t);
+  }
+
   /** Starts three members of `paxakos serve`, as the README says. */
   static async start(t: ExecutionContext): Promise<GuideShell> {
     const shell = new GuideShell(t);

@@ -1,10 +1,10 @@
 import type { ServerResponse } from 'node:http';
 import { backoff } from '@paxakos/core';
+import { type Line, lineBytesMax } from '../../lines-of.ts';
 import type { CalculatorOperation } from '../calculator/calculator-operation.ts';
 import { parseOperation } from '../calculator/parse-operation.ts';
 import { type Answer, errorAnswer, invalidAnswer, outcomeAnswer } from './answer.ts';
 import type { DemoNode } from './demo-node.ts';
-import { type Line, lineBytesMax } from './lines-of.ts';
 
 /** The maximum number of concurrent operations per request. */
 const openMax = 1_024;

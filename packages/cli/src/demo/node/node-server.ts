@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { type Line, lineBytesMax, linesOf } from '../../lines-of.ts';
 import { reasonOf } from '../../reason-of.ts';
 import { stateText } from '../calculator/state-text.ts';
 import { type Answer, invalidAnswer, statusCodeOf } from './answer.ts';
 import { appendLine, appendOperations } from './append-operations.ts';
 import type { DemoNode } from './demo-node.ts';
 import { streamEvents } from './event-stream.ts';
-import { type Line, lineBytesMax, linesOf } from './lines-of.ts';
 import { type NodeStatus, statusOf } from './node-status.ts';
 
 type Handler = (request: IncomingMessage, response: ServerResponse, query: URLSearchParams) => Promise<void> | void;

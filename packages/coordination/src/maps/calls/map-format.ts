@@ -47,6 +47,10 @@ export class MapFormat<Value> {
     return { ttlMs, keepTtl };
   }
 
+  get hasSchema(): boolean {
+    return this.#schema !== undefined;
+  }
+
   /** True if the state can add to a value by itself. It knows neither the schema nor the codec. */
   get isCountedInState(): boolean {
     this.#isCountedInState ??= this.#schema === undefined && writesJsonNumbers(this.#codec);

@@ -1,5 +1,7 @@
+import { bytesOf } from '../../state/change-history.ts';
 import type { MapItem } from '../../state/map-entry.ts';
 import type { ItemExpiry, ItemSource, MapStore, StoreReadOptions } from '../map-store.ts';
+import { pageBytes } from '../remote/map-pages.ts';
 import type { MapFormat } from './map-format.ts';
 import { checkedRange } from './range-options.ts';
 import type { KeyBounds, KeyExpiry, MapReadOptions } from './versioned-map.ts';
@@ -10,17 +12,32 @@ export interface StoredKey extends KeyExpiry {
   readonly value: () => unknown;
 }
 
+/** What a `set` would do. */
+export interface SetTrial {
+  readonly isNew: boolean;
+  /** The growth of the map, as its limits count it. */
+  readonly addedBytes: number;
+  /** Decodes the value that would be stored. Exists if the map has a schema, which may change the value. */
+  readonly output?: () => unknown;
+}
+
 /** The result of `operatedMap`. */
 export interface OperatedMap {
   get(key: string, options: MapReadOptions): Promise<StoredKey | undefined>;
-  entries(bounds: KeyBounds, options: MapReadOptions): Promise<readonly StoredKey[]>;
+  /** Resolves to the first keys of a range. The page ends with the key at which it reaches 1 MiB. */
+  page(
+    bounds: KeyBounds,
+    options: MapReadOptions,
+  ): Promise<{ readonly items: readonly StoredKey[]; readonly hasMore: boolean }>;
+  /** Checks a key and a value as `set` does, against the member's own state. Changes nothing, and ignores the limits of the maps. */
+  trySet(key: string, value: unknown): Promise<SetTrial>;
 }
 
-type MemberStore = Required<Pick<MapStore, 'timed'>>;
+type MemberStore = Required<Pick<MapStore, 'get' | 'timed'>>;
 
 const readOf = (options: MapReadOptions): StoreReadOptions => ({ consistency: 'linearizable', ...options });
 
-/** Reads values together with their deadlines, which only a member can. */
+/** Reads values together with their deadlines, which only a member can, and tries changes. */
 export class MapOperator implements OperatedMap {
   readonly #format: MapFormat<unknown>;
   readonly #store: MemberStore;
@@ -37,9 +54,31 @@ export class MapOperator implements OperatedMap {
     return (await this.#store.timed(look, readOf(options))).map(this.#storedKey)[0];
   }
 
-  async entries(bounds: KeyBounds, options: MapReadOptions): Promise<readonly StoredKey[]> {
-    const range = checkedRange('entries', this.#format.name, bounds);
-    return (await this.#store.timed((table) => table.range(range), readOf(options))).map(this.#storedKey);
+  async page(bounds: KeyBounds, options: MapReadOptions): ReturnType<OperatedMap['page']> {
+    const { limit, ...range } = checkedRange('entries', this.#format.name, bounds);
+    let hasMore = false;
+    const look = (table: ItemSource): MapItem[] => {
+      const items: MapItem[] = [];
+      let bytes = 0;
+      for (const item of table.range({ ...range, limit: Number.POSITIVE_INFINITY })) {
+        hasMore = items.length === limit || bytes >= pageBytes;
+        if (hasMore) break;
+        items.push(item);
+        bytes += bytesOf(item);
+      }
+      return items;
+    };
+    const items = await this.#store.timed(look, readOf(options));
+    return { items: items.map(this.#storedKey), hasMore };
+  }
+
+  async trySet(key: string, value: unknown): Promise<SetTrial> {
+    const format = this.#format;
+    format.checkKey(key);
+    const former = await this.#store.get({ map: format.name, key }, { consistency: 'stale' });
+    const operation = await format.set(key, value, { ttlMs: undefined }, async () => former?.value);
+    const growth = { isNew: former === undefined, addedBytes: bytesOf(operation) - (former ? bytesOf(former) : 0) };
+    return format.hasSchema ? { ...growth, output: () => format.decoded({ ...operation, version: 0 }).value } : growth;
   }
 
   readonly #storedKey = (item: MapItem & ItemExpiry): StoredKey => {

@@ -1,0 +1,94 @@
+// Exports and imports a map in pages. A stream would end if its reader paused, and could not tell how far an import has come.
+import { isDeepStrictEqual } from 'node:util';
+import { operatedMap } from '@paxakos/coordination';
+import { InvalidError, isPaxakosError } from '@paxakos/core/contracts';
+import type { CheckedLine, MapCheckImportAnswer, MapExportAnswer, MapImportAnswer } from '../answers.ts';
+import { answerOf, Refusal } from '../http/refusal.ts';
+import type { Call, Route } from '../http/route.ts';
+import { inTurn } from '../http/turns.ts';
+import { type KeyLine, keyLineOf, lineOf, mistakeIn } from './key-lines.ts';
+import { mapIn, readOptions } from './map-routes.ts';
+
+/** The keys of one request. They fit into one entry. */
+const linesMax = 1_024;
+
+async function exportPage(call: Call): Promise<MapExportAnswer> {
+  const { fields, signal } = call;
+  // A URL cannot hold every key, such as one with a lone surrogate.
+  const after = Buffer.from(fields.text('cursor', ''), 'base64url').toString('utf16le');
+  const range = { prefix: fields.text('prefix', ''), after, limit: 2 * linesMax };
+  const { items, hasMore } = await operatedMap(mapIn(call)).page(range, await readOptions(call));
+  const lines = await inTurn(signal, () => items.map(lineOf));
+  const cursor = Buffer.from(items.at(-1)?.key ?? '', 'utf16le').toString('base64url');
+  return { lines, isStale: fields.flag('stale'), ...(hasMore && { cursor }) };
+}
+
+/** Calls `work` for all lines at once, so that they share an entry. Rejects with the error of the first line that fails. */
+async function eachLine<Result>(call: Call, work: (line: KeyLine) => Promise<Result>): Promise<readonly Result[]> {
+  const { fields, node, signal } = call;
+  const texts = fields.any('lines');
+  if (!Array.isArray(texts) || texts.length > linesMax || !texts.every((text) => typeof text === 'string'))
+    throw new InvalidError('lines', undefined, 'pass an array of up to 1,024 strings', 'is no list of lines');
+  const firstLine = fields.integer('firstLine', 1, 2 ** 48) ?? 1;
+  const lines = await inTurn(signal, () => texts.flatMap((text, at) => keyLineOf(text, firstLine + at) ?? []));
+  await node.demandMajority(signal);
+  const results = await inTurn(signal, () => Promise.allSettled(lines.map(work)));
+  return results.map((result, at) => {
+    if (result.status === 'fulfilled') return result.value;
+    if (!isPaxakosError(result.reason, 'PAXAKOS_INVALID')) throw result.reason;
+    throw mistakeIn((lines[at] as KeyLine).line, `is refused (${result.reason.message})`, 'correct or remove the line');
+  });
+}
+
+async function checkImport(call: Call): Promise<MapCheckImportAnswer> {
+  const map = operatedMap(mapIn(call));
+  const keepsExisting = call.fields.flag('keepExisting');
+  const check = async ({ line, key, value }: KeyLine): Promise<CheckedLine> => {
+    const { isNew, addedBytes, output } = await map.trySet(key, value);
+    if (keepsExisting && !isNew) return { line, key, isNew, addedBytes: 0 };
+    const isChanged = output !== undefined && !isDeepStrictEqual(output(), value);
+    return { line, key, isNew, addedBytes, ...(isChanged && { isChanged }) };
+  };
+  return { keys: await eachLine(call, check) };
+}
+
+async function importLines(call: Call): Promise<MapImportAnswer> {
+  const [map, { signal }] = [mapIn(call), call];
+  const condition = call.fields.flag('keepExisting') ? ({ if: 'absent' } as const) : {};
+  const counts = { setCount: 0, keptCount: 0 };
+  const set = async ({ key, value, ttlMs }: KeyLine): Promise<void> => {
+    try {
+      await map.set(key, value, { ...condition, ...(ttlMs !== undefined && { ttlMs }), signal });
+      counts.setCount += 1;
+    } catch (error) {
+      if (!isPaxakosError(error, 'PAXAKOS_MAP_CONFLICT')) throw error;
+      counts.keptCount += 1;
+    }
+  };
+  await eachLine(call, set).catch((error: unknown) => {
+    if (counts.setCount === 0) throw error;
+    const { code, message, remedy } = answerOf(error, true);
+    throw new Refusal(code, message, remedy, 'unknown');
+  });
+  return counts;
+}
+
+/** A line has up to 4 MiB, which its quotation can double. */
+const importing = {
+  method: 'POST',
+  access: 'token',
+  fields: ['map', 'lines', 'firstLine', 'keepExisting'],
+  bodyMibMax: 9,
+} as const;
+
+export const mapTransferRoutes: readonly Route[] = [
+  {
+    method: 'GET',
+    path: '/api/map/export',
+    access: 'token',
+    fields: ['map', 'prefix', 'cursor', 'stale'],
+    answer: exportPage,
+  },
+  { ...importing, path: '/api/map/check-import', answer: checkImport },
+  { ...importing, path: '/api/map/import', answer: importLines },
+];

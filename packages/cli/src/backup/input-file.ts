@@ -1,0 +1,66 @@
+import { randomUUID } from 'node:crypto';
+import { closeSync, openSync, readSync, statSync, unlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { UsageError, writeError } from '../command-error.ts';
+import { chunkBytes } from './backup-source.ts';
+
+/** An input that can be read several times, in constant memory. It stays the same file even if its path is replaced. */
+export class InputFile {
+  readonly path: string;
+  /** A pipe can be read only once, so its first reader must pass each chunk to `keep`. */
+  readonly isPipe: boolean;
+  readonly #descriptor: number;
+  /** The sum of all reads. */
+  bytesRead = 0;
+
+  /** `command` is the one that writes such files. */
+  constructor(path: string, command: string) {
+    const stats = path === '-' ? undefined : statSync(path);
+    if (stats?.isDirectory()) throw new UsageError(`${path} is a directory: name a file that ${command} has written`);
+    this.path = path;
+    this.isPipe = stats?.isFile() !== true;
+    this.#descriptor = this.isPipe ? copying(openNameless) : openSync(path, 'r');
+  }
+
+  /** Adds a chunk of a pipe to its temporary copy. */
+  keep(chunk: Uint8Array): void {
+    copying(() => writeFileSync(this.#descriptor, chunk));
+  }
+
+  async *chunks(bytesMax: number = chunkBytes): AsyncGenerator<Uint8Array> {
+    for (const chunk of this.chunksAtOnce(bytesMax)) yield await nextTurn(chunk);
+  }
+
+  protected *chunksAtOnce(bytesMax: number = chunkBytes): Generator<Uint8Array> {
+    for (let position = 0; ; ) {
+      const chunk = new Uint8Array(bytesMax);
+      const length = readSync(this.#descriptor, chunk, 0, bytesMax, position);
+      if (length === 0) return;
+      position += length;
+      this.bytesRead += length;
+      yield chunk.subarray(0, length);
+    }
+  }
+
+  close(): void {
+    closeSync(this.#descriptor);
+  }
+}
+
+/** The input contains values, so not even SIGKILL must leave its copy behind. */
+function openNameless(): number {
+  const path = join(tmpdir(), `paxakos-${randomUUID()}`);
+  const descriptor = openSync(path, 'wx+', 0o600);
+  unlinkSync(path);
+  return descriptor;
+}
+
+function copying<Result>(step: () => Result): Result {
+  try {
+    return step();
+  } catch (cause) {
+    throw writeError(`a copy of the input into TMPDIR, ${tmpdir()},`, cause);
+  }
+}

@@ -1,0 +1,129 @@
+// The first pass of an import. The member judges each line, and this file judges what only the whole input shows.
+import type { CheckedLine, MapCheckImportAnswer, MapLimitsAnswer } from '@paxakos/admin';
+import { showText } from '@paxakos/settings';
+import { CommandError, exitCodes, UsageError } from '../command-error.ts';
+import { countOf, say, sizeOf } from '../terminal/output.ts';
+import { withProgress } from '../terminal/progress.ts';
+import type { AdminClient } from './admin-client.ts';
+import type { MapFile } from './map-file.ts';
+
+/** An import, as both of its passes need it. */
+export interface ImportTask {
+  readonly client: AdminClient;
+  readonly file: MapFile;
+  readonly fields: { readonly map: string; readonly keepExisting: boolean };
+}
+
+/** The keys of an input, and how many of them the map lacks. */
+export interface ImportPlan {
+  readonly count: number;
+  readonly newCount: number;
+}
+
+/** No cluster can hold more keys. */
+const keysMax = 4_000_000;
+/** The search for a repeated key examines this many equal hashes. Hardly any of them is a coincidence. */
+const suspectsMax = 1_024;
+
+async function* checkedLines({ client, file, fields }: ImportTask): AsyncGenerator<readonly CheckedLine[]> {
+  for await (const batch of file.batches())
+    yield (await client.post<MapCheckImportAnswer>('/api/map/check-import', { ...fields, ...batch })).keys;
+}
+
+/** Changes nothing. Rejects for the first invalid line, for a repeated key, and if the keys do not fit. */
+export async function checkImport(task: ImportTask): Promise<ImportPlan> {
+  const room = new Room(task.fields.map, await task.client.get<MapLimitsAnswer>('/api/maps/limits'));
+  // The system provides only the pages that are used, so a key costs eight bytes.
+  const hashes = new Float64Array(keysMax);
+  let [count, changedCount, firstChanged] = [0, 0, 0];
+  const checkAll = async (): Promise<void> => {
+    for await (const keys of checkedLines(task))
+      for (const each of keys) {
+        if (count === keysMax)
+          throw new UsageError(`line ${each.line} exceeds the 4,000,000 keys that maps can hold: import fewer`);
+        hashes[count++] = hashOf(each.key);
+        room.add(each);
+        if (each.isChanged && changedCount++ === 0) firstChanged = each.line;
+      }
+    await refuseRepeats(task, hashes.subarray(0, count));
+  };
+  await withProgress(() => `checked ${countOf(count, 'key')}`, checkAll());
+  room.demand();
+  if (changedCount > 0)
+    say(`warning: the schema of the map changes ${countOf(changedCount, 'value')}, first in line ${firstChanged}`);
+  return { count, newCount: room.addedKeys };
+}
+
+/** Returns 53 bits from two multiplicative hashes. */
+function hashOf(key: string): number {
+  let [high, low] = [key.length, 1];
+  for (let at = 0; at < key.length; at += 1) {
+    high = Math.imul(high ^ (high >>> 15) ^ key.charCodeAt(at), 0x9e3779b1);
+    low = Math.imul(low ^ (low >>> 13) ^ key.charCodeAt(at), 0x85ebca6b);
+  }
+  return (high >>> 11) * 2 ** 32 + (low >>> 0);
+}
+
+/** Keeping all keys would take too much memory. So only if hashes are equal, another pass compares their keys. */
+async function refuseRepeats(task: ImportTask, hashes: Float64Array): Promise<void> {
+  hashes.sort();
+  const suspects = new Set<number | undefined>();
+  for (let at = 1; at < hashes.length && suspects.size < suspectsMax; at += 1)
+    if (hashes[at] === hashes[at - 1]) suspects.add(hashes[at]);
+  if (suspects.size === 0) return;
+  const firstLines = new Map<string, number>();
+  for await (const keys of checkedLines(task))
+    for (const { key, line } of keys.filter((each) => suspects.has(hashOf(each.key)))) {
+      const first = firstLines.get(key);
+      if (first !== undefined)
+        throw new UsageError(`line ${line} repeats the key ${showText(key)} of line ${first}: keep one of them`);
+      firstLines.set(key, line);
+    }
+}
+
+/** Follows the size of a map through an import, which needs room at each line, even if later lines free some. */
+class Room {
+  addedKeys = 0;
+  #addedBytes = 0;
+  #addedBytesMax = 0;
+  #firstExcess: number | undefined;
+  /** The limits of all maps, and those of this map if it has some. */
+  readonly #rooms: readonly (MapLimitsAnswer & { readonly map?: string })[];
+
+  constructor(map: string, all: MapLimitsAnswer) {
+    const own = Object.entries(all.maps ?? {}).filter(([name]) => name === map);
+    this.#rooms = [all, ...own.map(([, room]) => ({ ...room, map }))];
+  }
+
+  add({ line, isNew, addedBytes }: CheckedLine): void {
+    this.addedKeys += Number(isNew);
+    this.#addedBytes += addedBytes;
+    this.#addedBytesMax = Math.max(this.#addedBytesMax, this.#addedBytes);
+    const isExceeded = (room: MapLimitsAnswer): boolean =>
+      (isNew && room.keyCount + this.addedKeys > room.keysMax) ||
+      (addedBytes > 0 && room.bytes + this.#addedBytes > room.bytesMax);
+    if (this.#rooms.some(isExceeded)) this.#firstExcess ??= line;
+  }
+
+  /** Throws if a line has exceeded a limit. The message has the commands that make room for all lines. */
+  demand(): void {
+    if (this.#firstExcess === undefined) return;
+    const needs = this.#rooms.flatMap((room) => {
+      const [keys, bytes] = [room.keyCount + this.addedKeys, room.bytes + this.#addedBytesMax];
+      const lacks = [
+        ...(keys > room.keysMax ? [[countOf(room.keysMax, 'key'), `--keys ${keys}`]] : []),
+        ...(bytes > room.bytesMax ? [[sizeOf(room.bytesMax), `--bytes ${Math.ceil(bytes / 2 ** 20)}MiB`]] : []),
+      ];
+      if (lacks.length === 0) return [];
+      const [limits, flags] = [0, 1].map((at) => lacks.map((lack) => lack[at]));
+      const [owner, flag] = room.map === undefined ? ['all maps', ''] : ['this map', ` --map ${showText(room.map)}`];
+      return {
+        limit: `${limits?.join(' and ')} for ${owner}`,
+        command: `paxakos map limits${flag} ${flags?.join(' ')}`,
+      };
+    });
+    const problem = `line ${this.#firstExcess} would exceed the limit of ${needs.map(({ limit }) => limit).join(', and of ')}`;
+    const remedy = `delete keys, or raise the limit at least as in: ${needs.map(({ command }) => command).join('; ')}`;
+    throw new CommandError(`${problem}: ${remedy}`, { code: 'PAXAKOS_MAP_FULL', exitCode: exitCodes.refused });
+  }
+}

@@ -1,0 +1,86 @@
+import type { MapImportAnswer } from '@paxakos/admin';
+import { CommandError, commandErrorOf, exitCodes } from '../command-error.ts';
+import { dieOf } from '../terminal/die-of-signal.ts';
+import { countOf, print, say } from '../terminal/output.ts';
+import { withProgress } from '../terminal/progress.ts';
+import { clientCodes } from './admin-client.ts';
+import { type ConnectionArguments, connect, longMs } from './connection.ts';
+import { MapFile } from './map-file.ts';
+import { checkImport, type ImportPlan, type ImportTask } from './map-import-check.ts';
+import { withNewMember } from './map-upgrade.ts';
+
+/** The options of `paxakos map import`. */
+export interface ImportArguments extends ConnectionArguments {
+  readonly keepExisting?: boolean;
+  readonly dryRun?: boolean;
+}
+
+const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+/** Checks a whole input, and then sets its keys in the order of its lines. */
+export async function importMap(map: string, path: string, given: ImportArguments): Promise<void> {
+  const { keepExisting = false, dryRun: isDryRun = false } = given;
+  const file = new MapFile(path);
+  try {
+    await file.receive();
+    const task = { client: await connect(given, longMs), file, fields: { map, keepExisting } };
+    const plan = await withNewMember(task.client, map, checkImport(task)).catch((error: unknown) => {
+      throw beforeChanges(commandErrorOf(error), file.name);
+    });
+    const { count } = plan;
+    const keptCount = isDryRun ? (keepExisting ? count - plan.newCount : 0) : await setKeys(task, plan);
+    const newCount = keepExisting ? count - keptCount : plan.newCount;
+    const replacedCount = count - newCount - keptCount;
+    const [fresh, existing] = [newCount, count - newCount].map((each) => each.toLocaleString('en'));
+    const parts = `${fresh} new, ${existing} ${keepExisting ? 'kept' : 'replaced'}`;
+    const line = `${isDryRun ? 'would import' : 'imported'} ${countOf(count, 'key')}: ${parts}`;
+    print(given, { count, newCount, replacedCount, keptCount, isDryRun }, [line]);
+    if (count === 0) say(`warning: ${file.name} has no keys`);
+  } finally {
+    file.close();
+  }
+}
+
+/** The check uses `POST`, after whose failure the client suspects a change. */
+function beforeChanges(error: CommandError, name: string): CommandError {
+  if (error.code === 'INTERNAL') return error;
+  const { cause, code, exitCode } = error;
+  const isDoubted = exitCode === exitCodes.unknownOutcome;
+  const reason = isDoubted ? `the member has stopped answering during the check (${code}): try again` : error.message;
+  const options = { cause, code, exitCode: isDoubted ? exitCodes.unavailable : exitCode };
+  return new CommandError(`nothing was imported from ${name}: ${reason}`, options);
+}
+
+/** Resolves to the number of keys that were kept. */
+async function setKeys({ client, file, fields }: ImportTask, plan: ImportPlan): Promise<number> {
+  let [count, keptCount, nextLine] = [0, 0, 1];
+  const state = (): string =>
+    `the import has stopped at line ${nextLine} of ${file.name}. The lines before it are imported, and up to 1,024 from there on may be. Repeat the command to finish`;
+  const onSignal = (signal: NodeJS.Signals): void => {
+    if (process.stderr.isTTY) process.stderr.write('\n');
+    say(`paxakos: ${state()}`);
+    process.exit(dieOf(signal));
+  };
+  const setAll = async (): Promise<void> => {
+    for await (const batch of file.batches()) {
+      const answer = await client.post<MapImportAnswer>('/api/map/import', { ...fields, ...batch });
+      count += answer.setCount + answer.keptCount;
+      keptCount += answer.keptCount;
+      nextLine += batch.lines.length;
+    }
+    if (count !== plan.count) throw new CommandError('the file has changed since its check');
+  };
+  for (const signal of signals) process.on(signal, onSignal);
+  try {
+    await withProgress(() => `imported ${count.toLocaleString('en')} of ${countOf(plan.count, 'key')}`, setAll());
+    return keptCount;
+  } catch (cause) {
+    const { code, exitCode, message } = commandErrorOf(cause);
+    if (count === 0 && exitCode !== exitCodes.unknownOutcome) throw beforeChanges(commandErrorOf(cause), file.name);
+    // The client's own remedy warns against a repetition, which is safe here.
+    const reason = code === clientCodes.unreachable ? `${client.url} does not answer` : message;
+    throw new CommandError(`${state()}. The cause: ${reason}`, { cause, code, exitCode: exitCodes.unknownOutcome });
+  } finally {
+    for (const signal of signals) process.off(signal, onSignal);
+  }
+}

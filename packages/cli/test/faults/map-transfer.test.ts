@@ -1,0 +1,190 @@
+// Goal: maps leave and enter through the command line unchanged, a bad input changes nothing, and deadlines are visible. Method: run the
+// program beside replicas and nodes of this process.
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { deserialize, serialize } from 'node:v8';
+import { cases, dataFolder, isVerifying } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+import { type ClusterMap, startNode, startReplica } from 'paxakos';
+import { DemoRun } from '../demo-run.ts';
+import { ran } from '../run-command.ts';
+import { GuideShell } from './guide-shell.ts';
+
+const hourMs = 3_600_000;
+const token = 'the-admin-token';
+const linesOf = (count: number, value: unknown = 1): string =>
+  Array.from({ length: count }, (_, at) => `${JSON.stringify({ key: `k${at}`, value })}\n`).join('');
+const contentOf = async (map: ClusterMap) => (await map.entries({ prefix: '' })).map(({ key, value }) => [key, value]);
+const schemaOf = (validate: (value: unknown) => unknown) => ({ '~standard': { version: 1, validate } }) as never;
+
+/** Starts a node with the maps `from` and `to`. It is cheaper than a replica. */
+async function start(t: ExecutionContext, schema = true as const, options: object = {}) {
+  const place = { id: 'a', members: ['a'], storage: false, transport: 'memory:', logger: false } as const;
+  const cluster = crypto.randomUUID();
+  const maps = { from: true, to: schema } as const;
+  const node = await startNode({ ...place, cluster, maps, admin: { port: 0, token }, ...options });
+  t.teardown(() => node.stop());
+  const env = { PAXAKOS_URL: node.admin.url, PAXAKOS_TOKEN: token };
+  const cli = (args: string, input = '') => ran(t, ['map', ...args.split(' ')], { env, input });
+  return { node, ...node.maps, env, cli, file: join(dataFolder(t), 'keys.jsonl') };
+}
+
+test('map export and import: awkward keys and values, and deadlines, come back unchanged', async (t) => {
+  const { from, to, cli, file } = await start(t);
+  const bytes = Uint8Array.of(0, 255, 10);
+  const values = [
+    ...[bytes, { $bytes: 'AP8K' }, { $$bytes: 'AP8K' }, { $bytes: bytes, $map: [] }, [{ deep: new Uint8Array(0) }]],
+    ...[null, '', false, -0, [-0, bytes], 1e21, 2 ** 63, 0.1, '\r\n\u2028\u001b\ud800', { key: 'x', value: 1 }],
+    ...['"'.repeat(524_000), new Uint8Array(780_000).fill(7)],
+  ];
+  const keys = ['folder', 'folder/', ' a ', '__proto__', 'a\nb', '\ufeff', 'é'.repeat(1_024), '\uffff'];
+  // A page ends at a lone surrogate, and keys follow that are below its replacement character.
+  keys.push(...Array.from({ length: 2_100 }, (_, at) => `\ud800${at}`));
+  await Promise.all([...values.map((value, at) => from.set(`v${at}`, value)), ...keys.map((key) => from.set(key, 1))]);
+  await from.set('brief', 1, { ttlMs: hourMs });
+  const count = values.length + keys.length + 1;
+
+  t.deepEqual(JSON.parse((await cli(`export from ${file} --json`)).out), { file, count, isStale: false });
+  t.is(statSync(file).mode & 0o777, 0o600);
+  const text = readFileSync(file, 'utf8');
+  t.regex(text, /^\{"key":"brief","value":1,"expiresInMs":3\d{6}\}\n\{"key":"folder","value":1\}$/m);
+  t.regex(text, /^\{"key":"v0","value":\{"\$bytes":"AP8K"\}\}\n\{"key":"v1","value":\{"\$\$bytes":"AP8K"\}\}$/m);
+  t.like(await cli('import to -', text), { code: 0, out: 'imported 2,126 keys: 2,126 new, 0 replaced\n' });
+  t.deepEqual(await contentOf(to), await contentOf(from));
+  const leftMs = (await to.getExpiry('brief'))?.expiresInMs ?? 0;
+  t.true(leftMs > hourMs / 2 && leftMs <= hourMs);
+  t.false('expiresInMs' in Object(await to.getExpiry('folder')));
+  t.is((await cli('export to --prefix folder/')).out, '{"key":"folder/","value":1}\n');
+  if (isVerifying) t.like(await cli(`export from ${file}`), { code: 6 });
+});
+
+test('map import: reads what Windows writes, and replaces or keeps the keys that exist', async (t) => {
+  const { to, cli, file } = await start(t);
+  await Promise.all([to.set('a', 'old', { ttlMs: hourMs }), to.set('other', 'old')]);
+  const text = '\ufeff{"key":"a","value":"é","expiresInMs":null}\r\n\r\n \r\n{"value":2,"key":"b","version":9}';
+  writeFileSync(file, text, 'utf16le');
+  t.like(await cli(`import to ${file} --keep-existing`), { code: 0, out: 'imported 2 keys: 1 new, 1 kept\n' });
+  t.deepEqual(Object.fromEntries(await contentOf(to)), { a: 'old', b: 2, other: 'old' });
+  t.like(await cli('import to -', text), { code: 0, out: 'imported 2 keys: 0 new, 2 replaced\n' });
+  t.deepEqual(Object.fromEntries(await contentOf(to)), { a: 'é', b: 2, other: 'old' });
+  t.false('expiresInMs' in Object(await to.getExpiry('a')));
+});
+
+test('map import: a mistake after the first request names its line, and changes nothing', async (t) => {
+  const schema = schemaOf((value) => (value === 'bad' ? { issues: [{ message: 'no good' }] } : { value: value || 1 }));
+  const { node, to, cli, file } = await start(t, schema);
+  await to.set('k0', 'old');
+  await to.setLimits({ keysMax: 1_101, bytesMax: 100_000 });
+  const tooLarge = `{"key":"x","value":"${'x'.repeat(70_000)}"}`;
+  const mistakes = [
+    ['{"key":"x","value":"bad"}', 2, /nothing was imported from \S+ line 1102 is refused .*no good/],
+    ['{"key":"k7","value":2}', 2, /line 1102 repeats the key "k7" of line 8/],
+    ['{"key":"x","value":"\xe9"}', 2, /line 1102 is not UTF-8/],
+    [`${tooLarge}\n{"key":"y","value":1}`, 6, /line 1102 would exceed .* --map "to" --keys 1102 --bytes 1MiB$/m],
+  ] as const;
+  const further = [
+    ['{"key":"x","value":1}\n{"key":"y","value":1}', 6, /line 1103 would exceed the limit of 1,101 keys for this map/],
+    ['x'.repeat(5_000_000), 2, /line 1102 exceeds 4 MiB/],
+    ['{"key":"x","val', 2, /line 1102 .* no complete JSON object/],
+  ] as const;
+  for (const [line, code, message] of cases(mistakes, further)) {
+    writeFileSync(file, `${linesOf(1_100)}\n${line}`, 'latin1');
+    const run = await cli(`import to ${file}`);
+    t.is(run.code, code, run.err);
+    t.regex(run.err, message);
+  }
+  const tried = await cli('import to - --dry-run', `${linesOf(2)}{"key":"x","value":0}`);
+  t.is(tried.out, 'would import 3 keys: 2 new, 1 replaced\n');
+  t.regex(tried.err, /warning: the schema of the map changes 1 value, first in line 3/);
+  if (isVerifying) t.regex((await cli('import from -', linesOf(70_000))).err, /line 65536 .* limits --keys 70001$/m);
+  t.deepEqual(await contentOf(to), [['k0', 'old']]);
+  t.like(await node.maps.getLimits(), { keyCount: 1 });
+});
+
+for (const cause of cases(['SIGINT', 'a full map'], ['SIGKILL', 'a stopped member']))
+  test(`map import: after ${cause}, the earlier lines stay, and a repetition finishes`, async (t) => {
+    let interrupt = async (): Promise<unknown> => undefined;
+    let afterCheck = interrupt;
+    let passes = 0;
+    // The schema sees the last line in the check, and again in the second request of the changes.
+    const schema = schemaOf(async (value) => {
+      if (value === 'last') passes += 1;
+      if (value === 'last' && passes <= 2) await (passes === 1 ? afterCheck() : interrupt());
+      return { value };
+    });
+    const { node, to, env, cli } = await start(t, schema);
+    const input = `${linesOf(1_024)}{"key":"z","value":"last"}\n`;
+    const run = new DemoRun(t, ['map', 'import', 'to', '-'], { env, input });
+    interrupt = async () => {
+      if (cause === 'a full map') return undefined;
+      if (cause === 'a stopped member') void node.stop();
+      else run.process.kill(cause);
+      return run.ended();
+    };
+    // The changes of a process keep their order, so the limit must be set before the first key.
+    if (cause === 'a full map') afterCheck = () => to.setLimits({ keysMax: 1_024 });
+    t.is(await run.ended(), cause.startsWith('SIG') ? cause : 7);
+    if (cause !== 'SIGKILL') t.regex(run.err, /stopped at line 1025 of standard input.* Repeat the command/);
+    if (cause === 'a stopped member') return;
+    t.is((await to.entries({ prefix: 'k' })).length, 1_024);
+    await to.setLimits({ keysMax: 2_000 });
+    t.like(await cli('import to -', input), { code: 0 });
+    t.is((await to.entries()).length, 1_025);
+  });
+
+test('map export: with another codec, writes the same lines, and no file if JSON cannot hold a value', async (t) => {
+  const { from, cli, file } = await start(t, true, { codec: { encode: serialize, decode: deserialize } });
+  await Promise.all([from.set('bytes', Buffer.of(1, 2)), from.set('date', new Date(0))]);
+  t.is((await cli('export from --prefix b')).out, '{"key":"bytes","value":{"$bytes":"AQI="}}\n');
+  const { code, err } = await cli(`export from ${file}`);
+  t.is(code, 1);
+  t.regex(err, /the key "date" cannot be written as JSON/);
+  t.false(existsSync(file));
+});
+
+test('map get, list and set: show a deadline, and warn if they remove one', async (t) => {
+  const { to, cli } = await start(t);
+  await Promise.all([to.set('a', 1, { ttlMs: 240 * hourMs }), to.set('b', 2, { ttlMs: hourMs })]);
+  t.like(await cli('set to a 3 --keep-ttl'), { code: 0, err: '' });
+  const got = await cli('get to a');
+  t.is(got.out, '3\n');
+  t.regex(got.err, /^expires in (10 d 0|9 d 23) h\n$/);
+  t.regex((await cli('set to b 4')).err, /"b" would have expired in .* now permanent.* --ttl \d{4}s/);
+  t.regex((await cli('list to')).out, /^KEY +VERSION +VALUE +EXPIRES\na +3 +3 +in \d+ d \d+ h\nb +4 +4\n$/);
+  t.like(await cli('set to a 5 --permanent'), { code: 0, err: '' });
+  t.deepEqual(await to.getExpiry('a'), { key: 'a', version: 5 });
+});
+
+test('map list --reverse and delete --prefix: cover several pages, and spare other keys', async (t) => {
+  const { to, cli } = await start(t);
+  const keys = Array.from({ length: 1_100 }, (_, at) => `old/${at}`).sort();
+  await Promise.all([...keys, 'old', 'older'].map((key) => to.set(key, 1)));
+  const { items } = JSON.parse((await cli('list to --prefix old/ --reverse --json')).out);
+  t.deepEqual(
+    items.map(({ key }: { key: string }) => key),
+    keys.toReversed(),
+  );
+  t.like(await cli('delete to --prefix old/'), { code: 0, out: 'deleted 1,100 keys\n' });
+  for (const mistake of cases(['--prefix='], ['--json', 'old --prefix old', '--prefix old --if 1']))
+    t.like(await cli(`delete to ${mistake}`), { code: 2 });
+  t.deepEqual(Object.fromEntries(await contentOf(to)), { old: 1, older: 1 });
+  if (isVerifying) t.like(await cli('delete to --prefix= --yes'), { code: 0, out: 'deleted 2 keys\n' });
+});
+
+test('guide: a map moves from one service of replicas to another, whose schema checks it', async (t) => {
+  const shell = GuideShell.empty(t);
+  const folder = (await shell.run('pwd')).trim();
+  const links = schemaOf((value) => (typeof value === 'string' ? { value } : { issues: [{ message: 'no URL' }] }));
+  const mapIn = async (name: string): Promise<ClusterMap> => {
+    const replica = await startReplica({ storage: join(folder, name), maps: { links }, logger: false });
+    t.teardown(() => replica.stop());
+    return replica.maps.links;
+  };
+  const [from, to] = await Promise.all([mapIn('data'), mapIn('staging-data')]);
+  await Promise.all([from.set('docs', '/docs'), from.set('sale', '/sale', { ttlMs: hourMs })]);
+  await shell.follow('operate', 'Export and import a map');
+  t.deepEqual(await contentOf(to), await contentOf(from));
+  t.true(((await to.getExpiry('sale'))?.expiresInMs ?? 0) > hourMs / 2);
+  const refused = await ran(t, ['map', 'import', 'links', '-', '--data', join(folder, 'data')], { input: linesOf(1) });
+  t.regex(refused.err, /line 1 is refused .*no URL/);
+});
