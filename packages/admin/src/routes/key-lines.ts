@@ -72,7 +72,8 @@ function decoded(text: string, line: number): Readonly<Record<string, unknown>> 
     if (text.includes('__proto__') || text.includes('\\u00')) JSON.parse(text, refuseProto);
     return jsonCodec.decode(Buffer.from(text)) as Record<string, unknown>;
   } catch (error) {
-    if (error instanceof SyntaxError) throw mistakeIn(line, `is not valid JSON (${error.message})`, example);
+    const advice = text.includes('\r') ? 'end each line with LF or CRLF, and not with CR alone' : example;
+    if (error instanceof SyntaxError) throw mistakeIn(line, `is not valid JSON (${error.message})`, advice);
     const isMarker = error instanceof InvalidError && error.option.startsWith('$');
     const remedy = isMarker ? `if this is a field of your own, write "$${error.option}"` : 'correct the line';
     throw mistakeIn(line, `has an invalid value (${reasonOf(error)})`, remedy);
@@ -90,6 +91,7 @@ function ttlMsOf(fields: Readonly<Record<string, unknown>>, line: number): numbe
   if (other !== undefined) throw mistakeIn(line, `has both "${name}" and "${other}"`, 'keep one of them');
   const ms = fields[name];
   if (typeof ms === 'number' && ms >= 1 && ms <= longMsMax) return ms;
-  const remedy = 'write the remaining milliseconds, from 1 up to 100 years, or leave the field out for a permanent key';
+  const remedy =
+    'write the remaining milliseconds as a number, from 1 up to 100 years, or leave the field out for a permanent key';
   throw mistakeIn(line, `has the "${name}" ${shown(ms)}`, remedy);
 }

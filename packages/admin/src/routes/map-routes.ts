@@ -42,7 +42,11 @@ async function list(call: Call): Promise<MapListAnswer> {
   const range = { prefix, after, limit, ...call.fields.some('before'), reverse: call.fields.flag('reverse') };
   const found = await operatedMap(mapIn(call)).page(range, await readOptions(call));
   const { items, hasMore } = await inTurn(call.signal, () => boundedPage(found.items, limit, decoded));
-  return { items, hasMore: hasMore || found.hasMore, isStale: call.fields.flag('stale') };
+  const isStale = call.fields.flag('stale');
+  if (!hasMore && !found.hasMore) return { items, hasMore, isStale };
+  // The last key comes back in a URL, which cannot hold a lone surrogate.
+  const end = items.findLastIndex(({ key }) => !/\p{Cs}/u.test(key)) + 1;
+  return { items: items.slice(0, end || undefined), hasMore: true, isStale };
 }
 
 async function watch(call: Call): Promise<void> {

@@ -51,12 +51,24 @@ test('maps: get and list give the remaining time, and set says if it has removed
   t.deepEqual((await ask(node, '/api/map/set', { map, key, value: 4 })).json, { version: version + 3 });
 });
 
+test('list: a page ends at a key that a URL can hold, so the next one skips nothing', async (t) => {
+  const node = await startAlone(t);
+  await Promise.all(['a', 'b\ud83d', 'b😀'].map((key) => node.maps.config.set(key, 1)));
+  const keysAfter = async (after: string): Promise<string[]> => {
+    const { json } = await ask(node, `/api/map/list?${new URLSearchParams({ map: 'config', limit: '2', after })}`);
+    const keys = json.items.map(({ key }: { key: string }) => key);
+    return json.hasMore ? [...keys, ...(await keysAfter(keys.at(-1)))] : keys;
+  };
+  t.deepEqual(await keysAfter(''), ['a', 'b\ud83d', 'b😀']);
+});
+
 test('import: both routes name the line of each kind of mistake, and change nothing', async (t) => {
   const node = await startAlone(t);
   const mistakes: [string, RegExp][] = [
     ['[{"key":"a","value":1}]', /no complete JSON object/],
     ['{"key":"a","value":{"n":1', /no complete JSON object/],
     ["{'key':'a','value':1}", /not valid JSON/],
+    ['{"key":"a","value":1}\r{"key":"b","value":1}', /not valid JSON/],
     ['{"key":"a"}', /lacks the field "value"/],
     ['{"value":1}', /lacks the field "key"/],
     ['{"key":7,"value":1}', /has the key 7/],

@@ -182,7 +182,11 @@ async function listKeys(map: string, given: MapArguments): Promise<void> {
     reverse ? 'before' : 'after',
   );
   const collect = async (): Promise<void> => {
-    for await (const page of pages) items.push(...page.items);
+    for await (const page of pages) {
+      if (page.hasMore && /\p{Cs}/u.test(page.items.at(-1)?.key ?? ''))
+        throw new CommandError('too many keys have a lone surrogate, which a URL cannot hold: use paxakos map export');
+      items.push(...page.items);
+    }
   };
   await withNewMember(client, map, collect());
   warnIfStale({ isStale: stale });
