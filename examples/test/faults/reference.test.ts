@@ -27,7 +27,9 @@ function checked(code: string): string {
 }
 let results = 0;
 
-for (const page of readdirSync(pages).filter((name) => name !== 'limits.md'))
+const pagesWithoutCode = ['limits.md', 'map-files.md'];
+
+for (const page of readdirSync(pages).filter((name) => !pagesWithoutCode.includes(name)))
   test(`reference: the examples of ${page} have the results that they show`, async (t) => {
     const folder = new UserFolder(t);
     const blocks = [...readFileSync(new URL(page, pages), 'utf8').matchAll(/^```js\n(.*?)^```/gms)].map(

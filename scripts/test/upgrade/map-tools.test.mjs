@@ -1,15 +1,15 @@
 // Goal: the calls and commands for maps that paxakos 0.6 lacks ask for an upgrade, and change nothing. Method: a recorded member, with the
 // client and the command line of the working tree.
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { cases, dataFolder, execute } from '@paxakos/testing';
 import test from 'ava';
 import { connect } from 'paxakos';
 import { installRelease, releasesWith } from '../../releases/releases.mjs';
 
-const program = fileURLToPath(new URL('../../../packages/cli/bin/paxakos.js', import.meta.url));
+const program = resolve('node_modules/paxakos/bin/paxakos.js');
 const token = 'the-admin-token';
 
 test('a member of 0.6 refuses getExpiry, export, import, --reverse and --prefix with PAXAKOS_UPGRADE', async (t) => {

@@ -33,10 +33,10 @@ test('map export and import: awkward keys and values, and deadlines, come back u
   const { from, to, cli, file } = await start(t);
   const bytes = Uint8Array.of(0, 255, 10);
   const values = [
-    ...[bytes, { $bytes: 'AP8K' }, { $$bytes: 'AP8K' }, { $bytes: bytes, $map: [] }, [{ deep: new Uint8Array(0) }]],
-    ...[null, '', false, -0, [-0, bytes], 1e21, 2 ** 63, 0.1, '\r\n\u2028\u001b\ud800', { key: 'x', value: 1 }],
-    ...['"'.repeat(524_000), new Uint8Array(780_000).fill(7)],
-  ];
+    [bytes, { $bytes: 'AP8K' }, { $$bytes: 'AP8K' }, { $bytes: bytes, $map: [] }, [{ deep: new Uint8Array(0) }]],
+    [null, '', false, -0, [-0, bytes], 1e21, 2 ** 63, 0.1, '\r\n\u2028\u001b\ud800', { key: 'x', value: 1 }],
+    ['"'.repeat(524_000), new Uint8Array(780_000).fill(7)],
+  ].flat();
   const keys = ['folder', 'folder/', ' a ', '__proto__', 'a\nb', '\ufeff', 'é'.repeat(1_024), '\uffff'];
   // A page ends at a lone surrogate, and keys follow that are below its replacement character.
   keys.push(...Array.from({ length: 2_100 }, (_, at) => `\ud800${at}`));
