@@ -1,19 +1,21 @@
 // Goal: the calls and commands for maps that paxakos 0.6 lacks ask for an upgrade, and change nothing. Method: a recorded member, with the
 // client and the command line of the working tree.
 import { writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { memoryNetwork } from '@paxakos/core/memory';
-import { cases, dataFolder, execute } from '@paxakos/testing';
+import { cases, dataFolder, execute, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { connect } from 'paxakos';
 import { installRelease, releasesWith } from '../../releases/releases.mjs';
+import { installWorkingTree } from './install-working-tree.mjs';
 
-const program = resolve('node_modules/paxakos/bin/paxakos.js');
 const token = 'the-admin-token';
 
 test('a member of 0.6 refuses getExpiry, export, import, --reverse and --prefix with PAXAKOS_UPGRADE', async (t) => {
-  const folder = dataFolder(t);
+  const [folder, present] = [dataFolder(t), dataFolder(t)];
+  await installWorkingTree(present);
+  const program = join(present, 'node_modules/paxakos/bin/paxakos.js');
   installRelease(releasesWith('packages.tar.br').find(({ name }) => name === 'aac1d530').path, folder);
   writeFileSync(join(folder, 'old.mjs'), "export { startNode } from 'paxakos';");
   writeFileSync(join(folder, 'keys'), '{"key":"b","value":2}\n');
@@ -32,8 +34,8 @@ test('a member of 0.6 refuses getExpiry, export, import, --reverse and --prefix 
     const { stdout } = await execute(process.execPath, args, { cwd: folder }).catch((error) => error);
     return JSON.parse(stdout).error?.code;
   };
-  for (const command of cases(['import m keys', 'list m --reverse'], ['export m', 'delete m --prefix a']))
+  for (const command of cases(['import m keys'], ['list m --reverse', 'export m', 'delete m --prefix a']))
     t.is(await codeOf(command), 'PAXAKOS_UPGRADE', command);
-  t.is(await codeOf('export other'), 'PAXAKOS_ADMIN_NOT_FOUND');
+  if (isVerifying) t.is(await codeOf('export other'), 'PAXAKOS_ADMIN_NOT_FOUND');
   t.deepEqual(await node.maps.m.entries(), [{ key: 'a', value: 1, version: 1 }]);
 });

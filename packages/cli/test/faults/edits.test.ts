@@ -190,9 +190,9 @@ test('H118 check: names the map, the count and the first keys whose values a sch
   const modules = [
     ['a.mjs', 'export const maps = { orders: order, other: true };', 1, /"orders" refuses 2 of 600 /],
     ['b.mjs', 'export { order };', 0, /fits .*\nnote: the map "order" has no keys/],
-    ['c.mjs', 'export const maps = { orders: true };', 2, /exports no schemas of maps: write export const maps/],
   ] as const;
   const further = [
+    ['c.mjs', 'export const maps = { orders: true };', 2, /exports no schemas of maps: write export const maps/],
     ['d.cjs', 'module.exports = { maps: { orders: order } };', 1, /refuses 2 of 600/],
     ['e.mjs', 'export default { orders: order };', 1, /refuses 2 of 600/],
     ['f.mjs', 'export { order as orders };', 1, /refuses 2 of 600/],

@@ -89,7 +89,7 @@ const calls: Record<string, Call> = {
 };
 
 /** No declaration has these methods. */
-const internal = ['maps.config.deferred', 'presence.leaveAll', 'schedules.withJobs'];
+const internal = ['maps.config.deferred', 'maps.config.operated', 'presence.leaveAll', 'schedules.withJobs'];
 
 function methodsOf(api: object): string[] {
   const names = new Set<string>();
