@@ -227,6 +227,8 @@ export interface MapSummaries extends Page {
 export interface ShownKey extends KeyValue<unknown> {
   /** The whole milliseconds until the key expires, at least 1. Absent if the key is permanent. */
   readonly expiresInMs?: number;
+  /** Exists if the stored value has types that JSON lacks, such as bytes. Writing `value` back would change them. */
+  readonly isConverted?: true;
 }
 
 export interface MapGetAnswer extends Freshness {

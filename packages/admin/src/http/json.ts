@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
+
 /** Such as a `Set` or a `StateMap`, which JSON would show as `{}`. */
 const isCollection = (value: unknown): value is Iterable<unknown> =>
   typeof value === 'object' &&
@@ -19,6 +21,10 @@ function isPlain(value: unknown): boolean {
   if (value instanceof Uint8Array || 'toJSON' in value || isCollection(value)) return false;
   return (Array.isArray(value) ? value : Object.values(value)).every(isPlain);
 }
+
+/** Returns true if a caller that reads this value, and writes it back, stores the same. */
+export const survivesJson = (value: unknown): boolean =>
+  typeof value === 'string' || isDeepStrictEqual(JSON.parse(jsonOf([value])), [value]);
 
 /** A replacer makes `JSON.stringify` several times slower, so only a value that needs one gets it. */
 export const jsonOf = (value: object): string => JSON.stringify(value, isPlain(value) ? undefined : plain);

@@ -36,12 +36,11 @@ async function conflictOf(path, fields) {
     return (await get('map/get', { map: fields.map, key: fields.key })).item;
   }
 }
-const hasBytes = ({ value }) => JSON.stringify(value).includes('{"$bytes":');
 function editKey(map, item) {
   const { key } = item;
   const [subject, text] = ['the key ' + quoted(key), jsonOf(item.value)];
   const editor = (more) => set(h('textarea', new Text(text)), { 'aria-label': 'Value as JSON', rows: Math.min(14, text.split('\n').length + 2 + Math.floor(text.length / 200)), spellcheck: 'false', autocapitalize: 'off', ...more });
-  if (hasBytes(item)) return ask({ title: sentence(subject), body: () => [h('p.soft', 'This value contains bytes, which an edit as JSON would turn into an object.'), editor({ readonly: '' })] });
+  if (item.isConverted) return ask({ title: sentence(subject), body: () => [h('p.soft', 'This value contains bytes or other types that JSON lacks, so an edit would change them.'), editor({ readonly: '' })] });
   const oninput = ({ target }) => showQuestion({ hasDraft: target.value !== text });
   const body = () => [h('p.soft', 'JSON in the map ' + quoted(map) + ', ' + factsOf(item) + '. ' + (item.expiresInMs === undefined ? '' : 'The deadline stays. ') + 'Ctrl+Enter saves.'), editor({ oninput })];
   let version = item.version;
@@ -77,7 +76,7 @@ function keyRow(map, item, loadedAt) {
     h('code.brief', clipped(JSON.stringify(value), 300)),
     version,
     expiresInMs === undefined ? soft('never') : ['in ' + span(expiresInMs + 999), h('div.soft.date', new Date(loadedAt + expiresInMs).toISOString().slice(0, 16).replace('T', ' ') + '\u00a0UTC')],
-    h('div.buttons', button(hasBytes(item) ? 'View' : 'Edit', subject, () => editKey(map, item)), button('Delete', subject, () => deleteKey(map, item), 'bad')),
+    h('div.buttons', button(item.isConverted ? 'View' : 'Edit', subject, () => editKey(map, item)), button('Delete', subject, () => deleteKey(map, item), 'bad')),
   ]));
 }
 function searchKeys(prefix) {

@@ -16,8 +16,8 @@ export interface KeyLine {
 }
 
 const example = 'write one object in each line, such as {"key":"a","value":1}';
-/** The JSON of `map get` and `map list` has `version`, which an import cannot set. `ttlMs` is the name in programs. */
-const fieldNames: readonly string[] = ['key', 'value', 'expiresInMs', 'ttlMs', 'version'];
+/** The JSON of `map get` and `map list` has `version` and `isConverted`, which an import ignores. `ttlMs` is the name in programs. */
+const fieldNames: readonly string[] = ['key', 'value', 'expiresInMs', 'ttlMs', 'version', 'isConverted'];
 
 const reasonOf = (error: unknown): string => String(Object(error).message ?? error);
 

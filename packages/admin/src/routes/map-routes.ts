@@ -10,6 +10,7 @@ import type {
   ShownKey,
   WatchLine,
 } from '../answers.ts';
+import { survivesJson } from '../http/json.ts';
 import type { Call, Route } from '../http/route.ts';
 import { inTurn } from '../http/turns.ts';
 import { boundedPage } from './bounded-page.ts';
@@ -30,7 +31,10 @@ export async function readOptions({
   return { consistency: 'linearizable', signal };
 }
 
-const decoded = (item: StoredKey): ShownKey => ({ ...item, value: item.value() });
+function decoded(item: StoredKey): ShownKey {
+  const value = item.value();
+  return { ...item, value, ...(!survivesJson(value) && { isConverted: true }) };
+}
 
 async function get(call: Call): Promise<MapGetAnswer> {
   const item = await operatedMap(mapIn(call)).get(call.fields.text('key'), await readOptions(call));

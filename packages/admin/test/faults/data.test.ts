@@ -25,7 +25,7 @@ test('maps: set, get, list, delete and watch, with conditions and pages', async 
   await node.maps.config.set('z', new Uint8Array([1, 2]));
   t.like((await ask(node, '/api/map/list?map=config&limit=1')).json, { items: [{ key }], hasMore: true });
   t.like((await ask(node, '/api/map/list?map=config&after=a')).json, {
-    items: [{ value: { $bytes: 'AQI=' } }],
+    items: [{ value: { $bytes: 'AQI=' }, isConverted: true }],
     hasMore: false,
   });
   t.is((await ask(node, '/api/map/delete', { map, key, if: version })).status, 200);
