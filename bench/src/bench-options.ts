@@ -31,7 +31,7 @@ export interface BenchOptions {
   readonly starts: 'compared' | 'all' | undefined;
   /** For `starts`: a project whose installed `paxakos` is measured. The unbundled modules of the repository take longer to load. */
   readonly project: string | undefined;
-  /** If true, measures empty jobs beside BullMQ. */
+  /** If true, measures empty jobs beside BullMQ and GroupMQ. */
   readonly jobs: boolean;
   /** If true, measures a route of Express with a limiter and a session, beside the Redis stores. */
   readonly stores: boolean;

@@ -12,6 +12,7 @@ import { flowMutants } from './flow-mutants.mjs';
 import { formatMutants } from './format-mutants.mjs';
 import { handlerJobMutants } from './handler-job-mutants.mjs';
 import { identityMutants } from './identity-mutants.mjs';
+import { jobGroupMutants } from './job-group-mutants.mjs';
 import { jobMutants } from './job-mutants.mjs';
 import { jobStopMutants } from './job-stop-mutants.mjs';
 import { leaderMutants } from './leader-mutants.mjs';
@@ -71,6 +72,7 @@ export const allMutants = [
   ...scheduleMutants,
   ...jobMutants,
   ...jobStopMutants,
+  ...jobGroupMutants,
   ...adminMutants,
   ...environmentMutants,
   ...storageMutants,

@@ -29,19 +29,24 @@ export async function printJobs({ scale }: BenchOptions): Promise<void> {
   const [storage, redis] = [scope.newDirectory(), await startSyncedRedis(scope, scope.newDirectory())];
   // The first replica hosts, as Redis does.
   await start(scope, 'replica', storage);
-  const workers = [await start(scope, 'replica', storage), await start(scope, 'bullmq', redis.url)];
-  console.log('| concurrency | replica | BullMQ | ratio |\n| --- | --- | --- | --- |');
-  for (const [concurrency, jobs] of [
-    [16, 8_000],
-    [1, 1_500],
+  const replica = await start(scope, 'replica', storage);
+  const peers = { BullMQ: await start(scope, 'bullmq', redis.url), GroupMQ: await start(scope, 'groupmq', redis.url) };
+  console.log('| concurrency | groups | replica | peer | ratio |\n| --- | --- | --- | --- | --- |');
+  for (const [concurrency, groups, jobs, name] of [
+    [16, 0, 8_000, 'BullMQ'],
+    [1, 0, 1_500, 'BullMQ'],
+    [16, 100, 8_000, 'GroupMQ'],
   ] as const) {
+    const workers = [replica, peers[name]];
     const rates = workers.map((): number[] => []);
     for (let turn = 0; turn <= turns; turn += 1)
       for (const [at, worker] of workers.entries()) {
-        worker.send({ count: Math.max(2, Math.ceil(jobs * scale)), concurrency } satisfies JobsRequest);
+        worker.send({ count: Math.max(2, Math.ceil(jobs * scale)), concurrency, groups } satisfies JobsRequest);
         rates[at]?.push((await answerOf(worker)) as number);
       }
     const [own = 0, peer = 0] = rates.map((all) => all.slice(1).sort((one, other) => one - other)[turns >> 1]);
-    console.log(`| ${concurrency} | ${Math.round(own)} | ${Math.round(peer)} | ${(own / peer).toFixed(2)} |`);
+    console.log(
+      `| ${[concurrency, groups, Math.round(own), `${name}: ${Math.round(peer)}`, (own / peer).toFixed(2)].join(' | ')} |`,
+    );
   }
 }

@@ -10,7 +10,7 @@ export { freshReads } from './shared/fresh-reads.ts';
 export { refuseInTransaction } from './shared/running-transaction.ts';
 export { type WarnOnce, warnOnce } from './shared/warn-once.ts';
 export { doubtAboutDate, doubtAboutMs, warnOfDate } from './state/date-doubts.ts';
-export { checkedPlan, type JobPlan, jobIdOf, jobPrefixOf, warnOfPlan } from './state/job-plans.ts';
+export { checkedJobName, checkedPlan, type JobPlan, jobIdOf, jobPrefixOf, warnOfPlan } from './state/job-plans.ts';
 export { currentMaps, type MapContent, mapsIn, type StoredKey } from './state/map-content.ts';
 export { jobsMap, runsVersion } from './state/map-entry.ts';
 export { recipeCodec, recipeTextOf } from './state/recipe-codec.ts';

@@ -135,6 +135,70 @@ test('H121: during a pause, no process begins a run, not even one of 0.5, but pl
   t.not(start('x', claim), undefined);
 });
 
+/** Plans `a` and `b` in one group. `begin` starts a job as a present handler does, and `finish` ends its run with this record. */
+function grouped() {
+  const all = log();
+  const text = (more = '', group = 'g'): string => `{"format":2,"group":"${group}"${more}}`;
+  const write = (of: string, value?: string) => ({ map: jobsMap, key: of, ...(value && { value: bytesOf(value) }) });
+  const set = (of: string, value?: string) => all.call({ operations: [write(of, value)] });
+  const claim = { head: bytesOf(text(',"holdsGroup":true,"token":').slice(0, -1)), tail: bytesOf('}') };
+  const begin = (lock: string, of: string) => all.start(lock, { ...claim, key: of });
+  const finish = (lock: string, value?: string) =>
+    all.call({ step: { kind: 'end', key, holder: all.holderOf(lock), token: 0 }, operations: [write(key, value)] });
+  for (const of of [key, 'mail\nb']) set(of, text());
+  return { ...all, text, set, begin, finish };
+}
+
+test('H121: the log refuses a second run in a group, also after the first job is cancelled or has moved', (t) => {
+  for (const change of [undefined, '{}', '{"format":2,"group":"other"}']) {
+    const { text, set, begin, finish } = grouped();
+    const first = begin('x', key) as number;
+    set(key, change);
+    t.deepEqual([begin('x', 'mail\nb'), begin('y', 'mail\nb')], [undefined, undefined]);
+    set('mail\nc', text('', 'h'));
+    set('post\nb', text());
+    t.false([begin('y', 'mail\nc'), begin('y', 'post\nb')].includes(undefined));
+    finish('x', change);
+    t.true((begin('y', 'mail\nb') as number) > first);
+  }
+});
+
+test('H121: the log lets no job overtake one that has failed, or whose process has died', (t) => {
+  const { state, apply, text, set, begin, finish } = grouped();
+  begin('x', key);
+  apply({ type: 'lease/end', session: 'x' });
+  t.is(begin('y', 'mail\nb'), undefined);
+  t.not(begin('y', key), undefined);
+  finish('y', text(',"holdsGroup":true'));
+  t.is(begin('y', 'mail\nb'), undefined);
+  set(key, text());
+  t.deepEqual(state().maps.freeze().kinds?.holds, []);
+  t.not(begin('y', 'mail\nb'), undefined);
+});
+
+test('H121: a dead run of a group does not hide the living one', (t) => {
+  const { apply, take, text, set, begin } = grouped();
+  // The starts of other jobs sweep the runs, and change their order.
+  for (let life = 0; life < 6; life += 1) {
+    take('z');
+    for (const name of ['dead', 'living']) set(`mail\n${name} ${life}`, text('', `${life}`));
+    begin('z', `mail\ndead ${life}`);
+    set(`mail\ndead ${life}`);
+    apply({ type: 'lease/end', session: 'z' });
+    t.not(begin('y', `mail\nliving ${life}`), undefined);
+    set(`mail\nliving ${life}`);
+    for (let group = 0; group <= life; group += 1) {
+      set('mail\nnext', text('', `${group}`));
+      t.is(begin('x', 'mail\nnext'), undefined);
+    }
+  }
+});
+
+test('H121: a job with a group needs format 9, and a handler of 0.6 cannot start it', (t) => {
+  const { state, start } = grouped();
+  t.deepEqual([state().maps.format, start('x')], [9, undefined]);
+});
+
 test('a pause needs no room, but only 1,000 kinds can have one', (t) => {
   const { state, apply } = log();
   const pause = (name: string) =>

@@ -171,6 +171,30 @@ test('H112: a job of a handler beside an older member is reported, and runs afte
   t.deepEqual([await codes(), cluster.runs], [[], ['early 1']]);
 });
 
+test('H121: the groups of a handler keep the order of its calls, also after a restart', async (t) => {
+  const cluster = await Planning.of(['a']);
+  await cluster.act(({ plan }) => {
+    plan('mail', 'later', { group: 'g', at: never });
+    plan('mail', 'z', { group: 'g', at: new Date(0) });
+    for (const key of ['x', 'y', 'x']) plan('mail', key, { group: 'g' });
+  });
+  await cluster.clock.run(cluster.schedules().plan('mail', 'w', { group: 'g' }));
+  await cluster.restart('a', cluster.member, options);
+  await cluster.handle();
+  t.is(cluster.runs.map((run) => run[0]).join(''), 'zyxw');
+});
+
+test('H121: a group of a handler beside a member of 0.6 is reported, also after other jobs', async (t) => {
+  const cluster = await Planning.of(['a', 'b', 'c']);
+  const codes = async () => (await cluster.clock.run(cluster.node('a').health())).details.map(({ code }) => code);
+  await cluster.restart('c', cluster.member, { ...options, formatVersionMax: 8 });
+  await cluster.act(({ plan }) => plan('mail', 'plain'));
+  t.deepEqual(await codes(), []);
+  await cluster.act(({ plan }) => plan('mail', 'early', { group: 'g' }));
+  t.deepEqual(await codes(), ['statesDiffer']);
+  t.regex(cluster.warnings.join(), /a job with a group in round \d+, which an older release cannot store/);
+});
+
 test('H112: a snapshot follows the first job, so that an older release cannot replay its entry', async (t) => {
   const storage = new TestDisk().storage();
   const cluster = await Planning.of(['a'], { ...options, storage });

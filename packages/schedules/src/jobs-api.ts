@@ -5,6 +5,8 @@ import type { ManagedSchedules, RunResult, RunStatus, ScheduledRun, ScheduleOpti
 export interface JobRun<Data = unknown> extends Omit<ScheduledRun, 'name' | 'isTriggered'> {
   readonly kind: string;
   readonly key: string;
+  /** Absent if the job was planned without a group. */
+  readonly group?: string;
   readonly data: Data;
   /** The date of the job. If it was planned without one, the time of its first attempt. */
   readonly scheduledAt: Date;
@@ -46,6 +48,8 @@ export interface HandleOptions<Data = unknown>
 export interface JobStatus {
   readonly kind: string;
   readonly key: string;
+  /** Absent if the job was planned without a group. */
+  readonly group?: string;
   /** A job also waits between its attempts. `'failed'` lasts until `retry`, `plan` or `cancel`. */
   readonly state: 'waiting' | 'running' | 'failed';
   /** The date of the job, or the end of its backoff; `null` if it was planned without a date, and has not started. */
@@ -63,6 +67,8 @@ export interface JobStatus {
 /** The number of jobs of one kind in each state. */
 export interface JobKindStatus extends Readonly<Record<JobStatus['state'], number>> {
   readonly kind: string;
+  /** The number of waiting jobs whose group is held by a job that has failed for good. Absent if there are none. */
+  readonly blocked?: number;
   /** The earliest date of a waiting job, as an ISO 8601 string. It lies in the past during a backlog. */
   readonly nextAt: string | null;
   /** True if a job is a minute late, and no process has run this kind during that minute. */
@@ -81,7 +87,9 @@ export interface CancelJobOptions extends SignalOptions {
 export interface ListJobsOptions extends SignalOptions {
   /** Selects the jobs in this state. */
   readonly state?: JobStatus['state'];
-  /** Selects the jobs whose keys come after this string. */
+  /** Selects the jobs of this group, in the order in which they will run. */
+  readonly group?: string;
+  /** Selects the jobs whose keys come after this string. With `group`, selects the jobs behind the one with this key, or all if it is gone. */
   readonly after?: string;
   /**
    * The maximum number of jobs in the result, up to 1,000.
@@ -131,7 +139,7 @@ export interface JobCalls {
     options?: HandleOptions<Data>,
   ): Promise<void>;
   /**
-   * Lets a job that has failed for good begin again with its first attempt. Resolves to false for any other job.
+   * Lets a job that has failed for good begin again with its first attempt, and before the other jobs of its group. Resolves to false for any other job.
    *
    * @example
    * ```ts
@@ -149,7 +157,7 @@ export interface JobCalls {
    */
   job(kind: string, key: string, options?: SignalOptions): Promise<JobStatus | undefined>;
   /**
-   * Resolves to jobs of a kind, sorted by key. A list of more than 64 is no snapshot.
+   * Resolves to jobs of a kind, sorted by key, or to those of one group in their order. A list of more than 64 is no snapshot.
    *
    * @example
    * ```ts

@@ -47,7 +47,7 @@ export type SchedulesNeeds = ClientsNeeds & { readonly locks: Need<Locks, false>
 const indexes = new WeakMap<RecipeData, JobIndex>();
 
 const jobGauge = (
-  field: Exclude<keyof JobKindStatus, 'kind' | 'nextAt'>,
+  field: Exclude<keyof JobKindStatus, 'kind' | 'nextAt' | 'blocked'>,
   help: string,
 ): RecipeMetric<MemberContext> => ({
   type: 'gauge',

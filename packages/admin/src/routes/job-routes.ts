@@ -49,7 +49,7 @@ async function listJobs(call: Call): Promise<JobsAnswer> {
   const { fields, signal } = call;
   const [kind, limit] = [fields.text('kind'), fields.integer('limit', 1, pageLengthMax) ?? 100];
   const found = await (await schedulesOf(call)).jobs(kind, {
-    ...fields.some('state', 'after'),
+    ...fields.some('state', 'group', 'after'),
     limit: limit + 1,
     signal,
   });
@@ -93,7 +93,7 @@ export const jobRoutes: readonly Route[] = [
     method: 'GET',
     path: '/api/jobs/list',
     access: 'token',
-    fields: ['kind', 'state', 'after', 'limit'],
+    fields: ['kind', 'state', 'group', 'after', 'limit'],
     answer: listJobs,
   },
   { method: 'GET', path: '/api/jobs/get', access: 'token', fields: ['kind', 'key'], answer: getJob },

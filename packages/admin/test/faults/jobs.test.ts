@@ -52,6 +52,19 @@ test('jobs: a page ends at its limit or at 1 MiB, and the next one continues it'
   );
 });
 
+test('jobs: a group is listed in its order, and its name needs the token', async (t) => {
+  const node = await startAlone(t);
+  void node.schedules.handle('mail', () => Promise.reject(new Error('it is down')));
+  for (const key of ['c', 'b', 'a']) await node.schedules.plan('mail', key, { group: 'SECRET' });
+  await node.schedules.plan('mail', 'd', { at: new Date('8000-01-01') });
+  await answerWith(node, '/api/jobs', ({ kinds }) => kinds[0].blocked === 2);
+  const { jobs } = (await ask(node, '/api/jobs/list?kind=mail&group=SECRET&after=c')).json;
+  t.like(jobs, [{ key: 'b', group: 'SECRET' }, { key: 'a' }, undefined]);
+  const open = async () => (await ask(node, '/api/overview', undefined, {})).text;
+  await answerWith(node, '/api/overview', (json) => JSON.stringify(json).includes('2 jobs wait behind a failed job'));
+  t.notRegex(await open(), /SECRET/);
+});
+
 test('jobs: no route shows the key of a running job without the token, or tells it from another key', async (t) => {
   const node = await startAlone(t);
   const hang = ({ signal }: { signal: AbortSignal }) =>

@@ -11,6 +11,7 @@ import { pagesOf } from './pages.ts';
 
 interface JobArguments extends ConnectionArguments {
   readonly state?: string;
+  readonly group?: string;
   readonly after?: string;
   readonly limit?: string;
   readonly all?: boolean;
@@ -30,6 +31,7 @@ export function addJobCommands(program: Command): void {
     kind === undefined ? printKinds(given) : printJobs(kind, given),
   );
   addText(list, '--state <STATE>', 'Only the jobs that are waiting, running or failed');
+  addName(list, '--group <GROUP>', 'Only the jobs of this group, in the order in which they will run');
   addName(list, '--after <KEY>', 'Begin after this key');
   addText(list, '--limit <100>', 'List at most this many jobs');
   addClusterCommand(jobs, 'get <KIND> <KEY>', 'Prints a job with its data').action(printJob);
@@ -54,26 +56,29 @@ function unknown(what: string, kind: string, key: string): CommandError {
 const lastKeyOf = ({ jobs }: JobsAnswer): string | undefined => jobs.at(-1)?.key;
 
 async function printKinds(given: JobArguments): Promise<void> {
-  if ((given.state ?? given.after ?? given.limit) !== undefined)
-    throw new UsageError('--state, --after and --limit need a kind: pass one that paxakos jobs list shows');
+  if ((given.state ?? given.group ?? given.after ?? given.limit) !== undefined)
+    throw new UsageError('--state, --group, --after and --limit need a kind: pass one that paxakos jobs list shows');
   const answer = await (await connect(given)).get<JobKindsAnswer>('/api/jobs');
-  const rows = answer.kinds.map(({ kind, waiting, running, failed, nextAt, isOverdue, isPaused }) => [
+  const rows = answer.kinds.map(({ kind, waiting, running, failed, blocked, nextAt, isOverdue, isPaused }) => [
     kind,
-    ...[waiting, running, failed].map(String),
-    `${nextAt ?? (waiting > 0 ? 'now' : '-')}${isOverdue ? ' (overdue)' : ''}${isPaused ? ' (paused)' : ''}`,
+    `${waiting}${blocked === undefined ? '' : ` (${blocked} behind failed jobs)`}`,
+    ...[running, failed].map(String),
+    `${nextAt ?? (waiting > (blocked ?? 0) ? 'now' : '-')}${isOverdue ? ' (overdue)' : ''}${isPaused ? ' (paused)' : ''}`,
   ]);
   print(given, answer, tableOf([['KIND', 'WAITING', 'RUNNING', 'FAILED', 'NEXT'], ...rows]));
 }
 
 function linesOf(jobs: readonly Job[]): string[] {
-  const rows = jobs.map(({ key, state, at, attempt, running, last, error }) => [
+  const hasGroups = jobs.some(({ group }) => group !== undefined);
+  const rows = jobs.map(({ key, group = '-', state, at, attempt, running, last, error }) => [
     key,
+    ...(hasGroups ? [group] : []),
     running === null ? state : `${state} on ${running.node}`,
     at ?? 'at once',
     `${attempt}`,
     error ?? last?.error ?? last?.outcome ?? '-',
   ]);
-  return tableOf([['KEY', 'STATE', 'DUE', 'ATTEMPT', 'ERROR'], ...rows]);
+  return tableOf([['KEY', ...(hasGroups ? ['GROUP'] : []), 'STATE', 'DUE', 'ATTEMPT', 'ERROR'], ...rows]);
 }
 
 async function printJobs(kind: string, given: JobArguments): Promise<void> {
@@ -83,7 +88,12 @@ async function printJobs(kind: string, given: JobArguments): Promise<void> {
   let hasMore = true;
   while (hasMore && jobs.length < limit) {
     const range = { after: jobs.at(-1)?.key ?? given.after, limit: Math.min(limit - jobs.length, pageLengthMax) };
-    const page = await client.get<JobsAnswer>('/api/jobs/list', { kind, state: given.state?.toLowerCase(), ...range });
+    const page = await client.get<JobsAnswer>('/api/jobs/list', {
+      kind,
+      state: given.state?.toLowerCase(),
+      group: given.group,
+      ...range,
+    });
     jobs.push(...page.jobs);
     hasMore = page.hasMore;
   }

@@ -131,6 +131,12 @@ test('jobs: are counted, listed as text, retried and cancelled', async (t) => {
   t.like(await cli('jobs', 'cancel', 'mail'), { code: 2 });
   t.like(await cli('jobs', 'cancel', 'mail', '--all'), { code: 0, out: '2 failed jobs are cancelled\n' });
   t.like(await cli('jobs', 'cancel', 'mail', '--all', '--state', 'waiting'), { out: '1 waiting job is cancelled\n' });
+  for (const key of ['z', 'y', 'x']) await client.schedules.plan('mail', key, { group: hostile });
+  await client.schedules.plan('mail', 'other', { at: new Date('8000-01-01') });
+  while (!/\nmail +3 \(2 behind failed jobs\) +0 +1 /.test((await cli('jobs', 'list')).out));
+  const group = (await cli('jobs', 'list', 'mail', '--group', hostile)).out;
+  t.regex(group, /^KEY +GROUP +STATE.*\nz .* failed .*\ny .* waiting .*\nx .* waiting .*\n$/);
+  t.true(group.includes(`${shown}  waiting`) && !group.includes('\u001b'), group);
 });
 
 if (isVerifying)

@@ -161,7 +161,9 @@ export function mapsOver(
     ...Object.fromEntries(formats.map((format) => [format.name, new ReplicatedMap(format, parts)])),
     transaction: (fn: TransactionFunction<unknown, unknown>, options?: TransactionOptions) => {
       if (!isOfLibrary) warnInTransaction('maps', 'transaction');
-      return runWithJobs(fn, { hasSchedules: hasJobs, warn: warnOfPlan }, (body) => transactions.run(body, options));
+      return runWithJobs(fn, { hasSchedules: hasJobs, warn: warnOfPlan, clock: store.clock }, (body) =>
+        transactions.run(body, options),
+      );
     },
   };
   const opener: MapOpener = {

@@ -14,9 +14,10 @@ export function watchHandlerJobs(host: DecorationHost, hasSchedules: boolean): v
 
   const problem = (): DecorationProblem | undefined => {
     if (jobs?.first === undefined) return undefined;
-    const refusal = format.refusalOf(jobsVersion, 'a job');
+    const what = jobs.first.version === jobsVersion ? 'a job' : 'a job with a group';
+    const refusal = format.refusalOf(jobs.first.version, what);
     if (refusal?.isRetryable === false) {
-      const message = `a handler has planned a job in round ${jobs.first.round}, which an older release cannot store`;
+      const message = `a handler has planned ${what} in round ${jobs.first.round}, which an older release cannot store`;
       return { code: 'statesDiffer', message, remedy: refusal.message, isTolerated: true };
     }
     if (hasSchedules) return undefined;

@@ -5,8 +5,9 @@ import {
   isPaxakosError,
   type RoundNum,
 } from '@paxakos/core/contracts';
+import { storesGroupedJob } from './job-groups.ts';
 import { failedPlan, type JobPlanner, jobPlanner } from './job-plans.ts';
-import { jobsVersion, type MapOperation } from './map-entry.ts';
+import { jobsVersion, kindsVersion, type MapOperation } from './map-entry.ts';
 import type { MapTable } from './map-table.ts';
 import type { OwnState } from './own-state.ts';
 
@@ -25,8 +26,8 @@ type JobCall = readonly [name: 'plan' | 'cancel', kind: string, key: string, opt
 export class HandlerJobs {
   /** The calls of the last entry, for the edit guard. */
   calls: JobCall[] = [];
-  /** The first round in which a handler of this very object has changed jobs, and whether that has raised the format of the maps. */
-  first: { readonly round: RoundNum; readonly raisesFormat: boolean } | undefined;
+  /** The first round in which a handler of this very object has needed this `version` of the maps for a job, and whether that has raised their format. */
+  first: { readonly round: RoundNum; readonly version: number; readonly raisesFormat: boolean } | undefined;
   onFirst: (() => void) | undefined;
   onInvalid: ((error: Error) => void) | undefined;
   onDoubt: ((topic: string, reason: string) => void) | undefined;
@@ -81,10 +82,11 @@ export class HandlerJobs {
   }
 
   #commit(round: RoundNum): void {
-    const raisesFormat = this.#maps.format < jobsVersion;
-    this.#maps.changeJobs(this.#operations, round);
-    if (this.first !== undefined) return;
-    this.first = { round, raisesFormat };
+    const version = this.#operations.some(storesGroupedJob) ? kindsVersion : jobsVersion;
+    const raisesFormat = this.#maps.format < version;
+    this.#maps.changeJobs(this.#operations, round, version);
+    if (version <= (this.first?.version ?? 0)) return;
+    this.first = { round, version, raisesFormat };
     this.onFirst?.();
   }
 }

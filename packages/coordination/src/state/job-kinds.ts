@@ -1,3 +1,4 @@
+import { type FrozenHold, GroupHolds } from './job-groups.ts';
 import { jobsMap, type KindPause, type MapOperation } from './map-entry.ts';
 import { recipeCodec } from './recipe-codec.ts';
 
@@ -6,14 +7,17 @@ const pausedMax = 1_000;
 
 export interface FrozenKinds {
   readonly paused: readonly string[];
+  readonly holds: readonly FrozenHold[];
 }
 
 /** What the log knows about the kinds of jobs. A pause is no key, so that it also succeeds while the jobs fill their room. */
 export class JobKinds {
   readonly paused: Set<string>;
+  readonly holds: GroupHolds;
 
   constructor(frozen?: FrozenKinds) {
     this.paused = new Set(frozen?.paused);
+    this.holds = new GroupHolds(frozen?.holds);
   }
 
   /** Returns false if too many kinds are paused. */
@@ -30,7 +34,7 @@ export class JobKinds {
   }
 
   freeze(): FrozenKinds {
-    return { paused: [...this.paused] };
+    return { paused: [...this.paused], holds: this.holds.freeze() };
   }
 }
 

@@ -1,5 +1,5 @@
 // A plan sets one key without reading it, and a cancellation deletes it. So neither conflicts with a run, and both need no clock.
-import { InvalidError, showText } from '@paxakos/core/contracts';
+import { type Clock, InvalidError, showText } from '@paxakos/core/contracts';
 import { checkNames, encodeWithin } from '@paxakos/core/plugin-kit';
 import { doubtAboutDate, type Warn } from './date-doubts.ts';
 import { jobsMap, type MapOperation } from './map-entry.ts';
@@ -14,6 +14,11 @@ export interface PlanOptions<Data = unknown> {
   readonly at?: Date | undefined;
   /** The job receives a copy. It must be plain JSON of at most 16 KiB. */
   readonly data?: Data;
+  /**
+   * The jobs of a kind with the same group run one at a time, in the order of their commits. A job that waits for its retry, or has failed
+   * for good, holds its group. A job with `at` joins it at that date. The name has 1 to 512 characters.
+   */
+  readonly group?: string | undefined;
 }
 
 /** Plans jobs as a part of a change. Both calls throw `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid. */
@@ -40,7 +45,11 @@ export interface JobPlanner {
 
 /** The value that `plan` stores. Runs add further fields. */
 export interface JobPlan {
-  readonly format: 1;
+  /** A job with a group has format 2, which older releases neither run nor retry. It must be the first field. */
+  readonly format: 1 | 2;
+  readonly group?: string | undefined;
+  /** The time of a plan with a group, if its process has a clock. It places the jobs with a later date among the others. */
+  readonly plannedAt?: number | undefined;
   /** In milliseconds since 1970. Without it, the job is due at once. */
   readonly at?: number | undefined;
   readonly data?: unknown;
@@ -64,14 +73,20 @@ export function jobPrefixOf(call: string, kind: unknown): string {
 
 /** Returns the key under which a job is stored. Throws an `InvalidError` if the kind or the key is invalid. */
 export function jobIdOf(call: string, kind: unknown, key: unknown): string {
-  const prefix = jobPrefixOf(call, kind);
-  if (typeof key === 'string' && /^\P{Cs}+$/u.test(key) && key.length <= 512) return prefix + key;
-  throw new InvalidError(`${call}: the key`, key, 'pass a well-formed string of 1 to 512 characters');
+  return jobPrefixOf(call, kind) + checkedJobName(`${call}: the key`, key);
+}
+
+/** Throws an `InvalidError` if this is no valid key or group. */
+export function checkedJobName(what: string, name: unknown): string {
+  if (typeof name === 'string' && /^\P{Cs}+$/u.test(name) && name.length <= 512) return name;
+  throw new InvalidError(what, name, 'pass a well-formed string of 1 to 512 characters');
 }
 
 /** Where a plan comes from. */
 export interface PlanOrigin {
   readonly warn: Warn;
+  /** The handler of a member module has none. */
+  readonly clock?: Clock;
   /** Returns the token of a job's run if the plan comes from that run. */
   tokenOf?(id: string): number | undefined;
 }
@@ -87,7 +102,7 @@ export function jobPlanner(write: (operation: MapOperation) => void, origin?: Pl
   return {
     plan(kind, key, options = {}) {
       const id = jobIdOf('plan', kind, key);
-      const plan = checkedPlan(options, origin?.tokenOf?.(id));
+      const plan = checkedPlan(options, { by: origin?.tokenOf?.(id), clock: origin?.clock });
       if (origin !== undefined) warnOfPlan(origin.warn, kind, plan);
       write(operationOf(id, plan));
     },
@@ -107,19 +122,26 @@ const operationOf = (key: string, plan: JobPlan): MapOperation => ({
 });
 
 /** Throws an `InvalidError` if an option of `plan` is invalid, or is unknown and not in `others`. */
-export function checkedPlan(options: PlanOptions, by: number | undefined, others: readonly string[] = []): JobPlan {
+export function checkedPlan(
+  options: PlanOptions,
+  { by, clock }: { readonly by: number | undefined; readonly clock: Clock | undefined },
+  others: readonly string[] = [],
+): JobPlan {
   // A date has no properties, so the job would run at once.
   if (isDate(options)) throw new InvalidError('plan: the options', options, 'pass { at: date }', 'are a Date');
-  checkNames('plan', options, ['at', 'data', ...others]);
-  const { at, data } = options;
+  checkNames('plan', options, ['at', 'data', 'group', ...others]);
+  const { at, data, group } = options;
+  if (group !== undefined) checkedJobName('plan.group', group);
   if (at !== undefined && !(isDate(at) && at.getTime() >= 0 && at.getTime() < dateMsMax)) {
     const problem = isDate(at) ? `is ${at.toJSON() ?? 'an invalid Date'}` : undefined;
     throw new InvalidError('plan.at', at, 'pass a valid Date in the years 1970 to 8999', problem);
   }
   // Within an object, so that an error of the codec names the option.
-  if (data === undefined || encodeWithin(recipeCodec, { data }, dataBytesMax + '{"data":}'.length))
-    return { format: 1, at: at?.getTime(), data, by };
-  throw new InvalidError('plan.data', undefined, 'pass up to 16 KiB, and keep the rest in a map', 'is too large');
+  if (data !== undefined && !encodeWithin(recipeCodec, { data }, dataBytesMax + '{"data":}'.length))
+    throw new InvalidError('plan.data', undefined, 'pass up to 16 KiB, and keep the rest in a map', 'is too large');
+  if (group === undefined) return { format: 1, at: at?.getTime(), data, by };
+  const plannedAt = clock && Math.floor(clock.wallNow?.() ?? Date.now());
+  return { format: 2, group, plannedAt, at: at?.getTime(), data, by };
 }
 
 /** The date may come from another realm, or from fake timers. */

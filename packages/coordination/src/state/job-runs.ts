@@ -7,7 +7,8 @@ const runsMax = 262_144;
 /** Each start looks at this many runs, and forgets them if their processes are gone. */
 const sweptMax = 2;
 
-export type FrozenRun = readonly [key: string, lock: string, holder: number, token: number];
+/** Only format 9 has the id of a group. */
+export type FrozenRun = readonly [key: string, lock: string, holder: number, token: number, group?: string];
 
 /**
  * The runs of jobs, by the stored key of the job (H121). A run lives until it ends, or its process loses its lock. It is not a part of the
@@ -15,16 +16,26 @@ export type FrozenRun = readonly [key: string, lock: string, holder: number, tok
  */
 export class JobRuns {
   readonly #leases: LeaseTable;
-  readonly #runs: Map<string, FrozenRun>;
+  readonly #runs = new Map<string, FrozenRun>();
+  /** The latest run of each group. The earlier ones are dead. */
+  readonly #byGroup = new Map<string, FrozenRun>();
 
   constructor(leases: LeaseTable, frozen: readonly FrozenRun[] = []) {
     this.#leases = leases;
-    this.#runs = new Map(frozen.map((run) => [run[0], run]));
+    for (const run of frozen) this.#add(run);
   }
 
   /** Returns the token of the job's living run. The holder of a revoked lock may not have noticed yet, so its runs live on. */
   tokenOf(key: string): number | undefined {
-    const run = this.#runs.get(key);
+    return this.#livingTokenOf(this.#runs.get(key));
+  }
+
+  /** Returns true if a run of the group lives, even if its job is cancelled or replaced. */
+  hasRunIn(group: string): boolean {
+    return this.#livingTokenOf(this.#byGroup.get(group)) !== undefined;
+  }
+
+  #livingTokenOf(run: FrozenRun | undefined): number | undefined {
     return run !== undefined && this.#leases.holderOf(run[1])?.token === run[2] ? run[3] : undefined;
   }
 
@@ -44,19 +55,35 @@ export class JobRuns {
     for (let left = Math.min(sweptMax, this.#runs.size); left > 0; left -= 1) {
       const [key, run] = this.#runs.entries().next().value as [string, FrozenRun];
       const isAlive = this.tokenOf(key) !== undefined;
-      this.#runs.delete(key);
-      if (isAlive) this.#runs.set(key, run);
+      this.#forget(run);
+      if (isAlive) this.#add(run);
     }
     return this.#runs.size < runsMax;
   }
 
-  start({ key, lock, holder }: RunOwner, token: number): void {
-    this.#runs.set(key, [key, lock, holder, token]);
+  start({ key, lock, holder }: RunOwner, token: number, group: string | undefined): void {
+    this.#leaveGroup(this.#runs.get(key));
+    this.#add(group === undefined ? [key, lock, holder, token] : [key, lock, holder, token, group]);
   }
 
   end({ key, holder, token }: RunEnd): void {
     const run = this.#runs.get(key);
-    if (run?.[2] === holder && (token === 0 || run[3] === token)) this.#runs.delete(key);
+    if (run?.[2] === holder && (token === 0 || run[3] === token)) this.#forget(run);
+  }
+
+  #add(run: FrozenRun): void {
+    const [key, , , token, group] = run;
+    this.#runs.set(key, run);
+    if (group !== undefined && token > (this.#byGroup.get(group)?.[3] ?? 0)) this.#byGroup.set(group, run);
+  }
+
+  #forget(run: FrozenRun): void {
+    this.#runs.delete(run[0]);
+    this.#leaveGroup(run);
+  }
+
+  #leaveGroup(run: FrozenRun | undefined): void {
+    if (run?.[4] !== undefined && this.#byGroup.get(run[4]) === run) this.#byGroup.delete(run[4]);
   }
 
   freeze(): readonly FrozenRun[] {

@@ -1,5 +1,6 @@
 import { ByteReader, ByteWriter, MalformedError, readCodeUnits, writeCodeUnits } from '@paxakos/core/plugin-kit';
 import { entryChangesMax } from './change-history.ts';
+import { storesGroupedJob } from './job-groups.ts';
 import type { KeyAddress } from './key-selection.ts';
 import {
   batchVersion,
@@ -147,7 +148,7 @@ const isBoundStart = ({ step, conditions, operations }: MapCall): boolean =>
 export function versionOf(call: BatchCall): number {
   if (call === 'refused') return batchVersion;
   const { step, operations } = call;
-  if (step?.kind === 'pause' || isBoundStart(call)) return kindsVersion;
+  if (step?.kind === 'pause' || isBoundStart(call) || operations.some(storesGroupedJob)) return kindsVersion;
   if (step?.kind === 'start' || step?.kind === 'end') return runsVersion;
   if (step?.kind === 'limits' ? step.map !== undefined : call.conditions.some(({ range }) => range)) return runsVersion;
   if (step?.kind === 'limits' ? step.addsJobRoom : operations.some(({ map }) => map === jobsMap)) return jobsVersion;

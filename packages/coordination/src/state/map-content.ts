@@ -15,7 +15,7 @@ export interface MapContent {
   onJobChange: ((change: StoredKey) => void) | undefined;
   readonly room: { readonly isFullOfJobs: boolean };
   /** Exists once the runs of jobs may share a lock. */
-  readonly runs: { tokenOf(key: string): number | undefined } | undefined;
+  readonly runs: { tokenOf(key: string): number | undefined; hasRunIn(group: string): boolean } | undefined;
   /** Exists once kinds of jobs can be paused. */
   readonly kinds: { readonly paused: ReadonlySet<string> } | undefined;
   sizeOf(map: string): number;

@@ -84,7 +84,7 @@ export const jobsVersion = 6;
  * back to 0.5 open in all formats.
  */
 export const runsVersion = 8;
-/** Version 9 adds `KindPause`, and lets a `RunStart` come with conditions and operations. */
+/** Version 9 adds `KindPause` and the groups of jobs, and lets a `RunStart` come with conditions and operations. */
 export const kindsVersion = 9;
 /** The highest version of the format `maps`. */
 export const mapsVersion = 9;

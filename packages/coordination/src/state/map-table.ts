@@ -8,6 +8,7 @@ import { bytesOf, ChangeHistory, entryChangesMax, excessOf } from './change-hist
 import { bytesOfNumber, isCountable, numberOfBytes, sumOf } from './counter-bytes.ts';
 import { ForgottenKeys, type FrozenForgotten } from './forgotten-keys.ts';
 import { isAddress, isTransaction } from './is-transaction.ts';
+import { groupIdOf, isGrouped } from './job-groups.ts';
 import { type FrozenKinds, JobKinds } from './job-kinds.ts';
 import { isJobKind } from './job-plans.ts';
 import { type FrozenRun, JobRuns } from './job-runs.ts';
@@ -311,8 +312,8 @@ export class MapTable {
   }
 
   /** Plans and cancels jobs for an entry of the application. That entry has committed, so a lack of room cannot refuse them. */
-  changeJobs(operations: readonly MapOperation[], round: number): void {
-    this.#enter(jobsVersion);
+  changeJobs(operations: readonly MapOperation[], round: number, version: number): void {
+    this.#enter(version);
     this.#beginJobsOf(round);
     for (const operation of operations) this.#changeJob(operation);
   }
@@ -337,6 +338,7 @@ export class MapTable {
     else items.set(key, version, undefined, value);
     this.room.add('jobs', items.size - size, items.bytes - bytes);
     if (items.size === 0) this.#maps.delete(map);
+    this.kinds?.holds.follow(key, value);
     this.onJobChange?.(value === undefined ? { map, key, version } : { map, key, version, value });
   }
 
@@ -401,7 +403,11 @@ export class MapTable {
     // Also if the run does not begin. An edited handler may plan other jobs in a replay, which must not shift the tokens of locks (H112).
     const token = runs.nextToken();
     const { key, version, head, tail } = start;
-    if (!runs.admits(start) || version === 0) return { type: 'conflict', condition: 0, version };
+    const holds = this.kinds?.holds;
+    const group = holds && groupIdOf(key, this.get(jobsMap, key)?.value);
+    // An older handler would store the job without its group.
+    const isInTurn = group === undefined || (isGrouped(head) && holds?.admits(key, group) && !runs.hasRunIn(group));
+    if (!runs.admits(start) || version === 0 || !isInTurn) return { type: 'conflict', condition: 0, version };
     if (!runs.makeRoom()) return { type: 'full' };
     const digits = bytesOfNumber(token);
     const value = new Uint8Array(head.length + digits.length + tail.length);
@@ -411,7 +417,8 @@ export class MapTable {
     const conditions = [...call.conditions, { map: jobsMap, key, version }];
     const outcome = this.#transact({ conditions, operations: [...call.operations, { map: jobsMap, key, value }] });
     if (outcome.type !== 'committed') return outcome;
-    runs.start(start, token);
+    runs.start(start, token, group);
+    if (group !== undefined) holds?.take(key, group);
     return { type: 'committed', version: this.#lastJobVersion, count: token };
   }
 

@@ -221,7 +221,7 @@ export class HandleLoop extends WorkLoop {
     const free = Math.max(0, Math.min(wanted, this.#window.room) - this.#reserve.size);
     const isFull = own.reduce((sum, [key]) => sum + key.length, 0) > keysLengthMax;
     const count = isFull ? 0 : Math.min(free, answerJobsMax);
-    return { kind, now, count, own, ...(this.#aside.size >= asideMax && { skipsSuspects: true }) };
+    return { kind, now, count, own, takesGroups: true, ...(this.#aside.size >= asideMax && { skipsSuspects: true }) };
   }
 
   async #ask(demand: Demand): Promise<Supply> {

@@ -9,7 +9,7 @@ import { abortable, type Gate } from '../runs/waiting.ts';
 import type { ScheduledJob } from '../schedules-api.ts';
 import type { Handling } from './handle-arguments.ts';
 import type { HandlerTurns } from './handler-turns.ts';
-import { claimedJob, endedJob, isSuspect, type JobRecord, recordIn, type StoredJob } from './job-record.ts';
+import { claimedJob, endedJob, holding, isSuspect, type JobRecord, recordIn, type StoredJob } from './job-record.ts';
 import { type Closing, closeIn, type RunHold, unlessChanged } from './run-hold.ts';
 
 /** The parts of a member or a client that its jobs use. */
@@ -126,9 +126,9 @@ export class JobAttempt {
   }
 
   async #attempt(): Promise<void> {
-    const holding = this.#owner.hold(this.#id);
+    const taking = this.#owner.hold(this.#id);
     // Without a pause, the claim shares the entry of its turn.
-    const hold = holding instanceof Promise ? await holding : holding;
+    const hold = taking instanceof Promise ? await taking : taking;
     if (hold === undefined) return;
     const { run } = this.#record;
     try {
@@ -159,7 +159,7 @@ export class JobAttempt {
     const { token } = record.run;
     if (this.#isReplaced) return;
     // The handler was never called, so this is no attempt.
-    if (!hold.lock.isHeld) return owner.persist(() => hold.close({ version, record: this.#record }));
+    if (!hold.lock.isHeld) return owner.persist(() => hold.close({ version, record: holding(this.#record) }));
     const known = { version, plans: 0 };
     const own: OwnRun = {
       id: this.#id,
@@ -208,12 +208,22 @@ export class JobAttempt {
     const { ending, handling } = this.#owner;
     const { key } = this.#offer;
     // The handler gets a copy, because the next attempt must not see what it changes.
-    const { data } = recordIn(this.#offer);
+    const { data, group } = recordIn(this.#offer);
     const { turns } = this.#parts;
     const job: ScheduledJob = ({ name: kind, scheduledAt, attempt, token, signal, check }) => {
       void turns.begin().then((blockedMs) => this.#owner.onRunBegun(this, blockedMs));
       const call = (data: unknown): unknown =>
-        handling.handler({ kind, key, data, scheduledAt, attempt, token, signal, check });
+        handling.handler({
+          kind,
+          key,
+          ...(group !== undefined && { group }),
+          data,
+          scheduledAt,
+          attempt,
+          token,
+          signal,
+          check,
+        });
       // Other handlers may use up the slice during the check.
       return handling.checkData?.(data).then((checked) => turns.take(() => call(checked))) ?? call(data);
     };

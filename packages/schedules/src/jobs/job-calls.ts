@@ -1,5 +1,6 @@
-import { checkedSignal, type SignalOptions, warnInTransaction } from '@paxakos/coordination';
+import { checkedSignal, lacksService, type SignalOptions, warnInTransaction } from '@paxakos/coordination';
 import {
+  checkedJobName,
   checkedPlan,
   enclosingRuns,
   jobIdOf,
@@ -7,14 +8,14 @@ import {
   refuseInTransaction,
   warnOfPlan,
 } from '@paxakos/coordination/jobs';
-import { InvalidError } from '@paxakos/core/contracts';
+import { AppendError, InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
 import type { JobCalls, JobKindCalls, JobStatus, ListJobsOptions } from '../jobs-api.ts';
 import { checkedHandling, type Handling } from './handle-arguments.ts';
 import { HandleLoop } from './handle-loop.ts';
 import type { JobParts, OwnRun } from './job-attempt.ts';
-import { jobStatusOf, recordIn, type StoredJob, unreadable } from './job-record.ts';
-import { answerJobsMax } from './job-view.ts';
+import { holding, jobStatusOf, recordIn, type StoredJob, unreadable } from './job-record.ts';
+import { answerJobsMax, type JobRange } from './job-view.ts';
 import { unlessChanged } from './run-hold.ts';
 
 /** The limit for the sum of `concurrency` in one process. Beside a member of 0.5, each run holds a lock, and each kind has an open query. */
@@ -33,8 +34,8 @@ export function jobCalls(parts: JobParts): JobCalls & JobKindCalls {
     plan: outsideTransactions('plan', async (kind, key, options = {}) => {
       const id = jobIdOf('plan', kind, key);
       const run = enclosingRuns()(id) as OwnRun | undefined;
-      const plan = checkedPlan(options, run?.token, ['signal']);
-      const signal = checkedSignal('plan', options, ['at', 'data']);
+      const plan = checkedPlan(options, { by: run?.token, clock: parts.clock }, ['signal']);
+      const signal = checkedSignal('plan', options, ['at', 'data', 'group']);
       warnOfPlan(parts.reports.warnOnce, kind, plan);
       if (run === undefined || run.state === 'over') await jobs.set(id, plan, signal && { signal });
       else await run.replan(plan, signal ? { signal } : {});
@@ -72,7 +73,7 @@ export function jobCalls(parts: JobParts): JobCalls & JobKindCalls {
         const remedy = record === unreadable ? record.error : 'its plan was invalid: plan it again, or cancel it';
         throw new InvalidError('retry: the key', key, remedy as string);
       }
-      const plan = { format: 1, at: record.at, data: record.data };
+      const plan = holding({ format: record.format, group: record.group, at: record.at, data: record.data });
       return (
         (await unlessChanged(jobs.set(jobIdOf('retry', kind, key), plan, { if: job.version, ...options }))) !==
         undefined
@@ -151,19 +152,41 @@ function checkState(call: string, state: string | undefined): void {
 
 async function list(parts: JobParts, kind: string, options: ListJobsOptions): Promise<readonly JobStatus[]> {
   jobPrefixOf('jobs', kind);
-  const signal = checkedSignal('jobs', options, ['state', 'after', 'limit']);
-  const { state, after = '', limit = 100 } = options;
+  const signal = checkedSignal('jobs', options, ['state', 'group', 'after', 'limit']);
+  const { state, group, after = '', limit = 100 } = options;
   checkState('jobs', state);
+  if (group !== undefined) checkedJobName('jobs.group', group);
   if (typeof after !== 'string')
     throw new InvalidError('jobs.after', after, 'pass the key of the last job that you have');
   checkedInteger('jobs.limit', limit, 1, 1_000);
-  const found: JobStatus[] = [];
-  while (found.length < limit) {
-    const count = Math.min(limit - found.length, answerJobsMax);
-    const range = { kind, state: state ?? null, after: found.at(-1)?.key ?? after, count };
-    const page = await ask<readonly StoredJob[]>(parts, 'jobs', range, signal);
-    found.push(...page.map((job) => jobStatusOf(kind, job)));
+  // The list of a group begins anew if the last job of a page has left it.
+  const found = new Map<string, JobStatus>();
+  for (let last = after; found.size < limit; ) {
+    const count = Math.min(limit - found.size, answerJobsMax);
+    const page = await pageOf(
+      parts,
+      { kind, state: state ?? null, ...(group && { group }), after: last, count },
+      signal,
+    );
+    for (const job of page) found.set(job.key, jobStatusOf(kind, job));
     if (page.length < count) break;
+    last = (page.at(-1) as StoredJob).key;
   }
-  return found;
+  return [...found.values()];
+}
+
+async function pageOf(
+  parts: JobParts,
+  range: JobRange,
+  signal: AbortSignal | undefined,
+): Promise<readonly StoredJob[]> {
+  if (range.group === undefined) return ask(parts, 'jobs', range, signal);
+  try {
+    return await ask(parts, 'group', range, signal);
+  } catch (error) {
+    if (!lacksService(error)) throw error;
+    // This call rejects if the member has no schedules at all.
+    await ask(parts, 'jobs', { ...range, count: 0 }, signal);
+    throw new AppendError('PAXAKOS_UPGRADE', 'none', 'a member is too old for groups: upgrade paxakos on all members');
+  }
 }

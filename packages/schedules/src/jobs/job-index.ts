@@ -3,9 +3,10 @@ import { jobsMap, type MapContent, mapsIn, SortedKeys, type StoredKey } from '@p
 import { pause } from '@paxakos/core/plugin-kit';
 import type { JobProblems } from '../reports/job-problems.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
-import { JobLine, type LinedJob } from './job-line.ts';
+import { JobLine } from './job-line.ts';
 import { recordIn } from './job-record.ts';
 import { JobView } from './job-view.ts';
+import type { LinedJob } from './lined-job.ts';
 
 /** A load lets other work run after this many bytes. Each job counts with `jobBytes` beside its value. */
 const sliceBytes = 1024 * 1024;
@@ -132,8 +133,9 @@ export class JobIndex {
     const before = line.byKey.get(key);
     // The empty key stands for a pause or its end. The jobs that have become late meanwhile are no sign of a missing process.
     if (before?.token !== undefined || key === '') line.excusedUntil = this.#context.clock.now() + unclaimedMsMax;
-    line.delete(key);
-    if (change.value !== undefined) line.add(key, change.version, recordIn(change), this.#wallClock());
+    const moment = { version: change.version, now: this.#wallClock() };
+    line.delete(key, moment);
+    if (change.value !== undefined) line.add(key, recordIn(change), moment);
     else if (line.byKey.size === 0 && this.#lines.delete(kind)) this.#kinds.delete(kind);
     if (change.value === undefined && (before?.token ?? before?.by) !== undefined)
       this.#noteDeleted(change.key, before as LinedJob);

@@ -1,41 +1,22 @@
 import { SortedKeys } from '@paxakos/coordination/jobs';
-import { dueAtOf, isSuspect, type JobRecord } from './job-record.ts';
-
-/** What a member remembers about a job. Its data stays in the map. */
-export interface LinedJob {
-  readonly key: string;
-  readonly plan: number;
-  readonly by: number | undefined;
-  /** The token of its run, whose process may be dead. */
-  readonly token: number | undefined;
-  /** True if a new plan aborts that run. */
-  readonly isAbortable: boolean;
-  readonly isSuspect: boolean;
-  readonly part: 'dated' | 'undated' | 'failed';
-  /** For a job without a date, the time at which this member first saw it. */
-  readonly dueAt: number;
-  /** Sorts the jobs of its part. */
-  readonly order: string;
-  /** On the member's monotonic clock. */
-  offeredAt: number;
-}
-
-const orderOf = ({ order }: LinedJob): string => order;
-const digitsOf = (number: number): string => number.toString(36).padStart(11, '0');
+import { DueOrder, orderOf } from './due-order.ts';
+import { GroupTurns, type Moment } from './group-turns.ts';
+import type { GroupedJob } from './job-group.ts';
+import type { JobRecord } from './job-record.ts';
+import { type LinedJob, linedJob } from './lined-job.ts';
 
 /** The jobs of one kind, in the order in which they become due. */
 export class JobLine {
   readonly byKey: Map<string, LinedJob> = new Map();
   readonly claimed: Set<LinedJob> = new Set();
+  readonly groups: GroupTurns = new GroupTurns();
   failedCount = 0;
   /** Until this time on the member's monotonic clock, the kind counts as handled. */
   excusedUntil: number;
-  /** Jobs without a date are kept apart, because they are due whatever the clocks say. */
-  readonly #parts = {
-    dated: new SortedKeys(orderOf),
-    undated: new SortedKeys(orderOf),
-    failed: new SortedKeys(orderOf),
-  };
+  /** True if the last offer had no group. The offers alternate between the groups and the other jobs. */
+  isTurnOfGroups = false;
+  readonly #ungrouped = new DueOrder<LinedJob>();
+  readonly #failed = new SortedKeys<LinedJob>(orderOf);
   readonly #unfailed = new SortedKeys<LinedJob>(({ key }) => key);
 
   constructor(excusedUntil: number) {
@@ -43,39 +24,27 @@ export class JobLine {
   }
 
   /** Adds a job whose key the line does not have. */
-  add(key: string, version: number, record: JobRecord, now: number): void {
-    const { plan = version, by, run, error } = record;
-    const dueAt = dueAtOf(record);
-    const part = error !== undefined ? 'failed' : dueAt === undefined ? 'undated' : 'dated';
-    const order = part === 'failed' ? key : [digitsOf(dueAt ?? 0), digitsOf(version)].join('');
-    const offeredAt = Number.NEGATIVE_INFINITY;
-    const job: LinedJob = {
-      key,
-      plan,
-      by,
-      token: run?.token,
-      isAbortable: run !== undefined && !record.finishes,
-      isSuspect: isSuspect(record),
-      part,
-      dueAt: dueAt ?? now,
-      order,
-      offeredAt,
-    };
+  add(key: string, record: JobRecord, moment: Moment): void {
+    const job = linedJob(key, moment.version, record, moment.now);
     this.byKey.set(key, job);
-    this.#parts[part].add(job);
-    if (part === 'failed') this.failedCount += 1;
-    else this.#unfailed.add(job);
-    if (run !== undefined) this.claimed.add(job);
+    if (job.token !== undefined) this.claimed.add(job);
+    this.#sort('add', job, moment);
   }
 
-  delete(key: string): void {
+  delete(key: string, moment: Moment): void {
     const job = this.byKey.get(key);
     if (job === undefined) return;
     this.byKey.delete(key);
-    this.#parts[job.part].delete(job);
     this.claimed.delete(job);
-    if (job.part === 'failed') this.failedCount -= 1;
-    else this.#unfailed.delete(job);
+    this.#sort('delete', job, moment);
+  }
+
+  #sort(change: 'add' | 'delete', job: LinedJob, moment: Moment): void {
+    const isFailed = job.part === 'failed';
+    (isFailed ? this.#failed : this.#unfailed)[change](job);
+    if (isFailed) this.failedCount += change === 'add' ? 1 : -1;
+    if (job.place !== undefined) this.groups.change(change, job as GroupedJob, moment);
+    else if (!isFailed) this.#ungrouped[change](job);
   }
 
   unfailedAfter(key: string): Iterable<LinedJob> {
@@ -83,17 +52,15 @@ export class JobLine {
   }
 
   failedAfter(key: string): Iterable<LinedJob> {
-    return this.#parts.failed.from(`${key}\0`);
+    return this.#failed.from(`${key}\0`);
   }
 
-  /** Yields the jobs that have not failed, the earliest first. All that are due at `now` come before the others. */
-  *inOrder(now: number): IterableIterator<LinedJob> {
-    const dated = this.#parts.dated.from('');
-    let next = dated.next();
-    for (const job of this.#parts.undated.from('')) {
-      for (; !next.done && next.value.dueAt <= Math.min(job.dueAt, now); next = dated.next()) yield next.value;
+  /** Yields the due jobs without a group, the earliest first. Returns the date of the next one. */
+  *dueAt(now: number): Generator<LinedJob, number> {
+    for (const job of this.#ungrouped.at(now)) {
+      if (job.part === 'dated' && job.dueAt > now) return job.dueAt;
       yield job;
     }
-    for (; !next.done; next = dated.next()) yield next.value;
+    return Number.POSITIVE_INFINITY;
   }
 }

@@ -18,6 +18,8 @@ export interface JobRecord extends JobPlan {
   readonly notBefore?: number | undefined;
   /** The number of attempts that stops have interrupted. */
   readonly stops?: number | undefined;
+  /** True from the first start of a job with a group. The log frees the group with the first change that lacks this field. */
+  readonly holdsGroup?: true | undefined;
 }
 
 /** A job as a member sends it. */
@@ -34,9 +36,10 @@ export const unreadable: JobRecord = {
 export function recordIn({ value }: Pick<StoredKey, 'value'>): JobRecord {
   const record = (value && recipeCodec.decode(value)) as JobRecord;
   const isReadable =
-    record?.format === 1 &&
+    record?.format === (record?.group === undefined ? 1 : 2) &&
+    (record.group === undefined || typeof record.group === 'string') &&
     [record.at, record.notBefore].every((time = 0) => isTime(time) && Number.isInteger(time) && time >= 0) &&
-    [record.plan, record.by, record.stops].every((number = 0) => Number.isSafeInteger(number)) &&
+    [record.plan, record.by, record.stops, record.plannedAt].every((number = 0) => Number.isSafeInteger(number)) &&
     [record.run, record.last].every((run) => run === undefined || isClaimed(run)) &&
     (record.error === undefined || typeof record.error === 'string');
   return isReadable ? record : unreadable;
@@ -47,6 +50,10 @@ export const dueAtOf = ({ at, notBefore }: JobRecord): number | undefined => not
 /** Returns true if the job may be what kills its processes: one has died in its last attempt, which was not its first but for stops. */
 export const isSuspect = ({ run, last, stops = 0 }: JobRecord): boolean =>
   run === undefined && last?.durationMs === null && last.attempt - stops >= 2;
+
+/** Returns a record with which a job that has started keeps the first place in its group. */
+export const holding = (record: JobRecord): JobRecord =>
+  record.group === undefined ? record : Object.assign({}, record, { holdsGroup: true } as const);
 
 export function claimedJob(
   record: JobRecord,
@@ -67,7 +74,7 @@ export function claimedJob(
     overdueAt,
   } as ClaimedRun;
   // A spread with further properties would take ten times as long.
-  return Object.assign({}, record, { at, plan, run, finishes: replaced === 'finish' || undefined });
+  return Object.assign({}, holding(record), { at, plan, run, finishes: replaced === 'finish' || undefined });
 }
 
 /** Returns the record after a run that has not succeeded. */
@@ -81,11 +88,12 @@ export function endedJob(record: JobRecord, run: ClaimedRun, policy: RunPolicy, 
 export function jobStatusOf(kind: string, job: StoredJob): JobStatus {
   const { key, state } = job;
   const record = recordIn(job);
-  const { data, run, last, error = null } = record;
+  const { data, group, run, last, error = null } = record;
   const at = dueAtOf(record);
   return {
     kind,
     key,
+    ...(group !== undefined && { group }),
     state,
     at: at === undefined ? null : isoOf(at),
     ...(data !== undefined && { data }),

@@ -54,6 +54,12 @@ export function jobServices(index: JobIndex, format: Format): Record<string, Cli
       (view, { kind, key }) => view.get(kind, key),
     ),
     jobs: service(listing, isRange, (view, range) => view.page(range)),
+    // An older member would ignore `group` in the service `jobs`.
+    group: service<JobRange>(
+      listing,
+      (range) => isRange(range) && typeof range.group === 'string',
+      (view, range) => view.page(range),
+    ),
     kinds: {
       ...service(
         listing,

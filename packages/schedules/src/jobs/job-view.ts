@@ -3,8 +3,10 @@ import { jobLockOf, jobsMap, mapsIn, type SortedKeys, type StoredKey } from '@pa
 import type { JobKindStatus, JobStatus } from '../jobs-api.ts';
 import { isoOf } from '../record/schedule-record.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
-import type { JobLine, LinedJob } from './job-line.ts';
+import type { GroupedJob } from './job-group.ts';
+import type { JobLine } from './job-line.ts';
 import type { StoredJob } from './job-record.ts';
+import type { LinedJob } from './lined-job.ts';
 
 /** An answer has at most this many jobs, which is about 1 MiB. */
 export const answerJobsMax = 64;
@@ -24,6 +26,8 @@ export interface Demand {
   readonly own: readonly (readonly [key: string, plan: number])[];
   /** True if the process has enough jobs that are suspected of crashes. A member of 0.6 ignores it. */
   readonly skipsSuspects?: boolean;
+  /** A process of 0.6 omits it, and gets no job with a group. */
+  readonly takesGroups?: boolean;
 }
 
 /** Tells a process when to ask again. */
@@ -44,6 +48,7 @@ export interface Supply<Job = StoredJob> extends Outlook {
 export interface JobRange {
   readonly kind: string;
   readonly state: JobStatus['state'] | null;
+  readonly group?: string;
   readonly after: string;
   readonly count: number;
 }
@@ -79,6 +84,8 @@ export class JobView {
   offer(demand: Demand, isReadByAll: boolean): Supply {
     const supply = this.#supplyFor(demand);
     for (const job of supply.offers) job.offeredAt = this.#time.monotonic;
+    const last = supply.offers.at(-1);
+    if (last !== undefined) (this.#lines.get(demand.kind) as JobLine).isTurnOfGroups = last.place === undefined;
     const sharesLocks = isReadByAll || mapsIn(this.#state).runs !== undefined;
     return { ...supply, sharesLocks, offers: supply.offers.map((job) => this.#stored(demand.kind, job)) };
   }
@@ -90,25 +97,34 @@ export class JobView {
     return offers.length + changed.length > 0 || isSooner || (isShared && !known.isShared);
   }
 
-  #supplyFor({ kind, now, count, own, skipsSuspects }: Demand): Supply<LinedJob> {
+  #supplyFor({ kind, now, count, own, skipsSuspects, takesGroups }: Demand): Supply<LinedJob> {
     const line = this.#lines.get(kind);
     const changed = own.flatMap(([key, seen]) => {
       const { plan = 0, by = 0 } = line?.byKey.get(key) ?? {};
       if (plan === seen) return [];
       return [this.#deleted.get(`${kind}\n${key}`) === seen ? ([key, 0, 0] as const) : ([key, plan, by] as const)];
     });
-    if (this.#paused.has(kind)) return { offers: [], changed, isShared: false, nextAt: null };
+    if (line === undefined || this.#paused.has(kind)) return { offers: [], changed, isShared: false, nextAt: null };
     const running = new Map(own);
     const offers: LinedJob[] = [];
     let isShared = false;
-    for (const job of line?.inOrder(now) ?? []) {
-      if (offers.length >= count) break;
-      if (job.part === 'dated' && job.dueAt > now) return { offers, changed, isShared, nextAt: job.dueAt };
-      if (running.has(job.key) || (skipsSuspects && job.isSuspect)) continue;
-      if (this.#time.monotonic < job.offeredAt + offerMs || this.#holderOf(kind, job) !== undefined) isShared = true;
-      else offers.push(job);
+    let nextAt = Number.POSITIVE_INFINITY;
+    // The source whose turn it is comes first, and moves to the end after each offer.
+    const sources = [line.dueAt(now)];
+    if (takesGroups && !line.groups.isEmpty) sources[line.isTurnOfGroups ? 'unshift' : 'push'](line.groups.dueAt(now));
+    while (sources[0] !== undefined && offers.length < count) {
+      const { done, value: job } = sources[0].next();
+      if (done) {
+        nextAt = Math.min(nextAt, job);
+        sources.shift();
+      } else if (running.has(job.key) || (skipsSuspects && job.isSuspect)) continue;
+      else if (this.#time.monotonic < job.offeredAt + offerMs || this.#isTaken(kind, job)) isShared = true;
+      else {
+        offers.push(job);
+        sources.reverse();
+      }
     }
-    return { offers, changed, isShared, nextAt: null };
+    return { offers, changed, isShared, nextAt: Number.isFinite(nextAt) ? nextAt : null };
   }
 
   get(kind: string, key: string): StoredJob | null {
@@ -124,9 +140,10 @@ export class JobView {
     return page;
   }
 
-  *#candidatesFor({ kind, state, after }: JobRange): IterableIterator<LinedJob> {
+  *#candidatesFor({ kind, state, group, after }: JobRange): IterableIterator<LinedJob> {
     const line = this.#lines.get(kind);
     if (line === undefined) return;
+    if (group !== undefined) return yield* this.#ofGroup(line, group, state, after);
     if (state === 'failed') return yield* line.failedAfter(after);
     if (state === 'running')
       return yield* [...line.claimed]
@@ -141,6 +158,17 @@ export class JobView {
       limit: answerJobsMax,
     }))
       yield line.byKey.get(key.slice(prefix.length)) as LinedJob;
+  }
+
+  *#ofGroup(line: JobLine, group: string, state: JobRange['state'], after: string): IterableIterator<LinedJob> {
+    const last = line.byKey.get(after);
+    // If that job is gone, it has probably run, and so have all before it.
+    const from = last?.place?.group === group ? (last as GroupedJob) : undefined;
+    for (const job of line.groups.get(group)?.list(from) ?? []) {
+      yield job;
+      // Only the first job can run or fail.
+      if (state === 'running' || state === 'failed') return;
+    }
   }
 
   kinds(): readonly JobKindStatus[] {
@@ -163,13 +191,31 @@ export class JobView {
     if (line === undefined) return { kind, waiting: 0, running: 0, failed: 0, nextAt: null, isOverdue: false };
     const running = [...line.claimed].filter((job) => this.#stateOf(kind, job) === 'running').length;
     const failed = line.failedCount;
-    const counts = { kind, waiting: line.byKey.size - running - failed, running, failed };
-    for (const job of line.inOrder(wall)) {
-      if (this.#holderOf(kind, job) !== undefined) continue;
-      const isOverdue = running === 0 && monotonic >= line.excusedUntil && wall >= job.dueAt + unclaimedMsMax;
-      return { ...counts, nextAt: isoOf(job.dueAt), isOverdue };
+    const blocked = line.groups.blockedCount;
+    const dueAt = Math.min(this.#firstDateIn(kind, line.dueAt(wall)), this.#firstDateIn(kind, line.groups.dueAt(wall)));
+    return {
+      kind,
+      waiting: line.byKey.size - running - failed,
+      running,
+      failed,
+      ...(blocked > 0 && { blocked }),
+      nextAt: Number.isFinite(dueAt) ? isoOf(dueAt) : null,
+      isOverdue: running === 0 && monotonic >= line.excusedUntil && wall >= dueAt + unclaimedMsMax,
+    };
+  }
+
+  #firstDateIn(kind: string, due: Generator<LinedJob, number>): number {
+    for (;;) {
+      const { done, value } = due.next();
+      if (done) return value;
+      if (!this.#isTaken(kind, value)) return value.dueAt;
     }
-    return { ...counts, nextAt: null, isOverdue: false };
+  }
+
+  /** Returns true if the job must wait for a run of its key or of its group. */
+  #isTaken(kind: string, job: LinedJob): boolean {
+    if (this.#holderOf(kind, job) !== undefined) return true;
+    return job.place !== undefined && mapsIn(this.#state).runs?.hasRunIn(`${kind}\n${job.place.group}`) === true;
   }
 
   /** Returns the token of the key's living run, which may belong to a former plan. */

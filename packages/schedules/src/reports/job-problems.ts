@@ -1,7 +1,8 @@
 import type { ClientServices, MemberContext } from '@paxakos/coordination';
 import { currentMaps } from '@paxakos/coordination/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
-import type { JobLine, LinedJob } from '../jobs/job-line.ts';
+import type { JobLine } from '../jobs/job-line.ts';
+import type { LinedJob } from '../jobs/lined-job.ts';
 
 /** A key is a problem once this many of its runs in a row were aborted by a new plan, each within `replacedMs` of the next. */
 const replacedMax = 5;
@@ -30,9 +31,10 @@ function listOf(names: Iterable<string>): string {
 /** Adds the jobs that have failed for good, those that never get to their end, and the paused kinds to the health of a member and of its clients. */
 export class JobProblems {
   readonly #context: MemberContext;
-  /** The number of failed jobs of each kind that has any. */
-  readonly #failed = new Map<string, number>();
+  /** For each kind with failed jobs, their number, and the number of jobs that wait behind them in their groups. */
+  readonly #failed = new Map<string, readonly [failed: number, blocked: number]>();
   #failedCount = 0;
+  #blockedCount = 0;
   /** By the id of the job, the latest one last. */
   readonly #replaced = new Map<string, Replaced>();
 
@@ -52,13 +54,21 @@ export class JobProblems {
   clear(): void {
     this.#failed.clear();
     this.#failedCount = 0;
+    this.#blockedCount = 0;
     this.#replaced.clear();
   }
 
   /** Called after each change of a job. */
-  note(kind: string, { failedCount }: JobLine, before: LinedJob | undefined, after: LinedJob | undefined): void {
-    this.#failedCount += failedCount - (this.#failed.get(kind) ?? 0);
-    if (failedCount > 0) this.#failed.set(kind, failedCount);
+  note(
+    kind: string,
+    { failedCount, groups }: JobLine,
+    before: LinedJob | undefined,
+    after: LinedJob | undefined,
+  ): void {
+    const [failed, blocked] = this.#failed.get(kind) ?? [0, 0];
+    this.#failedCount += failedCount - failed;
+    this.#blockedCount += groups.blockedCount - blocked;
+    if (failedCount > 0) this.#failed.set(kind, [failedCount, groups.blockedCount]);
     else this.#failed.delete(kind);
     if (before === undefined) return;
     const isReplaced =
@@ -95,10 +105,20 @@ export class JobProblems {
     if (count === 0) return undefined;
     const failed = this.#failed;
     function* kinds(): Iterable<string> {
-      for (const [kind, each] of failed) yield `${each} of the kind ${showText(kind)}`;
+      for (const [kind, [each]] of failed) yield `${each} of the kind ${showText(kind)}`;
     }
     const message = `${count} ${count === 1 ? 'job has' : 'jobs have'} failed for good${this.#isRestricted ? '' : ` (${listOf(kinds())})`}`;
-    return { code: 'jobsFailed', message, remedy: failedRemedy, isTolerated: true };
+    const blocked = this.#blockedCount;
+    const waiting =
+      blocked === 1
+        ? '1 job waits behind a failed job of its group'
+        : `${blocked} jobs wait behind a failed job of their group`;
+    return {
+      code: 'jobsFailed',
+      message: blocked === 0 ? message : `${message}, and ${waiting}`,
+      remedy: failedRemedy,
+      isTolerated: true,
+    };
   }
 
   #pausedProblem(): DecorationProblem | undefined {

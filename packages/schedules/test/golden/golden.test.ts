@@ -50,6 +50,13 @@ test('a job that a stop has interrupted has the recorded text', (t) => {
   t.is(JSON.stringify(endedJob(first, first.run, policy, end)), stoppedJob);
 });
 
+test('a job with a group has the recorded text', (t) => {
+  const { groupedJob } = JSON.parse(readFileSync('test/golden/job-2.json', 'utf8'));
+  const claim = { startedAt: 5, node: 'a', token: 2, overdueAt: 9 };
+  t.is(JSON.stringify(claimedJob({ format: 2, group: 'g', plannedAt: 4, data: [1] }, 7, claim)), groupedJob);
+  t.deepEqual(recordIn({ value: new TextEncoder().encode(groupedJob) }), JSON.parse(groupedJob));
+});
+
 test('a job in its second attempt has the recorded text', (t) => {
   const { job } = JSON.parse(readFileSync('test/golden/job-1.json', 'utf8'));
   const claim = { startedAt: 5, node: 'a', token: 2, overdueAt: 9 };

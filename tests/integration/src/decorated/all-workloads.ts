@@ -5,6 +5,7 @@ import { clientAppends } from './workloads/client-appends.ts';
 import { counters } from './workloads/counters.ts';
 import { gaps } from './workloads/gaps.ts';
 import { graces } from './workloads/graces.ts';
+import { jobGroups } from './workloads/job-groups.ts';
 import { jobs } from './workloads/jobs.ts';
 import { keyExpiry } from './workloads/key-expiry.ts';
 import { leases } from './workloads/leases.ts';
@@ -41,6 +42,7 @@ export const allWorkloads: readonly Workload[] = [
   jobs,
   lists,
   appendOrder,
+  jobGroups,
 ];
 
 /** Returns the workloads of one run. In a crowd, they disturb one another. A few alone leave the quiet in which timers and gaps show. */

@@ -4,6 +4,7 @@ import { MapConflictError } from '@paxakos/errors';
 import { inTransaction } from '../../shared/running-transaction.ts';
 import type { WarnOnce } from '../../shared/warn-once.ts';
 import { bytesOf, excessAt } from '../../state/change-history.ts';
+import { storesGroupedJob } from '../../state/job-groups.ts';
 import { idOf, type KeyRange } from '../../state/key-selection.ts';
 import { isInSpan, selectRange, spanOf, spanRead } from '../../state/key-span.ts';
 import type { CallCondition, CallOperation, MapCondition, MapOperation } from '../../state/map-entry.ts';
@@ -237,6 +238,8 @@ export class MapTransaction {
     }
     const id = idOf(operation);
     const earlier = this.#operations.get(id);
+    // The last plan of a key decides its place in its group.
+    if (storesGroupedJob(operation)) this.#operations.delete(id);
     this.#operations.set(id, merged(earlier, operation));
     this.#bytes += bytesOf(operation) - (earlier === undefined ? 0 : bytesOf(earlier));
     const excess = excessAt(this.#operations.size, this.#bytes);

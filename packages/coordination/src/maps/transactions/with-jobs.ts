@@ -1,4 +1,4 @@
-import { InvalidError } from '@paxakos/core/contracts';
+import { type Clock, InvalidError } from '@paxakos/core/contracts';
 import { type EnclosingRun, enclosingLocks } from '../../shared/enclosing-locks.ts';
 import type { WarnOnce } from '../../shared/warn-once.ts';
 import { type JobPlanner, jobPlanner } from '../../state/job-plans.ts';
@@ -19,7 +19,7 @@ export function enclosingRuns(): (id: string) => EnclosingRun | undefined {
 /** Runs a transaction whose function gets `plan` and `cancel`. */
 export function runWithJobs<Result>(
   fn: (maps: never, jobs: JobPlanner) => Result,
-  { hasSchedules, warn }: { readonly hasSchedules: boolean; readonly warn: WarnOnce },
+  { hasSchedules, warn, clock }: { readonly hasSchedules: boolean; readonly warn: WarnOnce; readonly clock: Clock },
   transact: (body: TransactionBody<Result>) => Promise<Result>,
 ): Promise<Result> {
   // The runner refuses it.
@@ -36,7 +36,7 @@ export function runWithJobs<Result>(
       const isOwn = run?.state === 'planned';
       if (write(operation, isOwn) && isOwn && operation.value === undefined) ended.push(run);
     };
-    return fn(maps, jobPlanner(hasSchedules ? change : refuseJob, { warn, tokenOf: (id) => runOf(id)?.token }));
+    return fn(maps, jobPlanner(hasSchedules ? change : refuseJob, { warn, clock, tokenOf: (id) => runOf(id)?.token }));
   };
   if (!hasSchedules) return transact(body);
   return transact(body).then((result) => {

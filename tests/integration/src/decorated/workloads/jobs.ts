@@ -20,7 +20,7 @@ interface StoredJob {
 
 /** Returns the stored jobs by their keys. */
 function recordsIn(state: DecoratedState): (readonly [string, StoredJob])[] {
-  const items = tablesOf(state).maps.select({ map: 'paxakos/jobs', key: '', isPrefix: true });
+  const items = tablesOf(state).maps.select({ map: 'paxakos/jobs', key: `${jobKind}\n`, isPrefix: true });
   return items.map(({ key, value }) => [key.slice(jobKind.length + 1), JSON.parse(new TextDecoder().decode(value))]);
 }
 

@@ -1,0 +1,57 @@
+import { jobsMap, type MapOperation } from './map-entry.ts';
+import { recipeCodec } from './recipe-codec.ts';
+
+/** Each job with a group begins with these bytes, so that other jobs need not be parsed. */
+const groupedStart = new TextEncoder().encode('{"format":2,');
+
+export const isGrouped = (value: Uint8Array | undefined): boolean =>
+  value !== undefined && groupedStart.every((byte, at) => value[at] === byte);
+
+export const storesGroupedJob = ({ map, value }: MapOperation): boolean => map === jobsMap && isGrouped(value);
+
+/** Returns the id of a job's group, which is its kind, a line break, and its name. */
+export function groupIdOf(key: string, value: Uint8Array | undefined): string | undefined {
+  const { group } = fieldsOf(value);
+  return typeof group === 'string' ? key.slice(0, key.indexOf('\n') + 1) + group : undefined;
+}
+
+const fieldsOf = (value: Uint8Array | undefined): { readonly group?: unknown; readonly holdsGroup?: unknown } =>
+  isGrouped(value) ? Object(recipeCodec.decode(value as Uint8Array)) : {};
+
+export type FrozenHold = readonly [key: string, group: string];
+
+/**
+ * The jobs that hold their groups (H121). A job does so from its first start until it succeeds, is cancelled or is replaced. So no offer,
+ * however old, lets another job overtake a retry.
+ */
+export class GroupHolds {
+  /** The id of each held group, by the stored key of its job. */
+  readonly #groups: Map<string, string>;
+  readonly #held: Set<string>;
+
+  constructor(frozen: readonly FrozenHold[] = []) {
+    this.#groups = new Map(frozen);
+    this.#held = new Set(this.#groups.values());
+  }
+
+  admits(key: string, group: string): boolean {
+    return !this.#held.has(group) || this.#groups.get(key) === group;
+  }
+
+  take(key: string, group: string): void {
+    this.#groups.set(key, group);
+    this.#held.add(group);
+  }
+
+  /** Called with each change of a job. */
+  follow(key: string, value: Uint8Array | undefined): void {
+    const group = this.#groups.get(key);
+    if (group === undefined || fieldsOf(value).holdsGroup === true) return;
+    this.#groups.delete(key);
+    this.#held.delete(group);
+  }
+
+  freeze(): readonly FrozenHold[] {
+    return [...this.#groups];
+  }
+}
