@@ -10,12 +10,12 @@ import { jobLockOf } from '../src/state/reserved-names.ts';
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 const key = 'mail\na';
 
-function log() {
+function log(thaws = true) {
   const factory = coordinated();
   let state = combinedState(factory.create());
   let round = 0;
   const apply = (entry: object) => {
-    state = combinedState(factory.thaw(jsonCodec.decode(jsonCodec.encode(state.freeze()))));
+    if (thaws) state = combinedState(factory.thaw(jsonCodec.decode(jsonCodec.encode(state.freeze()))));
     return state.apply({ id: 'x', version: 1, ...entry } as never, { round: ++round } as never);
   };
   const call = (parts: Partial<MapCall>) =>
@@ -136,8 +136,8 @@ test('H121: during a pause, no process begins a run, not even one of 0.5, but pl
 });
 
 /** Plans `a` and `b` in one group. `begin` starts a job as a present handler does, and `finish` ends its run with this record. */
-function grouped() {
-  const all = log();
+function grouped(thaws = true) {
+  const all = log(thaws);
   const text = (more = '', group = 'g'): string => `{"format":2,"group":"${group}"${more}}`;
   const write = (of: string, value?: string) => ({ map: jobsMap, key: of, ...(value && { value: bytesOf(value) }) });
   const set = (of: string, value?: string) => all.call({ operations: [write(of, value)] });
@@ -176,20 +176,21 @@ test('H121: the log lets no job overtake one that has failed, or whose process h
   t.not(begin('y', 'mail\nb'), undefined);
 });
 
-test('H121: a dead run of a group does not hide the living one', (t) => {
-  const { apply, take, text, set, begin } = grouped();
-  // The starts of other jobs sweep the runs, and change their order.
-  for (let life = 0; life < 6; life += 1) {
-    take('z');
-    for (const name of ['dead', 'living']) set(`mail\n${name} ${life}`, text('', `${life}`));
-    begin('z', `mail\ndead ${life}`);
-    set(`mail\ndead ${life}`);
-    apply({ type: 'lease/end', session: 'z' });
-    t.not(begin('y', `mail\nliving ${life}`), undefined);
-    set(`mail\nliving ${life}`);
-    for (let group = 0; group <= life; group += 1) {
-      set('mail\nnext', text('', `${group}`));
-      t.is(begin('x', 'mail\nnext'), undefined);
+test('H121: a dead run of a group does not hide the living one, with snapshots or without', (t) => {
+  for (const thaws of [true, false]) {
+    const { apply, text, set, begin } = grouped(thaws);
+    const beginOther = (name: string) => set(`mail\n${name}`, text('', name)) && begin('y', `mail\n${name}`);
+    // Each start sweeps two runs. Behind these, the dead one is still there when the living one begins.
+    for (const name of 'cdef') beginOther(name);
+    begin('x', key);
+    set(key);
+    apply({ type: 'lease/end', session: 'x' });
+    t.not(begin('y', 'mail\nb'), undefined);
+    set('mail\nb', text('', 'moved'));
+    set(key, text());
+    for (const name of 'hijk') {
+      beginOther(name);
+      t.is(begin('y', key), undefined);
     }
   }
 });

@@ -87,20 +87,14 @@ for (const end of ['kill', 'stop'] as const)
     t.is(cluster.trace, 'a1#1 a1#2 a2#1');
   });
 
-test('H121: a job keeps its place if its lock is revoked before the handler is called', async (t) => {
+test('H121: a job keeps its place if its lock expires before the handler is called', async (t) => {
   const cluster = await jobCluster('clients');
-  const { clock } = cluster;
-  const { locks } = cluster.worker('z');
   await plan(cluster, 'a1 a2');
-  // The handler learns late that its start has committed.
+  // The process learns late that its start has committed, and is blocked for longer than its lock lasts.
   for (const id of cluster.ids) cluster.network.link(id, 'x').set({ delayMs: 200 });
-  const withdrawal = new AbortController();
-  void cluster.handle('x', { signal: withdrawal.signal });
-  while ((await listOf(cluster, { state: 'running' })) === '') await clock.pass(20);
-  for (const { name } of await clock.run(locks.list())) void locks.revoke(name);
-  cluster.worker('x').clock.freeze();
-  await clock.pass(500);
-  cluster.worker('x').clock.thaw();
+  void cluster.handle('x');
+  while ((await listOf(cluster, { state: 'running' })) === '') await cluster.clock.pass(20);
+  cluster.computedMs.set('x', 4_000);
   await cluster.started(2);
   t.is(cluster.trace, 'a1#1 a2#1');
 });
@@ -192,6 +186,7 @@ test('H121: wrong clocks neither change the order of commits, nor hold a group u
   await plan(cluster, 'a1');
   cluster.skews.set('z', -3_600_000);
   await plan(cluster, 'a2');
+  t.is(await listOf(cluster), 'a1 a2 a9');
   await plan(cluster, 'a3', -60);
   void cluster.handle('x');
   await cluster.clock.pass(1_000);

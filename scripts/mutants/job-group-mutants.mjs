@@ -1,0 +1,95 @@
+// Bugs in the order and the exclusion of groups of jobs. A change can end with words from the title of the test that finds it.
+import { mutantsOf } from './mutants-of.mjs';
+
+const simulation = ['../tests/integration', 'campaigns/transactions'];
+const cluster = ['schedules', 'campaigns/job-groups'];
+const log = ['coordination', 'job-runs'];
+const of = (file, tests, ...changes) =>
+  mutantsOf(
+    `packages/${file.replace('/', '/src/')}.ts`,
+    changes.map(([title, ...rest]) => [`H121 groups: ${title}`, ...rest]),
+    tests,
+  );
+
+export const jobGroupMutants = [
+  ...of('schedules/jobs/job-group', simulation, [
+    'the last job overtakes',
+    '[this.#queue.first,',
+    '[this.#queue.last,',
+  ]),
+  ...of('schedules/jobs/job-record', simulation, [
+    'a retry is overtaken',
+    'Object.assign({}, holding(record),',
+    'Object.assign({}, record,',
+  ]),
+  ...of(
+    'coordination/state/map-table',
+    log,
+    ['the log admits a second run', ' && !runs.hasRunIn(group)', ''],
+    ['the log lets an old offer overtake', ' && holds?.admits(key, group)', ''],
+    ['an older handler starts a job', 'isGrouped(head) && ', ''],
+    ['a hold never ends', 'this.kinds?.holds.follow(key, value);', ''],
+  ),
+  ...of('coordination/state/job-groups', log, [
+    'a failure ends the hold',
+    ' || fieldsOf(value).holdsGroup === true',
+    '',
+  ]),
+  ...of('coordination/state/job-kinds', log, [
+    'a snapshot loses the holds',
+    'GroupHolds(frozen?.holds)',
+    'GroupHolds()',
+  ]),
+  ...of('coordination/state/job-runs', log, [
+    'a dead run hides the living one',
+    ' && this.#byGroup.get(run[4]) === run',
+    '',
+  ]),
+  ...of('coordination/state/map-batch', cluster, [
+    'a plan passes an older member',
+    ' || operations.some(storesGroupedJob)',
+    ' || (operations.some(storesGroupedJob) && false)',
+    'member of 0.6',
+  ]),
+  ...of(
+    'coordination/state/handler-jobs',
+    ['paxakos', 'handler-jobs'],
+    [
+      'a handler passes an older member in silence',
+      '? kindsVersion :',
+      '? Math.min(kindsVersion, jobsVersion) :',
+      'member of 0.6',
+    ],
+  ),
+  ...of('coordination/maps/transactions/map-transaction', cluster, [
+    'a second plan in a transaction keeps the first place',
+    'this.#operations.delete(id);',
+    'void id;',
+    'one job at a time',
+  ]),
+  ...of('schedules/jobs/job-calls', cluster, [
+    'retry loses the place',
+    'const plan = holding({',
+    'const plan = (holding && Object)({',
+    'through restarts',
+  ]),
+  ...of('schedules/jobs/job-attempt', cluster, [
+    'a job whose handler was never called loses its place',
+    'record: holding(this.#record)',
+    'record: (holding && Object)(this.#record)',
+    'lock expires',
+  ]),
+  ...of(
+    'schedules/jobs/lined-job',
+    cluster,
+    ['a date holds its group', "at > plannedAt ? 'later'", "at < 0 ? 'later'", 'at its date'],
+    ['a restore forgets the time of a plan', 'record.plannedAt ?? now', 'now', 'at its date'],
+    ['a wrong clock holds a group', 'now + aheadMsMax', 'now + 1e6 * aheadMsMax', 'wrong clocks'],
+  ),
+  ...of('schedules/jobs/group-turns', cluster, [
+    'a job starts early',
+    "front.part !== 'dated' || front.dueAt <= now",
+    "part !== 'dated' || front.dueAt <= now",
+    'start early',
+  ]),
+];
