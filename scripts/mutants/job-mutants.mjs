@@ -38,7 +38,7 @@ export const jobMutants = [
       'isSuspect({ format: 1 }) ?',
     ],
   ),
-  ...of('schedules/src/jobs/job-view', 'jobs', [
+  ...of('schedules/src/jobs/job-line', 'jobs', [
     'H111 a job runs before its date',
     'job.dueAt > now',
     'job.dueAt > now + 5_000',

@@ -144,8 +144,8 @@ export const jobStopMutants = [
     'job-pauses',
     [
       'H111 a member offers the jobs of a paused kind',
-      'if (this.#paused.has(kind))',
-      'if (this.#paused.has(""))',
+      '|| this.#paused.has(kind))',
+      '|| this.#paused.has(""))',
       'stores plans',
     ],
     ['H111 a paused kind is overdue', 'isOverdue: false, isPaused: true', 'isPaused: true', 'workOverdue'],
