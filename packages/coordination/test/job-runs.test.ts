@@ -10,12 +10,12 @@ import { jobLockOf } from '../src/state/reserved-names.ts';
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 const key = 'mail\na';
 
-function log() {
+function log(thaws = true) {
   const factory = coordinated();
   let state = combinedState(factory.create());
   let round = 0;
   const apply = (entry: object) => {
-    state = combinedState(factory.thaw(jsonCodec.decode(jsonCodec.encode(state.freeze()))));
+    if (thaws) state = combinedState(factory.thaw(jsonCodec.decode(jsonCodec.encode(state.freeze()))));
     return state.apply({ id: 'x', version: 1, ...entry } as never, { round: ++round } as never);
   };
   const call = (parts: Partial<MapCall>) =>
@@ -133,6 +133,71 @@ test('H121: during a pause, no process begins a run, not even one of 0.5, but pl
   t.not(start('x', { ...claim, key: 'mails\na' }), undefined);
   pause('mail', false);
   t.not(start('x', claim), undefined);
+});
+
+/** Plans `a` and `b` in one group. `begin` starts a job as a present handler does, and `finish` ends its run with this record. */
+function grouped(thaws = true) {
+  const all = log(thaws);
+  const text = (more = '', group = 'g'): string => `{"format":2,"group":"${group}"${more}}`;
+  const write = (of: string, value?: string) => ({ map: jobsMap, key: of, ...(value && { value: bytesOf(value) }) });
+  const set = (of: string, value?: string) => all.call({ operations: [write(of, value)] });
+  const claim = { head: bytesOf(text(',"holdsGroup":true,"token":').slice(0, -1)), tail: bytesOf('}') };
+  const begin = (lock: string, of: string) => all.start(lock, { ...claim, key: of });
+  const finish = (lock: string, value?: string) =>
+    all.call({ step: { kind: 'end', key, holder: all.holderOf(lock), token: 0 }, operations: [write(key, value)] });
+  for (const of of [key, 'mail\nb']) set(of, text());
+  return { ...all, text, set, begin, finish };
+}
+
+test('H121: the log refuses a second run in a group, also after the first job is cancelled or has moved', (t) => {
+  for (const change of [undefined, '{}', '{"format":2,"group":"other"}']) {
+    const { text, set, begin, finish } = grouped();
+    const first = begin('x', key) as number;
+    set(key, change);
+    t.deepEqual([begin('x', 'mail\nb'), begin('y', 'mail\nb')], [undefined, undefined]);
+    set('mail\nc', text('', 'h'));
+    set('post\nb', text());
+    t.false([begin('y', 'mail\nc'), begin('y', 'post\nb')].includes(undefined));
+    finish('x', change);
+    t.true((begin('y', 'mail\nb') as number) > first);
+  }
+});
+
+test('H121: the log lets no job overtake one that has failed, or whose process has died', (t) => {
+  const { state, apply, text, set, begin, finish } = grouped();
+  begin('x', key);
+  apply({ type: 'lease/end', session: 'x' });
+  t.is(begin('y', 'mail\nb'), undefined);
+  t.not(begin('y', key), undefined);
+  finish('y', text(',"holdsGroup":true'));
+  t.is(begin('y', 'mail\nb'), undefined);
+  set(key, text());
+  t.deepEqual(state().maps.freeze().kinds?.holds, []);
+  t.not(begin('y', 'mail\nb'), undefined);
+});
+
+test('H121: a dead run of a group does not hide the living one, with snapshots or without', (t) => {
+  for (const thaws of [true, false]) {
+    const { apply, text, set, begin } = grouped(thaws);
+    const beginOther = (name: string) => set(`mail\n${name}`, text('', name)) && begin('y', `mail\n${name}`);
+    // Each start sweeps two runs. Behind these, the dead one is still there when the living one begins.
+    for (const name of 'cdef') beginOther(name);
+    begin('x', key);
+    set(key);
+    apply({ type: 'lease/end', session: 'x' });
+    t.not(begin('y', 'mail\nb'), undefined);
+    set('mail\nb', text('', 'moved'));
+    set(key, text());
+    for (const name of 'hijk') {
+      beginOther(name);
+      t.is(begin('y', key), undefined);
+    }
+  }
+});
+
+test('H121: a job with a group needs format 9, and a handler of 0.6 cannot start it', (t) => {
+  const { state, start } = grouped();
+  t.deepEqual([state().maps.format, start('x')], [9, undefined]);
 });
 
 test('a pause needs no room, but only 1,000 kinds can have one', (t) => {
