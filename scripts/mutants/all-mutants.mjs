@@ -31,6 +31,7 @@ import { revocationMutants } from './revocation-mutants.mjs';
 import { scheduleMutants } from './schedule-mutants.mjs';
 import { sessionMutants } from './session-mutants.mjs';
 import { snapshotMutants } from './snapshot-mutants.mjs';
+import { stoppedMutants } from './stopped-mutants.mjs';
 import { storageMutants } from './storage-mutants.mjs';
 import { surroundingsMutants } from './surroundings-mutants.mjs';
 import { transactionMutants } from './transaction-mutants.mjs';
@@ -75,6 +76,7 @@ export const allMutants = [
   ...environmentMutants,
   ...storageMutants,
   ...directoryMutants,
+  ...stoppedMutants,
   ...orderMutants,
   ...surroundingsMutants,
 ];

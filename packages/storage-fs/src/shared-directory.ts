@@ -19,6 +19,7 @@ export { exists as processExists } from './lock/liveness-of.ts';
 export { listenIn, type SocketServer, stateOf, watchSocket } from './lock/socket-file.ts';
 export { withShortPath } from './lock/with-short-path.ts';
 export { type PlacedFile, placedBackup, placedFence } from './snapshots/placed-backup.ts';
+export { openStopped, type StoppedDirectory } from './stopped-directory.ts';
 
 /** The folder in which the replicas of a directory meet, and the files there that the command line uses. Releases meet under these names. */
 export const replicaNames = { folder: 'replicas', operatorSocket: 'admin.sock', starter: 'starting.pid' } as const;

@@ -13,7 +13,7 @@ import type {
 import { InvalidError, StorageError } from '@paxakos/core/contracts';
 import { type DirectoryVersion, latestVersion } from './directory/directory-version.ts';
 import { notePath, readNote, writeNote } from './directory/note-file.ts';
-import type { DirectoryLock, FileSystem } from './files/file-system.ts';
+import type { DirectoryLock, FileSystem, HolderTraits } from './files/file-system.ts';
 import { makeDirectories } from './files/make-directories.ts';
 import { removeIfThere } from './files/remove-if-there.ts';
 import { Turns } from './files/turns.ts';
@@ -46,6 +46,8 @@ export interface StableStorageOptions {
   readonly prepare?: (directory: string) => Promise<StorageTrouble | undefined>;
   readonly wait?: DirectoryWait | undefined;
   readonly pool?: { readonly waitMs: number };
+  /** See `HolderTraits`. */
+  readonly isCommand?: boolean;
 }
 
 /** The directory that a storage must open. */
@@ -83,6 +85,7 @@ export class StableStorage implements Storage {
   /** The trouble that was found before the first change. */
   #found: StorageTrouble[] = [];
   #defersChanges = false;
+  #formats: HolderTraits['formats'];
   #hasBackup = false;
   /** Notes and conversions must not wait for a snapshot, which can take a minute. */
   readonly #saving = new Turns();
@@ -110,6 +113,11 @@ export class StableStorage implements Storage {
     return this.#options.pool?.waitMs ?? 0;
   }
 
+  /** The version of the open directory. */
+  get version(): DirectoryVersion {
+    return this.#opened().snapshots.version;
+  }
+
   get retainedFrom(): RoundNum {
     return this.#retainedFrom;
   }
@@ -131,6 +139,10 @@ export class StableStorage implements Storage {
 
   deferChanges(): void {
     this.#defersChanges = true;
+  }
+
+  declareFormats(formats: Readonly<Record<string, number>>): void {
+    this.#formats = formats;
   }
 
   open(): Promise<StoredLog> {
@@ -267,9 +279,15 @@ export class StableStorage implements Storage {
   }
 
   #lock(): Promise<DirectoryLock> {
-    const { wait } = this.#options;
-    const lock = (): Promise<DirectoryLock> => this.#files.lock(this.#directory, (error) => this.#fail(error));
-    return wait === undefined ? lock() : waitForLock(this.#directory, lock, wait, this.#closed.signal);
+    const { isCommand, wait } = this.#options;
+    const lock = (): Promise<DirectoryLock> =>
+      this.#files.lock(this.#directory, (error) => this.#fail(error), { formats: this.#formats, isCommand });
+    const waitFor = (how: DirectoryWait): Promise<DirectoryLock> =>
+      waitForLock(this.#directory, lock, how, this.#closed.signal);
+    if (wait !== undefined) return waitFor(wait);
+    return lock().catch((error: Error) =>
+      'isOfCommand' in error && isCommand !== true ? waitFor({ msMax: 0 }) : Promise.reject(error),
+    );
   }
 
   async #locate(): Promise<void> {

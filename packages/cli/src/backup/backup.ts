@@ -68,8 +68,9 @@ function toFile(path: string, given: BackupArguments): Promise<Written> {
 async function download(given: BackupArguments, write: (chunk: Uint8Array) => Promise<void>): Promise<Written> {
   const client = await connect(given, longMs);
   const response = await withProgress(() => 'waiting for the snapshot', client.open('GET', '/api/backup', {}));
-  const isStale = response.headers['paxakos-stale'] === 'true';
-  if (isStale && given.stale !== true) {
+  const isStale = response.headers['paxakos-stale'] === 'true' || client.isOld;
+  // A stopped member cannot ask a majority, and its operator knows that.
+  if (isStale && given.stale !== true && !client.isOld) {
     response.destroy();
     const message =
       'no majority has confirmed that this member is up to date: ask another one, or pass --stale for what it has';

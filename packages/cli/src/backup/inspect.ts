@@ -28,7 +28,7 @@ export async function inspect(path: string, given: OutputArguments): Promise<voi
 }
 
 /** The members are in the part that cannot be read. */
-function withAdvice(cause: unknown): never {
+export function withAdvice(cause: unknown): never {
   if (!isPaxakosError(cause, 'PAXAKOS_STORAGE_CORRUPT')) throw cause;
   const { code, message } = cause;
   throw new CommandError(`${message}. ${recoveryAdvice()}`, { cause, code, exitCode: exitCodes.damaged });

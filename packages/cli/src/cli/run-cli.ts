@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { escapeText } from '@paxakos/settings';
 import { Command, CommanderError, type ParseOptionsResult } from 'commander';
 import { addBackupCommands } from '../backup/backup-commands.ts';
+import { closeDirectories } from '../cluster/directory-access.ts';
 import { addJobCommands } from '../cluster/job-commands.ts';
 import { addLockCommands } from '../cluster/lock-commands.ts';
 import { addMapCommands } from '../cluster/map-commands.ts';
@@ -52,6 +53,8 @@ export async function runCli(rawArgs: readonly string[]): Promise<void> {
     if (error.exitCode === 0 || error.code === 'commander.help')
       process.exitCode = error.exitCode === 0 ? 0 : exitCodes.usage;
     else refuse(usageErrorOf(error), isJson());
+  } finally {
+    await closeDirectories();
   }
 }
 

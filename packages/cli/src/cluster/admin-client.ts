@@ -1,10 +1,11 @@
 import { once } from 'node:events';
 import type { ClientRequest, IncomingMessage } from 'node:http';
-import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import type { ErrorAnswer } from '@paxakos/admin';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { reasonOf } from '../reason-of.ts';
-import { connectToHost, NoHostError } from './directory-socket.ts';
+import type { DirectoryAccess } from './directory-access.ts';
+import { NoHostError } from './directory-socket.ts';
 import { fitsRoute } from './fits-route.ts';
 
 /** The options of one request. */
@@ -56,16 +57,21 @@ export class AdminClient {
   readonly #target: string;
   readonly #token: string | undefined;
   readonly #timeoutMs: number;
-  readonly #directory: string | undefined;
+  readonly #directory: DirectoryAccess | undefined;
 
-  /** `place` is the URL of an endpoint, or the directory of replicas. */
-  constructor(place: string | { readonly directory: string }, token: string | undefined, timeoutMs: number) {
-    const [url, directory] = typeof place === 'string' ? [place] : ['http://localhost', place.directory];
-    this.url = directory ?? url.replace(/^(\w+:\/*).*@/s, '$1').replace(/[?#].*/s, '');
+  /** `place` is the URL of an endpoint, or the access to a directory. */
+  constructor(place: string | DirectoryAccess, token: string | undefined, timeoutMs: number) {
+    const [url, directory] = typeof place === 'string' ? [place] : ['http://localhost', place];
+    this.url = directory?.path ?? url.replace(/^(\w+:\/*).*@/s, '$1').replace(/[?#].*/s, '');
     this.#directory = directory;
     this.#target = url.replace(/[?#].*/s, '');
     this.#token = token;
     this.#timeoutMs = timeoutMs;
+  }
+
+  /** True if the answers come from the directory of a stopped member of several. */
+  get isOld(): boolean {
+    return this.#directory?.isOld === true;
   }
 
   get<Answer>(path: string, fields: Fields = {}): Promise<Answer> {
@@ -95,7 +101,7 @@ export class AdminClient {
     );
     const answer = await this.#jsonOf(response, method === 'POST');
     if (!fitsRoute(path, answer)) throw this.#noEndpoint(response, false);
-    return answer as Answer;
+    return (this.isOld && 'isStale' in answer ? { ...answer, isStale: true } : answer) as Answer;
   }
 
   /** Resolves to the body of a probe, whatever its status. */
@@ -151,7 +157,7 @@ export class AdminClient {
       ...(body !== undefined && { 'content-type': 'application/json' }),
       ...(this.#token !== undefined && { authorization: `Bearer ${this.#token}` }),
     };
-    const toHost = await this.#socketToHost({ signal, timeoutMs });
+    const toHost = await this.#socketToHost(method, path, { signal, timeoutMs });
     // With a connection of its own, a change has certainly not arrived if the connection fails.
     const way = toHost === undefined ? { agent: false } : { createConnection: () => toHost };
     const outgoing: ClientRequest = request(url, { method, headers, signal, timeout: timeoutMs, ...way });
@@ -173,12 +179,11 @@ export class AdminClient {
     }
   }
 
-  async #socketToHost({ signal, timeoutMs }: RequestOptions): Promise<Socket | undefined> {
-    if (this.#directory === undefined) return undefined;
+  async #socketToHost(method: string, path: string, options: RequestOptions): Promise<Duplex | undefined> {
     try {
-      return await connectToHost(this.#directory, timeoutMs, signal);
+      return await this.#directory?.connect({ method, path, ...options });
     } catch (cause) {
-      throw this.#unreachable(cause, false);
+      throw cause instanceof CommandError ? cause : this.#unreachable(cause, false);
     }
   }
 

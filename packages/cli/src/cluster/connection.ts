@@ -7,7 +7,7 @@ import { millisecondsOf, secretOf, settingOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import type { OutputArguments } from '../terminal/output.ts';
 import { AdminClient } from './admin-client.ts';
-import { checkOfReplicas } from './directory-socket.ts';
+import { accessTo } from './directory-access.ts';
 
 /** The port at which `serve` and `dev` listen by default. */
 export const adminPortDefault = 7_401;
@@ -25,6 +25,7 @@ export interface TokenArguments {
 export interface ConnectionArguments extends OutputArguments, TokenArguments {
   readonly url?: string;
   readonly data?: string;
+  readonly member?: string;
   readonly timeout?: string;
 }
 
@@ -49,7 +50,8 @@ export function addClusterCommand(parent: Command, usage: string, description: s
   const url = 'Admin endpoint of a member, or several with commas between them';
   addText(command, '--url <URL>', `${url} (Default: PAXAKOS_URL, or else ${urlDefault})`);
   // PAXAKOS_DATA does not count: in the container of `paxakos serve`, it is set while commands use the URL.
-  addPath(command, '--data <DIR>', 'Directory of the replicas on this machine, instead of --url and a token');
+  addPath(command, '--data <DIR>', 'Directory of replicas or of a stopped member, instead of --url and a token');
+  addPath(command, '--member <FILE>', 'With --data of a stopped member: its member module, for a state of its own');
   addToken(command);
   addText(command, '--timeout <10s>', 'Time limit for the answer (Default: 10s; 2m for long changes)');
   addSwitch(command, '--json', 'Print JSON');
@@ -75,9 +77,9 @@ export function clientsOf(
   const timeoutMs = millisecondsOf('--timeout', given.timeout) ?? timeoutMsDefault;
   if (given.data !== undefined) {
     if (given.url !== undefined) throw new UsageError('--url and --data are both set: use one of them');
-    checkOfReplicas(given.data);
-    return [new AdminClient({ directory: given.data }, undefined, timeoutMs)];
+    return [new AdminClient(accessTo(given.data, given.member), undefined, timeoutMs)];
   }
+  if (given.member !== undefined) throw new UsageError('--member needs --data: a running member has its module');
   const clientOf = (url: string): AdminClient => {
     if (URL.canParse(url) && /^https?:$/.test(new URL(url).protocol)) return new AdminClient(url, token, timeoutMs);
     throw new UsageError(`${name} is ${text}: use the URL of a node, such as ${urlDefault}`);

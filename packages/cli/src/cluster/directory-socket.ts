@@ -1,11 +1,12 @@
 // The way to the host of replicas through their directory. `meeting-place.ts` of paxakos writes these files.
 import { once } from 'node:events';
 import { existsSync, statSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { showPath } from '@paxakos/settings';
-import { holderOf, replicaNames, withShortPath } from '@paxakos/storage-fs/shared';
+import { holderOf, replicaNames, stateOf, withShortPath } from '@paxakos/storage-fs/shared';
 import { CommandError, exitCodes } from '../command-error.ts';
 
 const { folder: folderName, operatorSocket, starter } = replicaNames;
@@ -22,10 +23,11 @@ export function isOfReplicas(directory: string): boolean {
   }
 }
 
-/** Throws a `CommandError` unless replicas have used the directory. */
-export function checkOfReplicas(directory: string): void {
+/** Throws a `CommandError` unless replicas have used the directory. `holding` names the process that has it. */
+export function checkOfReplicas(directory: string, holding?: string): void {
   if (isOfReplicas(directory)) return;
-  const problem = existsSync(directory) ? 'which startReplica has not used' : 'which does not exist';
+  const unused = `${holding === undefined ? '' : `which ${holding}, and `}which startReplica has not used`;
+  const problem = existsSync(directory) ? unused : 'which does not exist';
   const remedy = 'name the storage of your replicas; for startNode and paxakos serve, use --url';
   throw new CommandError(`--data is ${showPath(directory)}, ${problem}: ${remedy}`, { exitCode: exitCodes.usage });
 }
@@ -40,8 +42,15 @@ export class NoHostError extends Error {
   }
 }
 
-/** Resolves to a connection to the host. Waits up to `timeoutMs` for a host that reads its log. */
-export async function connectToHost(directory: string, timeoutMs: number, signal?: AbortSignal): Promise<Socket> {
+/**
+ * Resolves to a connection to the host, or to `undefined` if no process has the directory. Waits up to `timeoutMs` for a host that reads its
+ * log, and for another command. If `isPatient` is false, waits for a next host only if a replica runs.
+ */
+export async function connectToHost(
+  directory: string,
+  { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal?: AbortSignal | undefined },
+  isPatient: boolean,
+): Promise<Socket | undefined> {
   const startedAt = performance.now();
   for (let startingAt = startedAt; ; await sleep(pollMs, undefined, { signal })) {
     try {
@@ -53,16 +62,28 @@ export async function connectToHost(directory: string, timeoutMs: number, signal
       if (code !== 'ENOENT' && code !== 'ECONNREFUSED' && code !== 'EAGAIN') throw error;
     }
     const holder = await holderOf(directory).catch(() => undefined);
+    if (holder === undefined && !isPatient && !(await hasReplica(directory))) return undefined;
     const isStarting = holder !== undefined && existsSync(join(directory, folderName, starter));
     const now = performance.now();
-    if (isStarting) startingAt = now;
+    if (isStarting || holder?.isCommand === true) startingAt = now;
     if (now - startedAt < timeoutMs && now - startingAt < handOverMs) continue;
-    if (holder === undefined) throw new NoHostError('no process hosts the member', 'start a replica');
+    if (holder === undefined) return undefined;
     const who = `process ${holder.pid} on ${holder.hostname}`;
-    if (isStarting) throw new NoHostError(`${who} is still reading its log`, 'wait, or pass a greater --timeout');
+    const wait = 'wait, or pass a greater --timeout';
+    if (holder.isCommand === true) throw new NoHostError(`another command, ${who}, is changing it`, wait);
+    if (isStarting) throw new NoHostError(`${who} is still reading its log`, wait);
+    checkOfReplicas(directory, `${who} holds`);
     const remedy = 'run the command on that machine; the host needs paxakos 0.4 or newer, and the flag admin on';
     throw new NoHostError(`${who} holds it, but takes no commands`, remedy);
   }
+}
+
+/** Resolves to true if a process runs that may take the member over. Each one keeps a socket in the folder. */
+async function hasReplica(directory: string): Promise<boolean> {
+  const folder = join(directory, folderName);
+  for (const name of await readdir(folder).catch(() => []))
+    if (name.endsWith('.sock') && (await stateOf(folder, name)) === 'answers') return true;
+  return false;
 }
 
 async function connectTo(path: string): Promise<Socket> {

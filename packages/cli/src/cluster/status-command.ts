@@ -10,7 +10,7 @@ import { print, say } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import { type AdminClient, clientCodes } from './admin-client.ts';
 import { addClusterCommand, type ConnectionArguments, clientsOf, connect } from './connection.ts';
-import { isOfReplicas } from './directory-socket.ts';
+import { checkOfReplicas, isOfReplicas } from './directory-socket.ts';
 import { hasThrown, statusLines } from './status-view.ts';
 
 interface StatusArguments extends ConnectionArguments {
@@ -101,8 +101,10 @@ async function printReady(given: ConnectionArguments & { readonly wait?: string 
   const timeoutMs = millisecondsOf('--timeout', given.timeout) ?? 5_000;
   const end = performance.now() + (millisecondsOf('--wait', given.wait, 0) ?? 0);
   const { data, url } = given;
-  if (data !== undefined && url === undefined)
+  if (data !== undefined && url === undefined) {
     await withProgress(() => `waiting for a replica to use ${showPath(data)}`, untilOfReplicas(data, end));
+    checkOfReplicas(data);
+  }
   const clients = clientsOf(given);
   let members: Awaited<ReturnType<typeof readinessOf>>[] = [];
   const problems = (): string[] => members.flatMap(({ url, problems }) => problems.map((each) => `${url}: ${each}`));

@@ -55,7 +55,7 @@ test('--data: the commands work on a path that is too long for a socket, and fol
 
   await second.stop();
   t.false(existsSync(join(data, 'replicas/admin.sock')));
-  const { code, err } = await cli('locks', 'list');
+  const { code, err } = await cli('map', 'watch', 'config');
   t.is(code, 3);
   t.regex(err, /no process hosts the member\): start a replica/);
 });
@@ -74,7 +74,7 @@ test('--data: each mistake names its remedy', async (t) => {
   const errorOf = async (name: string, ...args: string[]) =>
     (await ran(t, ['locks', 'list', '--data', join(folder, name), ...args])).err;
   t.regex(await errorOf('missing'), /which does not exist: name the storage/);
-  t.regex(await errorOf('other'), /which startReplica has not used: .* use --url/);
+  t.regex(await errorOf('other'), /other contains no log: name the directory of one node/);
   t.regex(await errorOf('closed', '--url', 'http://127.0.0.1:1'), /--url and --data are both set/);
   t.regex(await errorOf('closed'), new RegExp(`process ${process.pid} on .* takes no commands.* the flag admin on`));
   t.false(existsSync(join(folder, 'missing')));

@@ -28,6 +28,8 @@ export interface MemberClocks {
   wallClock: () => number;
   /** While this function returns an error, each reading waits. */
   refusal: () => UpgradeError | undefined;
+  /** If true, only this member's clock counts. The command line sets it for a stopped member, which reaches no other one. */
+  isAlone?: boolean;
   /** Resolves to a time that the clocks had after the call. Rejects with a `NoQuorumError` after 10 s without a majority. */
   read(): Promise<ClusterTime>;
 }
@@ -66,6 +68,7 @@ interface Question {
 class ClockPoll implements MemberClocks {
   wallClock: () => number;
   refusal: MemberClocks['refusal'] = () => undefined;
+  isAlone = false;
   readonly #host: DecorationHost;
   readonly #channel: Channel;
   /** The last answer of each voter, minus this node's monotonic clock. It breaks a tie while that voter is down. */
@@ -120,7 +123,8 @@ class ClockPoll implements MemberClocks {
   }
 
   get #voters(): readonly NodeInfo[] {
-    return this.#host.node.members.all.filter(({ votes }) => votes !== false);
+    const { id, members } = this.#host.node;
+    return this.isAlone ? [{ id }] : members.all.filter(({ votes }) => votes !== false);
   }
 
   #ask(question: Question, isOverdue: boolean): void {

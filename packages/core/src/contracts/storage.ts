@@ -97,6 +97,11 @@ export interface Storage {
    */
   deferChanges?(): void;
   /**
+   * Called before `open` by a node with the default codec, with the highest version that it may use of each of its state's formats. A
+   * storage can keep them for a tool that changes the data while no node runs.
+   */
+  declareFormats?(formats: Readonly<Record<string, number>>): void;
+  /**
    * Locks the storage and returns its content.
    *
    * @throws `StorageError` if the storage is already open, in this process or another one (`PAXAKOS_STORAGE_LOCKED`), or if any part of its

@@ -8,6 +8,7 @@ import { type OpenedSnapshot, openSnapshot } from '../formats/snapshot.ts';
 import { randomId, syncResult } from '../plugin-kit/index.ts';
 import { asyncStateError } from '../plugin-kit/state-results.ts';
 import { clusterIdOf, type DurableRecord, type IdentityRecord, type SnapshotImage } from '../protocol/index.ts';
+import { jsonCodec } from '../values/json-codec.ts';
 import { hasStorage } from './base/no-storage.ts';
 import { isSameName, type KnownNames, literalNamesHint, withNames } from './base/node-names.ts';
 import type { CheckedOptions } from './base/node-options.ts';
@@ -32,6 +33,7 @@ export async function startCore(
   const { storage } = options;
   // A start that is refused must leave the storage as it is.
   storage.deferChanges?.();
+  if (options.codec === jsonCodec) storage.declareFormats?.(usableFormats(options));
   // If the storage cannot be opened, another process may be using it, so it is not closed here.
   const log = await storage.open().catch((error: unknown) => {
     throw withAdvice(error, options);
@@ -54,6 +56,11 @@ export async function startCore(
     else await storage.close().catch(() => {});
     throw withAdvice(error, options);
   }
+}
+
+function usableFormats({ formatVersionMax, state }: CheckedOptions): Record<string, number> {
+  const formats = Object.entries(state.formats ?? {});
+  return Object.fromEntries(formats.map(([name, version]) => [name, Math.min(version, formatVersionMax)]));
 }
 
 /** A storage knows nothing of the members, on which the remedy for its damage depends. */

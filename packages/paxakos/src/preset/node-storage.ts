@@ -13,13 +13,14 @@ export function storageOf(option: StorageOption, wait: DirectoryWait | undefined
   return isDirectory(option) ? fsStorage({ directory: option, ...(wait && { wait }) }) : option;
 }
 
-/** Returns the wait that `storageWaitMs` asks for. */
+/** Returns the wait that `storageWaitMs` asks for. Even with 0, a start waits for a command that changes its directory. */
 export function storageWait(
-  msMax: number | undefined,
+  given: number | undefined,
   { id, logger, storage }: { readonly id: string; readonly logger?: LoggerOption; readonly storage?: StorageOption },
   signal: AbortSignal | undefined,
 ): DirectoryWait | undefined {
-  if (msMax === undefined || msMax === 0) return undefined;
+  const msMax = given === undefined ? 0 : given;
+  if (msMax === 0 && !isDirectory(storage)) return undefined;
   if (msMax !== Number.POSITIVE_INFINITY) checkedMs('storageWaitMs', msMax, 0);
   if (!isDirectory(storage))
     throw new InvalidError('storageWaitMs', msMax, 'pass a directory as storage, or use the option wait of fsStorage');

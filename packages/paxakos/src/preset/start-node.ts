@@ -88,7 +88,7 @@ export interface StartNodeOptions<
   readonly storage?: string | URL | Storage | false | undefined;
   /**
    * The time for which the start waits while another node uses the directory in `storage`, in milliseconds, or `Infinity`. The node opens
-   * its ports only once it has the directory.
+   * its ports only once it has the directory. For a `paxakos` command that changes the directory, it waits without a limit.
    * @defaultValue 0
    */
   readonly storageWaitMs?: number;
@@ -259,9 +259,11 @@ interface Sharing {
   readonly operatorAdmin?: object | undefined;
   /** The files that have called `startNode`. */
   readonly callers?: readonly string[];
+  /** Decorations below all others. */
+  readonly lowest?: readonly never[];
 }
 
-/** Starts a node for `startNode` or `startReplica`. */
+/** Starts a node for `startNode`, `startReplica` or `startStandIn`. */
 export async function startMember(given: AnyOptions, sharing: Sharing): Promise<PaxakosNode> {
   const joined = given.member === undefined ? given : withMember(given, (await loadMember(given.member)).definition);
   const { admin: setting, flags = flagsFromEnvironment(process.env), member, ...options } = joined;
@@ -279,7 +281,7 @@ async function startWith(
   options: Omit<AnyOptions, 'admin' | 'flags'> & { readonly member: DefinedMember | undefined },
   flags: Readonly<Record<string, boolean>>,
   admin: AdminDecoration | undefined,
-  { wait, wrapBus = (bus) => bus as Transport, operatorAdmin, callers = [] }: Sharing,
+  { wait, wrapBus = (bus) => bus as Transport, operatorAdmin, callers = [], lowest = [] }: Sharing,
 ): Promise<PaxakosNode> {
   const { transport, storage, decorations = [], state, locks, elections, maps, ...others } = options;
   const { features: given = {}, logger, schemas, schedules, presence, ...more } = others;
@@ -292,9 +294,10 @@ async function startWith(
   const own = await loadOwn(member, { state, schemas, codec: rest.codec, features });
   const listen = async (): Promise<void> => (switches?.admin === false ? undefined : admin?.listen());
   // The holder of the directory may also have the port.
+  const listensLate = wait !== undefined && wait.msMax !== 0;
   const store = storageOf(
     storage,
-    wait && { ...wait, onLock: async (lock) => [await wait.onLock?.(lock), await listen()] },
+    listensLate ? { ...wait, onLock: async (lock) => [await wait.onLock?.(lock), await listen()] } : wait,
   );
   const guard = await loadEditGuard(own.state, store, { ...rest, flags, logger, member, callers });
   const coordination = await loadCoordination({ ...offers, state: guard.own, added: decorations });
@@ -308,6 +311,7 @@ async function startWith(
   const featured = await loadFeatureLayers(isCombined ? withOwnState(features) : features);
   const operated = admin ?? (isBrought('admin') ? undefined : operatorAdmin);
   const all = [
+    ...lowest,
     ...own.lowest,
     ...featured.below,
     appendOrder,
@@ -327,7 +331,7 @@ async function startWith(
   ];
   const switches = checkedFlags(flags, all);
   // Probes must be answered while the bus connects and the log is read.
-  if (wait === undefined) await listen();
+  if (!listensLate) await listen();
   const bus = isAddress(transport) ? await connectTransport(transport) : transport;
   const wrapped = wrapBus(bus);
   const whole = guard.observed(own.guarded(coordination.state as StateFactory<AnyState>), isCombined);

@@ -16,6 +16,14 @@ export interface OpenFile {
   close(): Promise<void>;
 }
 
+/** What the lock on a directory tells other processes about its holder. */
+export interface HolderTraits {
+  /** The highest version that the service may use of each of its state's formats. */
+  readonly formats?: Readonly<Record<string, number>> | undefined;
+  /** True for a command that changes the directory of a stopped service. Every start waits for such a holder. */
+  readonly isCommand?: boolean | undefined;
+}
+
 /** The exclusive lock on a directory. */
 export interface DirectoryLock {
   readonly holders?: StorageHolders;
@@ -56,7 +64,7 @@ export interface FileSystem {
    * Locks a directory until `release` is called, or until the process ends. Calls `onLost` once if a check fails. The lock may also start
    * checks by itself.
    */
-  lock(directory: string, onLost: (error: StorageError) => void): Promise<DirectoryLock>;
+  lock(directory: string, onLost: (error: StorageError) => void, traits?: HolderTraits): Promise<DirectoryLock>;
   /** Returns 16 bytes that uniquely identify a log. */
   uniqueId(): Uint8Array;
   /** Calls `callback` after all other work of this turn of the event loop. */

@@ -1,8 +1,9 @@
 import { hostname } from 'node:os';
 import { readlink, readText, stat, statfs } from '../files/file-calls.ts';
+import type { HolderTraits } from '../files/file-system.ts';
 
 /** A process that claims a directory, and its view of this directory. */
-export interface Claimant {
+export interface Claimant extends HolderTraits {
   /** A random id for one attempt to lock the directory. */
   readonly id: string;
   readonly hasSocket: boolean;

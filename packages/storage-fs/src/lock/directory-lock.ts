@@ -1,8 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { StorageError } from '@paxakos/core/contracts';
+import type { HolderTraits } from '../files/file-system.ts';
 import { type Claim, ClaimFile, claimsIn } from './claim-file.ts';
 import { type Claimant, thisClaimant } from './claimant.ts';
+import { fitting, formatsIn } from './claimed-formats.ts';
 import { hasCopiedClaim } from './copied-claim.ts';
 import { deadHolder, releasedHolder } from './ended-holder.ts';
 import { HeldLock } from './held-lock.ts';
@@ -24,7 +26,11 @@ interface Rival {
  *
  * Rejects with a `StorageError` (`PAXAKOS_STORAGE_LOCKED`) if another holder is running, or may be running.
  */
-export async function lockDirectory(directory: string, onLost: (error: StorageError) => void): Promise<HeldLock> {
+export async function lockDirectory(
+  directory: string,
+  onLost: (error: StorageError) => void,
+  { formats, isCommand }: HolderTraits = {},
+): Promise<HeldLock> {
   const seeker = await thisClaimant(directory, randomBytes(8).toString('hex'), false);
   // A directory that is in use is refused before anything is written to it.
   let claims = await voidClaims(directory, seeker);
@@ -34,13 +40,15 @@ export async function lockDirectory(directory: string, onLost: (error: StorageEr
   let claim: ClaimFile | undefined;
   try {
     for (; ; claims = await voidClaims(directory, self)) {
-      claim = await ClaimFile.make(directory, (claims[0]?.number ?? 0n) + 1n, self);
+      // A command passes the formats of the service on to the next command.
+      const traits = isCommand === true ? { isCommand, formats: formatsIn(claims) } : { formats: fitting(formats) };
+      claim = await ClaimFile.make(directory, (claims[0]?.number ?? 0n) + 1n, { ...self, ...traits });
       if (claim === undefined) continue;
       const [highest, ...lower] = await claimsIn(directory);
       if (highest?.holder?.id === self.id && (await rivalAmong(directory, lower, self)) === undefined) {
         const holders = { current: self.id, ended: await endedHolder(directory, lower, self) };
         const isOfCopy = await hasCopiedClaim(directory, lower, self);
-        return new HeldLock(directory, claim, socket, { holders, isOfCopy }, onLost);
+        return new HeldLock(directory, claim, socket, { holders, isOfCopy, isCommand }, onLost);
       }
       const lost = claim;
       claim = undefined;
@@ -56,11 +64,15 @@ export async function lockDirectory(directory: string, onLost: (error: StorageEr
 /** Resolves to the process that holds a directory, or may hold it. Changes nothing. */
 export async function holderOf(
   directory: string,
-): Promise<{ readonly pid: number; readonly hostname: string } | undefined> {
+): Promise<{ readonly pid: number; readonly hostname: string; readonly isCommand?: true } | undefined> {
   const rival = await rivalAmong(directory, await claimsIn(directory), await thisClaimant(directory, '', false));
   const holder = rival?.claim?.holder;
-  return holder && { pid: holder.pid, hostname: holder.host };
+  return holder && { pid: holder.pid, hostname: holder.host, ...(isOfCommand(rival) && { isCommand: true }) };
 }
+
+/** A command whose end is in doubt does not count, because a start could wait for it for ever. */
+const isOfCommand = (rival: Rival | undefined): boolean =>
+  rival?.liveness === 'alive' && rival.claim?.holder?.isCommand === true;
 
 /** Resolves to false only if it is certain that no claim names this claimant. */
 function mayHaveClaim(directory: string, id: string): Promise<boolean> {
@@ -79,10 +91,14 @@ async function voidClaims(directory: string, self: Claimant): Promise<readonly C
     // The rival may have released or withdrawn its claim in the meantime.
     const again = await claimsIn(directory);
     if (again.length === claims.length && again.every(({ text }, at) => text === claims[at]?.text))
-      throw new StorageError('PAXAKOS_STORAGE_LOCKED', refusalOf(directory, rival, self), {
-        reason: rival.liveness === 'alive' ? 'inUse' : 'mayBeInUse',
-      });
+      throw lockedError(directory, rival, self);
   }
+}
+
+function lockedError(directory: string, rival: Rival, self: Claimant): StorageError {
+  const reason = rival.liveness === 'alive' ? 'inUse' : 'mayBeInUse';
+  const error = new StorageError('PAXAKOS_STORAGE_LOCKED', refusalOf(directory, rival, self), { reason });
+  return isOfCommand(rival) ? Object.assign(error, { isOfCommand: true }) : error;
 }
 
 async function rivalAmong(directory: string, claims: readonly Claim[], self: Claimant): Promise<Rival | undefined> {
@@ -108,6 +124,8 @@ function refusalOf(directory: string, { claim, liveness }: Rival, self: Claimant
   const holder = claim?.holder;
   const who = holder === undefined ? 'another process' : `process ${holder.pid} on ${holder.host}`;
   const isSelf = (['pid', 'pidSpace', 'host', 'boot'] as const).every((field) => holder?.[field] === self[field]);
+  if (isOfCommand({ claim, liveness }))
+    return `${directory} is in use by a paxakos command, ${who}: let it finish, or end it, which loses nothing`;
   if (liveness === 'alive' && isSelf)
     return `${directory} is in use by ${who}, which is this very process: stop the earlier node first, also if a module is reloaded`;
   if (liveness === 'alive')

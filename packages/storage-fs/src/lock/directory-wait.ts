@@ -6,7 +6,8 @@ import { watchHolder } from './holder-socket.ts';
 /** The option `wait` of `fsStorage`. */
 export interface DirectoryWait {
   /**
-   * The time after which `open` rejects with `PAXAKOS_STORAGE_LOCKED`, in milliseconds.
+   * The time after which `open` rejects with `PAXAKOS_STORAGE_LOCKED`, in milliseconds. The limit does not apply while a `paxakos` command
+   * changes the directory.
    * @defaultValue `Infinity`
    */
   readonly msMax?: number | undefined;
@@ -72,7 +73,7 @@ async function lockInTime(
     // The refusal of an attempt that began earlier may be out of date.
     const isLast = timeUp.aborted;
     const result = await lock().catch((error: unknown) => {
-      if (isPaxakosError(error, 'PAXAKOS_STORAGE_LOCKED') && !isLast) return error;
+      if (isPaxakosError(error, 'PAXAKOS_STORAGE_LOCKED') && (!isLast || 'isOfCommand' in error)) return error;
       throw error;
     });
     if ('release' in result) return result;

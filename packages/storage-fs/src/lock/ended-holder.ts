@@ -2,7 +2,7 @@ import { type FileStats, lstat } from '../files/file-calls.ts';
 import type { Claimant } from './claimant.ts';
 
 /** The text of a claim that its holder has released. It has no `id`, so no release of this package takes it for a valid claim. */
-interface Release extends Pick<Claimant, 'boot' | 'inode'> {
+interface Release extends Pick<Claimant, 'boot' | 'formats' | 'inode'> {
   readonly released: string;
   /** The `fileIdOf` the claim. */
   readonly file: string;
@@ -16,8 +16,8 @@ export function fileIdOf({ dev, ino, birthtimeNs }: FileStats): string {
   return birthtimeNs === 0n ? '' : `${dev}:${ino}:${birthtimeNs}`;
 }
 
-export function encodeRelease({ id, boot, inode }: Claimant, claim: FileStats): string {
-  return `${JSON.stringify({ released: id, boot, inode, file: fileIdOf(claim) } satisfies Release)}\n`;
+export function encodeRelease({ id, boot, formats, inode }: Claimant, claim: FileStats): string {
+  return `${JSON.stringify({ released: id, boot, inode, file: fileIdOf(claim), formats } satisfies Release)}\n`;
 }
 
 /** Returns the id of the holder that has released the claim at `path`, if this very file received the release. */

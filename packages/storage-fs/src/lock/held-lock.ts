@@ -1,7 +1,7 @@
 import type { StorageError, StorageHolders } from '@paxakos/core/contracts';
 import { realTime } from '@paxakos/core/plugin-kit';
 import { readdir, stat } from '../files/file-calls.ts';
-import type { DirectoryLock, OpenFile } from '../files/file-system.ts';
+import type { DirectoryLock, HolderTraits, OpenFile } from '../files/file-system.ts';
 import { storageErrors } from '../storage-errors.ts';
 import { type ClaimFile, isAbsence } from './claim-file.ts';
 import type { HolderSocket } from './holder-socket.ts';
@@ -15,6 +15,7 @@ const idleCheckMs = 1_000;
 export class HeldLock implements DirectoryLock {
   readonly holders: StorageHolders;
   readonly isOfCopy: boolean;
+  readonly #isCommand: boolean;
   readonly #directory: string;
   readonly #claim: ClaimFile;
   readonly #socket: HolderSocket;
@@ -29,11 +30,12 @@ export class HeldLock implements DirectoryLock {
     directory: string,
     claim: ClaimFile,
     socket: HolderSocket,
-    { holders, isOfCopy }: Pick<HeldLock, 'holders' | 'isOfCopy'>,
+    { holders, isOfCopy, isCommand = false }: Pick<HeldLock, 'holders' | 'isOfCopy'> & Pick<HolderTraits, 'isCommand'>,
     onLost: (error: StorageError) => void,
   ) {
     this.holders = holders;
     this.isOfCopy = isOfCopy;
+    this.#isCommand = isCommand;
     this.#directory = directory;
     this.#claim = claim;
     this.#socket = socket;
@@ -50,7 +52,8 @@ export class HeldLock implements DirectoryLock {
     const names = await readdir(this.#directory);
     this.#isKept = true;
     await this.#claim.replace(names);
-    await this.#socket.promote(names);
+    // The holder's socket outlives the claim for a moment. A start would then find a holder, and not know that it must wait.
+    if (!this.#isCommand) await this.#socket.promote(names);
   }
 
   async check(path?: string, file?: OpenFile): Promise<void> {

@@ -24,14 +24,17 @@ export class HostWatch {
   /** The state of this process; `undefined` with `canHost: false`. */
   readonly #state: () => StandbyState | undefined;
   #starter: number | undefined;
+  /** The process of a `paxakos` command that has the directory. It hosts no member. */
+  command: ReplicaHost | undefined;
 
   constructor(directory: string, state: () => StandbyState | undefined) {
     this.#state = state;
     this.#directory = directory;
   }
 
-  /** True while this process or another one starts the member. */
+  /** True while this process or another one starts the member, or waits for a command. */
   get isStarting(): boolean {
+    if (this.command !== undefined) return true;
     const state = this.#state();
     return (state?.name === 'host' && state.isStarting) || (this.host !== undefined && this.host.pid === this.#starter);
   }
@@ -39,17 +42,19 @@ export class HostWatch {
   /** Resolves to true if no process has the directory. Reads nothing while the client has a connection. */
   async isVacant(): Promise<boolean> {
     if (!this.isConnected) await this.refresh();
-    return !this.isConnected && this.host === undefined;
+    return !this.isConnected && (this.host ?? this.command) === undefined;
   }
 
   async #read(): Promise<void> {
     const nothing = (): undefined => undefined;
     const directory = this.#directory;
-    [this.host, this.notice, this.#starter] = await Promise.all([
+    const [holder, notice, starter] = await Promise.all([
       holderOf(directory).catch(nothing),
       noticeIn(directory).catch(nothing),
       starterIn(directory).catch(nothing),
     ]);
+    [this.host, this.command] = holder?.isCommand === true ? [undefined, holder] : [holder, undefined];
+    [this.notice, this.#starter] = [notice, starter];
   }
 
   explain(problem: ClientProblem): ClientProblem {
@@ -68,6 +73,11 @@ export class HostWatch {
     const { host } = this;
     const state = this.#state();
     const directory = this.#directory;
+    if (this.command !== undefined)
+      return {
+        message: `a paxakos command, process ${this.command.pid}, is changing ${directory}`,
+        remedy: 'let it finish, or end it, which loses nothing',
+      };
     const error = state !== undefined && 'error' in state ? state.error : this.lastError;
     if (error !== undefined && (host === undefined || (this.isStarting && error === this.lastError)))
       return {

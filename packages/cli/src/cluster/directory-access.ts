@@ -1,0 +1,100 @@
+// The way of each request with `--data`: to the host of the replicas, or else to a member in this process. So no command has code for that.
+import { existsSync } from 'node:fs';
+import type { Duplex } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { showPath } from '@paxakos/settings';
+import { holderOf } from '@paxakos/storage-fs/shared';
+import { commandErrorOf, UsageError } from '../command-error.ts';
+import { type Purpose, purposeOf } from '../stopped/route-purposes.ts';
+import type { StoppedMember } from '../stopped/stopped-member.ts';
+import { checkOfReplicas, connectToHost, NoHostError } from './directory-socket.ts';
+
+interface Request {
+  readonly method: string;
+  readonly path: string;
+  readonly timeoutMs: number;
+  readonly signal?: AbortSignal | undefined;
+}
+
+const retryMs = 50;
+
+/** A command may connect several times, but must open a directory only once. */
+const accesses = new Map<string, DirectoryAccess>();
+
+/** `memberFile` is the option `--member`. */
+export function accessTo(path: string, memberFile: string | undefined): DirectoryAccess {
+  if (!existsSync(path))
+    throw new UsageError(`--data is ${showPath(path)}, which does not exist: name the storage of your service`);
+  const access = accesses.get(path) ?? new DirectoryAccess(path, memberFile);
+  accesses.set(path, access);
+  return access;
+}
+
+/** Lets a service that waits for its directory start. */
+export async function closeDirectories(): Promise<void> {
+  for (const access of accesses.values()) await access.close();
+  accesses.clear();
+}
+
+export class DirectoryAccess {
+  readonly path: string;
+  readonly #memberFile: string | undefined;
+  #stopped: StoppedMember | undefined;
+  /** Requests choose their way one after another. */
+  #choosing: Promise<unknown> = Promise.resolve();
+
+  constructor(path: string, memberFile: string | undefined) {
+    this.path = path;
+    this.#memberFile = memberFile;
+  }
+
+  /** True if the answers come from a stopped member of several. */
+  get isOld(): boolean {
+    return this.#stopped?.isSole === false;
+  }
+
+  /** Resolves to a connection for one request. */
+  async connect(request: Request): Promise<Duplex> {
+    const purpose = purposeOf(request.method, request.path);
+    if (purpose !== undefined) {
+      const chosen = this.#choosing.then(() => this.#choose(request, purpose));
+      this.#choosing = chosen.catch(() => {});
+      return await chosen;
+    }
+    checkOfReplicas(this.path);
+    const socket = await connectToHost(this.path, request, true);
+    if (socket === undefined) throw new NoHostError('no process hosts the member', 'start a replica');
+    return socket;
+  }
+
+  /** Each acknowledged change is durable already, so a failed stop loses nothing. */
+  async close(): Promise<void> {
+    const stopped = this.#stopped;
+    this.#stopped = undefined;
+    await stopped?.close().catch(() => {});
+  }
+
+  async #choose(request: Request, purpose: Purpose): Promise<Duplex> {
+    // A reader has no lock, so the service may have run since it has read the directory.
+    if (purpose === 'change' && this.#stopped?.purpose === 'read') await this.close();
+    const end = performance.now() + request.timeoutMs;
+    while (this.#stopped === undefined) {
+      const socket = await connectToHost(this.path, request, false);
+      if (socket !== undefined) return socket;
+      try {
+        const { StoppedMember } = await import('../stopped/stopped-member.ts');
+        this.#stopped = await StoppedMember.open(this.path, purpose, this.#memberFile);
+      } catch (error) {
+        if (performance.now() >= end || !(await this.#wasOvertaken(error))) throw commandErrorOf(error);
+        await sleep(retryMs);
+      }
+    }
+    return this.#stopped.connect(request.path);
+  }
+
+  /** A service that starts meanwhile gets the lock first, or changes the files under a reader. */
+  async #wasOvertaken(error: unknown): Promise<boolean> {
+    if (Object(error).code === 'PAXAKOS_STORAGE_LOCKED') return true;
+    return (await holderOf(this.path).catch(() => undefined)) !== undefined;
+  }
+}

@@ -1,0 +1,79 @@
+// Decides what a command may do with the data of a stopped service. In case of doubt, it may do nothing.
+import { isPaxakosError } from '@paxakos/core';
+import { showText } from '@paxakos/settings';
+import type { StandIn } from 'paxakos/stand-in';
+import { CommandError, exitCodes } from '../command-error.ts';
+
+/** What a command has found in a directory. */
+export interface Findings extends StandIn {
+  readonly directory: string;
+  /** The formats that the service has declared, if it has. */
+  readonly declared: Readonly<Record<string, number>> | undefined;
+  readonly hasSnapshot: boolean;
+  readonly hasBackup: boolean;
+  readonly hasModule: boolean;
+}
+
+export const passModule = 'pass the member module of the service with --member FILE';
+
+export const refusal = (message: string, cause?: unknown): CommandError =>
+  new CommandError(message, { cause, exitCode: exitCodes.refused });
+
+/** True if the service is known to apply the entries of maps and locks. Any other one would stop at such an entry for ever. */
+function isCoordinated({ content, declared, hasSnapshot }: Findings): boolean {
+  if (declared !== undefined) return 'maps' in declared;
+  return !(content instanceof Error) && (content.hasMaps || (hasSnapshot && !content.hasOwn));
+}
+
+/** Returns the reason why the state of the stand-in may differ from that of the service. */
+function stateRefusal(findings: Findings): CommandError | undefined {
+  const { content, declared, directory, hasModule } = findings;
+  if (content instanceof Error) {
+    const { entryType } = content as { readonly entryType?: string };
+    if (isPaxakosError(content, 'PAXAKOS_OUTDATED')) {
+      const entry = `an entry of the type ${showText(entryType ?? '')}`;
+      const problem = hasModule ? 'which this module does not handle' : "which belongs to the service's own state";
+      return refusal(`the log in ${directory} has ${entry}, ${problem}: ${passModule}`, content);
+    }
+    const remedy = hasModule ? 'pass a corrected module with --member FILE' : `${passModule}, with its codec`;
+    return refusal(`the log in ${directory} cannot be applied (${content.message}): ${remedy}`, content);
+  }
+  if (isCoordinated(findings)) return undefined;
+  if (declared !== undefined && (content.hasMaps || content.hasLocks))
+    return refusal(`the service of ${directory} applies the entries of locks or maps itself: start it, and use --url`);
+  // With another codec, the maps could hide in what looks like an own state.
+  if (declared === undefined && !hasModule && content.hasOwn && !content.hasLocks)
+    return refusal(`${directory} holds only a state of the service's own: ${passModule}`);
+  return undefined;
+}
+
+/** Returns the reason why a reader must not use this route. */
+export function readRefusal(findings: Findings, path: string): CommandError | undefined {
+  const { content, directory, hasModule } = findings;
+  // The log shows the entry at which a member stops.
+  if (path === '/api/log') return undefined;
+  if (path !== '/api/backup') return stateRefusal(findings);
+  // If a handler has thrown, the backup ends before that entry.
+  if (content instanceof Error)
+    return hasModule && isPaxakosError(content, 'PAXAKOS_DISORIENTED') ? undefined : stateRefusal(findings);
+  // A service without maps could not read the empty maps in such a backup.
+  if (!isCoordinated(findings) && !content.hasOwn && !content.hasLocks)
+    return refusal(`${directory} holds no data yet, so a backup would be empty: start the service first`);
+  return stateRefusal(findings);
+}
+
+/** Returns the reason why nothing must be written to the directory. */
+export function changeRefusal(findings: Findings): CommandError | undefined {
+  const { directory, hasBackup, isJustRestored, isSole, node } = findings;
+  const startFirst = 'start the service, and repeat the command';
+  if (hasBackup || (isSole && isJustRestored))
+    return refusal(`${directory} holds a restored backup, from which no service has started yet: ${startFirst}`);
+  if (!isSole) {
+    const members = node.members.all.map(({ id }) => id).join(', ');
+    const problem = `${directory} belongs to ${node.id}, one of several members (${members}), and a change needs their majority`;
+    return refusal(`${problem}: start the members, and repeat the command on one that runs`);
+  }
+  const ofState = stateRefusal(findings);
+  if (ofState !== undefined || isCoordinated(findings)) return ofState;
+  return refusal(`nothing in ${directory} shows that its service has maps, locks or schedules: ${startFirst}`);
+}

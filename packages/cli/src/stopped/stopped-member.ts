@@ -1,0 +1,108 @@
+// Serves the admin routes from the directory of a stopped service, within the process of a command.
+import { stat } from 'node:fs/promises';
+import type { Duplex } from 'node:stream';
+import { localAdmin } from '@paxakos/admin/local';
+import { isPaxakosError } from '@paxakos/core';
+import { openStopped, type StoppedDirectory } from '@paxakos/storage-fs/shared';
+import { type DefinedMember, loadMember } from 'paxakos';
+import { startStandIn } from 'paxakos/stand-in';
+import { hasLog, noLog, withAdvice } from '../backup/inspect.ts';
+import { CommandError, exitCodes, UsageError } from '../command-error.ts';
+import { say } from '../terminal/output.ts';
+import { withProgress } from '../terminal/progress.ts';
+import { HeldStorage } from './held-storage.ts';
+import { changeRefusal, type Findings, passModule, readRefusal, refusal } from './refusals.ts';
+import type { Purpose } from './route-purposes.ts';
+import { socketPair } from './socket-pair.ts';
+import { ownerOf } from './stored-owner.ts';
+
+/** Only release 0.6 and later ones open a directory of this version, and they all read these formats. */
+const sinceDirectoryVersion = { version: 8, formats: { leases: 3, coordination: 2, maps: 8 } } as const;
+
+export class StoppedMember {
+  readonly purpose: Purpose;
+  readonly #findings: Findings;
+
+  /** Rejects, and leaves the directory as it was, if it does not allow the purpose. */
+  static async open(directory: string, purpose: Purpose, memberFile: string | undefined): Promise<StoppedMember> {
+    if (!(await stat(directory)).isDirectory())
+      throw new UsageError(`--data is ${directory}, which is a file: name the directory of a member`);
+    if (!(await hasLog(directory))) throw await noLog(directory);
+    const member = memberFile === undefined ? undefined : (await loadMember(memberFile)).definition;
+    const loading = load(directory, purpose, member).catch(withAdvice);
+    const findings = await withProgress(() => `reading ${directory}`, loading);
+    if (purpose === 'change') say(`no process serves ${directory}, so this command writes to its log`);
+    if (!findings.isSole)
+      say(`warning: ${findings.node.id} is stopped, and is one of several members, so its data can be old`);
+    return new StoppedMember(purpose, findings);
+  }
+
+  private constructor(purpose: Purpose, findings: Findings) {
+    this.purpose = purpose;
+    this.#findings = findings;
+  }
+
+  get isSole(): boolean {
+    return this.#findings.isSole;
+  }
+
+  /** Returns a connection for a request to this route. */
+  connect(path: string): Duplex {
+    const refused = readRefusal(this.#findings, path);
+    if (refused !== undefined) throw refused;
+    const [ofClient, ofServer] = socketPair();
+    Reflect.get(this.#findings.node, 'admin').serveOperator(ofServer);
+    return ofClient;
+  }
+
+  async close(): Promise<void> {
+    await this.#findings.node.stop();
+  }
+}
+
+/** Returns the versions that a change may begin to use. A directory of version 1 may still have processes of any older release. */
+function usableFormats({ formats, version }: StoppedDirectory): Readonly<Record<string, number>> {
+  if (version < sinceDirectoryVersion.version) return {};
+  return formats ?? sinceDirectoryVersion.formats;
+}
+
+async function load(directory: string, purpose: Purpose, member: DefinedMember | undefined): Promise<Findings> {
+  const stopped = await openStopped(directory, purpose);
+  let findings: Findings | undefined;
+  try {
+    const { owner, log } = await ownerOf(stopped);
+    if (owner === undefined) throw noCluster(directory);
+    const storage = new HeldStorage(stopped.storage, log);
+    const snapshot = await storage.openSnapshot();
+    await snapshot?.close();
+    const hasBackup = log.backup !== undefined;
+    const formats = purpose === 'change' ? usableFormats(stopped) : {};
+    const standIn = await startStandIn({ ...owner, storage, hasBackup, member, formats, admin: localAdmin() });
+    // A service declares its formats only with the default codec.
+    const declared = member?.codec === undefined ? stopped.formats : undefined;
+    const facts = { directory, declared, hasBackup, hasSnapshot: snapshot !== undefined };
+    findings = { ...standIn, ...facts, hasModule: member !== undefined };
+    if (standIn.node.clusterId === undefined) throw noCluster(directory);
+    if (purpose === 'read') return findings;
+    const refused = changeRefusal(findings);
+    if (refused !== undefined) throw refused;
+    await storage.letThrough();
+    return findings;
+  } catch (error) {
+    await findings?.node.stop().catch(() => {});
+    await stopped.storage.close();
+    throw withModuleAdvice(error, directory);
+  }
+}
+
+function noCluster(directory: string): CommandError {
+  const message = `the member of ${directory} has not joined a cluster yet, so it has no data: name the directory of another member`;
+  return new CommandError(message, { exitCode: exitCodes.notFound });
+}
+
+/** The storage has checked the bytes of the snapshot, so its state needs other code. */
+function withModuleAdvice(error: unknown, directory: string): unknown {
+  if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT')) return error;
+  const cause = error.cause instanceof Error ? `: ${error.cause.message}` : '';
+  return refusal(`the snapshot in ${directory} needs other code (${error.message}${cause}): ${passModule}`, error);
+}

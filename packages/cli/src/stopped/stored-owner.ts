@@ -1,0 +1,57 @@
+import type { StoredLog } from '@paxakos/core';
+import { decodeRecord, openSnapshot } from '@paxakos/core/formats';
+import type { StoppedDirectory } from '@paxakos/storage-fs/shared';
+
+/** The names under which a member can start from a directory. */
+export interface Owner {
+  readonly id: string;
+  readonly cluster: string;
+}
+
+/** Resolves to the owner of a directory, if it has one, and to its content. That content can be read only once, so this is a fresh view. */
+export async function ownerOf({ storage, log }: StoppedDirectory): Promise<{ owner?: Owner; log: StoredLog }> {
+  const stored = await storage.openSnapshot();
+  try {
+    if (stored !== undefined) return { owner: await ownerIn(stored.read()), log };
+  } finally {
+    await stored?.close();
+  }
+  let owner: Owner | undefined;
+  const records = await peeked(log.records, async (head) => {
+    for await (const bytes of head) {
+      const record = decodeRecord(bytes);
+      if (record.type === 'identity') owner = { id: record.node, cluster: record.cluster };
+      else if (record.type !== 'late') return;
+    }
+  });
+  const backup =
+    log.backup &&
+    (await peeked(log.backup, async (head) => {
+      owner ??= await ownerIn(head);
+    }));
+  return { ...(owner && { owner }), log: { ...log, records, ...(backup && { backup }) } };
+}
+
+async function ownerIn(snapshot: AsyncIterable<Uint8Array>): Promise<Owner> {
+  const { image } = await openSnapshot(snapshot);
+  return { id: image.node, cluster: image.cluster };
+}
+
+/** Lets `look` read the beginning of a source. Resolves to the whole source. */
+async function peeked(
+  source: AsyncIterable<Uint8Array>,
+  look: (head: AsyncIterable<Uint8Array>) => Promise<void>,
+): Promise<AsyncIterable<Uint8Array>> {
+  const iterator = source[Symbol.asyncIterator]();
+  const seen: Uint8Array[] = [];
+  const next = async (): Promise<IteratorResult<Uint8Array>> => {
+    const result = await iterator.next();
+    if (result.done !== true) seen.push(result.value);
+    return result;
+  };
+  await look({ [Symbol.asyncIterator]: () => ({ next }) });
+  return (async function* (): AsyncGenerator<Uint8Array> {
+    yield* seen.splice(0);
+    yield* { [Symbol.asyncIterator]: () => iterator };
+  })();
+}

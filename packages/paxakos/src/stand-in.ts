@@ -1,0 +1,139 @@
+// The member that the command line runs in its own process, in place of a stopped service. No message leaves it, and it runs no job.
+import { memberClocksOf } from '@paxakos/coordination';
+import { type AnyState, type DecorationHost, defineDecoration, type PaxakosNode, type Storage } from '@paxakos/core';
+import { memoryNetwork } from '@paxakos/core/memory';
+import { realTime } from '@paxakos/core/plugin-kit';
+import type { DefinedMember } from './member/member-definition.ts';
+import { type AnyOptions, startMember } from './preset/start-node.ts';
+
+/** The options of `startStandIn`. */
+export interface StandInOptions {
+  readonly id: string;
+  readonly cluster: string;
+  readonly storage: Storage;
+  /** True if the storage has a placed backup. Only then may the member create a cluster. */
+  readonly hasBackup: boolean;
+  /** Without it, the application's own state stays in its frozen form, and the member stops before the first entry of that state. */
+  readonly member: DefinedMember | undefined;
+  /** The versions that the member may begin to use. Any other format stays at the version that the data has. */
+  readonly formats: Readonly<Record<string, number>>;
+  /** The decoration that serves the routes. */
+  readonly admin: object;
+}
+
+/** What the state of a stand-in contains. */
+export interface StandInContent {
+  readonly hasMaps: boolean;
+  readonly hasLocks: boolean;
+  readonly hasOwn: boolean;
+}
+
+/** A running stand-in. */
+export interface StandIn {
+  readonly node: PaxakosNode;
+  /** False if the cluster has other members. Each read is then stale. */
+  readonly isSole: boolean;
+  /** True if the cluster comes from a backup, and no service has raised its tokens and versions yet. */
+  readonly isJustRestored: boolean;
+  /** An error if the member could not apply its whole log. */
+  readonly content: StandInContent | Error;
+}
+
+/** The parts of a state from `coordinated` that show its content. */
+interface Combined {
+  readonly maps: { readonly version: number; readonly lastJobVersion: number };
+  readonly leases: { freeze(): { readonly last: number } };
+  readonly isOwnUsed: boolean;
+  readonly raisedIn: string | undefined;
+}
+
+const lookMs = 10;
+/** A founder that has already promised itself to other founders would wait for ever. */
+const foundingMsMax = 5_000;
+const stale = { consistency: 'stale' } as const;
+
+const frozenState = (frozen?: unknown): AnyState => ({ entryTypes: [], apply: () => {}, freeze: () => frozen });
+
+/** Under this name, the routes also serve maps that the module does not name, because the options of the service may have more. */
+const sharedMember = defineDecoration()({
+  name: 'sharedMember',
+  install(host): object {
+    memberClocksOf(host).isAlone = true;
+    return {};
+  },
+});
+
+/** Starts the member, and resolves once it has applied all that it can know to be committed. */
+export async function startStandIn(options: StandInOptions): Promise<StandIn> {
+  let host!: DecorationHost;
+  let isJustRestored = false;
+  const isSole = (): boolean => {
+    const all = [host.node.members.all, ...host.openRounds().clusters.map(({ members }) => members)].flat();
+    return host.node.clusterId !== undefined && all.every(({ id }) => id === host.node.id);
+  };
+  const install = async (given: DecorationHost): Promise<object> => {
+    host = given;
+    const raisedIn = await host.node.read((state) => (state as Combined).raisedIn, stale).catch(() => undefined);
+    isJustRestored = host.restoredRound !== undefined && raisedIn !== host.node.clusterId;
+    host.aroundRead((next) => (fn, how) => next(fn, isSole() ? how : stale));
+    return {};
+  };
+  const lowest = [defineDecoration()({ name: 'standIn', install }) as never];
+  const node = await startMember(nodeOptions(options), { wait: undefined, lowest, operatorAdmin: options.admin });
+  const end = realTime.now() + foundingMsMax;
+  if (options.hasBackup) await until(() => node.clusterId !== undefined || realTime.now() > end);
+  // After a crash, a sole member must still commit its last entries. One of them may add a member, who never answers.
+  let latest: StandIn['content'] | undefined;
+  const keep = (content: StandIn['content']): void => {
+    latest = content;
+  };
+  if (isSole()) host.node.read(contentOf, { consistency: 'linearizable' }).then(keep, keep);
+  await until(() => latest !== undefined || !isSole());
+  const known = await host.node.read(contentOf, stale).catch((error: Error) => error);
+  return {
+    node,
+    isSole: isSole(),
+    isJustRestored,
+    content: known instanceof Error || !isSole() ? known : (latest ?? known),
+  };
+}
+
+function contentOf(state: unknown): StandInContent {
+  const { isOwnUsed, leases, maps } = state as Combined;
+  return { hasMaps: maps.version + maps.lastJobVersion > 0, hasLocks: leases.freeze().last > 0, hasOwn: isOwnUsed };
+}
+
+async function until(isOver: () => boolean): Promise<void> {
+  while (!isOver()) await new Promise<void>((resolve) => realTime.setTimeout(resolve, lookMs));
+}
+
+function nodeOptions({ id, cluster, storage, hasBackup, member, formats }: StandInOptions): AnyOptions {
+  const service = {
+    name: 'the stopped service. Or start the service, and repeat the command',
+    reads: (format: string): number => formats[format] ?? 1,
+    handles: (): boolean => true,
+  };
+  return {
+    id,
+    cluster,
+    literalNames: true,
+    members: [id],
+    ...(hasBackup ? { tuning: { foundingDelayMs: 1 } } : { starting: { as: 'join' } }),
+    storage,
+    transport: memoryNetwork().transport(id),
+    standbys: { all: [service], onChange: () => () => {} },
+    logger: false,
+    elections: true,
+    schedules: true,
+    presence: true,
+    maps: {},
+    features: { clients: false, verify: false },
+    decorations: [sharedMember],
+    // This flag switches off the migration of the state, and the marks that announce it.
+    flags: (member?.version ?? 1) > 1 ? { memberVersion: false } : {},
+    ...(member === undefined
+      ? { state: { create: frozenState, thaw: frozenState } }
+      : // These parts could reach the real cluster, or do its jobs.
+        { member: { ...member, transport: undefined, decorations: undefined, features: undefined } }),
+  } as never;
+}

@@ -1,0 +1,52 @@
+// Opens the directory of a stopped service for the command line.
+import { type Storage, StorageError, type StoredLog } from '@paxakos/core/contracts';
+import { useNativeBytes } from '@paxakos/core/plugin-kit';
+import { refuseEarlyFormat } from './directory/early-format.ts';
+import type { FileSystem } from './files/file-system.ts';
+import { nodeFileSystem } from './files/node-file-system.ts';
+import { claimsIn } from './lock/claim-file.ts';
+import { formatsIn } from './lock/claimed-formats.ts';
+import { probeSocket } from './lock/holder-socket.ts';
+import { StableStorage } from './stable-storage.ts';
+import { checkedOptions } from './storage-options.ts';
+
+export interface StoppedDirectory {
+  /** It is open, and changes nothing before its first `append`. */
+  readonly storage: Storage;
+  readonly log: StoredLog;
+  /** The version of the format `paxakos/storage` that the directory has. */
+  readonly version: number;
+  /** What the service has passed to `declareFormats` at its last start; `undefined` up to release 0.6, and in case of doubt. */
+  readonly formats: Readonly<Record<string, number>> | undefined;
+}
+
+const existingOnly: FileSystem = { ...nodeFileSystem, makeDirectory: async () => false };
+
+/** A storage checks its lock before each change, so this lock prevents all of them. */
+const readOnly: FileSystem = {
+  ...existingOnly,
+  async lock(directory) {
+    // The files of a running node change while they are read, and would look damaged.
+    if ((await probeSocket(directory)) === 'answers')
+      throw new StorageError('PAXAKOS_STORAGE_LOCKED', `${directory} is in use by a running node`);
+    const refuse = (): Promise<void> =>
+      Promise.reject(new StorageError('PAXAKOS_STORAGE_FAILED', `${directory} is open only for reading`));
+    return { check: refuse, checkIfDue: refuse, release: async () => {} };
+  },
+};
+
+/** Rejects as `open` of a storage does, but never creates the directory, and never waits. Only `'change'` takes the lock. */
+export async function openStopped(directory: string, purpose: 'read' | 'change'): Promise<StoppedDirectory> {
+  useNativeBytes(Buffer);
+  await refuseEarlyFormat(nodeFileSystem, directory);
+  const files = purpose === 'read' ? readOnly : existingOnly;
+  const storage = new StableStorage(files, { ...checkedOptions({ directory }), isCommand: true });
+  storage.deferChanges();
+  const log = await storage.open();
+  try {
+    return { storage, log, version: storage.version, formats: formatsIn(await claimsIn(directory)) };
+  } catch (error) {
+    await storage.close();
+    throw error;
+  }
+}

@@ -1,0 +1,59 @@
+// Goal: the commands work on the stopped directories of each release, and that release still opens them afterwards (H106). Method: the
+// tarball of the working tree reads and changes the recorded directories. The release then runs its own check of their data.
+import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { cases, isVerifying, livenessMs } from '@paxakos/testing';
+import test from 'ava';
+import { installRelease, latestRelease, releasesWith, unpackArchive } from '../../releases/releases.mjs';
+import { succeeds } from '../workspace.mjs';
+import { installWorkingTree } from './install-working-tree.mjs';
+
+const scratch = mkdtempSync(join(tmpdir(), 'paxakos-stopped-'));
+const cli = join(scratch, 'present/node_modules/paxakos/bin/paxakos.js');
+
+test.before('the working tree can be installed', () => installWorkingTree(join(scratch, 'present')));
+test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));
+
+/** Runs a sole member, which prints a value and stores the next one. The first releases have recorded no such directory. */
+const sole = `import { startNode } from 'paxakos';
+const [ending] = process.argv.slice(2);
+const node = await startNode({ id: 'a', members: [{ id: 'a' }], transport: 'memory:', storage: 'sole', maps: { m: true } });
+console.log(JSON.stringify((await node.maps.m.get('k'))?.value ?? null));
+await node.maps.m.set('k', 'bad');
+if (ending === 'kill') process.exit();
+await node.stop();`;
+
+/** The module of the recorded nodes, whose program defines their state itself. */
+const notes = `import { applyWith, defineMember } from 'paxakos';
+const notes = (frozen) => ({ apply: applyWith({ note: () => {} }), freeze: () => frozen });
+export const member = defineMember({ state: { create: () => notes({}), thaw: notes } });`;
+
+const filesIn = (folder) => readdirSync(folder).map((name) => [name, statSync(join(folder, name)).mtimeMs]);
+
+const releases = releasesWith('data.tar.br').filter(({ name }) => isVerifying || name === latestRelease);
+for (const { name, folder, path } of releases)
+  for (const ending of cases(['kill'], ['stop']))
+    test.serial(`H106: release ${name} opens its directories after a ${ending} and a repair`, async (t) => {
+      const home = join(scratch, `${name}-${ending}`);
+      installRelease(join(folder, 'packages.tar.br'), home);
+      unpackArchive(path, home);
+      cpSync(join(folder, 'data-program.mjs'), join(home, 'data-program.mjs'));
+      writeFileSync(join(home, 'sole.mjs'), sole);
+      writeFileSync(join(home, 'notes.mjs'), notes);
+      const cwd = join(home, ending);
+      const run = (...args) => succeeds(t, process.execPath, args, { cwd, limitMs: livenessMs });
+
+      const before = filesIn(join(cwd, 'b'));
+      t.regex(await run(cli, 'map', 'get', 'config', 'kept 0', '--data', 'b', '--member', '../notes.mjs'), /"list"/);
+      t.deepEqual(filesIn(join(cwd, 'b')), before);
+      if (existsSync(join(cwd, 'machine'))) await run(cli, 'map', 'set', 'repairs', 'k', '1', '--data', 'machine');
+      if (existsSync(join(cwd, 'hall')))
+        await run(cli, 'map', 'set', 'repairs', 'k', '1', '--data', 'hall', '--member', 'hall.mjs');
+      t.regex(await run('../data-program.mjs', 'open'), /^all data is there$/m);
+      if (!isVerifying) return;
+
+      await run('../sole.mjs', ending);
+      await run(cli, 'map', 'set', 'm', 'k', 'good', '--data', 'sole');
+      t.regex(await run('../sole.mjs', ending), /^"good"$/m);
+    });
