@@ -109,7 +109,7 @@ async function until(isOver: () => boolean): Promise<void> {
 
 function nodeOptions({ id, cluster, storage, hasBackup, member, formats }: StandInOptions): AnyOptions {
   const service = {
-    name: 'the stopped service. Or start the service, and repeat the command',
+    name: 'the stopped service',
     reads: (format: string): number => formats[format] ?? 1,
     handles: (): boolean => true,
   };

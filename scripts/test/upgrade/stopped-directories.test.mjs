@@ -1,5 +1,6 @@
 // Goal: the commands work on the stopped directories of each release, and that release still opens them afterwards (H106). Method: the
-// tarball of the working tree reads and changes the recorded directories. The release then runs its own check of their data.
+// tarball of the working tree reads and changes the recorded directories. The release then runs its own check of their data. CI
+// tries only a small directory that the latest release writes.
 import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +12,8 @@ import { installWorkingTree } from './install-working-tree.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-stopped-'));
 const cli = join(scratch, 'present/node_modules/paxakos/bin/paxakos.js');
+/** Up to 0.3, a release has no `defineMember`. */
+const notesFile = join(scratch, 'present/notes.mjs');
 
 test.before('the working tree can be installed', () => installWorkingTree(join(scratch, 'present')));
 test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));
@@ -40,20 +43,20 @@ for (const { name, folder, path } of releases)
       unpackArchive(path, home);
       cpSync(join(folder, 'data-program.mjs'), join(home, 'data-program.mjs'));
       writeFileSync(join(home, 'sole.mjs'), sole);
-      writeFileSync(join(home, 'notes.mjs'), notes);
+      writeFileSync(notesFile, notes);
       const cwd = join(home, ending);
       const run = (...args) => succeeds(t, process.execPath, args, { cwd, limitMs: livenessMs });
 
+      await run('../sole.mjs', ending);
+      await run(cli, 'map', 'set', 'm', 'k', 'good', '--data', 'sole');
+      t.regex(await run('../sole.mjs', ending), /^"good"$/m);
+      if (!isVerifying) return;
+
       const before = filesIn(join(cwd, 'b'));
-      t.regex(await run(cli, 'map', 'get', 'config', 'kept 0', '--data', 'b', '--member', '../notes.mjs'), /"list"/);
+      t.regex(await run(cli, 'map', 'get', 'config', 'kept 0', '--data', 'b', '--member', notesFile), /"list"/);
       t.deepEqual(filesIn(join(cwd, 'b')), before);
       if (existsSync(join(cwd, 'machine'))) await run(cli, 'map', 'set', 'repairs', 'k', '1', '--data', 'machine');
       if (existsSync(join(cwd, 'hall')))
         await run(cli, 'map', 'set', 'repairs', 'k', '1', '--data', 'hall', '--member', 'hall.mjs');
       t.regex(await run('../data-program.mjs', 'open'), /^all data is there$/m);
-      if (!isVerifying) return;
-
-      await run('../sole.mjs', ending);
-      await run(cli, 'map', 'set', 'm', 'k', 'good', '--data', 'sole');
-      t.regex(await run('../sole.mjs', ending), /^"good"$/m);
     });

@@ -114,7 +114,8 @@ export class AdminClient {
     const response = await this.#send(method, path, fields, options ?? { timeoutMs: this.#timeoutMs });
     if (response.statusCode === 200) return response;
     const answer = (await this.#jsonOf(response, method === 'POST')) as Partial<ErrorAnswer>;
-    if (typeof answer.remedy === 'string') throw errorOf(answer as ErrorAnswer, response.statusCode);
+    if (typeof answer.remedy === 'string')
+      throw errorOf(this.#directory?.reworded(answer as ErrorAnswer) ?? (answer as ErrorAnswer), response.statusCode);
     throw this.#noEndpoint(response, method === 'POST');
   }
 

@@ -1,9 +1,9 @@
 // The way of each request with `--data`: to the host of the replicas, or else to a member in this process. So no command has code for that.
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { ErrorAnswer } from '@paxakos/admin';
 import { showPath } from '@paxakos/settings';
-import { holderOf } from '@paxakos/storage-fs/shared';
 import { commandErrorOf, UsageError } from '../command-error.ts';
 import { type Purpose, purposeOf } from '../stopped/route-purposes.ts';
 import type { StoppedMember } from '../stopped/stopped-member.ts';
@@ -53,6 +53,13 @@ export class DirectoryAccess {
     return this.#stopped?.isSole === false;
   }
 
+  /** Returns the error in the words of a stopped service, if it comes from one. */
+  reworded(answer: ErrorAnswer): ErrorAnswer {
+    if (this.#stopped === undefined || answer.code !== 'PAXAKOS_UPGRADE') return answer;
+    const message = `this change needs a format that the stopped service of ${this.path} may not read`;
+    return { ...answer, message, remedy: 'start the service with this release, and repeat the command' };
+  }
+
   /** Resolves to a connection for one request. */
   async connect(request: Request): Promise<Duplex> {
     const purpose = purposeOf(request.method, request.path);
@@ -81,20 +88,18 @@ export class DirectoryAccess {
     while (this.#stopped === undefined) {
       const socket = await connectToHost(this.path, request, false);
       if (socket !== undefined) return socket;
+      const { mtimeMs } = statSync(this.path);
       try {
         const { StoppedMember } = await import('../stopped/stopped-member.ts');
         this.#stopped = await StoppedMember.open(this.path, purpose, this.#memberFile);
       } catch (error) {
-        if (performance.now() >= end || !(await this.#wasOvertaken(error))) throw commandErrorOf(error);
+        // A service that starts meanwhile gets the lock first, or changes the files under a reader.
+        const isLocked = Object(error).code === 'PAXAKOS_STORAGE_LOCKED';
+        const isOvertaken = isLocked || (purpose === 'read' && statSync(this.path).mtimeMs !== mtimeMs);
+        if (!isOvertaken || performance.now() >= end) throw commandErrorOf(error);
         await sleep(retryMs);
       }
     }
     return this.#stopped.connect(request.path);
-  }
-
-  /** A service that starts meanwhile gets the lock first, or changes the files under a reader. */
-  async #wasOvertaken(error: unknown): Promise<boolean> {
-    if (Object(error).code === 'PAXAKOS_STORAGE_LOCKED') return true;
-    return (await holderOf(this.path).catch(() => undefined)) !== undefined;
   }
 }

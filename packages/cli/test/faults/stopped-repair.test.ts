@@ -51,6 +51,29 @@ test('--data: the commands of the guide repair a service that a bad value crashe
   t.is(await serve(file, data), '0 shop,^/api/\n');
 });
 
+if (isVerifying)
+  test('--data: the directory of a killed paxakos serve is changed, and serve goes on from there', async (t) => {
+    const folder = dataFolder(t);
+    const data = ['--data', join(folder, 'data')];
+    const serveAnd = async (...args: string[]) => {
+      const place = ['--id', 'a', '--members', 'a', '--bus', `tcp+unix://${folder}`, '--admin-port', '0'];
+      const env = { PAXAKOS_TOKEN: 'secret' };
+      const run = new DemoRun(t, ['serve', ...place, ...data], { env });
+      const urlOf = (): string | undefined => /http:\/\/127\.0\.0\.1:\d+/.exec(run.out + run.err)?.[0];
+      await until('serve listens', () => urlOf() !== undefined);
+      const result = await ran(t, [...args, '--url', `${urlOf()}`], { env });
+      run.process.kill('SIGKILL');
+      await run.ended();
+      return result;
+    };
+    t.like(await serveAnd('map', 'set', 'config', 'limit', '1'), { code: 0 });
+    t.like(await ran(t, ['map', 'get', 'config', 'limit', ...data]), { code: 0, out: '1\n' });
+    t.like(await ran(t, ['map', 'set', 'config', 'limit', '2', ...data]), { code: 0 });
+    t.like(await ran(t, ['jobs', 'pause', 'mail', ...data]), { code: 0 });
+    t.like(await ran(t, ['status', ...data]), { code: 1 });
+    t.like(await serveAnd('map', 'get', 'config', 'limit'), { code: 0, out: '2\n' });
+  });
+
 /** With `process.permission`, the storage calls `node:fs` on this thread. */
 const pausing = `import fs from 'node:fs';
 process.permission = { has: () => true };

@@ -219,7 +219,10 @@ for (const options of [{ formatVersionMax: 8 }, { formatVersionMax: 7 }, { codec
     const snapshots = filesIn(directory, /^snapshot/);
     // The second command gets the limit from the first one.
     for (const value of [2, 3]) {
-      await t.throwsAsync(post(directory, '/api/jobs/pause', { kind: 'mail' }), { code: 'PAXAKOS_UPGRADE' });
+      await t.throwsAsync(post(directory, '/api/jobs/pause', { kind: 'mail' }), {
+        code: 'PAXAKOS_UPGRADE',
+        message: /format that the stopped service/,
+      });
       await setTo(directory, value);
     }
     t.deepEqual(filesIn(directory, /^snapshot/), snapshots);
@@ -274,6 +277,9 @@ test('--data: probes, watches, locks and changes of the members need a running s
   ];
   await Promise.all(requests.map((request) => t.throwsAsync(request, { message: /no process hosts the member/ })));
   t.deepEqual(filesIn(storage), before);
+  t.like(await post(storage, '/api/jobs/pause', { kind: 'mail' }).then(() => get(storage, '/api/jobs')), {
+    kinds: [{ isPaused: true }],
+  });
 });
 
 test('H49: each kind of start, and another command, waits for a command that changes the directory', async (t) => {

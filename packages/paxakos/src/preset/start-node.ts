@@ -295,10 +295,8 @@ async function startWith(
   const listen = async (): Promise<void> => (switches?.admin === false ? undefined : admin?.listen());
   // The holder of the directory may also have the port.
   const listensLate = wait !== undefined && wait.msMax !== 0;
-  const store = storageOf(
-    storage,
-    listensLate ? { ...wait, onLock: async (lock) => [await wait.onLock?.(lock), await listen()] } : wait,
-  );
+  const onLock: DirectoryWait['onLock'] = async (lock) => [await wait?.onLock?.(lock), await listen()];
+  const store = storageOf(storage, listensLate ? { ...wait, onLock } : wait);
   const guard = await loadEditGuard(own.state, store, { ...rest, flags, logger, member, callers });
   const coordination = await loadCoordination({ ...offers, state: guard.own, added: decorations });
   const isCombined = coordination.state !== guard.own;
