@@ -109,7 +109,7 @@ export const stoppedMutants = [
     [
       [
         'H49 a start does not wait for a command',
-        "(!isLast || 'isOfCommand' in error)",
+        '(!isLast || awaitsCommand(error, last))',
         '!isLast',
         'each kind of start',
       ],

@@ -23,8 +23,6 @@ const accesses = new Map<string, DirectoryAccess>();
 
 /** `memberFile` is the option `--member`. */
 export function accessTo(path: string, memberFile: string | undefined): DirectoryAccess {
-  if (!existsSync(path))
-    throw new UsageError(`--data is ${showPath(path)}, which does not exist: name the storage of your service`);
   const access = accesses.get(path) ?? new DirectoryAccess(path, memberFile);
   accesses.set(path, access);
   return access;
@@ -44,6 +42,8 @@ export class DirectoryAccess {
   #choosing: Promise<unknown> = Promise.resolve();
 
   constructor(path: string, memberFile: string | undefined) {
+    if (!existsSync(path))
+      throw new UsageError(`--data is ${showPath(path)}, which does not exist: name the storage of your service`);
     this.path = path;
     this.#memberFile = memberFile;
   }

@@ -1,6 +1,6 @@
 // Goal: a command uses the directory of a stopped service only as far as that is safe. Method: real members write directories, and the
 // requests of commands run in this process. `stopped-repair.test.ts` runs the program.
-import { chownSync, existsSync, lstatSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { chownSync, existsSync, lstatSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jsonCodec } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
@@ -309,6 +309,21 @@ test('H49: each kind of start, and another command, waits for a command that cha
   }
   await Promise.all(['x', 'y', 'z'].map((name) => post(directory, '/api/map/set', { ...key, key: name, value: 1 })));
   t.is((await (await startService(t, directory)).maps.config.entries()).length, 4);
+});
+
+test('H49: a start outlasts a short doubt about a command, as during its kill', async (t) => {
+  const directory = dataFolder(t);
+  await (await startService(t, directory)).stop();
+  const { starting } = await asCommand(directory, async (client) => {
+    await client.post('/api/map/set', { ...key, value: 1 });
+    const socket = join(directory, `${readdirSync(directory).find((name) => name.endsWith('.sock'))}`);
+    renameSync(socket, `${socket}.hidden`);
+    const onWait = (): void => void (existsSync(`${socket}.hidden`) && renameSync(`${socket}.hidden`, socket));
+    const starting = startService(t, directory, { storage: fsStorage({ directory, wait: { msMax: 0, onWait } }) });
+    await Promise.race([starting, until('the start waits', () => !existsSync(`${socket}.hidden`))]);
+    return { starting };
+  });
+  t.like(await (await starting).maps.config.get('limit'), { value: 1 });
 });
 
 test('--data: a running member without replicas is not read behind its back', async (t) => {

@@ -67,11 +67,10 @@ export async function holderOf(
 ): Promise<{ readonly pid: number; readonly hostname: string; readonly isCommand?: true } | undefined> {
   const rival = await rivalAmong(directory, await claimsIn(directory), await thisClaimant(directory, '', false));
   const holder = rival?.claim?.holder;
-  return holder && { pid: holder.pid, hostname: holder.host, ...(isOfCommand(rival) && { isCommand: true }) };
+  return holder && { pid: holder.pid, hostname: holder.host, ...(isRunningCommand(rival) && { isCommand: true }) };
 }
 
-/** A command whose end is in doubt does not count, because a start could wait for it for ever. */
-const isOfCommand = (rival: Rival | undefined): boolean =>
+const isRunningCommand = (rival: Rival | undefined): boolean =>
   rival?.liveness === 'alive' && rival.claim?.holder?.isCommand === true;
 
 /** Resolves to false only if it is certain that no claim names this claimant. */
@@ -98,7 +97,7 @@ async function voidClaims(directory: string, self: Claimant): Promise<readonly C
 function lockedError(directory: string, rival: Rival, self: Claimant): StorageError {
   const reason = rival.liveness === 'alive' ? 'inUse' : 'mayBeInUse';
   const error = new StorageError('PAXAKOS_STORAGE_LOCKED', refusalOf(directory, rival, self), { reason });
-  return isOfCommand(rival) ? Object.assign(error, { isOfCommand: true }) : error;
+  return rival.claim?.holder?.isCommand === true ? Object.assign(error, { isOfCommand: true }) : error;
 }
 
 async function rivalAmong(directory: string, claims: readonly Claim[], self: Claimant): Promise<Rival | undefined> {
@@ -124,7 +123,7 @@ function refusalOf(directory: string, { claim, liveness }: Rival, self: Claimant
   const holder = claim?.holder;
   const who = holder === undefined ? 'another process' : `process ${holder.pid} on ${holder.host}`;
   const isSelf = (['pid', 'pidSpace', 'host', 'boot'] as const).every((field) => holder?.[field] === self[field]);
-  if (isOfCommand({ claim, liveness }))
+  if (isRunningCommand({ claim, liveness }))
     return `${directory} is in use by a paxakos command, ${who}: let it finish, or end it, which loses nothing`;
   if (liveness === 'alive' && isSelf)
     return `${directory} is in use by ${who}, which is this very process: stop the earlier node first, also if a module is reloaded`;

@@ -59,6 +59,20 @@ export async function waitForLock(
   }
 }
 
+/** The latest refusal, and the time at which it first occurred. */
+interface Refusal {
+  readonly message: string;
+  readonly since: number;
+}
+
+/** While a killed command ends, its socket neither answers nor refuses. A doubt that lasts this many milliseconds has another cause. */
+const commandDoubtMsMax = 5_000;
+
+function awaitsCommand(error: StorageError, last: Refusal | undefined): boolean {
+  if (!('isOfCommand' in error)) return false;
+  return error.reason === 'inUse' || error.message !== last?.message || realTime.now() < last.since + commandDoubtMsMax;
+}
+
 async function lockInTime(
   directory: string,
   lock: () => Promise<DirectoryLock>,
@@ -66,14 +80,14 @@ async function lockInTime(
   closing: AbortSignal,
   timeUp: AbortSignal,
 ): Promise<DirectoryLock> {
-  let last: { readonly message: string; readonly since: number } | undefined;
+  let last: Refusal | undefined;
   for (;;) {
     closing.throwIfAborted();
     if (signal?.aborted) throw new AbortedError('none', signal.reason, undefined, 'the directory');
     // The refusal of an attempt that began earlier may be out of date.
     const isLast = timeUp.aborted;
     const result = await lock().catch((error: unknown) => {
-      if (isPaxakosError(error, 'PAXAKOS_STORAGE_LOCKED') && (!isLast || 'isOfCommand' in error)) return error;
+      if (isPaxakosError(error, 'PAXAKOS_STORAGE_LOCKED') && (!isLast || awaitsCommand(error, last))) return error;
       throw error;
     });
     if ('release' in result) return result;
