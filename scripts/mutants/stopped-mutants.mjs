@@ -108,6 +108,12 @@ export const stoppedMutants = [
     `${storage}/lock/directory-wait.ts`,
     [
       [
+        'H49 a start fails while a killed command ends',
+        "error.reason === 'inUse' || ",
+        "error.reason === 'inUse' && ",
+        'short doubt',
+      ],
+      [
         'H49 a start does not wait for a command',
         '(!isLast || awaitsCommand(error, last))',
         '!isLast',
