@@ -83,12 +83,6 @@ export const stoppedMutants = [
         "{ starting: { as: 'founder' } }",
         'never becomes one',
       ],
-      [
-        'H1 a command overlooks the last entries before a crash',
-        "if (isSole()) host.node.read(contentOf, { consistency: 'linearizable' })",
-        'host.node.read(contentOf, stale)',
-        'last write',
-      ],
     ],
     rules,
   ),

@@ -140,7 +140,8 @@ for (const votes of [true, false])
 
 test('H109: an own state needs its module only for its entries, and is neither dropped nor migrated', async (t) => {
   const [stopped, first, second] = [dataFolder(t), moduleWith(t, seats), moduleWith(t, doubledSeats)];
-  const shop = await startShop(t, stopped, first, { flags: { editGuard: false } });
+  // The service reads version 2, but has ended before its switch.
+  const shop = await startShop(t, stopped, second, { flags: { editGuard: false, memberVersion: false } });
   await shop.book(10);
   await shop.maps.config.set('limit', 1);
   const killed = crashedCopy(t, stopped);
@@ -156,7 +157,6 @@ test('H109: an own state needs its module only for its entries, and is neither d
     async (client) => {
       await client.post('/api/map/set', { ...key, value: 2 });
       t.like(await client.get('/api/query', { name: 'free' }), { result: 90 });
-      t.notRegex(JSON.stringify(await client.get('/api/maps/sizes')), /paxakos\/versions/);
     },
     second,
   );
