@@ -59,7 +59,8 @@ const doubledSeats = seats.replace(
 
 async function startShop(t: ExecutionContext, directory: string, file: string, options: object = {}) {
   const node = await startService(t, directory, { member: (await loadMember(file)).definition, ...options });
-  const append = async (entry: object) => (await node.append({ id: crypto.randomUUID(), ...entry } as never)).applied();
+  const append = async (entry: object): Promise<unknown> =>
+    (await node.append({ id: crypto.randomUUID(), ...entry } as never)).applied();
   return Object.assign(node, { book: (count: number) => append({ type: 'book', count }), send: append });
 }
 
