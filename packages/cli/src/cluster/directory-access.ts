@@ -1,5 +1,5 @@
 // The way of each request with `--data`: to the host of the replicas, or else to a member in this process. So no command has code for that.
-import { existsSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ErrorAnswer } from '@paxakos/admin';
@@ -42,8 +42,10 @@ export class DirectoryAccess {
   #choosing: Promise<unknown> = Promise.resolve();
 
   constructor(path: string, memberFile: string | undefined) {
-    if (!existsSync(path))
-      throw new UsageError(`--data is ${showPath(path)}, which does not exist: name the storage of your service`);
+    const stats = statSync(path, { throwIfNoEntry: false });
+    const problem = stats === undefined ? 'does not exist' : 'is a file';
+    if (stats?.isDirectory() !== true)
+      throw new UsageError(`--data is ${showPath(path)}, which ${problem}: name the storage of your service`);
     this.path = path;
     this.#memberFile = memberFile;
   }

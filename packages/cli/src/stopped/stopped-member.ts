@@ -1,5 +1,4 @@
 // Serves the admin routes from the directory of a stopped service, within the process of a command.
-import { stat } from 'node:fs/promises';
 import type { Duplex } from 'node:stream';
 import { localAdmin } from '@paxakos/admin/local';
 import { isPaxakosError } from '@paxakos/core';
@@ -7,7 +6,7 @@ import { openStopped, type StoppedDirectory } from '@paxakos/storage-fs/shared';
 import { type DefinedMember, loadMember } from 'paxakos';
 import { startStandIn } from 'paxakos/stand-in';
 import { hasLog, noLog, withAdvice } from '../backup/inspect.ts';
-import { CommandError, exitCodes, UsageError } from '../command-error.ts';
+import { CommandError, exitCodes } from '../command-error.ts';
 import { say } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import { HeldStorage } from './held-storage.ts';
@@ -25,8 +24,6 @@ export class StoppedMember {
 
   /** Rejects, and leaves the directory as it was, if it does not allow the purpose. */
   static async open(directory: string, purpose: Purpose, memberFile: string | undefined): Promise<StoppedMember> {
-    if (!(await stat(directory)).isDirectory())
-      throw new UsageError(`--data is ${directory}, which is a file: name the directory of a member`);
     if (!(await hasLog(directory))) throw await noLog(directory);
     const member = memberFile === undefined ? undefined : (await loadMember(memberFile)).definition;
     const loading = load(directory, purpose, member).catch(withAdvice);

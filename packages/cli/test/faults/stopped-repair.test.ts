@@ -33,7 +33,7 @@ test('--data: the commands of the guide repair a service that a bad value crashe
   const [folder, file] = [dataFolder(t), moduleWith(t, service)];
   const data = join(folder, 'data');
   t.regex(await serve(file, data, 'name', 'shop', 'pattern', '(a'), /^1 .*Invalid regular expression/s);
-  t.regex(await serve(file, data), /^1 .*Invalid regular expression/s);
+  if (isVerifying) t.regex(await serve(file, data), /^1 .*Invalid regular expression/s);
   const guide = readFileSync('../../docs/guides/operate.md', 'utf8');
   const [, block = ''] = /## Repair a stopped service.*?```sh\n(.*?)```/s.exec(guide) ?? [];
   const [backup = [], read = [], change = []] = block.split('\n').map((line) =>
@@ -47,7 +47,7 @@ test('--data: the commands of the guide repair a service that a bad value crashe
   t.like(await ran(t, read), { code: 0, out: '(a\n' });
   t.deepEqual(filesIn(data), before);
   t.like(await ran(t, change), { code: 0 });
-  t.like(await ran(t, ['ready', '--data', data]), { code: 1, out: 'not ready\n' });
+  if (isVerifying) t.like(await ran(t, ['ready', '--data', data]), { code: 1, out: 'not ready\n' });
   t.is(await serve(file, data), '0 shop,^/api/\n');
 });
 
@@ -136,8 +136,9 @@ for (const signal of cases(['SIGKILL'], ['SIGCONT']))
     const { maps } = await startService(t, source);
     for (let at = 0; at < 20; at += 1) await maps.config.set(`kept ${at}`, 'x'.repeat(200));
     await maps.config.set('limit', 'old');
-    let steps = 0;
-    const stride = isVerifying ? 1 : 7;
-    for (let step = isVerifying ? 1 : 4; await interrupt(t, source, step, signal); step += stride) steps = step;
-    t.true(steps > 10);
+    // At this step, the command holds the directory, and writes its change.
+    if (!isVerifying) return void t.true(await interrupt(t, source, 15, signal));
+    let step = 1;
+    while (await interrupt(t, source, step, signal)) step += 1;
+    t.true(step > 15);
   });

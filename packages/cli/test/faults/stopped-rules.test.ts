@@ -261,6 +261,7 @@ test('H116: a directory without a cluster never becomes one', async (t) => {
   const before = filesIn(waiting);
   for (const request of [(directory: string) => setTo(directory, 2), backupOf]) {
     await t.throwsAsync(request(missing), { message: /does not exist/ });
+    await t.throwsAsync(request(join(waiting, '.gitignore')), { message: /which is a file/ });
     await t.throwsAsync(request(empty), { message: /contains no log/ });
     await t.throwsAsync(request(waiting), { message: /has not joined a cluster yet/ });
   }

@@ -1,12 +1,11 @@
 // Goal: the commands work on the stopped directories of each release, and that release still opens them afterwards (H106). Method: the
-// tarball of the working tree reads and changes the recorded directories. The release then runs its own check of their data. CI
-// tries only a small directory that the latest release writes.
+// tarball of the working tree reads and changes the recorded directories. The release then runs its own check of their data.
 import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { cases, isVerifying, livenessMs } from '@paxakos/testing';
+import { livenessMs } from '@paxakos/testing';
 import test from 'ava';
-import { installRelease, latestRelease, releasesWith, unpackArchive } from '../../releases/releases.mjs';
+import { installRelease, releasesWith, unpackArchive } from '../../releases/releases.mjs';
 import { succeeds } from '../workspace.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
 
@@ -34,9 +33,8 @@ export const member = defineMember({ state: { create: () => notes({}), thaw: not
 
 const filesIn = (folder) => readdirSync(folder).map((name) => [name, statSync(join(folder, name)).mtimeMs]);
 
-const releases = releasesWith('data.tar.br').filter(({ name }) => isVerifying || name === latestRelease);
-for (const { name, folder, path } of releases)
-  for (const ending of cases(['kill'], ['stop']))
+for (const { name, folder, path } of releasesWith('data.tar.br'))
+  for (const ending of ['kill', 'stop'])
     test.serial(`H106: release ${name} opens its directories after a ${ending} and a repair`, async (t) => {
       const home = join(scratch, `${name}-${ending}`);
       installRelease(join(folder, 'packages.tar.br'), home);
@@ -50,7 +48,6 @@ for (const { name, folder, path } of releases)
       await run('../sole.mjs', ending);
       await run(cli, 'map', 'set', 'm', 'k', 'good', '--data', 'sole');
       t.regex(await run('../sole.mjs', ending), /^"good"$/m);
-      if (!isVerifying) return;
 
       const before = filesIn(join(cwd, 'b'));
       t.regex(await run(cli, 'map', 'get', 'config', 'kept 0', '--data', 'b', '--member', notesFile), /"list"/);
