@@ -262,7 +262,7 @@ const ofAccess = [
     access,
   ),
   ...mutantsOf(
-    'packages/coordination/src/state/reserved-names.ts',
+    'packages/coordination/src/state/entries/reserved-names.ts',
     [
       [
         'P14 a prefix in the map of schedules needs the right to one schedule only',

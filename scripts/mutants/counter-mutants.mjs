@@ -7,26 +7,26 @@ const ranges = ['coordination', 'map-ranges'];
 
 const ofCounters = [
   [
-    'packages/coordination/src/state/map-table.ts',
+    'packages/coordination/src/state/table/map-table.ts',
     'P12 an increment makes an expiring key permanent',
     'newTtlMs ?? item?.ttlMs',
     'newTtlMs',
   ],
   [
-    'packages/coordination/src/state/map-table.ts',
+    'packages/coordination/src/state/table/map-table.ts',
     'P12 an increment overwrites a value that is no number',
     'numberOfBytes(item.value)',
     'numberOfBytes(item.value) ?? 0',
   ],
   [
-    'packages/coordination/src/state/counter-bytes.ts',
+    'packages/coordination/src/state/entries/counter-bytes.ts',
     'P16 an increment overflows',
     ' && isCountable(current + by)',
     '',
   ],
   [`${maps}/calls/map-format.ts`, 'P12 an increment ignores the schema', 'this.#schema === undefined && ', ''],
   [
-    `${maps}/calls/increment.ts`,
+    `${maps}/transactions/increment.ts`,
     'P12 concurrent increments overwrite each other',
     '[{ map, key, version: item?.version ?? 0 }]',
     '[]',
@@ -38,19 +38,19 @@ const ofCounters = [
     '',
   ],
   [
-    'packages/coordination/src/state/transaction-queue.ts',
+    'packages/coordination/src/state/table/transaction-queue.ts',
     'P11 a transaction ignores the turns of others',
     'this.#firstOf(key) < Math.min(place, rank)',
     'false',
   ],
   [
-    'packages/coordination/src/state/transaction-queue.ts',
+    'packages/coordination/src/state/table/transaction-queue.ts',
     'P11 a transaction in a loop loses its turn with each commit',
     "wish === 'stay'",
     'false',
   ],
   [
-    'packages/coordination/src/state/transaction-queue.ts',
+    'packages/coordination/src/state/table/transaction-queue.ts',
     'P11 a transaction waits for the turn of a dead process for ever',
     'this.#remove(skip);',
     '',
@@ -65,19 +65,19 @@ const ofCounters = [
 
 const ofRanges = [
   [
-    'packages/coordination/src/state/key-span.ts',
+    'packages/coordination/src/state/entries/key-span.ts',
     'P12 a range repeats the last key of the previous page',
     '{after}\\0',
     '{after}',
   ],
   [
-    'packages/coordination/src/state/map-table.ts',
+    'packages/coordination/src/state/table/map-table.ts',
     'P11 a range deletion removes a key that a later call has set',
     '(upTo === 0 || version <= upTo) && ',
     '',
   ],
   [
-    'packages/coordination/src/state/map-table.ts',
+    'packages/coordination/src/state/table/map-table.ts',
     'H37 a range deletion is hidden from watches',
     'for (const key of keys) this.#change({ map, key });',
     'for (const key of keys) this.#maps.get(map)?.delete(key);',

@@ -12,7 +12,7 @@ const of = (file, tests, changes) =>
   );
 
 export const handlerJobMutants = [
-  ...of('coordination/state/handler-jobs', simulation, [
+  ...of('coordination/state/combined/handler-jobs', simulation, [
     ['a later entry repeats the jobs of a handler', '= [[], []]', '= [[], this.#operations]'],
     ['a handler loses its job', 'changeJobs(this.#operations,', 'changeJobs(this.#operations.slice(1),'],
   ]),
@@ -34,7 +34,7 @@ export const handlerJobMutants = [
   ...of('schedules/jobs/job-attempt', simulation, [
     ['a job ends without a successful run', "if (end.outcome === 'succeeded')", "if (end.outcome !== 'interrupted')"],
   ]),
-  ...of('coordination/state/handler-jobs', handlers, [
+  ...of('coordination/state/combined/handler-jobs', handlers, [
     ['an invalid job stops the members', "'PAXAKOS_INVALID'", "'PAXAKOS_UPGRADE'"],
     ['an invalid job leaves no record', 'this.#operations.push(failedPlan(', 'void (failedPlan('],
     ['a late plan is lost', '      this.#isApplying = false;', ''],
@@ -43,7 +43,7 @@ export const handlerJobMutants = [
     ['an older member lacks a job in silence', 'isRetryable === false', 'isRetryable === true'],
     ['no snapshot follows the first job', 'raisesFormat !== true', 'raisesFormat !== false'],
   ]),
-  ...of('coordination/state/map-table', handlers, [
+  ...of('coordination/state/table/map-table', handlers, [
     ['a job shifts the versions of other keys', '++this.#lastJobVersion', '(++this.#version, ++this.#lastJobVersion)'],
     [
       'one more job in a replay revives finished ones',

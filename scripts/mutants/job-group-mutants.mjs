@@ -23,36 +23,36 @@ export const jobGroupMutants = [
     'Object.assign({}, record,',
   ]),
   ...of(
-    'coordination/state/map-table',
+    'coordination/state/table/map-table',
     log,
     ['the log admits a second run', ' && !runs.hasRunIn(group)', ''],
     ['the log lets an old offer overtake', ' && holds?.admits(key, group)', ''],
     ['an older handler starts a job', 'isGrouped(head) && ', ''],
     ['a hold never ends', 'this.kinds?.holds.follow(key, value);', ''],
   ),
-  ...of('coordination/state/job-groups', log, [
+  ...of('coordination/state/jobs/job-groups', log, [
     'a failure ends the hold',
     ' || fieldsOf(value).holdsGroup === true',
     '',
   ]),
-  ...of('coordination/state/job-kinds', log, [
+  ...of('coordination/state/jobs/job-kinds', log, [
     'a snapshot loses the holds',
     'GroupHolds(frozen?.holds)',
     'GroupHolds()',
   ]),
-  ...of('coordination/state/job-runs', log, [
+  ...of('coordination/state/jobs/job-runs', log, [
     'a dead run hides the living one',
     ' && this.#byGroup.get(run[4]) === run',
     '',
   ]),
-  ...of('coordination/state/map-batch', cluster, [
+  ...of('coordination/state/entries/map-batch', cluster, [
     'a plan passes an older member',
     ' || operations.some(storesGroupedJob)',
     ' || (operations.some(storesGroupedJob) && false)',
     'member of 0.6',
   ]),
   ...of(
-    'coordination/state/handler-jobs',
+    'coordination/state/combined/handler-jobs',
     ['paxakos', 'handler-jobs'],
     [
       'a handler passes an older member in silence',

@@ -60,13 +60,13 @@ export const jobMutants = [
     'clock.now() >= quietUntil',
     'true',
   ]),
-  ...of('coordination/src/state/map-batch', 'job-operations', [
+  ...of('coordination/src/state/entries/map-batch', 'job-operations', [
     'H111 a job is stored beside an older member',
     'map === jobsMap',
     'false',
   ]),
   ...mutantsOf(
-    'packages/coordination/src/state/map-room.ts',
+    'packages/coordination/src/state/table/map-room.ts',
     [
       ['H111 finished dates crowd out schedules', 'hasTtl && map === schedulesMap', 'false'],
       ['H111 a job cannot start in a full room', 'bytes <= runBytesMax', 'false'],
@@ -90,7 +90,7 @@ export const jobMutants = [
     ['schedules', 'campaigns/job-problems'],
   ),
   ...mutantsOf(
-    'packages/coordination/src/state/job-runs.ts',
+    'packages/coordination/src/state/jobs/job-runs.ts',
     [
       ['H121 a moved job runs beside its old run', 'this.tokenOf(key) === undefined && ', ''],
       ['H121 a job runs beside a handler of 0.5', ' && this.#leases.holderOf(jobLockOf(key)) === undefined', ''],
@@ -102,7 +102,7 @@ export const jobMutants = [
     ['coordination', 'job-runs'],
   ),
   ...mutantsOf(
-    'packages/coordination/src/state/map-table.ts',
+    'packages/coordination/src/state/table/map-table.ts',
     [
       [
         'H121 a run begins for another version',
@@ -140,7 +140,7 @@ export const jobMutants = [
     ['paxakos', 'large-maps'],
   ),
   ...mutantsOf(
-    'packages/coordination/src/state/key-page.ts',
+    'packages/coordination/src/state/items/key-page.ts',
     [
       [
         'H102 a page reuses memory that a snapshot has',

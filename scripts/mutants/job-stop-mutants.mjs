@@ -156,7 +156,7 @@ export const jobStopMutants = [
     '',
     'workOverdue',
   ]),
-  ...of('coordination/src/state/map-batch', 'job-pauses', [
+  ...of('coordination/src/state/entries/map-batch', 'job-pauses', [
     'H111 a pause is stored beside a member of 0.6',
     'return kindsVersion;',
     'return kindsVersion - 1;',
@@ -169,10 +169,10 @@ export const jobStopMutants = [
     'rights',
   ]),
   ...inLog(
-    'job-kinds',
+    'jobs/job-kinds',
     ['H121 a run begins during a pause', ' && hasRun(value)', ' && hasRun(value) && false'],
     ['H121 a pause refuses the end of a run', '.run !== undefined', ' !== undefined'],
     ['H121 a snapshot forgets the pauses', '[...this.paused]', '[]'],
   ),
-  ...inLog('map-table', ['H121 a start ignores its further conditions', '[...call.conditions, {', '[{']),
+  ...inLog('table/map-table', ['H121 a start ignores its further conditions', '[...call.conditions, {', '[{']),
 ];

@@ -8,7 +8,7 @@ export const listMutants = [
   // The simulator must find these.
   ...tested(
     undefined,
-    'state/range-condition',
+    'state/table/range-condition',
     [
       'H122 a key that appears in an empty range is a phantom',
       '++found > count || ',
@@ -19,7 +19,7 @@ export const listMutants = [
   ),
   ...tested(
     'map-lists',
-    'state/key-span',
+    'state/entries/key-span',
     ['H122 the last key of a limited range is no part of it', '{last}\\0', '{last}'],
     ['H122 a reversed range ends at the wrong side', 'range.reverse ? { ...span, from: last } : ', ''],
   ),
@@ -38,7 +38,7 @@ export const listMutants = [
     'shown.length === result.items.length',
     'shown.length <= result.items.length',
   ]),
-  ...tested('map-lists', 'state/map-batch', [
+  ...tested('map-lists', 'state/entries/map-batch', [
     'H41 a range is sent although a member is too old',
     ' : call.conditions.some(({ range }) => range)',
     ' : false',
@@ -48,7 +48,7 @@ export const listMutants = [
     '      changes.span = spanOf(range);\n',
     '',
   ]),
-  ...tested('own-limits', 'state/own-limits', [
+  ...tested('own-limits', 'state/table/own-limits', [
     'H122 a map grows beyond its own limit',
     'keys > limits.keysMax',
     'keys > limits.keysMax + 1',

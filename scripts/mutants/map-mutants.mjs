@@ -23,7 +23,7 @@ const ofChanges = [
     ['coordination', 'exactly-once'],
   ),
   ...mutantsOf(
-    `${state}/map-table.ts`,
+    `${state}/table/map-table.ts`,
     [
       [
         'P12 a change takes effect although its condition is not met',
@@ -163,7 +163,7 @@ const ofWatches = [
     watches,
   ),
   ...mutantsOf(
-    `${state}/map-table.ts`,
+    `${state}/table/map-table.ts`,
     [
       [
         'P12 changes to other keys end a watch that was cut off',
@@ -191,7 +191,7 @@ const ofWatches = [
     watches,
   ),
   ...mutantsOf(
-    `${state}/key-selection.ts`,
+    `${state}/entries/key-selection.ts`,
     [
       ['H60 each short watch deletes its key from a large table', '> 2 * index.used', '> index.used'],
       ['H60 the keys of ended watches stay in memory', '> 2 * index.used', '< 0'],
@@ -200,7 +200,7 @@ const ofWatches = [
     ['coordination', 'key-selection'],
   ),
   ...mutantsOf(
-    `${state}/key-selection.ts`,
+    `${state}/entries/key-selection.ts`,
     [
       [
         'H60 a change looks at the watches of all keys',
@@ -211,7 +211,7 @@ const ofWatches = [
     growth,
   ),
   ...mutantsOf(
-    `${state}/map-items.ts`,
+    `${state}/items/map-items.ts`,
     [
       [
         'H60 a new watch reads the whole map',
@@ -250,7 +250,7 @@ const ofExpiry = [
     expiry,
   ),
   ...mutantsOf(
-    `${state}/key-lifetimes.ts`,
+    `${state}/items/key-lifetimes.ts`,
     [
       ['H24 a key gets the time before its change', 'page.setDeadlines(to, ', 'page.setDeadlines(from, '],
       ['H12 two ticks for one period both count', 'from !== this.elapsedMs || ', ''],
@@ -261,7 +261,7 @@ const ofExpiry = [
 
 const ofLargeMaps = [
   ...mutantsOf(
-    `${state}/map-table.ts`,
+    `${state}/table/map-table.ts`,
     [
       ['H89 the pages of format 4 depend on when a member has restored a snapshot', 'items.repack();', 'void items;'],
       ['H89 an entry of format 1 keeps a deadline, unlike on older members', 'isBatch && operation', 'operation'],
@@ -270,12 +270,12 @@ const ofLargeMaps = [
     ['coordination', 'campaigns/map-pages'],
   ),
   ...mutantsOf(
-    `${state}/key-page.ts`,
+    `${state}/items/key-page.ts`,
     [['P12 a tick changes a frozen table', 'if (this.#isShared) this.splice(this.count, 0);', '']],
     ['coordination', 'campaigns/map-pages'],
   ),
   ...mutantsOf(
-    `${state}/map-room.ts`,
+    `${state}/table/map-room.ts`,
     [['P16 the application crowds out schedules', 'if (this.limits === undefined) return', 'if (true) return']],
     ['coordination', 'campaigns/map-pages'],
   ),
@@ -288,7 +288,7 @@ const ofLargeMaps = [
 
 const ofRestores = [
   ...mutantsOf(
-    `${state}/restore-gate.ts`,
+    `${state}/combined/restore-gate.ts`,
     [
       [
         'H26 a lock does not wait for the raise after a restore',
@@ -327,12 +327,12 @@ const ofRestores = [
     ['coordination', 'restore'],
   ),
   ...mutantsOf(
-    `${state}/map-table.ts`,
+    `${state}/table/map-table.ts`,
     [['H9 a watch continues after a version of the lost cluster', 'gap[0] < after && after < gap[1]', 'false']],
     restore,
   ),
   ...mutantsOf(
-    `${state}/combined-state.ts`,
+    `${state}/combined/combined-state.ts`,
     [['H12 each member raises the tokens again', ' || cluster === this.raisedIn', '']],
     table,
   ),

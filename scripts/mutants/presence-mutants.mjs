@@ -32,7 +32,7 @@ export const presenceMutants = [
     ['H85 a watch of presence fails on an older member', 'if (!lacksService(error))', 'if (error)'],
   ]),
   ...mutantsOf(
-    'packages/coordination/src/state/reserved-names.ts',
+    'packages/coordination/src/state/entries/reserved-names.ts',
     [
       [
         'P13 a client blocks a group of presence with a limit',

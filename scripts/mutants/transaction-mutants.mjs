@@ -52,7 +52,7 @@ export const transactionMutants = [
     'return isSteady ? fields : [];',
     'return fields;',
   ]),
-  ...simulated('state/call-chain', [
+  ...simulated('state/table/call-chain', [
     'H110 a follower ignores the conflict of the earlier call',
     "!== 'committed') return false;",
     "!== 'committed') return earlier?.type === 'conflict';",
@@ -63,7 +63,7 @@ export const transactionMutants = [
     '? attempt : undefined',
   ]),
   ...of(
-    'state/call-chain',
+    'state/table/call-chain',
     [
       'H110 a follower commits although the earlier call has not',
       "!== 'committed') return false;",

@@ -49,7 +49,7 @@ export const versionMutants = [
   ...of('coordination/own/versions/newest-reads', versions, [
     ['a read gets the state of a former version', 'fn(newest(state),', 'fn(state ?? newest(state),'],
   ]),
-  ...of('coordination/state/versioned-state', versions, [
+  ...of('coordination/state/combined/versioned-state', versions, [
     ['a handler gets an entry of a former schema', 'if (this.skips(entry))', "if (entry.id === '')"],
     [
       'a switch uses the copy of an earlier state',
@@ -59,15 +59,15 @@ export const versionMutants = [
     ['a later version thaws a state without its previous', 'version === wanted', 'version >= wanted'],
   ]),
   ...of(
-    'coordination/state/versioned-state',
+    'coordination/state/combined/versioned-state',
     ['paxakos', 'faults/edited-migration'],
     [['an edited migrate replays its switch unnoticed', '(this.current)?.result', '(this.current)?.argument']],
   ),
-  ...of('coordination/state/migration', versions, [
+  ...of('coordination/state/combined/migration', versions, [
     ['migrate gets the live state', 'codec.decode(former.slice())', 'state.freeze()'],
     ['a switch loses what thaw ignores', 'if (!isTrial) return next;', 'if (given.length > 0) return next;'],
   ]),
-  ...of('coordination/state/version-marks', versions, [
+  ...of('coordination/state/combined/version-marks', versions, [
     ['a state opens although previous is deleted too early', 'version <= state.inForce', 'version < state.inForce'],
     ['a state is migrated to the version that it has', 'version >= next.version', 'version > next.version'],
   ]),

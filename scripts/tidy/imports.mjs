@@ -101,6 +101,14 @@ const folderOf = (path) => /^([\w-]+)\//.exec(path.slice(coordination.length))?.
 const layers = { state: 0, shared: 1, locks: 2, maps: 2, recipe: 3, own: 3, connect: 5 };
 const layerOf = (folder) => folder && (layers[folder] ?? 4);
 
+/** Within `state` and `maps`, a folder imports only from folders with a lower number. */
+const innerLayers = {
+  state: { entries: 0, items: 1, jobs: 1, table: 2, combined: 3 },
+  maps: { wire: 0, schemas: 0, expiry: 0, calls: 1, transactions: 2, watches: 2, member: 3, remote: 3 },
+};
+const innerFolderOf = (path = '') =>
+  /^packages\/coordination\/src\/(state|maps)\/([\w-]+)\//.exec(path)?.slice(1) ?? [];
+
 export const importRules = [
   coreRule('contracts', {}),
   coreRule('protocol', { types: ['contracts'] }),
@@ -138,6 +146,16 @@ export const importRules = [
       [`${coordination}presence/a.ts`, "import { b } from '../locks/b.ts';"],
     ],
     good: [[`${coordination}presence/a.ts`, "import { b } from '../recipe/index.ts';"]],
+  }),
+  importRule({
+    title: 'within the state and the maps of coordination, no import points upwards',
+    where: (path) => innerFolderOf(path).length > 0,
+    refuses: ({ path, target }) => {
+      const [[part, own], [targetPart, other]] = [innerFolderOf(path), innerFolderOf(target)];
+      return part === targetPart && own !== other && !(innerLayers[part][other] < innerLayers[part][own]);
+    },
+    bad: [[`${coordination}maps/member/a.ts`, "import type { B } from '../remote/b.ts';"]],
+    good: [[`${coordination}maps/member/a.ts`, "import type { B } from '../wire/b.ts';"]],
   }),
   importRule({
     title: 'neither a decoration nor the link imports coordination, or a package that is built on it',

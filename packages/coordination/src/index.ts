@@ -47,9 +47,6 @@ export type {
 } from './locks/locks-api.ts';
 export type { MapLimitCalls, MapLimitsOptions } from './maps/calls/map-limits.ts';
 export type { Omissible } from './maps/calls/omissible.ts';
-export type { OperatedMap, SetTrial, StoredKey } from './maps/calls/operated-map.ts';
-export { deferredMap, operatedMap } from './maps/calls/replicated-map.ts';
-export type { InputOf, InputSchema, SchemaResult, ValueSchema } from './maps/calls/value-schema.ts';
 export type {
   ClusterMap,
   DefaultLimits,
@@ -80,7 +77,10 @@ export {
   maps,
 } from './maps/maps.ts';
 export { type MapOutline, mapNamesIn, mapOutlineIn } from './maps/member/map-listing.ts';
+export type { OperatedMap, SetTrial, StoredKey } from './maps/operated-map.ts';
 export { coordinationRefusal, type PluginMap, pluginMap } from './maps/plugin-map.ts';
+export { deferredMap, operatedMap } from './maps/replicated-map.ts';
+export type { InputOf, InputSchema, SchemaResult, ValueSchema } from './maps/schemas/value-schema.ts';
 export type { TransactionLists, TransactionMap } from './maps/transactions/map-transaction.ts';
 export type {
   PlanningFunction,
@@ -94,9 +94,8 @@ export { type PresenceNeeds, presence } from './presence/presence.ts';
 export type { OwnPresence, Presence, PresenceEntry } from './presence/presence-api.ts';
 export * from './recipe/index.ts';
 export { warnOfAppends } from './shared/running-transaction.ts';
-export type { OwnState } from './state/combined-state.ts';
-export { type CoordinatedState, coordinated } from './state/coordinated.ts';
-export type { JobPlanner, PlanOptions } from './state/job-plans.ts';
+export type { OwnState } from './state/combined/combined-state.ts';
+export { type CoordinatedState, coordinated } from './state/combined/coordinated.ts';
 export type {
   ExpireEntry,
   MapCondition,
@@ -104,5 +103,6 @@ export type {
   MapOperation,
   MapOutcome,
   TransactEntry,
-} from './state/map-entry.ts';
-export type { MapLimits, MapUsage, RoomUsage } from './state/map-room.ts';
+} from './state/entries/map-entry.ts';
+export type { JobPlanner, PlanOptions } from './state/jobs/job-plans.ts';
+export type { MapLimits, MapUsage, RoomUsage } from './state/table/map-room.ts';

@@ -2,7 +2,7 @@
 import { ForbiddenError } from '@paxakos/errors';
 import type { ClientRequest } from '@paxakos/link';
 import test from 'ava';
-import { meaningsOf, reservedNames } from '../src/state/reserved-names.ts';
+import { meaningsOf, reservedNames } from '../src/state/entries/reserved-names.ts';
 import { add, ClientCluster, collect, startedCluster, type TestClient } from './client-cluster.ts';
 
 interface Claim {

@@ -13,7 +13,7 @@ import { type LeaseEntry, LeaseTable } from '@paxakos/leaser';
 import { TestClock } from '@paxakos/testing';
 import test from 'ava';
 import { coordinated, maps, type TransactEntry } from '../src/index.ts';
-import { combinedState } from '../src/state/coordinated.ts';
+import { combinedState } from '../src/state/combined/coordinated.ts';
 
 type Put = LogEntry<'put', { name: string; count: number }, number>;
 

@@ -1,6 +1,6 @@
 // Goal: a refused date says what is wrong with it. Method: plans with the usual slips.
 import test from 'ava';
-import { jobPlanner } from '../src/state/job-plans.ts';
+import { jobPlanner } from '../src/state/jobs/job-plans.ts';
 
 test('plan names a date that is invalid, out of range, or in the place of the options', (t) => {
   const { plan } = jobPlanner(() => t.fail());

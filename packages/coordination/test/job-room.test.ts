@@ -1,8 +1,8 @@
 // Goal: jobs have room of their own, and accepted work can end when it is full. Method: a table whose count is raised by hand.
 import test from 'ava';
-import { decodeOutcomes, encodeBatch } from '../src/state/map-batch.ts';
-import { jobsMap, type MapOperation, schedulesMap } from '../src/state/map-entry.ts';
-import { MapTable } from '../src/state/map-table.ts';
+import { decodeOutcomes, encodeBatch } from '../src/state/entries/map-batch.ts';
+import { jobsMap, type MapOperation, schedulesMap } from '../src/state/entries/map-entry.ts';
+import { MapTable } from '../src/state/table/map-table.ts';
 
 function change(table: MapTable, ...operations: MapOperation[]): string | undefined {
   const entry = { id: 'x', type: 'map/batch', bytes: encodeBatch([{ conditions: [], operations }]) } as const;

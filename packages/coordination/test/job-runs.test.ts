@@ -2,10 +2,10 @@
 // frozen and thawed before each of them.
 import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
-import { combinedState, coordinated } from '../src/state/coordinated.ts';
-import { decodeOutcomes, encodeBatch } from '../src/state/map-batch.ts';
-import { jobsMap, type MapCall } from '../src/state/map-entry.ts';
-import { jobLockOf } from '../src/state/reserved-names.ts';
+import { combinedState, coordinated } from '../src/state/combined/coordinated.ts';
+import { decodeOutcomes, encodeBatch } from '../src/state/entries/map-batch.ts';
+import { jobsMap, type MapCall } from '../src/state/entries/map-entry.ts';
+import { jobLockOf } from '../src/state/entries/reserved-names.ts';
 
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
 const key = 'mail\na';

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { isSelected, type KeySelection, SelectionIndex } from '../src/state/key-selection.ts';
+import { isSelected, type KeySelection, SelectionIndex } from '../src/state/entries/key-selection.ts';
 
 const keys = ['', 'a', 'ab', 'abc', 'b', 'ba', 'c'];
 

@@ -1,7 +1,7 @@
 // Goal: a time to live counts only the time with a majority, survives restarts, and never ends early.
 import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
-import type { FrozenMaps } from '../src/state/map-table.ts';
+import type { FrozenMaps } from '../src/state/table/map-table.ts';
 import { ClientCluster, collect, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
 
 for (const [user, mapsOf] of Object.entries(mapUsers))

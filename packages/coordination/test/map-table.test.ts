@@ -3,9 +3,9 @@
 import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
 import fc from 'fast-check';
-import { decodeOutcomes, encodeBatch } from '../src/state/map-batch.ts';
-import type { MapChange, MapEntry, MapOutcome } from '../src/state/map-entry.ts';
-import { type FrozenMaps, MapTable } from '../src/state/map-table.ts';
+import { decodeOutcomes, encodeBatch } from '../src/state/entries/map-batch.ts';
+import type { MapChange, MapEntry, MapOutcome } from '../src/state/entries/map-entry.ts';
+import { type FrozenMaps, MapTable } from '../src/state/table/map-table.ts';
 
 const maps = ['m', 'n'];
 const keys = ['k', 'l', 'o'];

@@ -2,8 +2,8 @@
 import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
 import { furtherMap } from '../src/maps/maps.ts';
-import { combinedState } from '../src/state/coordinated.ts';
-import { MapTable } from '../src/state/map-table.ts';
+import { combinedState } from '../src/state/combined/coordinated.ts';
+import { MapTable } from '../src/state/table/map-table.ts';
 import { mapUsers, startedCluster } from './client-cluster.ts';
 
 const full = { code: 'PAXAKOS_MAP_FULL', map: 'stock' };

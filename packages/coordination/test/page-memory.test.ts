@@ -1,8 +1,8 @@
 // Goal: the pages of a map reuse their memory, keep no more of a snapshot than they need, and never change a value that was given out.
 import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
-import { KeyLifetimes } from '../src/state/key-lifetimes.ts';
-import { MapItems } from '../src/state/map-items.ts';
+import { KeyLifetimes } from '../src/state/items/key-lifetimes.ts';
+import { MapItems } from '../src/state/items/map-items.ts';
 
 const keyOf = (at: number): string => (Math.imul(at, 2_654_435_761) >>> 0).toString(36);
 

@@ -1,7 +1,7 @@
 // Goal: a call that waits for a restored cluster survives a block of the event loop. Method: a gate on a stub host and a virtual clock.
 import { TestClock } from '@paxakos/testing';
 import test from 'ava';
-import { RestoreGate } from '../src/state/restore-gate.ts';
+import { RestoreGate } from '../src/state/combined/restore-gate.ts';
 
 test('RestoreGate: a block of 31 s fails no waiting call', async (t) => {
   const clock = new TestClock();

@@ -3,9 +3,9 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { ClientRequest } from '@paxakos/link';
 import test from 'ava';
 import { coordinated, type TransactionMap } from '../src/index.ts';
-import { decodeOutcomes, encodeBatch } from '../src/state/map-batch.ts';
-import type { MapCall } from '../src/state/map-entry.ts';
-import { MapTable } from '../src/state/map-table.ts';
+import { decodeOutcomes, encodeBatch } from '../src/state/entries/map-batch.ts';
+import type { MapCall } from '../src/state/entries/map-entry.ts';
+import { MapTable } from '../src/state/table/map-table.ts';
 import { add, ClientCluster, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
 import { ChangeReader } from './coordination-cluster.ts';
 

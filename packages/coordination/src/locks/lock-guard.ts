@@ -12,8 +12,8 @@ import {
 } from '@paxakos/leaser';
 import { type ClientCaller, type ClientsNeeds, checkRequest } from '@paxakos/link';
 import { guardEntries, ofFirstVersion, onlyMembers, tooNew } from '../shared/guard-entries.ts';
-import { combinedState, currentState } from '../state/coordinated.ts';
-import { blocksGroup, groupOf } from '../state/reserved-names.ts';
+import { combinedState, currentState } from '../state/combined/coordinated.ts';
+import { blocksGroup, groupOf } from '../state/entries/reserved-names.ts';
 
 type Host = DecorationHost<AnyLogEntry, ClientsNeeds>;
 

@@ -1,8 +1,8 @@
 import type { Clock } from '@paxakos/core/contracts';
 import type { LeaseTable } from '@paxakos/leaser';
-import { combinedState } from '../state/coordinated.ts';
-import { groupOf, reservedNames } from '../state/reserved-names.ts';
-import { SortedKeys } from '../state/sorted-keys.ts';
+import { combinedState } from '../state/combined/coordinated.ts';
+import { groupOf, reservedNames } from '../state/entries/reserved-names.ts';
+import { SortedKeys } from '../state/items/sorted-keys.ts';
 import { lockStatus } from './lock-status.ts';
 import type { LockStatus } from './locks-api.ts';
 

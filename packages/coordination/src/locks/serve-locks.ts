@@ -4,7 +4,7 @@ import { type ClientService, type ClientServices, checkRequest, type MemberLink,
 import { type LockPage, lockPage, type PageRequest } from '../locks/lock-page.ts';
 import { lockStatus, statusMark } from '../locks/lock-status.ts';
 import type { LockStatus } from '../locks/locks-api.ts';
-import { combinedState } from '../state/coordinated.ts';
+import { combinedState } from '../state/combined/coordinated.ts';
 
 /** Asks for the holders of a lock. With `seen`, the answer waits until the first holder has a different token, and lists only that holder. */
 export interface HoldersRequest {

@@ -1,8 +1,8 @@
 import type { MapLimitCalls } from './calls/map-limits.ts';
 import type { Omissible } from './calls/omissible.ts';
-import type { InputOf } from './calls/value-schema.ts';
 import type { ClusterMap, DeleteOptions } from './calls/versioned-map.ts';
 import type { MapTransactions } from './maps.ts';
+import type { InputOf } from './schemas/value-schema.ts';
 
 /** A `ClusterMap`, in whose place a fake may have a mere `VersionedMap`. */
 export interface FakeableMap<Value = unknown, Input = Value>

@@ -12,16 +12,14 @@ import { type ClientServices, type ClientsNeeds, Probe } from '@paxakos/link';
 import { disabledCall, disabledWatch } from '../shared/disabled-watch.ts';
 import { warnInTransaction } from '../shared/running-transaction.ts';
 import { warnOnce } from '../shared/warn-once.ts';
-import { type CoordinatedState, combinedState, currentState } from '../state/coordinated.ts';
-import { jobsMap, type MapEntry } from '../state/map-entry.ts';
-import { isLibraryMap } from '../state/map-room.ts';
+import { type CoordinatedState, combinedState, currentState } from '../state/combined/coordinated.ts';
+import { jobsMap, type MapEntry } from '../state/entries/map-entry.ts';
+import { isLibraryMap } from '../state/table/map-room.ts';
 import { ChangeWriter } from './calls/change-writer.ts';
 import { MapFormat } from './calls/map-format.ts';
 import { limitCalls, type MapLimitCalls } from './calls/map-limits.ts';
 import type { Omissible } from './calls/omissible.ts';
-import { ReplicatedMap } from './calls/replicated-map.ts';
 import { RunCalls } from './calls/run-calls.ts';
-import type { InputOf, InputSchema, ValueSchema } from './calls/value-schema.ts';
 import type { ClusterMap, VersionedMap } from './calls/versioned-map.ts';
 import type { MapStore } from './map-store.ts';
 import { LibraryWriter } from './member/library-writer.ts';
@@ -29,6 +27,8 @@ import { LocalMapStore } from './member/local-map-store.ts';
 import { guardMaps } from './member/map-guard.ts';
 import { watchRoom } from './member/room-watch.ts';
 import { serveMaps } from './member/serve-maps.ts';
+import { ReplicatedMap } from './replicated-map.ts';
+import type { InputOf, InputSchema, ValueSchema } from './schemas/value-schema.ts';
 import {
   type PlanningFunction,
   type TransactionFunction,

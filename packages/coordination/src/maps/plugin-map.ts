@@ -1,7 +1,7 @@
 import { type DecorationHost, InvalidError, type UpgradeError } from '@paxakos/core/contracts';
-import { currentState } from '../state/coordinated.ts';
-import { jobsMap } from '../state/map-entry.ts';
-import { recipeCodec } from '../state/recipe-codec.ts';
+import { currentState } from '../state/combined/coordinated.ts';
+import { jobsMap } from '../state/entries/map-entry.ts';
+import { recipeCodec } from '../state/entries/recipe-codec.ts';
 import type { RunCalls } from './calls/run-calls.ts';
 import type { ClusterMap, VersionedMap } from './calls/versioned-map.ts';
 import { type ClusterMaps, openerOf } from './maps.ts';

@@ -12,8 +12,8 @@ import {
 import { isInLine, KeptPlace, unlessAborted } from '@paxakos/core/plugin-kit';
 import type { EntryDescription } from '@paxakos/link';
 import { andThen, inOrder } from '../shared/in-order.ts';
-import { CombinedState } from '../state/combined-state.ts';
-import { isSkipped, versionKey } from '../state/versioned-state.ts';
+import { CombinedState } from '../state/combined/combined-state.ts';
+import { isSkipped, versionKey } from '../state/combined/versioned-state.ts';
 import { droppedBy, droppedFields, tooNewFor } from './fields/dropped-fields.ts';
 import { PeerFields } from './fields/peer-fields.ts';
 import type { MemberVersion } from './member-version.ts';

@@ -1,9 +1,9 @@
 // No gate can hold the job of a handler back, because nobody knows of it before its entry has committed. So the member acts afterwards.
 import type { DecorationHost, DecorationProblem } from '@paxakos/core/contracts';
 import { warnOnce } from '../shared/warn-once.ts';
-import { currentState } from '../state/coordinated.ts';
-import { type HandlerJobs, invalidKind } from '../state/handler-jobs.ts';
-import { jobsVersion } from '../state/map-entry.ts';
+import { currentState } from '../state/combined/coordinated.ts';
+import { type HandlerJobs, invalidKind } from '../state/combined/handler-jobs.ts';
+import { jobsVersion } from '../state/entries/map-entry.ts';
 
 /** Keeps older releases from replaying an entry without its jobs, and reports the jobs of handlers that cannot run (H112). */
 export function watchHandlerJobs(host: DecorationHost, hasSchedules: boolean): void {

@@ -1,8 +1,8 @@
 // The parts of a member definition: queries on the application's own state, and the gate for its new types of entries.
 
-export type { HandlerContext } from '../state/handler-jobs.ts';
-export type { StateVersion } from '../state/migration.ts';
-export { versionedFactory } from '../state/versioned-state.ts';
+export type { HandlerContext } from '../state/combined/handler-jobs.ts';
+export type { StateVersion } from '../state/combined/migration.ts';
+export { versionedFactory } from '../state/combined/versioned-state.ts';
 export { describedAppends } from './fields/described-appends.ts';
 export type { EntryCheck, MemberVersion } from './member-version.ts';
 export type { QueryCalls, QueryFunctions, RunQueryOptions, UnknownQueries, WatchQueryOptions } from './query-api.ts';

@@ -1,6 +1,6 @@
 import type { AnyLogEntry, DecorationHost } from '@paxakos/core/contracts';
-import type { StateVersion } from '../state/migration.ts';
-import { type VersionedState, versionedIn } from '../state/versioned-state.ts';
+import type { StateVersion } from '../state/combined/migration.ts';
+import { type VersionedState, versionedIn } from '../state/combined/versioned-state.ts';
 import type { QueryFunctions } from './query-api.ts';
 
 /** Returns an entry as its schema makes it, or throws an `InvalidError`. */

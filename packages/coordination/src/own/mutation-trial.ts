@@ -1,7 +1,7 @@
 import type { Clock, Codec, StateFactory } from '@paxakos/core/contracts';
 import { isSmallValue, isThenable, syncResult } from '@paxakos/core/plugin-kit';
-import type { OwnState } from '../state/combined-state.ts';
-import { isSameBytes } from '../state/same-bytes.ts';
+import type { OwnState } from '../state/combined/combined-state.ts';
+import { isSameBytes } from '../state/combined/same-bytes.ts';
 
 /** The bytes of states or results that the trials of one query may copy: at once, and then in each millisecond. Other calls run without a trial. */
 const budgetBytesMax = 1024 * 1024;

@@ -1,8 +1,8 @@
 import type { Codec } from '@paxakos/core/contracts';
 import { encodeWithin } from '@paxakos/core/plugin-kit';
 import type { QueryFailure } from '@paxakos/errors';
-import type { OwnState } from '../state/combined-state.ts';
-import { isSameBytes } from '../state/same-bytes.ts';
+import type { OwnState } from '../state/combined/combined-state.ts';
+import { isSameBytes } from '../state/combined/same-bytes.ts';
 import type { MutationTrial } from './mutation-trial.ts';
 import { type QueryAnswer, resultBytesMax } from './query-messages.ts';
 

@@ -5,7 +5,7 @@ import type { ClusterLink } from '@paxakos/link';
 import { lacksService } from '@paxakos/link';
 import { endOfCall } from '../shared/end-of-call.ts';
 import { followRemote } from '../shared/follow-remote.ts';
-import { digestOf } from '../state/bytes-digest.ts';
+import { digestOf } from '../state/combined/bytes-digest.ts';
 import { QueryFetcher } from './batches/query-fetcher.ts';
 import type { QueryCalls, RunQueryOptions, WatchQueryOptions } from './query-api.ts';
 import {

@@ -8,8 +8,8 @@ import {
 } from '@paxakos/core/contracts';
 import { type ClientService, type ClientServices, type ClientsNeeds, checkRequest, MemberLink } from '@paxakos/link';
 import { disabledWatch } from '../shared/disabled-watch.ts';
-import { CombinedState, type OwnState } from '../state/combined-state.ts';
-import { versionedIn } from '../state/versioned-state.ts';
+import { CombinedState, type OwnState } from '../state/combined/combined-state.ts';
+import { versionedIn } from '../state/combined/versioned-state.ts';
 import { batchService } from './batches/batch-messages.ts';
 import { batchesOf, type QuerySteps } from './batches/serve-batches.ts';
 import type { MemberVersion } from './member-version.ts';

@@ -14,7 +14,7 @@ import {
 import { afterThaw, isAppendError } from '@paxakos/core/plugin-kit';
 import { coordinationRefusal, pluginMap } from '../maps/plugin-map.ts';
 import { inOrder } from '../shared/in-order.ts';
-import { CombinedState } from '../state/combined-state.ts';
+import { CombinedState } from '../state/combined/combined-state.ts';
 import { type HandledTypes, PeerTypes } from './peer-types.ts';
 import { usedTypesIn, usedTypesMap } from './used-by.ts';
 

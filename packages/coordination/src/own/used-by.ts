@@ -1,6 +1,6 @@
 import { mapOutlineIn } from '../maps/member/map-listing.ts';
-import { CombinedState, coordinationVersion } from '../state/combined-state.ts';
-import { VersionedState } from '../state/versioned-state.ts';
+import { CombinedState, coordinationVersion } from '../state/combined/combined-state.ts';
+import { VersionedState } from '../state/combined/versioned-state.ts';
 
 /** This map has a key for each type that the log may contain. It is an ordinary map, so every release reads it, and snapshots keep it. */
 export const usedTypesMap = 'paxakos/entry-types';

@@ -1,7 +1,7 @@
 import type { DecorationHost, DecorationProblem, DueTimer, RoundNum } from '@paxakos/core/contracts';
 import type { QueryWait } from '@paxakos/link';
-import { digestOf } from '../state/bytes-digest.ts';
-import { CombinedState } from '../state/combined-state.ts';
+import { digestOf } from '../state/combined/bytes-digest.ts';
+import { CombinedState } from '../state/combined/combined-state.ts';
 import type { QueryAnswer } from './query-messages.ts';
 import { WorkTimes } from './work-times.ts';
 

@@ -1,7 +1,7 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import type { InstalledRecipe, RecipeMetric } from '@paxakos/link';
-import { isReserved, type RecipeNames, reservedNames } from '../state/reserved-names.ts';
+import { isReserved, type RecipeNames, reservedNames } from '../state/entries/reserved-names.ts';
 import type { RecipeDefinition } from './recipe.ts';
 
 const fields = ['name', 'stability', 'inert', 'locks', 'map', 'verbs', 'create', 'services', 'metrics', 'list'];

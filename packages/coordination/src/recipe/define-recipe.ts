@@ -10,7 +10,7 @@ import { type InstalledRecipe, MemberLink } from '@paxakos/link';
 import type { ManagedLocks } from '../locks/locks-api.ts';
 import { serveLockReads } from '../locks/serve-locks.ts';
 import { pluginMap } from '../maps/plugin-map.ts';
-import { meaningsOf, type RecipeLocks, type RecipeMapName } from '../state/reserved-names.ts';
+import { meaningsOf, type RecipeLocks, type RecipeMapName } from '../state/entries/reserved-names.ts';
 import { checkBeside } from './check-definition.ts';
 import { askClusterTime, serveClusterTime } from './cluster-time.ts';
 import { memberClocksOf } from './member-clocks.ts';

@@ -17,14 +17,14 @@ export { isEnclosed, runJobOf } from '../shared/enclosing-locks.ts';
 export { endOfCall } from '../shared/end-of-call.ts';
 export { followRemote } from '../shared/follow-remote.ts';
 export { warnInTransaction } from '../shared/running-transaction.ts';
-export { leasesIn } from '../state/coordinated.ts';
+export { leasesIn } from '../state/combined/coordinated.ts';
 export {
   groupOf,
   type RecipeLocks,
   type RecipeMapName,
   type RecipeNames,
   reservedNames,
-} from '../state/reserved-names.ts';
+} from '../state/entries/reserved-names.ts';
 export { defineRecipe, recipesOf } from './define-recipe.ts';
 export { type ClusterTime, type MemberClocks, memberClocksOf } from './member-clocks.ts';
 export type * from './recipe.ts';

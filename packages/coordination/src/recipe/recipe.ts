@@ -21,7 +21,7 @@ import type {
 import type { SignalOptions } from '../locks/lock-options.ts';
 import type { Locks, ManagedLocks } from '../locks/locks-api.ts';
 import type { RecipeData } from '../maps/plugin-map.ts';
-import type { RecipeLocks, RecipeMapName, RecipeNames } from '../state/reserved-names.ts';
+import type { RecipeLocks, RecipeMapName, RecipeNames } from '../state/entries/reserved-names.ts';
 /** What a recipe gets on a member and on a client. */
 export interface RecipeContext {
   readonly id: NodeId;

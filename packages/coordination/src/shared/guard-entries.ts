@@ -1,9 +1,9 @@
 import { type AnyLogEntry, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
 import { ForbiddenError } from '@paxakos/errors';
 import type { ClientCaller, ClientsNeeds } from '@paxakos/link';
-import { CombinedState } from '../state/combined-state.ts';
-import { jobNames, meaningsOf, reservedNames } from '../state/reserved-names.ts';
-import { restoreGateOf } from '../state/restore-gate.ts';
+import { CombinedState } from '../state/combined/combined-state.ts';
+import { restoreGateOf } from '../state/combined/restore-gate.ts';
+import { jobNames, meaningsOf, reservedNames } from '../state/entries/reserved-names.ts';
 /** Passes those entries of clients to `check` that the coordinated state applies and `isOwn` selects. `finish` returns the entry for the log. */
 export function guardEntries(
   host: DecorationHost<AnyLogEntry, ClientsNeeds>,

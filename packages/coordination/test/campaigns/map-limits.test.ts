@@ -3,7 +3,7 @@
 import { isPaxakosError, type NodeOptions } from '@paxakos/core';
 import test from 'ava';
 import { coordinated, pluginMap } from '../../src/index.ts';
-import { encodeBatch } from '../../src/state/map-batch.ts';
+import { encodeBatch } from '../../src/state/entries/map-batch.ts';
 import { ClientCluster, mapUsers, startedCluster } from '../client-cluster.ts';
 
 /** Starts a cluster whose maps `visitors` and `few` have this many keys together. */

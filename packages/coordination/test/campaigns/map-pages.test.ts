@@ -4,9 +4,9 @@ import { jsonCodec } from '@paxakos/core';
 import { seeded } from '@paxakos/testing';
 import test from 'ava';
 import { VersionTimes } from '../../src/maps/expiry/version-times.ts';
-import { decodeOutcomes, encodeBatch } from '../../src/state/map-batch.ts';
-import type { CallOperation, MapCall } from '../../src/state/map-entry.ts';
-import { type FrozenMaps, MapTable } from '../../src/state/map-table.ts';
+import { decodeOutcomes, encodeBatch } from '../../src/state/entries/map-batch.ts';
+import type { CallOperation, MapCall } from '../../src/state/entries/map-entry.ts';
+import { type FrozenMaps, MapTable } from '../../src/state/table/map-table.ts';
 
 const none = { conditions: [], operations: [] };
 const value = Uint8Array.of(49);

@@ -5,9 +5,9 @@ import { Readable } from 'node:stream';
 import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
 import { coordinated, type MapOperation } from '../../src/index.ts';
-import { encodeKeys, encodeResults } from '../../src/maps/remote/key-query.ts';
-import { jobPlanner } from '../../src/state/job-plans.ts';
-import { encodeBatch } from '../../src/state/map-batch.ts';
+import { encodeKeys, encodeResults } from '../../src/maps/wire/key-query.ts';
+import { encodeBatch } from '../../src/state/entries/map-batch.ts';
+import { jobPlanner } from '../../src/state/jobs/job-plans.ts';
 
 const goldenOf = (version: number): unknown => JSON.parse(readFileSync(`test/golden/version-${version}.json`, 'utf8'));
 const hex = (bytes: unknown): string => Buffer.from(bytes as Uint8Array).toString('hex');

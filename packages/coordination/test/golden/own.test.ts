@@ -13,7 +13,7 @@ import {
 } from '../../src/own/batches/batch-messages.ts';
 import { decodeTypesMessage, encodeTypesMessage, type TypesMessage } from '../../src/own/peer-types.ts';
 import { type QueryAnswer, type QueryMessage, queryService } from '../../src/own/query-messages.ts';
-import { digestOf } from '../../src/state/bytes-digest.ts';
+import { digestOf } from '../../src/state/combined/bytes-digest.ts';
 
 const text = (value: QueryMessage | QueryAnswer): string => new TextDecoder().decode(jsonCodec.encode(value));
 const value = Uint8Array.of(49, 50);

@@ -1,4 +1,4 @@
-import type { CallCondition, CallOperation, MapCall } from '../../state/map-entry.ts';
+import type { CallCondition, CallOperation, MapCall } from '../../state/entries/map-entry.ts';
 
 /** The condition of a call that has read the change of an earlier call, which had not committed yet. */
 export interface PendingCondition extends CallCondition {

@@ -1,8 +1,8 @@
 import { AppendError, InvalidError, isPaxakosError, NoQuorumError } from '@paxakos/core/contracts';
 import { QueueClock, realTime, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import { requestFor, SharedCall } from '../../shared/shared-call.ts';
-import { bytesOf, entryChangesMax, excessOf } from '../../state/change-history.ts';
-import { changesOf, decodeOutcomes, encodeBatch, versionOf } from '../../state/map-batch.ts';
+import { bytesOf, entryChangesMax, excessOf } from '../../state/entries/change-history.ts';
+import { changesOf, decodeOutcomes, encodeBatch, versionOf } from '../../state/entries/map-batch.ts';
 import {
   batchVersion,
   type CallOutcome,
@@ -10,7 +10,7 @@ import {
   limitsVersion,
   type MapCall,
   stepVersion,
-} from '../../state/map-entry.ts';
+} from '../../state/entries/map-entry.ts';
 import type { ChangeContent, MapStore } from '../map-store.ts';
 import { isFollower, linked } from './call-links.ts';
 import { errorOf, excessiveChanges, tooNew } from './outcome-errors.ts';

@@ -1,14 +1,14 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
-import { entryChangesMax } from '../../state/change-history.ts';
-import type { KeyAddress } from '../../state/key-selection.ts';
-import { commitStep, type MapParts } from '../map-parts.ts';
+import { entryChangesMax } from '../../state/entries/change-history.ts';
+import type { KeyAddress } from '../../state/entries/key-selection.ts';
+import { type CallParts, commitStep } from './call-parts.ts';
 
 /** The pause between entries, in milliseconds. It lets watches read the changes before the history overflows. */
 const pauseMs = 20;
 
 /** Deletes the keys that begin with `key`, with one entry for each 1,024 of them. Resolves to their number. */
 export async function deletePrefix(
-  parts: MapParts,
+  parts: CallParts,
   { map, key }: KeyAddress,
   signal: AbortSignal | undefined,
 ): Promise<number> {

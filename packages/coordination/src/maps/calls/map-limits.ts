@@ -2,10 +2,10 @@ import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts'
 import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
 import { warnInTransaction } from '../../shared/running-transaction.ts';
 import { checkedSignal } from '../../shared/shared-call.ts';
-import type { KeyAddress } from '../../state/key-selection.ts';
-import { defaultLimits, isLibraryMap, type MapLimits, type MapUsage } from '../../state/map-room.ts';
-import { isNote, noteOf, unlimited } from '../../state/own-limits.ts';
-import type { MapParts } from '../map-parts.ts';
+import type { KeyAddress } from '../../state/entries/key-selection.ts';
+import { defaultLimits, isLibraryMap, type MapLimits, type MapUsage } from '../../state/table/map-room.ts';
+import { isNote, noteOf, unlimited } from '../../state/table/own-limits.ts';
+import type { CallParts } from './call-parts.ts';
 import type { DefaultLimits } from './versioned-map.ts';
 
 /** The options of `getLimits` and `setLimits`. */
@@ -56,7 +56,7 @@ function signalOf(call: string, options: MapLimitsOptions): AbortSignal | undefi
 }
 
 /** With `names`, which are the maps of this process, a limit of an unknown map gets a warning. */
-export function limitCalls(parts: MapParts, names?: readonly string[]): MapLimitCalls {
+export function limitCalls(parts: CallParts, names?: readonly string[]): MapLimitCalls {
   const { store } = parts;
   return {
     getLimits: async (options = {}) => withoutNotes(await store.usage(signalOf('getLimits', options))),
@@ -81,7 +81,7 @@ export function limitCalls(parts: MapParts, names?: readonly string[]): MapLimit
 
 /** Carries out `setDefaultLimits` of a map. */
 export async function setDefaultLimits(
-  parts: MapParts,
+  parts: CallParts,
   map: string,
   given: DefaultLimits,
   options: MapLimitsOptions = {},
@@ -99,14 +99,14 @@ export async function setDefaultLimits(
   ]);
 }
 
-const commit = ({ writer }: MapParts, change: Change, signal: AbortSignal | undefined): Promise<unknown> =>
+const commit = ({ writer }: CallParts, change: Change, signal: AbortSignal | undefined): Promise<unknown> =>
   writer.commit({ conditions: [], operations: [], step: { kind: 'limits', ...change } }, signal);
 
 const lacksPlace = (error: unknown): boolean =>
   isPaxakosError(error, 'PAXAKOS_INVALID') && error.option === 'setLimits.map';
 
 /** If no further map can have limits, a note gives up its place. */
-async function commitLimits(parts: MapParts, change: Change, signal: AbortSignal | undefined): Promise<unknown> {
+async function commitLimits(parts: CallParts, change: Change, signal: AbortSignal | undefined): Promise<unknown> {
   for (;;) {
     try {
       return await commit(parts, change, signal);
@@ -119,7 +119,7 @@ async function commitLimits(parts: MapParts, change: Change, signal: AbortSignal
 }
 
 /** A note for which the state has no place is left out. */
-async function setNote(parts: MapParts, note: string, isSet: boolean, signal: AbortSignal | undefined): Promise<void> {
+async function setNote(parts: CallParts, note: string, isSet: boolean, signal: AbortSignal | undefined): Promise<void> {
   await commit(parts, { map: note, keysMax: isSet ? 1 : unlimited, bytesMax: unlimited }, signal).catch(
     (error: unknown) => {
       if (!lacksPlace(error)) throw error;
@@ -133,7 +133,7 @@ function withoutNotes({ maps = {}, ...usage }: MapUsage): MapUsage {
 }
 
 /** Other processes may have further maps, so a name with keys is no mistake. */
-async function warnIfUnused({ store }: MapParts, map: string, signal: AbortSignal | undefined): Promise<void> {
+async function warnIfUnused({ store }: CallParts, map: string, signal: AbortSignal | undefined): Promise<void> {
   const first = await store
     .range({ map, prefix: '', after: '', limit: 1 }, { consistency: 'linearizable', ...(signal && { signal }) })
     .catch(() => []);

@@ -1,7 +1,7 @@
 import { AppendError, InvalidError } from '@paxakos/core/contracts';
 import { ForbiddenError, MapConflictError, MapFullError } from '@paxakos/errors';
-import type { KeyAddress } from '../../state/key-selection.ts';
-import { type CallOutcome, jobsMap, type MapCall, type MapCondition } from '../../state/map-entry.ts';
+import type { KeyAddress } from '../../state/entries/key-selection.ts';
+import { type CallOutcome, jobsMap, type MapCall, type MapCondition } from '../../state/entries/map-entry.ts';
 
 /** Returns the error of a call that has changed nothing. */
 export function errorOf(call: MapCall, outcome: Exclude<CallOutcome, { type: 'committed' }>): Error {

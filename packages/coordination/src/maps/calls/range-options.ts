@@ -1,8 +1,8 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
-import { keyLengthMax } from '../../state/is-transaction.ts';
-import type { KeyRange } from '../../state/key-selection.ts';
-import { readKeysMax } from '../remote/key-query.ts';
+import { keyLengthMax } from '../../state/entries/is-transaction.ts';
+import type { KeyRange } from '../../state/entries/key-selection.ts';
+import { readKeysMax } from '../wire/key-query.ts';
 import type { MapFormat } from './map-format.ts';
 import type { KeyBounds } from './versioned-map.ts';
 

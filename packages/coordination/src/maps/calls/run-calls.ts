@@ -1,4 +1,4 @@
-import { jobsMap, type RunEnd, type RunStart } from '../../state/map-entry.ts';
+import { jobsMap, type RunEnd, type RunStart } from '../../state/entries/map-entry.ts';
 import type { ChangeWriter } from './change-writer.ts';
 
 /** The change with which a run ends. It takes effect only if the job has `version`. Without a value, it deletes the job. */

@@ -1,9 +1,9 @@
 import { DueQueue } from '@paxakos/core/plugin-kit';
-import type { PageNews } from '../../state/key-lifetimes.ts';
-import type { KeyPage } from '../../state/key-page.ts';
-import type { Lifetime } from '../../state/key-record.ts';
-import type { MapCondition } from '../../state/map-entry.ts';
-import type { MapTable } from '../../state/map-table.ts';
+import type { MapCondition } from '../../state/entries/map-entry.ts';
+import type { PageNews } from '../../state/items/key-lifetimes.ts';
+import type { KeyPage } from '../../state/items/key-page.ts';
+import type { Lifetime } from '../../state/items/key-record.ts';
+import type { MapTable } from '../../state/table/map-table.ts';
 import { VersionTimes } from './version-times.ts';
 
 /** One `take` reads at most this many pages, so that it stays short if many of them turn out to have no expired key. */

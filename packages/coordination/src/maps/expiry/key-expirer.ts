@@ -1,11 +1,11 @@
 import type { AnyLogEntry, DecorationHost } from '@paxakos/core/contracts';
 import { never, randomId } from '@paxakos/core/plugin-kit';
-import { entryChangesMax } from '../../state/change-history.ts';
-import { currentState } from '../../state/coordinated.ts';
-import type { Lifetime } from '../../state/key-record.ts';
-import type { ExpireEntry, TickEntry } from '../../state/map-entry.ts';
-import type { MapTable } from '../../state/map-table.ts';
-import type { RestoreGate } from '../../state/restore-gate.ts';
+import { currentState } from '../../state/combined/coordinated.ts';
+import type { RestoreGate } from '../../state/combined/restore-gate.ts';
+import { entryChangesMax } from '../../state/entries/change-history.ts';
+import type { ExpireEntry, TickEntry } from '../../state/entries/map-entry.ts';
+import type { Lifetime } from '../../state/items/key-record.ts';
+import type { MapTable } from '../../state/table/map-table.ts';
 import { DueKeys } from './due-keys.ts';
 import { MajorityClock } from './majority-clock.ts';
 

@@ -1,4 +1,4 @@
-import { countWhile } from '../../state/count-while.ts';
+import { countWhile } from '../../state/items/count-while.ts';
 
 /** The list is thinned once it has this many notes, and then whenever it has doubled. */
 const countMin = 16_384;

@@ -1,7 +1,7 @@
 import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
 import { readVerdictsMs, type Verdict, verdictsOn } from '../../shared/verdicts.ts';
-import { idOf } from '../../state/key-selection.ts';
-import type { MapCall } from '../../state/map-entry.ts';
+import { idOf } from '../../state/entries/key-selection.ts';
+import type { MapCall } from '../../state/entries/map-entry.ts';
 import { limitsKey } from '../calls/map-limits.ts';
 
 /**

@@ -1,7 +1,7 @@
-import { bytesOf } from '../../state/change-history.ts';
-import type { MapItem } from '../../state/map-entry.ts';
-import type { MapTable } from '../../state/map-table.ts';
-import { type ItemPage, pageBytes, type SelectionRequest } from '../remote/map-pages.ts';
+import { bytesOf } from '../../state/entries/change-history.ts';
+import type { MapItem } from '../../state/entries/map-entry.ts';
+import type { MapTable } from '../../state/table/map-table.ts';
+import { type ItemPage, pageBytes, type SelectionRequest } from '../wire/map-pages.ts';
 
 /** So many items always exceed the size of a page. */
 const pageItemsMax = Math.ceil(pageBytes / bytesOf({ map: '', key: '' }));

@@ -1,7 +1,7 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
-import type { MapCall } from '../../state/map-entry.ts';
+import type { MapCall } from '../../state/entries/map-entry.ts';
+import { commitStep } from '../calls/call-parts.ts';
 import { type CallResult, ChangeWriter } from '../calls/change-writer.ts';
-import { commitStep } from '../map-parts.ts';
 
 /**
  * Appends the changes to a map of the library. These maps have room of their own only from format 4 on, and finished dates leave that room

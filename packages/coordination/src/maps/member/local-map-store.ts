@@ -9,12 +9,12 @@ import {
 import { TicketQueue, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import { untilReady } from '@paxakos/link';
-import { combinedState, currentState } from '../../state/coordinated.ts';
-import type { KeyAddress, KeyRange, KeySelection } from '../../state/key-selection.ts';
-import { batchVersion, type MapItem, mapsVersion } from '../../state/map-entry.ts';
-import type { MapUsage } from '../../state/map-room.ts';
-import type { MapTable } from '../../state/map-table.ts';
-import { type RestoreGate, restoreGateOf } from '../../state/restore-gate.ts';
+import { combinedState, currentState } from '../../state/combined/coordinated.ts';
+import { type RestoreGate, restoreGateOf } from '../../state/combined/restore-gate.ts';
+import type { KeyAddress, KeyRange, KeySelection } from '../../state/entries/key-selection.ts';
+import { batchVersion, type MapItem, mapsVersion } from '../../state/entries/map-entry.ts';
+import type { MapUsage } from '../../state/table/map-room.ts';
+import type { MapTable } from '../../state/table/map-table.ts';
 import { KeyExpirer } from '../expiry/key-expirer.ts';
 import type {
   ChangeContent,

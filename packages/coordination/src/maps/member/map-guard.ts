@@ -1,9 +1,9 @@
 import { type AnyLogEntry, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
 import { type ClientAccess, type ClientCaller, type ClientsNeeds, checkRequest } from '@paxakos/link';
 import { guardEntries, ofFirstVersion, onlyMembers, tooNew } from '../../shared/guard-entries.ts';
-import { isTransaction } from '../../state/is-transaction.ts';
-import { idOf } from '../../state/key-selection.ts';
-import { type BatchCall, batchVersionOf, decodeBatch, encodeBatch } from '../../state/map-batch.ts';
+import { isTransaction } from '../../state/entries/is-transaction.ts';
+import { idOf } from '../../state/entries/key-selection.ts';
+import { type BatchCall, batchVersionOf, decodeBatch, encodeBatch } from '../../state/entries/map-batch.ts';
 import {
   type BatchEntry,
   batchVersion,
@@ -12,7 +12,7 @@ import {
   type MapCall,
   type MapEntry,
   mapsVersion,
-} from '../../state/map-entry.ts';
+} from '../../state/entries/map-entry.ts';
 import { batchBytesMax, rangeKeyBytes } from '../calls/change-writer.ts';
 import { limitsKey } from '../calls/map-limits.ts';
 import { ChangeVerdicts } from './change-verdicts.ts';

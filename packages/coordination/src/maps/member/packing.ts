@@ -1,6 +1,6 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
-import { runsVersion } from '../../state/map-entry.ts';
-import type { MapTable } from '../../state/map-table.ts';
+import { runsVersion } from '../../state/entries/map-entry.ts';
+import type { MapTable } from '../../state/table/map-table.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 
 /** Smaller maps start fast enough in any format, and so keep the way back to an older release open. */

@@ -1,10 +1,10 @@
 import { type DecorationHost, type DecorationProblem, showText } from '@paxakos/core/contracts';
 import type { LimitUse } from '@paxakos/link';
-import { currentState } from '../../state/coordinated.ts';
-import type { MapContent } from '../../state/map-content.ts';
-import { jobsMap } from '../../state/map-entry.ts';
-import { type RoomName, roomOf } from '../../state/map-room.ts';
-import type { MapTable } from '../../state/map-table.ts';
+import { currentState } from '../../state/combined/coordinated.ts';
+import type { MapContent } from '../../state/combined/map-content.ts';
+import { jobsMap } from '../../state/entries/map-entry.ts';
+import { type RoomName, roomOf } from '../../state/table/map-room.ts';
+import type { MapTable } from '../../state/table/map-table.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 import { packingOf } from './packing.ts';
 

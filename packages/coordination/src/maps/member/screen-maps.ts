@@ -2,10 +2,10 @@
 // page would hold it up for ever. The member therefore skips such a page itself.
 import { ForbiddenError } from '@paxakos/errors';
 import type { AnswerScreen, ClientAccess } from '@paxakos/link';
-import type { KeyAddress, KeySelection } from '../../state/key-selection.ts';
-import { beyond, type KeySpan } from '../../state/key-span.ts';
-import type { ItemPage, RangePage, RangeRequest, SelectionRequest } from '../remote/map-pages.ts';
+import type { KeyAddress, KeySelection } from '../../state/entries/key-selection.ts';
+import { beyond, type KeySpan } from '../../state/entries/key-span.ts';
 import type { ChangeBatch } from '../watches/waiting-watches.ts';
+import type { ItemPage, RangePage, RangeRequest, SelectionRequest } from '../wire/map-pages.ts';
 
 /** After a page of denied keys, the member looks at this many keys at least. */
 const skipMin = 256;

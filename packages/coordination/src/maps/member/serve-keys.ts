@@ -7,15 +7,15 @@ import {
   checkRequest,
 } from '@paxakos/link';
 import { readVerdictsMs, verdictsOn } from '../../shared/verdicts.ts';
-import { bytesOf } from '../../state/change-history.ts';
-import { combinedState } from '../../state/coordinated.ts';
-import type { KeyAddress, KeyRange } from '../../state/key-selection.ts';
-import { isInSpan, spanOf } from '../../state/key-span.ts';
-import type { MapItem } from '../../state/map-entry.ts';
-import type { MapTable } from '../../state/map-table.ts';
+import { combinedState } from '../../state/combined/coordinated.ts';
+import { bytesOf } from '../../state/entries/change-history.ts';
+import type { KeyAddress, KeyRange } from '../../state/entries/key-selection.ts';
+import { isInSpan, spanOf } from '../../state/entries/key-span.ts';
+import type { MapItem } from '../../state/entries/map-entry.ts';
+import type { MapTable } from '../../state/table/map-table.ts';
 import type { Read } from '../map-store.ts';
-import { decodeKeys, encodeKeys, encodeResults, type KeyResult, readKeysMax } from '../remote/key-query.ts';
-import { pageBytes } from '../remote/map-pages.ts';
+import { decodeKeys, encodeKeys, encodeResults, type KeyResult, readKeysMax } from '../wire/key-query.ts';
+import { pageBytes } from '../wire/map-pages.ts';
 import {
   aheadBytesOf,
   decodeView,
@@ -27,7 +27,7 @@ import {
   type ViewAnswer,
   type ViewRequest,
   type ViewResult,
-} from '../remote/view-query.ts';
+} from '../wire/view-query.ts';
 import { accessTo, hasHiddenBound, hiddenInRange } from './screen-maps.ts';
 
 /** Takes the place of a key that is not allowed so far. No map has this name. */

@@ -1,11 +1,12 @@
 import { type AnswerScreen, type ClientAccess, type ClientServices, checkRequest, type QueryWait } from '@paxakos/link';
-import { bytesOf } from '../../state/change-history.ts';
-import { combinedState } from '../../state/coordinated.ts';
-import { isAddress } from '../../state/is-transaction.ts';
-import type { KeyAddress } from '../../state/key-selection.ts';
-import { type MapItem, mapsVersion } from '../../state/map-entry.ts';
-import type { MapTable } from '../../state/map-table.ts';
+import { combinedState } from '../../state/combined/coordinated.ts';
+import { bytesOf } from '../../state/entries/change-history.ts';
+import { isAddress } from '../../state/entries/is-transaction.ts';
+import type { KeyAddress } from '../../state/entries/key-selection.ts';
+import { type MapItem, mapsVersion } from '../../state/entries/map-entry.ts';
+import type { MapTable } from '../../state/table/map-table.ts';
 import { limitsKey } from '../calls/map-limits.ts';
+import { WaitingWatches } from '../watches/waiting-watches.ts';
 import {
   pageBytes,
   type RangePage,
@@ -13,8 +14,7 @@ import {
   rangeServices,
   type SelectionRequest,
   sliceServices,
-} from '../remote/map-pages.ts';
-import { WaitingWatches } from '../watches/waiting-watches.ts';
+} from '../wire/map-pages.ts';
 import { pageOf } from './item-page.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 import { accessTo, screenChanges, screenPage, screenRange } from './screen-maps.ts';

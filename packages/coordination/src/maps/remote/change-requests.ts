@@ -1,5 +1,5 @@
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
-import type { KeySelection } from '../../state/key-selection.ts';
+import type { KeySelection } from '../../state/entries/key-selection.ts';
 import type { ChangeBatch } from '../watches/waiting-watches.ts';
 
 interface OpenRequest {

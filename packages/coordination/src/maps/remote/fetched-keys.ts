@@ -1,11 +1,11 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { ForbiddenError } from '@paxakos/errors';
 import type { ItemSource, Read } from '../map-store.ts';
-import { readKeysMax } from './key-query.ts';
+import { readKeysMax } from '../wire/key-query.ts';
+import { aheadBytesOf } from '../wire/view-query.ts';
 import { KeySlots, type Moment, type Slot } from './key-slots.ts';
 import { TrialRun } from './trial-run.ts';
 import type { ViewFetcher } from './view-fetcher.ts';
-import { aheadBytesOf } from './view-query.ts';
 
 /** Each key whose name depends on the previous value needs a run. The other half is for changes that lead to other keys meanwhile. */
 const runsMax = 2 * readKeysMax;

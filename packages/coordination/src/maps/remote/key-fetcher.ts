@@ -2,9 +2,9 @@ import { isPaxakosError } from '@paxakos/core/contracts';
 import { type ClusterLink, checkRequest, lacksService, type QueryOptions } from '@paxakos/link';
 import { SharedCall } from '../../shared/shared-call.ts';
 import { readTogether, SharedReads } from '../../shared/shared-reads.ts';
-import type { KeyAddress } from '../../state/key-selection.ts';
-import { batchVersion, type MapItem } from '../../state/map-entry.ts';
-import { decodeResults, encodeKeys, type KeyResult, readKeysMax } from './key-query.ts';
+import type { KeyAddress } from '../../state/entries/key-selection.ts';
+import { batchVersion, type MapItem } from '../../state/entries/map-entry.ts';
+import { decodeResults, encodeKeys, type KeyResult, readKeysMax } from '../wire/key-query.ts';
 import { OldMemberKeys } from './old-member-keys.ts';
 
 /** The maximum length of the keys in one request. Even as JSON with escapes, they fit into a query. */

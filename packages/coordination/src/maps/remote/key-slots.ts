@@ -1,9 +1,9 @@
-import { bytesOf } from '../../state/change-history.ts';
-import { idOf, type KeyAddress, type KeyRange } from '../../state/key-selection.ts';
-import { selectRange } from '../../state/key-span.ts';
-import type { MapItem } from '../../state/map-entry.ts';
+import { bytesOf } from '../../state/entries/change-history.ts';
+import { idOf, type KeyAddress, type KeyRange } from '../../state/entries/key-selection.ts';
+import { selectRange } from '../../state/entries/key-span.ts';
+import type { MapItem } from '../../state/entries/map-entry.ts';
 import type { Read } from '../map-store.ts';
-import type { Refusal, ViewResult } from './view-query.ts';
+import type { Refusal, ViewResult } from '../wire/view-query.ts';
 
 /** These limits leave room for what a run may read, and for all that is fetched ahead. */
 const slotsMax = 131_072;

@@ -1,11 +1,11 @@
 // The service `maps/keys`, which every member has. It stands in for `maps/get` and `maps/view` of later releases.
 import { isPaxakosError } from '@paxakos/core/contracts';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
-import type { KeyAddress } from '../../state/key-selection.ts';
-import type { MapItem } from '../../state/map-entry.ts';
+import type { KeyAddress } from '../../state/entries/key-selection.ts';
+import type { MapItem } from '../../state/entries/map-entry.ts';
 import { tooNew } from '../calls/outcome-errors.ts';
 import type { Read } from '../map-store.ts';
-import type { ViewResult } from './view-query.ts';
+import type { ViewResult } from '../wire/view-query.ts';
 
 export interface WantedKey extends Read {
   readonly isNeeded: boolean;

@@ -1,8 +1,8 @@
 // The service `maps/page`, which every member has. It reads a single key for a watch, and stands in for the ranges of later releases.
 import { MapCompactedError } from '@paxakos/errors';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
-import type { MapItem } from '../../state/map-entry.ts';
-import type { ItemPage, SelectionRequest } from './map-pages.ts';
+import type { MapItem } from '../../state/entries/map-entry.ts';
+import type { ItemPage, SelectionRequest } from '../wire/map-pages.ts';
 
 /** The maximum number of pages that one call reads. The largest maps fill about 3,000 pages, unless they change meanwhile. */
 export const pagesMax = 8_192;

@@ -2,10 +2,10 @@
 
 import { MapCompactedError } from '@paxakos/errors';
 import { lacksService, type QueryOptions } from '@paxakos/link';
-import type { KeyRange } from '../../state/key-selection.ts';
-import { beyond, isInSpan, selectRange, spanOf } from '../../state/key-span.ts';
-import type { MapItem } from '../../state/map-entry.ts';
-import { type RangePage, rangeServices, sliceServices } from './map-pages.ts';
+import type { KeyRange } from '../../state/entries/key-selection.ts';
+import { beyond, isInSpan, selectRange, spanOf } from '../../state/entries/key-span.ts';
+import type { MapItem } from '../../state/entries/map-entry.ts';
+import { type RangePage, rangeServices, sliceServices } from '../wire/map-pages.ts';
 import { byVersion, type Content, type Link, pagesMax, type Selection } from './old-member-pages.ts';
 
 /** Resolves to the items of a range, in its order. An older member reads all keys with its prefix. */

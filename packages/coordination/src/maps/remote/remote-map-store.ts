@@ -3,9 +3,9 @@ import { randomId } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
 import { lacksService } from '@paxakos/link';
-import type { KeyAddress, KeyRange, KeySelection } from '../../state/key-selection.ts';
-import type { MapItem } from '../../state/map-entry.ts';
-import type { MapUsage } from '../../state/map-room.ts';
+import type { KeyAddress, KeyRange, KeySelection } from '../../state/entries/key-selection.ts';
+import type { MapItem } from '../../state/entries/map-entry.ts';
+import type { MapUsage } from '../../state/table/map-room.ts';
 import type {
   ChangeContent,
   ItemExpiry,
@@ -17,10 +17,10 @@ import type {
   WatchReceiver,
   WatchStart,
 } from '../map-store.ts';
+import type { ItemPage, SelectionRequest } from '../wire/map-pages.ts';
 import { ChangeRequests } from './change-requests.ts';
 import { FetchedKeys } from './fetched-keys.ts';
 import { KeyFetcher } from './key-fetcher.ts';
-import type { ItemPage, SelectionRequest } from './map-pages.ts';
 import { readRange, readSelection } from './read-pages.ts';
 import { ViewFetcher } from './view-fetcher.ts';
 

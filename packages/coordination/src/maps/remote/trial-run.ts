@@ -1,10 +1,10 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import { idOf, type KeyRange } from '../../state/key-selection.ts';
-import type { MapItem } from '../../state/map-entry.ts';
+import { idOf, type KeyRange } from '../../state/entries/key-selection.ts';
+import type { MapItem } from '../../state/entries/map-entry.ts';
 import type { ItemSource } from '../map-store.ts';
-import { readKeysMax } from './key-query.ts';
+import { readKeysMax } from '../wire/key-query.ts';
+import { readBytesMax } from '../wire/view-query.ts';
 import { bytesIn, type KeySlots, type Moment, type Slot } from './key-slots.ts';
-import { readBytesMax } from './view-query.ts';
 
 /** One run of a function over the keys that a client has fetched so far. It takes all other keys as absent. */
 export class TrialRun<Result> implements ItemSource {

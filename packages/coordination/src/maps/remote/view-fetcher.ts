@@ -1,6 +1,6 @@
 import { type ClusterLink, checkRequest, lacksService, type QueryOptions } from '@paxakos/link';
+import { decodeViewAnswer, encodeView, type ViewAnswer, type ViewRequest } from '../wire/view-query.ts';
 import { OldMemberKeys, type WantedKey } from './old-member-keys.ts';
-import { decodeViewAnswer, encodeView, type ViewAnswer, type ViewRequest } from './view-query.ts';
 
 /** The version of the format `clients` from which on members have the service `maps/view`. */
 const viewClientsVersion = 8;

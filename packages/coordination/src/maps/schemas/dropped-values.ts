@@ -1,7 +1,7 @@
 import { exceedsAsJson } from '@paxakos/core/plugin-kit';
 import { andThen } from '../../shared/in-order.ts';
 import { contentOf, plainCopyOf } from '../../shared/plain-values.ts';
-import { valueBytesMax } from '../../state/is-transaction.ts';
+import { valueBytesMax } from '../../state/entries/is-transaction.ts';
 import { predecessorsOf } from './item-pairs.ts';
 import type { Attempt } from './map-schema.ts';
 import { type MissingField, marksOf, missingFields, valuesAt } from './missing-fields.ts';

@@ -4,9 +4,9 @@ import { type AsyncContext, loadAsyncHooks } from '../../shared/async-hooks.ts';
 import { andThen } from '../../shared/in-order.ts';
 import { contentOf } from '../../shared/plain-values.ts';
 import type { WarnOnce } from '../../shared/warn-once.ts';
-import type { SchemaResult, ValueSchema } from '../calls/value-schema.ts';
 import { AsyncReads, defaultsMsMax, type Verdict } from './async-reads.ts';
 import { ValueDefaults } from './value-defaults.ts';
+import type { SchemaResult, ValueSchema } from './value-schema.ts';
 import { withoutChecks } from './without-checks.ts';
 
 /** What a schema needs of its map. */

@@ -1,6 +1,6 @@
 // A read needs only the defaults of a schema. Zod can give them without its refinements, which may ask other services.
 import { type ZodPayload, zodOf, zodPartsOf, zodRunOf } from '@paxakos/core/plugin-kit';
-import type { SchemaResult, ValueSchema } from '../calls/value-schema.ts';
+import type { SchemaResult, ValueSchema } from './value-schema.ts';
 
 type Result = SchemaResult<unknown>;
 type Definition = { readonly type?: string; readonly discriminator?: string; readonly options?: readonly unknown[] };

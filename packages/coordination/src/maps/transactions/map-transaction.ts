@@ -3,18 +3,18 @@ import { checkNames } from '@paxakos/core/plugin-kit';
 import { MapConflictError } from '@paxakos/errors';
 import { inTransaction } from '../../shared/running-transaction.ts';
 import type { WarnOnce } from '../../shared/warn-once.ts';
-import { bytesOf, excessAt } from '../../state/change-history.ts';
-import { storesGroupedJob } from '../../state/job-groups.ts';
-import { idOf, type KeyRange } from '../../state/key-selection.ts';
-import { isInSpan, selectRange, spanOf, spanRead } from '../../state/key-span.ts';
-import type { CallCondition, CallOperation, MapCondition, MapOperation } from '../../state/map-entry.ts';
-import { ReadSpans } from '../../state/range-condition.ts';
+import { bytesOf, excessAt } from '../../state/entries/change-history.ts';
+import { storesGroupedJob } from '../../state/entries/grouped-job.ts';
+import { idOf, type KeyRange } from '../../state/entries/key-selection.ts';
+import { isInSpan, selectRange, spanOf, spanRead } from '../../state/entries/key-span.ts';
+import type { CallCondition, CallOperation, MapCondition, MapOperation } from '../../state/entries/map-entry.ts';
+import { ReadSpans } from '../../state/table/range-condition.ts';
 import type { MapFormat } from '../calls/map-format.ts';
 import type { Omissible } from '../calls/omissible.ts';
 import { excessiveChanges } from '../calls/outcome-errors.ts';
 import { checkedKeys, checkedRange, rangeNames } from '../calls/range-options.ts';
 import type { DeleteOptions, KeyBounds, SetOptions } from '../calls/versioned-map.ts';
-import { readKeysMax } from '../remote/key-query.ts';
+import { readKeysMax } from '../wire/key-query.ts';
 import type { DraftView } from './shared-view.ts';
 
 /** The reads of several keys inside a transaction. They take its own changes into account. A fake may leave them out. */

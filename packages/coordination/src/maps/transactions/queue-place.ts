@@ -1,5 +1,5 @@
 import { whenAborted } from '@paxakos/core/plugin-kit';
-import type { Turn } from '../../state/map-entry.ts';
+import type { Turn } from '../../state/entries/map-entry.ts';
 import type { CallResult, ChangeWriter } from '../calls/change-writer.ts';
 import type { MapStore } from '../map-store.ts';
 

@@ -1,7 +1,7 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { endWithin } from '@paxakos/core/plugin-kit';
 import { requestFor } from '../../shared/shared-call.ts';
-import type { MapCall, Transaction, Turn } from '../../state/map-entry.ts';
+import type { MapCall, Transaction, Turn } from '../../state/entries/map-entry.ts';
 import { isFollower } from '../calls/call-links.ts';
 import type { CallResult, ChangeWriter } from '../calls/change-writer.ts';
 import { errorOf } from '../calls/outcome-errors.ts';

@@ -1,7 +1,7 @@
-import { bytesOf, entryChangesMax } from '../../state/change-history.ts';
-import { idOf, type KeyAddress, type KeyRange } from '../../state/key-selection.ts';
-import { isInSpan, spanRead } from '../../state/key-span.ts';
-import type { CallCondition, CallOperation, MapItem, Transaction } from '../../state/map-entry.ts';
+import { bytesOf, entryChangesMax } from '../../state/entries/change-history.ts';
+import { idOf, type KeyAddress, type KeyRange } from '../../state/entries/key-selection.ts';
+import { isInSpan, spanRead } from '../../state/entries/key-span.ts';
+import type { CallCondition, CallOperation, MapItem, Transaction } from '../../state/entries/map-entry.ts';
 import type { PendingCondition } from '../calls/call-links.ts';
 import { batchBytesMax } from '../calls/change-writer.ts';
 import type { ItemSource, Read } from '../map-store.ts';

@@ -1,8 +1,8 @@
 import { type Clock, InvalidError } from '@paxakos/core/contracts';
 import { type EnclosingRun, enclosingLocks } from '../../shared/enclosing-locks.ts';
 import type { WarnOnce } from '../../shared/warn-once.ts';
-import { type JobPlanner, jobPlanner } from '../../state/job-plans.ts';
-import type { MapOperation } from '../../state/map-entry.ts';
+import type { MapOperation } from '../../state/entries/map-entry.ts';
+import { type JobPlanner, jobPlanner } from '../../state/jobs/job-plans.ts';
 
 /** Adds a change of a job. With `ifPresent`, it reads the job, and changes it only if it exists. Returns false if it changes nothing. */
 export type WriteJob = (operation: MapOperation, ifPresent?: boolean) => boolean;

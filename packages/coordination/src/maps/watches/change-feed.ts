@@ -1,8 +1,8 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
-import { combinedState } from '../../state/coordinated.ts';
-import { type KeySelection, SelectionIndex } from '../../state/key-selection.ts';
-import type { MapChange } from '../../state/map-entry.ts';
-import type { MapTable } from '../../state/map-table.ts';
+import { combinedState } from '../../state/combined/coordinated.ts';
+import { type KeySelection, SelectionIndex } from '../../state/entries/key-selection.ts';
+import type { MapChange } from '../../state/entries/map-entry.ts';
+import type { MapTable } from '../../state/table/map-table.ts';
 import type { WatchReceiver } from '../map-store.ts';
 
 interface Subscription {

@@ -2,9 +2,9 @@ import { isPaxakosError } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { endOfCall } from '../../shared/end-of-call.ts';
 import { interruptible } from '../../shared/interruptible.ts';
-import type { KeyRange } from '../../state/key-selection.ts';
-import { isInSpan, type KeySpan, spanOf, spanRead } from '../../state/key-span.ts';
-import type { MapChange, MapItem } from '../../state/map-entry.ts';
+import type { KeyRange } from '../../state/entries/key-selection.ts';
+import { isInSpan, type KeySpan, spanOf, spanRead } from '../../state/entries/key-span.ts';
+import type { MapChange, MapItem } from '../../state/entries/map-entry.ts';
 import type { MapStore, WatchReceiver } from '../map-store.ts';
 
 const isSame = (one: readonly MapItem[], other: readonly MapItem[]): boolean =>

@@ -1,9 +1,9 @@
 import type { Clock } from '@paxakos/core/contracts';
 import type { QueryWait } from '@paxakos/link';
-import { bytesOf, changeBytesMax } from '../../state/change-history.ts';
-import type { KeySelection } from '../../state/key-selection.ts';
-import type { MapChange } from '../../state/map-entry.ts';
-import type { MapTable } from '../../state/map-table.ts';
+import { bytesOf, changeBytesMax } from '../../state/entries/change-history.ts';
+import type { KeySelection } from '../../state/entries/key-selection.ts';
+import type { MapChange } from '../../state/entries/map-entry.ts';
+import type { MapTable } from '../../state/table/map-table.ts';
 import type { ChangeFeed } from './change-feed.ts';
 
 /** A watch is due for an empty answer after this many changes to other keys, or this many bytes. */

@@ -1,7 +1,7 @@
 // The bytes of queries that share a request. A request has a name and an optional argument for each query. An answer has a tag for each of
 // the first queries, and then its value, or any other answer as JSON.
 import { type ByteReader, ByteWriter, MalformedError, readCodeUnits, writeCodeUnits } from '@paxakos/core/plugin-kit';
-import { readItems } from '../../state/map-batch.ts';
+import { readItems } from '../../state/entries/map-batch.ts';
 import { argumentBytesMax, type QueryAnswer, type QueryMessage } from '../query-messages.ts';
 
 /** Another form of the messages needs another name. */

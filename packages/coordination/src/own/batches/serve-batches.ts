@@ -3,7 +3,7 @@ import { ByteWriter } from '@paxakos/core/plugin-kit';
 import { ForbiddenError } from '@paxakos/errors';
 import { type ClientCaller, type ClientService, checkRequest, type QueryWait } from '@paxakos/link';
 import { readVerdictsMs, verdictsOn } from '../../shared/verdicts.ts';
-import { isSameBytes } from '../../state/same-bytes.ts';
+import { isSameBytes } from '../../state/combined/same-bytes.ts';
 import { type QueryAnswer, type QueryMessage, resultBytesMax } from '../query-messages.ts';
 import { type BatchAnswer, decodeQueries, encodeQueries, writeAnswer } from './batch-messages.ts';
 

@@ -1,6 +1,6 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
-import { type MigrationDigests, migrationDigestsOf } from '../../state/migration.ts';
-import type { VersionedState } from '../../state/versioned-state.ts';
+import { type MigrationDigests, migrationDigestsOf } from '../../state/combined/migration.ts';
+import type { VersionedState } from '../../state/combined/versioned-state.ts';
 import { WorkTimes } from '../work-times.ts';
 
 /** A failed migration is tried again after this many milliseconds, because an entry may have mended the state. */

@@ -1,8 +1,8 @@
 import { type DecorationHost, type ReadFunction, UpgradeError } from '@paxakos/core/contracts';
 import { pause } from '@paxakos/core/plugin-kit';
-import { CombinedState } from '../../state/combined-state.ts';
-import { replacing } from '../../state/restore-gate.ts';
-import { type VersionedState, versionedIn } from '../../state/versioned-state.ts';
+import { CombinedState } from '../../state/combined/combined-state.ts';
+import { replacing } from '../../state/combined/restore-gate.ts';
+import { type VersionedState, versionedIn } from '../../state/combined/versioned-state.ts';
 import { WorkTimes } from '../work-times.ts';
 
 /** After a copy that has taken a millisecond or more, reads wait this many times as long. So the member has time for its other work. */

@@ -5,7 +5,7 @@ import {
   type RoutedAppend,
   UpgradeError,
 } from '@paxakos/core/contracts';
-import type { VersionedState } from '../../state/versioned-state.ts';
+import type { VersionedState } from '../../state/combined/versioned-state.ts';
 
 /** The error for an entry that has had no effect, because a switch has overtaken it. It names no member. */
 export function overtaken(type: string, version: number): UpgradeError {

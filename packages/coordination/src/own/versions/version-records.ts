@@ -1,8 +1,8 @@
 import { type DecorationHost, isPaxakosError } from '@paxakos/core/contracts';
 import { coordinationRefusal, pluginMap } from '../../maps/plugin-map.ts';
-import { currentState } from '../../state/coordinated.ts';
-import { markOf, marksMap } from '../../state/version-marks.ts';
-import type { VersionedState } from '../../state/versioned-state.ts';
+import { currentState } from '../../state/combined/coordinated.ts';
+import { markOf, marksMap } from '../../state/combined/version-marks.ts';
+import type { VersionedState } from '../../state/combined/versioned-state.ts';
 import { usedTypesIn, usedTypesMap } from '../used-by.ts';
 
 /** Returns a function that marks an unswitched state, and forgets the types of entries that only former versions handle. */

@@ -1,5 +1,5 @@
 import type { NodeId } from '@paxakos/core/contracts';
-import type { MigrationDigests } from '../../state/migration.ts';
+import type { MigrationDigests } from '../../state/combined/migration.ts';
 
 /** The versions of a member definition in its cluster. */
 export interface VersionStatus {

@@ -8,7 +8,7 @@ import {
   showText,
 } from '@paxakos/core/contracts';
 import { ByteReader, ByteWriter, endWithin, never, randomId, whenAborted } from '@paxakos/core/plugin-kit';
-import { type SwitchEntry, type VersionedState, versionKey } from '../../state/versioned-state.ts';
+import { type SwitchEntry, type VersionedState, versionKey } from '../../state/combined/versioned-state.ts';
 import { type MemberVersion, versionedStateOf } from '../member-version.ts';
 import { PeerQuestions } from '../peer-questions.ts';
 import { MigrationTrial } from './migration-trial.ts';

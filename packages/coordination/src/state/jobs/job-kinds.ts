@@ -1,6 +1,6 @@
+import { jobsMap, type KindPause, type MapOperation } from '../entries/map-entry.ts';
+import { recipeCodec } from '../entries/recipe-codec.ts';
 import { type FrozenHold, GroupHolds } from './job-groups.ts';
-import { jobsMap, type KindPause, type MapOperation } from './map-entry.ts';
-import { recipeCodec } from './recipe-codec.ts';
 
 /** A further pause is refused. */
 const pausedMax = 1_000;

@@ -1,10 +1,10 @@
-import { bytesOf } from '../../state/change-history.ts';
-import type { MapItem } from '../../state/map-entry.ts';
-import type { ItemExpiry, ItemSource, MapStore, StoreReadOptions } from '../map-store.ts';
-import { pageBytes } from '../remote/map-pages.ts';
-import type { MapFormat } from './map-format.ts';
-import { checkedRange } from './range-options.ts';
-import type { KeyBounds, KeyExpiry, MapReadOptions } from './versioned-map.ts';
+import { bytesOf } from '../state/entries/change-history.ts';
+import type { MapItem } from '../state/entries/map-entry.ts';
+import type { MapFormat } from './calls/map-format.ts';
+import { checkedRange } from './calls/range-options.ts';
+import type { KeyBounds, KeyExpiry, MapReadOptions } from './calls/versioned-map.ts';
+import type { ItemExpiry, ItemSource, MapStore, StoreReadOptions } from './map-store.ts';
+import { pageBytes } from './wire/map-pages.ts';
 
 /** A key with its remaining time. */
 export interface StoredKey extends KeyExpiry {

@@ -1,5 +1,5 @@
-import type { KeyAddress } from './key-selection.ts';
-import type { CallCondition, CallOutcome, MapCall } from './map-entry.ts';
+import type { KeyAddress } from '../entries/key-selection.ts';
+import type { CallCondition, CallOutcome, MapCall } from '../entries/map-entry.ts';
 import type { TransactionQueue } from './transaction-queue.ts';
 
 /** The table to which the calls apply. */

@@ -3,20 +3,13 @@ import { markBinary, markImmutable } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import { LeaseTable } from '@paxakos/leaser';
 import type { LimitUse } from '@paxakos/link';
-import { applyChain } from './call-chain.ts';
-import { bytesOf, ChangeHistory, entryChangesMax, excessOf } from './change-history.ts';
-import { bytesOfNumber, isCountable, numberOfBytes, sumOf } from './counter-bytes.ts';
-import { ForgottenKeys, type FrozenForgotten } from './forgotten-keys.ts';
-import { isAddress, isTransaction } from './is-transaction.ts';
-import { groupIdOf, isGrouped } from './job-groups.ts';
-import { type FrozenKinds, JobKinds } from './job-kinds.ts';
-import { isJobKind } from './job-plans.ts';
-import { type FrozenRun, JobRuns } from './job-runs.ts';
-import { KeyLifetimes } from './key-lifetimes.ts';
-import type { KeyRecord, Lifetime } from './key-record.ts';
-import { isSelected, type KeyAddress, type KeyRange, type KeySelection } from './key-selection.ts';
-import { spanOf } from './key-span.ts';
-import { batchVersionOf, changesOf, decodeBatch, encodeOutcomes } from './map-batch.ts';
+import { bytesOf, ChangeHistory, entryChangesMax, excessOf } from '../entries/change-history.ts';
+import { bytesOfNumber, isCountable, numberOfBytes, sumOf } from '../entries/counter-bytes.ts';
+import { isGrouped } from '../entries/grouped-job.ts';
+import { isAddress, isTransaction } from '../entries/is-transaction.ts';
+import { isSelected, type KeyAddress, type KeyRange, type KeySelection } from '../entries/key-selection.ts';
+import { spanOf } from '../entries/key-span.ts';
+import { batchVersionOf, changesOf, decodeBatch, encodeOutcomes } from '../entries/map-batch.ts';
 import {
   type BatchEntry,
   type CallOperation,
@@ -44,8 +37,16 @@ import {
   schedulesMap,
   stepVersion,
   type TickEntry,
-} from './map-entry.ts';
-import { MapItems } from './map-items.ts';
+} from '../entries/map-entry.ts';
+import { ForgottenKeys, type FrozenForgotten } from '../items/forgotten-keys.ts';
+import { KeyLifetimes } from '../items/key-lifetimes.ts';
+import type { KeyRecord, Lifetime } from '../items/key-record.ts';
+import { MapItems } from '../items/map-items.ts';
+import { groupIdOf } from '../jobs/job-groups.ts';
+import { type FrozenKinds, JobKinds } from '../jobs/job-kinds.ts';
+import { isJobKind } from '../jobs/job-plans.ts';
+import { type FrozenRun, JobRuns } from '../jobs/job-runs.ts';
+import { applyChain } from './call-chain.ts';
 import { defaultLimits, type Growth, type MapLimits, MapRoom, type MapUsage, roomOf } from './map-room.ts';
 import { type FrozenOwnLimit, OwnLimits } from './own-limits.ts';
 import { isRangeAsRead } from './range-condition.ts';

@@ -5,10 +5,10 @@ import {
   isPaxakosError,
   type RoundNum,
 } from '@paxakos/core/contracts';
-import { storesGroupedJob } from './job-groups.ts';
-import { failedPlan, type JobPlanner, jobPlanner } from './job-plans.ts';
-import { jobsVersion, kindsVersion, type MapOperation } from './map-entry.ts';
-import type { MapTable } from './map-table.ts';
+import { storesGroupedJob } from '../entries/grouped-job.ts';
+import { jobsVersion, kindsVersion, type MapOperation } from '../entries/map-entry.ts';
+import { failedPlan, type JobPlanner, jobPlanner } from '../jobs/job-plans.ts';
+import type { MapTable } from '../table/map-table.ts';
 import type { OwnState } from './own-state.ts';
 
 /**

@@ -8,8 +8,8 @@ import {
 } from '@paxakos/core/contracts';
 import { syncResult } from '@paxakos/core/plugin-kit';
 import { type FrozenLeases, LeaseTable } from '@paxakos/leaser';
+import { type FrozenMaps, known, MapTable } from '../table/map-table.ts';
 import { HandlerJobs } from './handler-jobs.ts';
-import { type FrozenMaps, known, MapTable } from './map-table.ts';
 import { methodOf, type OwnState, typesOf } from './own-state.ts';
 import { checkMarks } from './version-marks.ts';
 import { VersionedState } from './versioned-state.ts';

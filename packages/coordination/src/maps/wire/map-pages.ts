@@ -1,6 +1,6 @@
 // The requests and the answers with which a client reads many keys.
-import type { KeyRange, KeySelection } from '../../state/key-selection.ts';
-import type { MapChange, MapItem } from '../../state/map-entry.ts';
+import type { KeyRange, KeySelection } from '../../state/entries/key-selection.ts';
+import type { MapChange, MapItem } from '../../state/entries/map-entry.ts';
 
 /** A page ends once it has reached this size, in bytes. */
 export const pageBytes: number = 1024 * 1024;

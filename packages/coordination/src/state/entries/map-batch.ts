@@ -1,6 +1,6 @@
 import { ByteReader, ByteWriter, MalformedError, readCodeUnits, writeCodeUnits } from '@paxakos/core/plugin-kit';
 import { entryChangesMax } from './change-history.ts';
-import { storesGroupedJob } from './job-groups.ts';
+import { storesGroupedJob } from './grouped-job.ts';
 import type { KeyAddress } from './key-selection.ts';
 import {
   batchVersion,

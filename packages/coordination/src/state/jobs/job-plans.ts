@@ -1,9 +1,9 @@
 // A plan sets one key without reading it, and a cancellation deletes it. So neither conflicts with a run, and both need no clock.
 import { type Clock, InvalidError, showText } from '@paxakos/core/contracts';
 import { checkNames, encodeWithin } from '@paxakos/core/plugin-kit';
+import { jobsMap, type MapOperation } from '../entries/map-entry.ts';
+import { recipeCodec } from '../entries/recipe-codec.ts';
 import { doubtAboutDate, type Warn } from './date-doubts.ts';
-import { jobsMap, type MapOperation } from './map-entry.ts';
-import { recipeCodec } from './recipe-codec.ts';
 
 /** The options of `plan`. */
 export interface PlanOptions<Data = unknown> {

@@ -1,10 +1,10 @@
-import { bytesOf } from './change-history.ts';
+import { bytesOf } from '../entries/change-history.ts';
+import type { KeySpan } from '../entries/key-span.ts';
+import type { MapItem } from '../entries/map-entry.ts';
 import { countWhile } from './count-while.ts';
 import type { KeyLifetimes } from './key-lifetimes.ts';
 import { KeyPage } from './key-page.ts';
 import { encodeRecord, type KeyRecord, type Lifetime, recordAt } from './key-record.ts';
-import type { KeySpan } from './key-span.ts';
-import type { MapItem } from './map-entry.ts';
 import { SortedKeys } from './sorted-keys.ts';
 
 /**

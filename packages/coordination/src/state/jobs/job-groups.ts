@@ -1,13 +1,5 @@
-import { jobsMap, type MapOperation } from './map-entry.ts';
-import { recipeCodec } from './recipe-codec.ts';
-
-/** Each job with a group begins with these bytes, so that other jobs need not be parsed. */
-const groupedStart = new TextEncoder().encode('{"format":2,');
-
-export const isGrouped = (value: Uint8Array | undefined): boolean =>
-  value !== undefined && groupedStart.every((byte, at) => value[at] === byte);
-
-export const storesGroupedJob = ({ map, value }: MapOperation): boolean => map === jobsMap && isGrouped(value);
+import { isGrouped } from '../entries/grouped-job.ts';
+import { recipeCodec } from '../entries/recipe-codec.ts';
 
 /** Returns the id of a job's group, which is its kind, a line break, and its name. */
 export function groupIdOf(key: string, value: Uint8Array | undefined): string | undefined {

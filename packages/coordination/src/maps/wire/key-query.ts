@@ -1,7 +1,7 @@
 import { ByteWriter } from '@paxakos/core/plugin-kit';
-import type { KeyAddress } from '../../state/key-selection.ts';
-import { type KeyReader, KeyWriter, readItems } from '../../state/map-batch.ts';
-import { batchVersion, type MapItem } from '../../state/map-entry.ts';
+import type { KeyAddress } from '../../state/entries/key-selection.ts';
+import { type KeyReader, KeyWriter, readItems } from '../../state/entries/map-batch.ts';
+import { batchVersion, type MapItem } from '../../state/entries/map-entry.ts';
 
 // The bytes of the service `maps/get`. A request is the version of the format, and then keys. An answer has a result for each of the
 // first keys: a tag, and for an item its version and its value.

@@ -1,7 +1,7 @@
 import type { LimitUse } from '@paxakos/link';
-import { bytesOf } from './change-history.ts';
-import type { MapOperation } from './map-entry.ts';
-import type { MapItems } from './map-items.ts';
+import { bytesOf } from '../entries/change-history.ts';
+import type { MapOperation } from '../entries/map-entry.ts';
+import type { MapItems } from '../items/map-items.ts';
 import { isLibraryMap, type MapLimits, type RoomUsage } from './map-room.ts';
 
 /** The number of maps that can have limits of their own. */

@@ -1,10 +1,10 @@
 // A transaction that has read a range commits only if the range still has the same number of keys, and the same greatest version. That
 // is enough: a key that has appeared or changed has a greater version than all before, and otherwise a deletion lowers the number (H122).
 
-import type { KeyRange } from './key-selection.ts';
-import { isInSpan, joined, type KeySpan, within } from './key-span.ts';
-import type { CallCondition, MapItem } from './map-entry.ts';
-import type { MapItems } from './map-items.ts';
+import type { KeyRange } from '../entries/key-selection.ts';
+import { isInSpan, joined, type KeySpan, within } from '../entries/key-span.ts';
+import type { CallCondition, MapItem } from '../entries/map-entry.ts';
+import type { MapItems } from '../items/map-items.ts';
 
 /** The spans that a transaction has read under one prefix, at one moment. */
 export class ReadSpans {

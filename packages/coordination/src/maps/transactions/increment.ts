@@ -1,10 +1,11 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import { sumOf } from '../../state/counter-bytes.ts';
-import type { Increment, MapOperation, Transaction } from '../../state/map-entry.ts';
-import { commitStep, type MapParts } from '../map-parts.ts';
-import type { Draft, DraftView } from '../transactions/shared-view.ts';
-import type { MapFormat } from './map-format.ts';
-import { uncountable } from './outcome-errors.ts';
+import { sumOf } from '../../state/entries/counter-bytes.ts';
+import type { Increment, MapOperation, Transaction } from '../../state/entries/map-entry.ts';
+import { commitStep } from '../calls/call-parts.ts';
+import type { MapFormat } from '../calls/map-format.ts';
+import { uncountable } from '../calls/outcome-errors.ts';
+import type { MapParts } from '../map-parts.ts';
+import type { Draft, DraftView } from './shared-view.ts';
 
 /** Resolves to the sum. If the state cannot compute it, a transaction does. */
 export async function increment(

@@ -1,6 +1,6 @@
+import type { MapItem } from '../entries/map-entry.ts';
 import { countWhile } from './count-while.ts';
 import { type KeyRecord, keyAt, keyLengthAt, putDeadlineAt, recordAt, searchKey } from './key-record.ts';
-import type { MapItem } from './map-entry.ts';
 import { allocate, recycle, stepBytes } from './page-memory.ts';
 
 const noBytes = new Uint8Array(0);

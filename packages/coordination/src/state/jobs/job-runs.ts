@@ -1,6 +1,6 @@
 import type { LeaseTable } from '@paxakos/leaser';
-import type { RunEnd, RunOwner } from './map-entry.ts';
-import { jobLockOf } from './reserved-names.ts';
+import type { RunEnd, RunOwner } from '../entries/map-entry.ts';
+import { jobLockOf } from '../entries/reserved-names.ts';
 
 /** A further run is refused. */
 const runsMax = 262_144;

@@ -1,21 +1,14 @@
 import { AbortedError, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
-import { warnInTransaction } from '../../shared/running-transaction.ts';
-import { checkedSignal } from '../../shared/shared-call.ts';
-import { isCountable } from '../../state/counter-bytes.ts';
-import type { MapItem, MapOperation, Transaction } from '../../state/map-entry.ts';
-import { isLibraryMap, type MapLimits, type RoomUsage } from '../../state/map-room.ts';
-import type { MapParts } from '../map-parts.ts';
-import type { ItemSource, MapStore, StoreReadOptions } from '../map-store.ts';
-import { readKeysMax } from '../remote/key-query.ts';
-import { MapWatch } from '../watches/map-watch.ts';
-import { watchRange } from '../watches/range-watch.ts';
-import { deletePrefix } from './delete-prefix.ts';
-import { increment } from './increment.ts';
-import type { MapFormat } from './map-format.ts';
-import { limitCalls, type MapLimitsOptions, setDefaultLimits } from './map-limits.ts';
-import { MapOperator, type OperatedMap } from './operated-map.ts';
-import { checkedKeys, checkedRange, checkedText, rangeNames } from './range-options.ts';
+import { warnInTransaction } from '../shared/running-transaction.ts';
+import { checkedSignal } from '../shared/shared-call.ts';
+import { isCountable } from '../state/entries/counter-bytes.ts';
+import type { MapItem, MapOperation, Transaction } from '../state/entries/map-entry.ts';
+import { isLibraryMap, type MapLimits, type RoomUsage } from '../state/table/map-room.ts';
+import { deletePrefix } from './calls/delete-prefix.ts';
+import type { MapFormat } from './calls/map-format.ts';
+import { limitCalls, type MapLimitsOptions, setDefaultLimits } from './calls/map-limits.ts';
+import { checkedKeys, checkedRange, checkedText, rangeNames } from './calls/range-options.ts';
 import type {
   ClusterMap,
   DefaultLimits,
@@ -29,7 +22,14 @@ import type {
   SetOptions,
   WatchEntriesOptions,
   WatchOptions,
-} from './versioned-map.ts';
+} from './calls/versioned-map.ts';
+import type { MapParts } from './map-parts.ts';
+import type { ItemSource, MapStore, StoreReadOptions } from './map-store.ts';
+import { MapOperator, type OperatedMap } from './operated-map.ts';
+import { increment } from './transactions/increment.ts';
+import { MapWatch } from './watches/map-watch.ts';
+import { watchRange } from './watches/range-watch.ts';
+import { readKeysMax } from './wire/key-query.ts';
 
 const linearizable: StoreReadOptions = { consistency: 'linearizable' };
 const readNames = ['consistency', 'signal'];

@@ -1,4 +1,4 @@
-import { idOf, isSelected, type KeyAddress, type KeySelection } from './key-selection.ts';
+import { idOf, isSelected, type KeyAddress, type KeySelection } from '../entries/key-selection.ts';
 
 /** The limits of the list: a number of keys, and the length of their names. Beyond them, the oldest eighth is removed. */
 const keysMax = 8_192;

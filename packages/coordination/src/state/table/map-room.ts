@@ -1,5 +1,5 @@
 import type { LimitUse } from '@paxakos/link';
-import { jobsMap, schedulesMap } from './map-entry.ts';
+import { jobsMap, schedulesMap } from '../entries/map-entry.ts';
 
 /** The limits of all maps of a cluster together. */
 export interface MapLimits {

@@ -3,9 +3,9 @@
 // items, these with their keys, and a result for each of the first keys: a tag, for a
 // refusal its message, for an item its version, its `ttlMs` or 0, and its value, and for a range its items with their keys.
 import { readCodeUnits, writeCodeUnits } from '@paxakos/core/plugin-kit';
-import { bytesOf } from '../../state/change-history.ts';
-import { type KeyReader, KeyWriter, readBounds, readItems, writeBounds } from '../../state/map-batch.ts';
-import type { MapItem } from '../../state/map-entry.ts';
+import { bytesOf } from '../../state/entries/change-history.ts';
+import { type KeyReader, KeyWriter, readBounds, readItems, writeBounds } from '../../state/entries/map-batch.ts';
+import type { MapItem } from '../../state/entries/map-entry.ts';
 import type { Read } from '../map-store.ts';
 import { readKeysMax } from './key-query.ts';
 

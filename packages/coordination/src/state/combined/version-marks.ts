@@ -1,6 +1,6 @@
 // Before its first switch, a frozen state names no version, because older code must read it. An ordinary map says what is known about it.
 import { InvalidError } from '@paxakos/core/contracts';
-import type { MapTable } from './map-table.ts';
+import type { MapTable } from '../table/map-table.ts';
 import type { VersionedState } from './versioned-state.ts';
 
 export const marksMap = 'paxakos/versions';

@@ -1,5 +1,5 @@
-import { idOf } from './key-selection.ts';
-import type { CallOutcome, MapCall, MapCondition, MapOutcome, Transaction, Turn } from './map-entry.ts';
+import { idOf } from '../entries/key-selection.ts';
+import type { CallOutcome, MapCall, MapCondition, MapOutcome, Transaction, Turn } from '../entries/map-entry.ts';
 
 /** The number of places, beyond which the oldest one is removed, and the number of keys for which one place waits. */
 const placesMax = 1_024;

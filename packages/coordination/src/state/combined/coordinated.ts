@@ -7,8 +7,8 @@ import {
 } from '@paxakos/core/contracts';
 import { afterThaw, syncResult } from '@paxakos/core/plugin-kit';
 import { type LeaseEntry, type LeaseTable, leaseFormats } from '@paxakos/leaser';
+import { type MapEntry, mapsVersion } from '../entries/map-entry.ts';
 import { CombinedState, coordinationVersion, type FrozenCombination, type OwnState } from './combined-state.ts';
-import { type MapEntry, mapsVersion } from './map-entry.ts';
 import { versionedIn } from './versioned-state.ts';
 
 /** The type of the entries that a state applies. */
