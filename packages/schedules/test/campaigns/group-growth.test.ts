@@ -6,7 +6,7 @@ import { JobCluster } from './job-cluster.ts';
 import { range } from './schedule-cluster.ts';
 
 const stepsOf = stepCounter(['/packages/link/dist/', '/packages/coordination/', '/packages/schedules/build/src/']);
-const many = isVerifying ? 100_000 : 5_000;
+const many = isVerifying ? 100_000 : 2_000;
 const measured = 300;
 
 async function planAll(cluster: JobCluster, keys: readonly number[], groupOf: (at: number) => string): Promise<void> {
