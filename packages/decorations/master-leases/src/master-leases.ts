@@ -118,7 +118,7 @@ interface VoterParts {
 }
 
 function leasingVoter(
-  { node, mandate, promised }: DecorationHost,
+  { isBidding, node, mandate, promised }: DecorationHost,
   next: Required<Voter<AnyLogEntry>>,
   { time, grantor, leaseMsMax, formerMs }: VoterParts,
 ): Voter<AnyLogEntry> {
@@ -154,7 +154,8 @@ function leasingVoter(
         ownUntil = momentAfter(time.now(), leaseMsMax);
         return vote;
       }
-      const masterLease = grantor.grant(proposal.number);
+      // A slow link can deliver the heartbeats of a dead leader for a long time. Their renewals would keep this node's own bid from winning.
+      const masterLease = isBidding() ? undefined : grantor.grant(proposal.number);
       if (masterLease === undefined && vote.data === undefined) return vote;
       const data: GrantingData = {
         ...(masterLease && { masterLease }),

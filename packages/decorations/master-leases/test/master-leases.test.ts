@@ -234,3 +234,24 @@ test('masterLeases: renew() and lease reads reject if the flag is off', async (t
   t.like(await t.throwsAsync(node.read(() => 0, { consistency: 'lease' })), { code: 'PAXAKOS_INVALID' });
   await node.stop();
 });
+
+// A slow link does the same with the messages of a leader that has died.
+test('masterLeases: a node that bids renews no lease, so a leader without a majority cannot hold it back', async (t) => {
+  const cluster = await leasingCluster();
+  const { clock, network } = cluster;
+  for (const link of ['ba', 'ca', 'ac']) network.link(link.charAt(0), link.charAt(1)).set({ isCut: true });
+  let hasWon = false;
+  const appending = cluster.node('b').append(add(), { retry: () => 10 });
+  void appending.then(() => (hasWon = true));
+  for (let ms = 0; ms < 3_000 && !hasWon; ms += 100) {
+    cluster
+      .node('a')
+      .masterLeases.renew()
+      .catch(() => {});
+    await clock.pass(100);
+  }
+  t.true(hasWon);
+  t.is(cluster.node('a').masterLeases.laxForMs, 0);
+  network.heal();
+  await cluster.stopAll();
+});
