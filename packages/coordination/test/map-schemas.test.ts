@@ -483,6 +483,13 @@ for (const [library, zod] of Object.entries(zods))
     t.deepEqual([calls, warnings], [0, []]);
   });
 
+test('a refused value names its fields, and has the issues', async (t) => {
+  const { clock, maps } = await setUp('client', z.object({ a: z.string(), b: z.array(z.number()) }));
+  const error = await clock.failure(maps.config.set('k', { b: [1, 'x'] }));
+  t.regex(String(error), /is refused: a: .*; b\.1: /);
+  t.like(error, { code: 'PAXAKOS_INVALID', issues: [{ path: ['a'] }, { path: ['b', 1] }] });
+});
+
 test('H118: a write removes a field that a transform takes from a loose object', async (t) => {
   const { clock, maps, store, stored } = await setUp(
     'client',

@@ -1,4 +1,4 @@
-import { validateWith } from '@paxakos/core/plugin-kit';
+import { issuesText, validateWith } from '@paxakos/core/plugin-kit';
 import { showText } from '@paxakos/settings';
 import type { ClusterMap, KeyValue } from 'paxakos';
 
@@ -50,9 +50,7 @@ async function refusalOf(schema: Schema, value: unknown): Promise<string | undef
   try {
     const { issues } = await validateWith(schema, value);
     if (issues === undefined) return undefined;
-    const { message = 'refused', path = [] } = issues[0] ?? {};
-    const place = path.map((step) => String(typeof step === 'object' ? Object(step).key : step)).join('.');
-    return place === '' ? message : `${place}: ${message}`;
+    return issuesText(issues.slice(0, 1)) || 'refused';
   } catch (error) {
     return String(error);
   }

@@ -147,6 +147,16 @@ async function pause(kind: string, given: ConnectionArguments): Promise<void> {
 }
 
 async function resume(kind: string, given: ConnectionArguments): Promise<void> {
-  const answer = await (await connect(given)).post<JobPauseAnswer>('/api/jobs/resume', { kind });
-  print(given, answer, [`the kind ${showText(kind)} is not paused any more`]);
+  const client = await connect(given);
+  const answer = await client.post<JobPauseAnswer>('/api/jobs/resume', { kind });
+  print(given, answer, [`the kind ${showText(kind)} is not paused`]);
+  // The kind may be misspelled, while the operator believes that its jobs run again.
+  const paused = (await client.get<JobKindsAnswer>('/api/jobs')).kinds.filter(({ isPaused }) => isPaused);
+  if (paused.length > 0)
+    say(
+      `still paused: ${paused
+        .slice(0, 10)
+        .map((each) => showText(each.kind))
+        .join(', ')}`,
+    );
 }

@@ -115,6 +115,7 @@ test('jobs: are counted, listed as text, retried and cancelled', async (t) => {
     out: 'the kind "mail" is paused: 0 waiting, 0 still running\n',
   });
   t.regex((await cli('jobs', 'list')).out, /\nmail .* \(paused\)\n$/);
+  t.regex((await cli('jobs', 'resume', 'mial')).err, /still paused: "mail"/);
   t.like(await cli('jobs', 'resume', 'mail'), { code: 0 });
   sent = [];
   t.like(await cli('jobs', 'cancel', 'mail', hostile), { code: 0 });

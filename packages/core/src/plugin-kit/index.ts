@@ -36,6 +36,7 @@ export {
 } from './format-exchange.ts';
 export { forwardedEntry } from './forwarded-entry.ts';
 export { isSmallValue } from './is-small-value.ts';
+export { issuesText, type SchemaIssue } from './issues-text.ts';
 export { isInLine, KeptPlace, outsideLine } from './kept-place.ts';
 export { OutcomeSlot, type OutcomeWatcher } from './outcome-slot.ts';
 export { QueueClock } from './queue-clock.ts';

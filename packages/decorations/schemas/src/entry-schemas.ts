@@ -1,5 +1,5 @@
 import { type AnyLogEntry, InvalidError } from '@paxakos/core/contracts';
-import { validateWith } from '@paxakos/core/plugin-kit';
+import { issuesText, validateWith } from '@paxakos/core/plugin-kit';
 import { escapeText, showText } from '@paxakos/settings';
 
 /** The result of a validation: the fields to append, or the problems. */
@@ -27,9 +27,6 @@ export type EntrySchemas<E extends AnyLogEntry = AnyLogEntry> = {
   readonly [Entry in E as Entry['type']]?: FieldsSchema<FieldsOf<Entry>>;
 };
 
-/** An error names at most this many problems. */
-const issuesMax = 5;
-
 /** Returns the schemas by type. Throws an `InvalidError` if one is no Standard Schema. */
 export function checkedSchemas(given: unknown): ReadonlyMap<unknown, FieldsSchema> {
   if (typeof given !== 'object' || given === null)
@@ -54,7 +51,7 @@ export function validated(
     );
   };
   const entryOf = (result: FieldsResult<object>): AnyLogEntry => {
-    if (result.issues !== undefined) return refuse(textOf(result.issues));
+    if (result.issues !== undefined) return refuse(issuesText(result.issues));
     // If the literal began with the spread, V8 would create a hidden class for each entry.
     const entry = { id, ...result.value, type };
     entry.id = id;
@@ -68,12 +65,4 @@ export function validated(
     return onThrow(error);
   }
   return 'then' in result ? result.then(entryOf, onThrow) : entryOf(result);
-}
-
-function textOf(issues: NonNullable<FieldsResult<object>['issues']>): string {
-  const texts = issues.slice(0, issuesMax).map(({ message, path = [] }) => {
-    const keys = path.map((step) => String(typeof step === 'object' ? step.key : step));
-    return keys.length === 0 ? message : `${keys.join('.')}: ${message}`;
-  });
-  return texts.join('; ');
 }

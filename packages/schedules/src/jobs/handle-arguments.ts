@@ -1,7 +1,7 @@
 import { checkedSignal, type ValueSchema } from '@paxakos/coordination';
 import { jobPrefixOf } from '@paxakos/coordination/jobs';
 import { InvalidError } from '@paxakos/core/contracts';
-import { checkedInteger, validateWith } from '@paxakos/core/plugin-kit';
+import { checkedInteger, issuesText, validateWith } from '@paxakos/core/plugin-kit';
 import type { HandleOptions, JobRun } from '../jobs-api.ts';
 import { checkedPolicy, policyNames, type RunPolicy } from '../runs/run-arguments.ts';
 
@@ -39,10 +39,5 @@ export function checkedHandling(kind: string, handler: Handling['handler'], opti
 async function checkedData(schema: ValueSchema, data: unknown): Promise<unknown> {
   const result = await validateWith(schema, data);
   if (result.issues === undefined) return result.value;
-  throw new InvalidError(
-    'data of the job',
-    undefined,
-    result.issues.map(({ message }) => message).join('; '),
-    'is refused',
-  );
+  throw new InvalidError('data of the job', undefined, issuesText(result.issues), 'is refused');
 }

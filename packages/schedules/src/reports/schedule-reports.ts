@@ -158,8 +158,13 @@ export class ScheduleReports {
     // A job such as `() => fetch(url)` leaves no frame of its own.
     const place = frameOf(error) ?? frameOf(policy.origin)?.replace(/^at/, 'scheduled at');
     const text = [textOf(error, briefBytes), place].filter(Boolean).join(', ');
-    // Without the tick, so that the log can leave out repetitions.
-    this.#warn(policy, `continues, although its job has failed (${text})`, false, { error, isThrown: true });
+    const sequel = policy.failed === 'retry' ? 'is retried, unless that was its last attempt' : 'is not retried';
+    const problem =
+      policy.call === 'run'
+        ? `continues, although its job has failed (${text})`
+        : `has thrown (${text}). The job ${sequel}`;
+    // Without the tick or the key, so that the log can leave out repetitions.
+    this.#warn(policy, problem, false, { error, isThrown: true });
   }
 
   /** Reports an error of the cluster, after which the schedule tries again. The process reports an outage by itself. */

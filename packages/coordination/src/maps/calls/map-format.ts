@@ -1,5 +1,5 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
-import { checkedMs, encodeWithin, longMsMax } from '@paxakos/core/plugin-kit';
+import { checkedMs, encodeWithin, issuesText, longMsMax } from '@paxakos/core/plugin-kit';
 import { andThen } from '../../shared/in-order.ts';
 import { plainCopyOf } from '../../shared/plain-values.ts';
 import { type WarnOnce, warnOnce } from '../../shared/warn-once.ts';
@@ -64,7 +64,7 @@ export class MapFormat<Value> {
     if (schema === undefined) return this.#operation(key, this.#encode(key, value), expiry);
     const accept = (result: SchemaResult<Value>): CallOperation | Promise<CallOperation> => {
       if (result.issues !== undefined)
-        throw this.#refusal(key, 'is refused', result.issues.map(({ message }) => message).join('; '));
+        throw Object.assign(this.#refusal(key, 'is refused', issuesText(result.issues)), { issues: result.issues });
       const bytes = this.#encode(key, result.value);
       schema.noteWrite(bytes);
       if (readStored === undefined || missingFields(value, result.value).length === 0)

@@ -3,7 +3,7 @@
 
 import type { MessagePort } from 'node:worker_threads';
 import type { SchemaResult, ValueSchema } from '@paxakos/coordination';
-import { validateWith } from '@paxakos/core/plugin-kit';
+import { issuesText, validateWith } from '@paxakos/core/plugin-kit';
 
 type MapSchemas = Readonly<Record<string, true | ValueSchema>>;
 
@@ -24,7 +24,7 @@ export function answerForSchemas(port: MessagePort, maps: object): void {
     const post = (result: Answer['result']): void => port.postMessage({ id, result } satisfies Answer);
     try {
       const result = await validateWith(Reflect.get(maps, map) as ValueSchema, value);
-      post(result.issues ? { issues: result.issues.map(({ message }) => ({ message })) } : { value: result.value });
+      post(result.issues ? { issues: [{ message: issuesText(result.issues) }] } : { value: result.value });
     } catch (error) {
       post({ issues: [{ message: `the schema has thrown ${String(error)}` }] });
     }
