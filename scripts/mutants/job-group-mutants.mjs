@@ -27,7 +27,7 @@ export const jobGroupMutants = [
     log,
     ['the log admits a second run', ' && !runs.hasRunIn(group)', ''],
     ['the log lets an old offer overtake', ' && holds?.admits(key, group)', ''],
-    ['an older handler starts a job', 'isGrouped(head) && ', ''],
+    ['a replay refuses a start', 'groupIdOf(key, value)', 'groupIdOf(key, this.get(jobsMap, key)?.value)'],
     ['a hold never ends', 'this.kinds?.holds.follow(key, value);', ''],
   ),
   ...of('coordination/state/jobs/job-groups', log, [

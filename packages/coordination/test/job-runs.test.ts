@@ -141,8 +141,11 @@ function grouped(thaws = true) {
   const text = (more = '', group = 'g'): string => `{"format":2,"group":"${group}"${more}}`;
   const write = (of: string, value?: string) => ({ map: jobsMap, key: of, ...(value && { value: bytesOf(value) }) });
   const set = (of: string, value?: string) => all.call({ operations: [write(of, value)] });
-  const claim = { head: bytesOf(text(',"holdsGroup":true,"token":').slice(0, -1)), tail: bytesOf('}') };
-  const begin = (lock: string, of: string) => all.start(lock, { ...claim, key: of });
+  const begin = (lock: string, of: string) => {
+    const offered = new TextDecoder().decode(all.state().maps.get(jobsMap, of)?.value);
+    const head = bytesOf(`${offered.slice(0, -1)},"holdsGroup":true,"token":`);
+    return all.start(lock, { key: of, head, tail: bytesOf('}') });
+  };
   const finish = (lock: string, value?: string) =>
     all.call({ step: { kind: 'end', key, holder: all.holderOf(lock), token: 0 }, operations: [write(key, value)] });
   for (const of of [key, 'mail\nb']) set(of, text());
@@ -195,9 +198,19 @@ test('H121: a dead run of a group does not hide the living one, with snapshots o
   }
 });
 
-test('H121: a job with a group needs format 9, and a handler of 0.6 cannot start it', (t) => {
-  const { state, start } = grouped();
-  t.deepEqual([state().maps.format, start('x')], [9, undefined]);
+test('H121: a job with a group needs format 9, and an offer from before it got its group cannot start it', (t) => {
+  const { state, text, set, start, plan, versionOf } = grouped();
+  plan();
+  const version = versionOf();
+  set(key, text());
+  t.deepEqual([state().maps.format, start('x', { version })], [9, undefined]);
+});
+
+test('H112: a start that a replay finds with another group than it had takes effect as before', (t) => {
+  const { state, begin, start } = grouped();
+  begin('x', 'mail\nb');
+  t.not(start('y'), undefined);
+  t.deepEqual(state().maps.freeze().kinds?.holds, [['mail\nb', 'mail\ng']]);
 });
 
 test('a pause needs no room, but only 1,000 kinds can have one', (t) => {

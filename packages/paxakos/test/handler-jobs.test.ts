@@ -52,6 +52,7 @@ class Planning extends MemberCluster {
 }
 
 const never = new Date('8000-01-01');
+const sleep = ({ clock }: Planning) => new Promise<void>((resolve) => void clock.view().after(1_000, resolve));
 
 test('H112: a handler plans, moves and cancels, and a member that catches up repeats no finished job', async (t) => {
   const cluster = await Planning.of(['a', 'b', 'c']);
@@ -114,6 +115,29 @@ test('H112: a replay in which a handler plans other jobs loses no transaction, a
     [sum, ['x', 'y']],
   );
 });
+
+for (const [edit, before, after] of [
+  ['adds a group', [undefined, undefined], ['g', 'g']],
+  ['joins two groups', ['g', 'h'], ['g', 'g']],
+] as const)
+  test(`H112: a replay in which a handler ${edit} revives no finished job`, async (t) => {
+    const cluster = await Planning.of(['a', 'b', 'c']);
+    const planning = (groups: readonly (string | undefined)[]): Act => {
+      return ({ plan }) => {
+        for (const [at, group] of groups.entries()) plan('mail', `${at}`, { group });
+      };
+    };
+    // A snapshot follows the first job with a group.
+    await cluster.act(({ plan }) => plan('post', 'first', { group: 'g' }));
+    await cluster.clock.pass(100);
+    await cluster.stop('c');
+    for (const id of 'ab') void cluster.schedules(id).handle('mail', () => cluster.runs.push(id) && sleep(cluster));
+    await cluster.act(planning(before));
+    await cluster.clock.pass(5_000);
+    cluster.acts[1] = planning(after);
+    await cluster.start('c', cluster.member, options);
+    t.deepEqual([cluster.runs.length, await cluster.keys('mail', 'c')], [2, []]);
+  });
 
 test('H112: a plan after its handler has returned throws', async (t) => {
   const cluster = await Planning.of(['a']);

@@ -5,7 +5,6 @@ import { LeaseTable } from '@paxakos/leaser';
 import type { LimitUse } from '@paxakos/link';
 import { bytesOf, ChangeHistory, entryChangesMax, excessOf } from '../entries/change-history.ts';
 import { bytesOfNumber, isCountable, numberOfBytes, sumOf } from '../entries/counter-bytes.ts';
-import { isGrouped } from '../entries/grouped-job.ts';
 import { isAddress, isTransaction } from '../entries/is-transaction.ts';
 import { isSelected, type KeyAddress, type KeyRange, type KeySelection } from '../entries/key-selection.ts';
 import { spanOf } from '../entries/key-span.ts';
@@ -408,17 +407,17 @@ export class MapTable {
     // Also if the run does not begin. An edited handler may plan other jobs in a replay, which must not shift the tokens of locks (H112).
     const token = runs.nextToken();
     const { key, version, head, tail } = start;
-    const holds = this.kinds?.holds;
-    const group = holds && groupIdOf(key, this.get(jobsMap, key)?.value);
-    // An older handler would store the job without its group.
-    const isInTurn = group === undefined || (isGrouped(head) && holds?.admits(key, group) && !runs.hasRunIn(group));
-    if (!runs.admits(start) || version === 0 || !isInTurn) return { type: 'conflict', condition: 0, version };
-    if (!runs.makeRoom()) return { type: 'full' };
     const digits = bytesOfNumber(token);
     const value = new Uint8Array(head.length + digits.length + tail.length);
     value.set(head);
     value.set(digits, head.length);
     value.set(tail, head.length + digits.length);
+    const holds = this.kinds?.holds;
+    // In that replay, the stored job may also have another group. A refusal would then revive the job after it has finished.
+    const group = holds && groupIdOf(key, value);
+    const isInTurn = group === undefined || (holds?.admits(key, group) && !runs.hasRunIn(group));
+    if (!runs.admits(start) || version === 0 || !isInTurn) return { type: 'conflict', condition: 0, version };
+    if (!runs.makeRoom()) return { type: 'full' };
     const conditions = [...call.conditions, { map: jobsMap, key, version }];
     const outcome = this.#transact({ conditions, operations: [...call.operations, { map: jobsMap, key, value }] });
     if (outcome.type !== 'committed') return outcome;
