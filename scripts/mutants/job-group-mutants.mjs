@@ -86,6 +86,12 @@ export const jobGroupMutants = [
     ['a restore forgets the time of a plan', 'record.plannedAt ?? now', 'now', 'at its date'],
     ['a wrong clock holds a group', 'now + aheadMsMax', 'now + 1e6 * aheadMsMax', 'wrong clocks'],
   ),
+  ...of('schedules/schedules-recipe', cluster, [
+    'the wrong clock of a member counts',
+    'index.adjustTo(reading);',
+    '',
+    'is wrong by',
+  ]),
   ...of('schedules/jobs/group-turns', cluster, [
     'a job starts early',
     "front.part !== 'dated' || front.dueAt <= now",

@@ -145,11 +145,11 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
   indexes.set(data, index);
   watchOverdueWork(context, index, wallClock);
   const isFull = (): Promise<boolean> => host.node.read(isFullForDates, { consistency: 'stale' }).catch(() => false);
-  const time = async (): Promise<ClusterTime> => ({
-    ...(await clocks.read()),
-    scheduleCount: totals.count,
-    isFull: await isFull(),
-  });
+  const time = async (): Promise<ClusterTime> => {
+    const reading = await clocks.read();
+    index.adjustTo(reading);
+    return { ...reading, scheduleCount: totals.count, isFull: await isFull() };
+  };
   const nameIn = (request: unknown): string => {
     checkName('trigger', request);
     return request;

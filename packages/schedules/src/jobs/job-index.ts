@@ -1,4 +1,4 @@
-import type { MemberContext, QueryWait } from '@paxakos/coordination';
+import type { ClusterTime, MemberContext, QueryWait } from '@paxakos/coordination';
 import { jobsMap, type MapContent, mapsIn, SortedKeys, type StoredKey } from '@paxakos/coordination/jobs';
 import { pause } from '@paxakos/core/plugin-kit';
 import type { JobProblems } from '../reports/job-problems.ts';
@@ -6,7 +6,7 @@ import { unclaimedMsMax } from '../reports/schedule-status.ts';
 import { JobLine } from './job-line.ts';
 import { recordIn } from './job-record.ts';
 import { JobView } from './job-view.ts';
-import type { LinedJob } from './lined-job.ts';
+import { aheadMsMax, type LinedJob } from './lined-job.ts';
 
 /** A load lets other work run after this many bytes. Each job counts with `jobBytes` beside its value. */
 const sliceBytes = 1024 * 1024;
@@ -35,6 +35,8 @@ export class JobIndex {
   readonly #pending: StoredKey[] = [];
   /** The load that is in progress. */
   #load: { after: string } | undefined;
+  /** By this many milliseconds, the member's wall clock is known to be ahead of the cluster. */
+  #errorMs = 0;
 
   constructor(context: MemberContext, wallClock: () => number, problems: JobProblems) {
     this.#problems = problems;
@@ -53,7 +55,7 @@ export class JobIndex {
       state,
       { lines: this.#lines, kinds: this.#kinds, deleted: this.#deleted },
       {
-        wall: this.#wallClock(),
+        wall: this.#now,
         monotonic: this.#context.clock.now(),
       },
     );
@@ -74,6 +76,19 @@ export class JobIndex {
     const waits = this.#waits.get(kind) ?? new Set();
     this.#waits.set(kind, waits.add(wait));
     wait.onEnd(() => waits.delete(wait) && waits.size === 0 && this.#waits.delete(kind));
+  }
+
+  /** Sorts the jobs anew if the member's clock has turned out to be wrong, or was set right. A process reads the time before it asks for jobs. */
+  adjustTo({ reached, ceiling }: ClusterTime): void {
+    const own = this.#wallClock();
+    const errorMs = own - Math.min(Math.max(own, reached), ceiling);
+    if (Math.abs(errorMs - this.#errorMs) <= aheadMsMax) return;
+    this.#errorMs = errorMs;
+    if (this.#maps !== undefined) this.#follow(this.#maps);
+  }
+
+  get #now(): number {
+    return this.#wallClock() - this.#errorMs;
   }
 
   #follow(maps: MapContent): void {
@@ -133,7 +148,7 @@ export class JobIndex {
     const before = line.byKey.get(key);
     // The empty key stands for a pause or its end. The jobs that have become late meanwhile are no sign of a missing process.
     if (before?.token !== undefined || key === '') line.excusedUntil = this.#context.clock.now() + unclaimedMsMax;
-    const moment = { version: change.version, now: this.#wallClock() };
+    const moment = { version: change.version, now: this.#now };
     line.delete(key, moment);
     if (change.value !== undefined) line.add(key, recordIn(change), moment);
     else if (line.byKey.size === 0 && this.#lines.delete(kind)) this.#kinds.delete(kind);

@@ -2,7 +2,7 @@ import { type Due, digitsOf } from './due-order.ts';
 import { dueAtOf, isSuspect, type JobRecord } from './job-record.ts';
 
 /** The time of a plan counts only up to this many milliseconds ahead of the member. Otherwise, a wrong clock could hold a group until a far date. */
-const aheadMsMax = 10_000;
+export const aheadMsMax = 10_000;
 
 /** The place of a job in its group. */
 export interface GroupPlace {

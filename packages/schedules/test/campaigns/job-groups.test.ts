@@ -193,6 +193,26 @@ test('H121: wrong clocks neither change the order of commits, nor hold a group u
   t.is(keysOf(cluster.runs), 'a1 a2 a3');
 });
 
+for (const skewMs of [3_600_000, -60_000])
+  test(`H121: a member whose clock is wrong by ${skewMs} ms keeps the order, and holds no group until a far date`, async (t) => {
+    const cluster = await jobCluster('members');
+    const { schedules } = cluster.worker('a');
+    cluster.skews.set('a', skewMs);
+    await plan(cluster, 'a9', 900);
+    await plan(cluster, 'a1', 0);
+    await plan(cluster, 'a2');
+    await cluster.clock.run(schedules.plan('mail', 'a3', { group: 'a' }));
+    await cluster.clock.run(schedules.jobKinds());
+    void cluster.handle('a');
+    await cluster.clock.pass(1_000);
+    t.is(keysOf(cluster.runs), 'a1 a2 a3');
+    cluster.skews.delete('a');
+    await plan(cluster, 'a4', 0);
+    await plan(cluster, 'a5');
+    await cluster.clock.pass(1_000);
+    t.is(keysOf(cluster.runs), 'a1 a2 a3 a4 a5');
+  });
+
 test('H121: a job of a group does not start early if the clock of one member is ahead', async (t) => {
   const cluster = await jobCluster('members');
   cluster.skews.set('a', 3_600_000);
