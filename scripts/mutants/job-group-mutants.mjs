@@ -26,7 +26,7 @@ export const jobGroupMutants = [
     'coordination/state/table/map-table',
     log,
     ['the log admits a second run', ' && !runs.hasRunIn(group)', ''],
-    ['the log lets an old offer overtake', ' && holds?.admits(key, group)', ''],
+    ['the log lets an old offer overtake', 'holds?.admits(key, group) && ', ''],
     ['a replay refuses a start', 'groupIdOf(key, value)', 'groupIdOf(key, this.get(jobsMap, key)?.value)'],
     ['a hold never ends', 'this.kinds?.holds.follow(key, value);', ''],
   ),
