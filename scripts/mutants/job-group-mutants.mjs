@@ -26,8 +26,8 @@ export const jobGroupMutants = [
     'coordination/state/table/map-table',
     log,
     ['the log admits a second run', ' && !runs.hasRunIn(group)', ''],
-    ['the log lets an old offer overtake', ' && holds?.admits(key, group)', ''],
-    ['an older handler starts a job', 'isGrouped(head) && ', ''],
+    ['the log lets an old offer overtake', 'holds?.admits(key, group) && ', ''],
+    ['a replay refuses a start', 'groupIdOf(key, value)', 'groupIdOf(key, this.get(jobsMap, key)?.value)'],
     ['a hold never ends', 'this.kinds?.holds.follow(key, value);', ''],
   ),
   ...of('coordination/state/jobs/job-groups', log, [
@@ -86,6 +86,12 @@ export const jobGroupMutants = [
     ['a restore forgets the time of a plan', 'record.plannedAt ?? now', 'now', 'at its date'],
     ['a wrong clock holds a group', 'now + aheadMsMax', 'now + 1e6 * aheadMsMax', 'wrong clocks'],
   ),
+  ...of('schedules/schedules-recipe', cluster, [
+    'the wrong clock of a member counts',
+    'index.adjustTo(reading);',
+    '',
+    'is wrong by',
+  ]),
   ...of('schedules/jobs/group-turns', cluster, [
     'a job starts early',
     "front.part !== 'dated' || front.dueAt <= now",
