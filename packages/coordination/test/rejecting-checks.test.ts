@@ -14,10 +14,10 @@ const fails = (): never => {
   throw new Error('the service is down');
 };
 
-function shapesOf(zod): Record<string, [schema: never, value: unknown]> {
+function shapesOf(zod: typeof z): Record<string, [z.ZodType, unknown]> {
   const [bad, late] = [zod.string().refine(down), zod.string().refine(slow)];
   const pair = { a: 'x', b: 'y' };
-  const tree = () => zod.object({ a: late, b: bad, next: zod.lazy(tree).optional() });
+  const tree = (): z.ZodType => zod.object({ a: late, b: bad, next: zod.lazy(tree).optional() });
   return {
     'two fields': [zod.object({ a: bad, b: bad }), pair],
     'a field after a slow one': [zod.object({ a: late, b: bad }), pair],
@@ -77,7 +77,7 @@ test('a valid value passes an asynchronous part of Zod Mini, and a compiled chec
 const miniField = mini.string().check(mini.refine(slow));
 const miniChecks = mini.object({ a: miniField }).check(mini.refine(down), mini.refine(down));
 const libraries = {
-  'Zod 3': shapesOf(z3),
+  'Zod 3': shapesOf(z3 as never),
   'Zod 4': {
     ...shapesOf(z),
     'a compiled schema': [z.compile(z.object({ a: z.string().refine(() => down()) })), { a: 'x' }],
