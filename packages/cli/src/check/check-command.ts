@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { addPath, addSwitch, pathOf } from '../cli/options.ts';
 import { UsageError } from '../command-error.ts';
+import { exitSoon } from '../terminal/standard-streams.ts';
 import type { CheckArguments } from './check.ts';
 
 /** Adds `paxakos check`, which loads the library only if it runs. */
@@ -18,9 +19,7 @@ export function addCheckCommand(program: Command): void {
     try {
       await (await import('./check.ts')).check(given.data ?? pathOf('BACKUP', backup as string), given);
     } finally {
-      // The user's module may have opened a connection or a timer, which would hold up a deployment.
-      const exit = (): unknown => process.stdout.write('', () => process.stderr.write('', () => process.exit()));
-      setTimeout(exit, 1_000).unref();
+      exitSoon();
     }
   });
 }

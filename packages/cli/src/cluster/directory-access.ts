@@ -7,6 +7,7 @@ import { showPath } from '@paxakos/settings';
 import { commandErrorOf, UsageError } from '../command-error.ts';
 import { type Purpose, purposeOf } from '../stopped/route-purposes.ts';
 import type { StoppedMember } from '../stopped/stopped-member.ts';
+import { exitSoon } from '../terminal/standard-streams.ts';
 import { checkOfReplicas, connectToHost, NoHostError } from './directory-socket.ts';
 
 interface Request {
@@ -31,12 +32,13 @@ export function accessTo(path: string, memberFile: string | undefined): Director
 /** Lets a service that waits for its directory start. */
 export async function closeDirectories(): Promise<void> {
   for (const access of accesses.values()) await access.close();
+  if ([...accesses.values()].some(({ memberFile }) => memberFile !== undefined)) exitSoon();
   accesses.clear();
 }
 
 export class DirectoryAccess {
   readonly path: string;
-  readonly #memberFile: string | undefined;
+  readonly memberFile: string | undefined;
   #stopped: StoppedMember | undefined;
   /** Requests choose their way one after another. */
   #choosing: Promise<unknown> = Promise.resolve();
@@ -47,7 +49,7 @@ export class DirectoryAccess {
     if (stats?.isDirectory() !== true)
       throw new UsageError(`--data is ${showPath(path)}, which ${problem}: name the storage of your service`);
     this.path = path;
-    this.#memberFile = memberFile;
+    this.memberFile = memberFile;
   }
 
   /** True if the answers come from a stopped member of several. */
@@ -93,7 +95,7 @@ export class DirectoryAccess {
       const { mtimeMs } = statSync(this.path);
       try {
         const { StoppedMember } = await import('../stopped/stopped-member.ts');
-        this.#stopped = await StoppedMember.open(this.path, purpose, this.#memberFile);
+        this.#stopped = await StoppedMember.open(this.path, purpose, this.memberFile);
       } catch (error) {
         // A service that starts meanwhile gets the lock first, or changes the files under a reader.
         const isLocked = Object(error).code === 'PAXAKOS_STORAGE_LOCKED';

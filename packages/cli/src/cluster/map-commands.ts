@@ -189,7 +189,8 @@ async function listKeys(map: string, given: MapArguments): Promise<void> {
     }
   };
   await withNewMember(client, map, collect());
-  warnIfStale({ isStale: stale });
+  const isStale = stale || client.isOld;
+  warnIfStale({ isStale });
   const rows = items.map(({ key, value, version, expiresInMs }) => [
     key,
     `${version}`,
@@ -197,7 +198,7 @@ async function listKeys(map: string, given: MapArguments): Promise<void> {
     expiresInMs === undefined ? '' : `in ${formatDuration(expiresInMs)}`,
   ]);
   const head = ['KEY', 'VERSION', 'VALUE', items.some((item) => 'expiresInMs' in item) ? 'EXPIRES' : ''];
-  print(given, { items, isStale: stale }, tableOf([head, ...rows]));
+  print(given, { items, isStale }, tableOf([head, ...rows]));
 }
 
 async function watchKeys(map: string, key: string | undefined, given: MapArguments): Promise<never> {

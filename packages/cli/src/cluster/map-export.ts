@@ -17,7 +17,7 @@ export interface ExportArguments extends ConnectionArguments {
 export async function exportMap(map: string, path: string, given: ExportArguments): Promise<void> {
   const { prefix, stale = false } = given;
   const isShown = path === '-' && process.stdout.isTTY;
-  let count = 0;
+  let [count, isStale] = [0, stale];
   await withOutputFile(path, async (write) => {
     const client = await connect(given);
     const copy = async (): Promise<void> => {
@@ -27,6 +27,7 @@ export async function exportMap(map: string, path: string, given: ExportArgument
         const text = page.lines.map((line) => `${line}\n`).join('');
         await write(Buffer.from(isShown ? visibleJson(text) : text));
         count += page.lines.length;
+        isStale ||= page.isStale;
         cursor = page.cursor;
       } while (cursor !== undefined);
     };
@@ -34,9 +35,8 @@ export async function exportMap(map: string, path: string, given: ExportArgument
     // The line of progress would land amid the keys.
     await (isShown ? copying : withProgress(() => `exported ${countOf(count, 'key')}`, copying));
   });
-  warnIfStale({ isStale: stale });
-  if (path !== '-')
-    print(given, { file: path, count, isStale: stale }, [`exported ${countOf(count, 'key')} to ${path}`]);
+  warnIfStale({ isStale });
+  if (path !== '-') print(given, { file: path, count, isStale }, [`exported ${countOf(count, 'key')} to ${path}`]);
   if (count === 0)
     say(`warning: the map ${showText(map)} has no keys${prefix ? ` that begin with ${showText(prefix)}` : ''}`);
 }

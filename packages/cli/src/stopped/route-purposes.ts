@@ -8,5 +8,6 @@ const ofRunningService =
 /** Returns `undefined` if the request needs a running service. */
 export function purposeOf(method: string, path: string): Purpose | undefined {
   if (ofRunningService.test(path)) return undefined;
-  return method === 'GET' ? 'read' : 'change';
+  // The check of an import uses `POST` only because its lines fit into no URL.
+  return method === 'GET' || path === '/api/map/check-import' ? 'read' : 'change';
 }

@@ -83,6 +83,10 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     if (purpose === 'read') return findings;
     const refused = changeRefusal(findings);
     if (refused !== undefined) throw refused;
+    // The first write replaces the claim that shows a copy, so the service could not warn of it any more.
+    stopped.storage.onTrouble?.(({ reason, type }) => {
+      if (type === 'copied') say(`warning: ${reason}`);
+    });
     await storage.letThrough();
     return findings;
   } catch (error) {

@@ -43,3 +43,9 @@ function completeWrites(stream: Writable & { readonly fd: number }): void {
 export function writeOutput(bytes: Uint8Array): Promise<void> {
   return new Promise((resolve) => process.stdout.write(bytes, (error) => error ?? resolve()));
 }
+
+/** Ends the process once its output is written, even if a module of the user has opened a connection or a timer. */
+export function exitSoon(): void {
+  const exit = (): unknown => process.stdout.write('', () => process.stderr.write('', () => process.exit()));
+  setTimeout(exit, 1_000).unref();
+}

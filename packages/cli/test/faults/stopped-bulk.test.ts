@@ -1,0 +1,89 @@
+// Goal: the commands for many keys and jobs work on a stopped service, and those that only look change no file. Method: real members write
+// directories, and the program runs on them.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { memoryNetwork } from '@paxakos/core/memory';
+import { dataFolder, inTime, isVerifying, until } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+import { ran } from '../run-command.ts';
+import { crashedCopy, filesIn, moduleWith, startService } from './stopped-service.ts';
+
+const commandOn =
+  (t: ExecutionContext, directory: string) =>
+  (words: string, ...more: string[]) =>
+    ran(t, [...words.split(' '), ...more, '--data', directory]);
+
+const linesOf = (count: number): string =>
+  Array.from({ length: count }, (_, at) => `{"key":"new/${at}","value":${at}}\n`).join('');
+
+function fileWith(t: ExecutionContext, text: string): string {
+  const file = join(dataFolder(t), 'keys.jsonl');
+  writeFileSync(file, text);
+  return file;
+}
+
+const numbers = `const validate = (value) => (typeof value === 'number' ? { value } : { issues: [{ message: 'no number' }] });
+export const maps = { config: { '~standard': { version: 1, vendor: 'test', validate } } };`;
+
+test('--data: exports, dry runs and checks change no file, and changes of many keys and jobs last', async (t) => {
+  const directory = dataFolder(t);
+  const service = await startService(t, directory);
+  const { maps, schedules } = service;
+  await Promise.all([maps.config.set('old/a', 1), maps.config.set('old/b', 'two')]);
+  for (const kind of ['mail', 'print']) {
+    schedules.handle(kind, () => Promise.reject(new Error('a bug'))).catch(() => {});
+    await Promise.all(['a', 'b'].map((key) => schedules.plan(kind, key)));
+  }
+  await until('the failures', async () => (await schedules.jobKinds()).every(({ failed }) => failed === 2));
+  await Promise.all(['ada', 'bob'].map((group) => schedules.plan('sync', `of ${group}`, { group })));
+  await service.stop();
+  const [run, before, input] = [commandOn(t, directory), filesIn(directory), fileWith(t, linesOf(1_100))];
+
+  const exported = '{"key":"old/a","value":1}\n{"key":"old/b","value":"two"}\n';
+  t.like(await run('map export config'), { code: 0, out: exported });
+  t.like(await run('map import config --dry-run', input), { out: 'would import 1,100 keys: 1,100 new, 0 replaced\n' });
+  t.like(JSON.parse((await run('jobs list sync --group bob --json')).out), { jobs: [{ key: 'of bob' }] });
+  t.regex((await run('check --schemas', moduleWith(t, numbers))).out, /refuses 1 of 2 stored values, such as "old\/b"/);
+  if (isVerifying) t.like(await run('map import config', fileWith(t, `${linesOf(1_100)}{}`)), { code: 2 });
+  t.deepEqual(filesIn(directory), before);
+
+  t.like(await run('map import config', input), { code: 0 });
+  t.like(await run('map delete config --prefix old/'), { code: 0, out: 'deleted 2 keys\n' });
+  t.like(await run('jobs retry mail --all'), { code: 0, out: '2 failed jobs will run again\n' });
+  t.like(await run('jobs cancel print --all'), { code: 0, out: '2 failed jobs are cancelled\n' });
+  const again = await startService(t, directory);
+  t.is((await again.maps.config.entries()).length, 1_100);
+  t.like(await again.schedules.jobs('mail'), [{ state: 'waiting' }, { state: 'waiting' }]);
+  t.deepEqual(await again.schedules.jobs('print'), []);
+});
+
+test('H116: a change of a copy says so, and ends although the module keeps a timer', async (t) => {
+  const directory = dataFolder(t);
+  await (await startService(t, directory)).stop();
+  const member = `import { defineMember } from 'paxakos';
+setInterval(() => {}, 1_000);
+export const member = defineMember({ maps: { config: true } });`;
+  const changing = commandOn(t, crashedCopy(t, directory))('map set config limit 1 --member', moduleWith(t, member));
+  const { code, err } = await inTime(() => 'the end of the command', changing);
+  t.is(code, 0);
+  t.regex(err, /warning: .* is a copy of the directory/);
+});
+
+if (isVerifying)
+  test('H1: a member of several exports old data and tries an import, but imports nothing', async (t) => {
+    const [network, members, directory] = [memoryNetwork(), ['a', 'b', 'c'], dataFolder(t)];
+    const start = (id: string) =>
+      startService(t, id === 'a' ? directory : dataFolder(t), { id, members, transport: network.transport(id) });
+    const [a] = await Promise.all(members.map(start));
+    await a?.maps.config.set('limit', 1);
+    await a?.stop();
+    const [run, before, output] = [commandOn(t, directory), filesIn(directory), join(dataFolder(t), 'out.jsonl')];
+    for (const words of [['map export config --json', output], ['map list config --json']] as [string][])
+      t.like(JSON.parse((await run(...words)).out), { isStale: true });
+    t.is(readFileSync(output, 'utf8'), '{"key":"limit","value":1}\n');
+    t.like(await run('map import config --dry-run', output), { out: 'would import 1 key: 0 new, 1 replaced\n' });
+    t.like(await run('map import config', output), { code: 6 });
+    for (const words of ['map delete config --prefix l', 'jobs retry mail --all', 'jobs cancel mail --all'])
+      t.like(await run(words), { code: 6 });
+    t.deepEqual(filesIn(directory), before);
+  });
