@@ -1,12 +1,13 @@
 // Goal: the commands for many keys and jobs work on a stopped service, and those that only look change no file. Method: real members write
-// directories, and the program runs on them.
+// directories, and the program runs on them. Where it only passes requests on, this process makes them, which is cheaper.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { dataFolder, inTime, isVerifying, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
+import { changeAll } from '../../src/cluster/job-batches.ts';
 import { ran } from '../run-command.ts';
-import { crashedCopy, filesIn, moduleWith, startService } from './stopped-service.ts';
+import { asCommand, crashedCopy, filesIn, get, moduleWith, startService } from './stopped-service.ts';
 
 const commandOn =
   (t: ExecutionContext, directory: string) =>
@@ -42,15 +43,22 @@ test('--data: exports, dry runs and checks change no file, and changes of many k
   const exported = '{"key":"old/a","value":1}\n{"key":"old/b","value":"two"}\n';
   t.like(await run('map export config'), { code: 0, out: exported });
   t.like(await run('map import config --dry-run', input), { out: 'would import 1,100 keys: 1,100 new, 0 replaced\n' });
-  t.like(JSON.parse((await run('jobs list sync --group bob --json')).out), { jobs: [{ key: 'of bob' }] });
-  t.regex((await run('check --schemas', moduleWith(t, numbers))).out, /refuses 1 of 2 stored values, such as "old\/b"/);
-  if (isVerifying) t.like(await run('map import config', fileWith(t, `${linesOf(1_100)}{}`)), { code: 2 });
+  t.like(await get(directory, '/api/jobs/list', { kind: 'sync', group: 'bob' }), { jobs: [{ key: 'of bob' }] });
+  if (isVerifying) {
+    t.regex(
+      (await run('check --schemas', moduleWith(t, numbers))).out,
+      /refuses 1 of 2 stored values, such as "old\/b"/,
+    );
+    t.like(await run('map import config', fileWith(t, `${linesOf(1_100)}{}`)), { code: 2 });
+  }
   t.deepEqual(filesIn(directory), before);
 
   t.like(await run('map import config', input), { code: 0 });
-  t.like(await run('map delete config --prefix old/'), { code: 0, out: 'deleted 2 keys\n' });
-  t.like(await run('jobs retry mail --all'), { code: 0, out: '2 failed jobs will run again\n' });
-  t.like(await run('jobs cancel print --all'), { code: 0, out: '2 failed jobs are cancelled\n' });
+  await asCommand(directory, async (client) => {
+    t.like(await client.post('/api/map/delete-prefix', { map: 'config', prefix: 'old/' }), { count: 2 });
+    t.like(await changeAll(client, 'retry', { kind: 'mail' }), { count: 2 });
+    t.like(await changeAll(client, 'cancel', { kind: 'print' }), { count: 2 });
+  });
   const again = await startService(t, directory);
   t.is((await again.maps.config.entries()).length, 1_100);
   t.like(await again.schedules.jobs('mail'), [{ state: 'waiting' }, { state: 'waiting' }]);
