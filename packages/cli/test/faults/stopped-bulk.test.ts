@@ -44,13 +44,8 @@ test('--data: exports, dry runs and checks change no file, and changes of many k
   t.like(await run('map export config'), { code: 0, out: exported });
   t.like(await run('map import config --dry-run', input), { out: 'would import 1,100 keys: 1,100 new, 0 replaced\n' });
   t.like(await get(directory, '/api/jobs/list', { kind: 'sync', group: 'bob' }), { jobs: [{ key: 'of bob' }] });
-  if (isVerifying) {
-    t.regex(
-      (await run('check --schemas', moduleWith(t, numbers))).out,
-      /refuses 1 of 2 stored values, such as "old\/b"/,
-    );
-    t.like(await run('map import config', fileWith(t, `${linesOf(1_100)}{}`)), { code: 2 });
-  }
+  t.regex((await run('check --schemas', moduleWith(t, numbers))).out, /refuses 1 of 2 stored values, such as "old\/b"/);
+  if (isVerifying) t.like(await run('map import config', fileWith(t, `${linesOf(1_100)}{}`)), { code: 2 });
   t.deepEqual(filesIn(directory), before);
 
   t.like(await run('map import config', input), { code: 0 });
