@@ -83,7 +83,7 @@ export async function readLog(records: AsyncIterable<Uint8Array>): Promise<LogSu
 }
 
 export async function noLog(path: string): Promise<CommandError> {
-  let remedy = 'name the directory of one node, or a backup';
+  let remedy = 'name the directory of one node, or a backup. To fill a new directory, start the service on it once';
   for (const name of (await readdir(path)).slice(0, 100))
     if (await hasLog(join(path, name)).catch(() => false))
       remedy = `name the directory of one node, such as ${join(path, name)}`;

@@ -1,5 +1,6 @@
 // The way of each request with `--data`: to the host of the replicas, or else to a member in this process. So no command has code for that.
 import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ErrorAnswer } from '@paxakos/admin';
@@ -7,6 +8,7 @@ import { showPath } from '@paxakos/settings';
 import { commandErrorOf, UsageError } from '../command-error.ts';
 import { type Purpose, purposeOf } from '../stopped/route-purposes.ts';
 import type { StoppedMember } from '../stopped/stopped-member.ts';
+import { say } from '../terminal/output.ts';
 import { exitSoon } from '../terminal/standard-streams.ts';
 import { checkOfReplicas, connectToHost, NoHostError } from './directory-socket.ts';
 
@@ -18,6 +20,8 @@ interface Request {
 }
 
 const retryMs = 50;
+/** A running service checks the values of these routes against its schemas. */
+const checkedPaths: readonly string[] = ['/api/map/set', '/api/map/check-import'];
 
 /** A command may connect several times, but must open a directory only once. */
 const accesses = new Map<string, DirectoryAccess>();
@@ -40,6 +44,7 @@ export class DirectoryAccess {
   readonly path: string;
   readonly memberFile: string | undefined;
   #stopped: StoppedMember | undefined;
+  #hasWarned = false;
   /** Requests choose their way one after another. */
   #choosing: Promise<unknown> = Promise.resolve();
 
@@ -47,7 +52,7 @@ export class DirectoryAccess {
     const stats = statSync(path, { throwIfNoEntry: false });
     const problem = stats === undefined ? 'does not exist' : 'is a file';
     if (stats?.isDirectory() !== true)
-      throw new UsageError(`--data is ${showPath(path)}, which ${problem}: name the storage of your service`);
+      throw new UsageError(`--data is ${showPath(resolve(path))}, which ${problem}: name the storage of your service`);
     this.path = path;
     this.memberFile = memberFile;
   }
@@ -104,6 +109,15 @@ export class DirectoryAccess {
         await sleep(retryMs);
       }
     }
+    if (this.memberFile === undefined && checkedPaths.includes(request.path)) this.#warnOfSchemas();
     return this.#stopped.connect(request.path);
+  }
+
+  #warnOfSchemas(): void {
+    if (this.#hasWarned) return;
+    this.#hasWarned = true;
+    say(
+      'warning: the service is stopped, so nothing checks the values or the name of the map. For that, pass --member FILE with a module that exports defineMember({ maps })',
+    );
   }
 }
