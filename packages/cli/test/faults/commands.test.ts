@@ -116,19 +116,20 @@ test('jobs: are counted, listed as text, retried and cancelled', async (t) => {
   });
   t.regex((await cli('jobs', 'list')).out, /\nmail .* \(paused\)\n$/);
   t.regex((await cli('jobs', 'resume', 'mial')).err, /still paused: "mail"/);
-  t.like(await cli('jobs', 'resume', 'mail'), { code: 0 });
+  t.like(await cli('jobs', 'resume', 'mail'), { code: 0, err: '' });
   sent = [];
-  t.like(await cli('jobs', 'cancel', 'mail', hostile), { code: 0 });
+  t.like(await cli('jobs', 'cancel', 'mail', hostile), { code: 0, err: '' });
   t.like(await cli('jobs', 'cancel', 'mail', hostile), { code: 5 });
   t.like(await cli('jobs', 'retry', 'mail'), { code: 2 });
-  t.like(await cli('jobs', 'retry', 'mail', 'a'), { code: 0 });
+  t.like(await cli('jobs', 'retry', 'mail', 'a'), { code: 0, err: '' });
   t.like(await cli('jobs', 'retry', 'mail', '--all'), { code: 0, out: '2 failed jobs will run again\n' });
   await until('the jobs have run', () => new Set(sent).size === 3);
   sent = undefined;
   for (const key of ['a', 'b']) await client.schedules.plan('mail', key);
   await client.schedules.plan('mail', 'later', { at: new Date('8000-01-01') });
   while (!(await cli('status')).out.includes('a: 2 jobs have failed permanently (2 of the kind "mail")'));
-  t.like(await cli('status'), { code: 0 });
+  // A member that answers after half a second counts as missing.
+  await until('status succeeds in spite of the failed jobs', async () => (await cli('status')).code === 0);
   t.like(await cli('jobs', 'cancel', 'mail'), { code: 2 });
   t.like(await cli('jobs', 'cancel', 'mail', '--all'), { code: 0, out: '2 failed jobs are cancelled\n' });
   t.like(await cli('jobs', 'cancel', 'mail', '--all', '--state', 'waiting'), { out: '1 waiting job is cancelled\n' });
