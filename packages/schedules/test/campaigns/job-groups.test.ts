@@ -213,15 +213,17 @@ for (const skewMs of [3_600_000, -60_000])
     t.is(keysOf(cluster.runs), 'a1 a2 a3 a4 a5');
   });
 
-test('H121: a job of a group does not start early if the clock of one member is ahead', async (t) => {
-  const cluster = await jobCluster('members');
-  cluster.skews.set('a', 3_600_000);
-  void cluster.handle('a');
-  await plan(cluster, 'a1', 3);
-  await plan(cluster, 'b1');
-  const { key, startedAt } = await cluster.started(2);
-  t.true(key === 'a1' && startedAt >= 3 && startedAt < 3.2, `${key} at ${startedAt}`);
-});
+// The index corrects only an error of over 10 s.
+for (const skewMs of [8_000, 3_600_000])
+  test(`H121: a job of a group does not start early if the clock of one member is ${skewMs} ms ahead`, async (t) => {
+    const cluster = await jobCluster('members');
+    cluster.skews.set('a', skewMs);
+    void cluster.handle('a');
+    await plan(cluster, 'a1', 3);
+    await plan(cluster, 'b1');
+    const { key, startedAt } = await cluster.started(2);
+    t.true(key === 'a1' && startedAt >= 3 && startedAt < 3.2, `${key} at ${startedAt}`);
+  });
 
 test('jobs lists a group in its order and in pages, and begins anew after a job that is gone', async (t) => {
   const cluster = await jobCluster('clients');
