@@ -34,7 +34,7 @@ export function jobCalls(parts: JobParts): JobCalls & JobKindCalls {
     plan: outsideTransactions('plan', async (kind, key, options = {}) => {
       const id = jobIdOf('plan', kind, key);
       const run = enclosingRuns()(id) as OwnRun | undefined;
-      const plan = checkedPlan(options, { by: run?.token, clock: parts.clock }, ['signal']);
+      const plan = checkedPlan(options, run?.token, ['signal'], parts.clock);
       const signal = checkedSignal('plan', options, ['at', 'data', 'group']);
       warnOfPlan(parts.reports.warnOnce, kind, plan);
       if (run === undefined || run.state === 'over') await jobs.set(id, plan, signal && { signal });

@@ -102,7 +102,7 @@ export function jobPlanner(write: (operation: MapOperation) => void, origin?: Pl
   return {
     plan(kind, key, options = {}) {
       const id = jobIdOf('plan', kind, key);
-      const plan = checkedPlan(options, { by: origin?.tokenOf?.(id), clock: origin?.clock });
+      const plan = checkedPlan(options, origin?.tokenOf?.(id), [], origin?.clock);
       if (origin !== undefined) warnOfPlan(origin.warn, kind, plan);
       write(operationOf(id, plan));
     },
@@ -124,8 +124,9 @@ const operationOf = (key: string, plan: JobPlan): MapOperation => ({
 /** Throws an `InvalidError` if an option of `plan` is invalid, or is unknown and not in `others`. */
 export function checkedPlan(
   options: PlanOptions,
-  { by, clock }: { readonly by: number | undefined; readonly clock: Clock | undefined },
+  by: number | undefined,
   others: readonly string[] = [],
+  clock?: Clock,
 ): JobPlan {
   // A date has no properties, so the job would run at once.
   if (isDate(options)) throw new InvalidError('plan: the options', options, 'pass { at: date }', 'are a Date');
