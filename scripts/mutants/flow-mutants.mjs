@@ -114,9 +114,22 @@ export const flowMutants = [
   ...of('core/src/communicator/blocks/block-fetcher', [
     [
       'H113 a block that its sender lacks holds up the others',
-      'block.isLacking = true;',
+      'block.lackedBy = life;',
       'if (block.length > 0) return false;',
       'link beside a lock',
     ],
   ]),
+  ...of(
+    'core/src/communicator/blocks/block-fetcher',
+    [
+      ['a second process with the id of its sender ends the transfer of a block', 'block.lackedBy !== life', 'false'],
+      ['a second process with the id of its sender disturbs each request', 'life !== block.twin', 'true'],
+      [
+        'a late part hides that the restarted sender lacks a block',
+        'now >= block.heardAt + silenceMsMax)) {',
+        'false)) {',
+      ],
+    ],
+    ['core', 'communicator/large-blocks'],
+  ),
 ];

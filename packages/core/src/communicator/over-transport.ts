@@ -273,7 +273,7 @@ class TransportCommunicator implements Communicator {
       }
       if (peer === this.#self?.id) throw new MalformedError('the sender has the id of this node');
       if (proven !== undefined && peer !== proven) throw new MalformedError('the sender is not the owner of the key');
-      if (kind === 'part') return this.#blocks.take(peer, this.#frameReader);
+      if (kind === 'part') return this.#blocks.take(sender, this.#frameReader);
       if (kind === 'requests') return this.#blocks.answer(peer, this.#frameReader);
       // The frame is copied, because the transport may reuse its memory (H62). For a `Buffer`, `slice` would return a view instead.
       const own = new Uint8Array(frame);

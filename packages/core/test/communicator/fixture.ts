@@ -32,13 +32,14 @@ export async function openPeer(
   self: NodeInfo,
   options: Partial<OverTransportOptions> = {},
   frameBytesMax?: number,
+  life: string = lifeOf(self),
 ): Promise<Peer> {
   const wire = new Wire(frameBytesMax);
   const communicator = overTransport(wire, { cluster: 'test', ...options });
   const received: (readonly [Sender, Message])[] = [];
   const troubles: CommunicatorTrouble[] = [];
   communicator.onTrouble((trouble) => troubles.push(trouble));
-  await communicator.open(self, lifeOf(self), (sender, message) => received.push([sender, message]));
+  await communicator.open(self, life, (sender, message) => received.push([sender, message]));
   return {
     wire,
     communicator,

@@ -102,8 +102,8 @@ export class BlockExchange {
   }
 
   /** Handles an incoming part, copying its bytes. */
-  take(peer: NodeId, part: ByteReader): void {
-    if (this.#fetcher.take(peer, part.longId(), part.varint(), part.raw(part.remaining))) this.#report(peer);
+  take(sender: Sender, part: ByteReader): void {
+    if (this.#fetcher.take(sender, part.longId(), part.varint(), part.raw(part.remaining))) this.#report(sender.id);
   }
 
   close(): void {

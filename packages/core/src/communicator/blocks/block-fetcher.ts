@@ -122,7 +122,7 @@ export class BlockFetcher {
       this.#release(block);
       block.source = sender.id;
     }
-    block.isLacking = false;
+    block.lackedBy = undefined;
     if (!block.addMessage(message)) {
       // The peer has repeated the message. If it does so twice, and no part of the block arrives in between, the requests may have
       // been lost. This node then repeats them.
@@ -138,16 +138,18 @@ export class BlockFetcher {
    * Handles a part of a block, or a piece of a part. Returns false if this node does not need the bytes, or has switched to another peer
    * for the block.
    */
-  take(peer: NodeId, key: BlockKey, offset: number, bytes: Uint8Array): boolean {
+  take({ id: peer, life }: Sender, key: BlockKey, offset: number, bytes: Uint8Array): boolean {
     const block = this.#blocks.get(key);
-    if (block?.source === peer && bytes.length === 0) {
-      block.isLacking = true;
+    const now = this.#parts.clock.now();
+    // After a restart of the source, a late part from the former process makes the new one pass for a twin.
+    if (block?.source === peer && bytes.length === 0 && (life !== block.twin || now >= block.heardAt + silenceMsMax)) {
+      block.lackedBy = life;
       this.#release(block);
       this.#requestFrom(peer);
     }
     if (block?.source !== peer || !block.add(offset, bytes)) return false;
-    const now = this.#parts.clock.now();
     block.heardAt = now;
+    if (block.isLacking && block.lackedBy !== life) [block.twin, block.lackedBy] = [block.lackedBy, undefined];
     const request = block.takeAnswered(offset + bytes.length);
     const lost = request && this.#flows.get(peer)?.answered(request, now);
     for (const each of lost ?? []) each.block.lose(each);

@@ -1,4 +1,4 @@
-import type { NodeId, Sender } from '../../contracts/index.ts';
+import type { LifeId, NodeId, Sender } from '../../contracts/index.ts';
 import { BlockHash, type BlockKey } from './block-key.ts';
 import type { SentRequest } from './part-flow.ts';
 
@@ -46,8 +46,10 @@ export class IncomingBlock {
   readonly messages: WaitingMessage[] = [];
   /** True if a message was repeated, and no part has arrived since. */
   isStalled = false;
-  /** True if the source no longer has the block. Its requests would take the room of other blocks, until a message names it again. */
-  isLacking = false;
+  /** The process of the source that has said that it lacks the block, until a message names the block again. */
+  lackedBy: LifeId | undefined;
+  /** A second process with the id of the source, which lacks the block while the first one sends it. On a broker, both get each request. */
+  twin: LifeId | undefined;
   /** The unanswered requests, by part number. */
   readonly requests: Map<number, PartRequest> = new Map();
   /** The parts that must be requested again. */
@@ -68,6 +70,11 @@ export class IncomingBlock {
     this.#partBytes = partBytes;
     this.source = source;
     this.heardAt = now;
+  }
+
+  /** True if the source no longer has the block. Its requests would take the room of other blocks. */
+  get isLacking(): boolean {
+    return this.lackedBy !== undefined;
   }
 
   /** True if there are parts to request. */
