@@ -88,7 +88,9 @@ export class OrderedAppends {
         onTurn: () => this.#send(call),
         // A request that is under way watches the signal itself.
         unwatch: whenAborted(signal, () => {
-          if (call.place.state === 'waiting') this.#fail(call, new AbortedError('none', signal?.reason));
+          if (call.place.state !== 'waiting') return;
+          const awaited = this.#isBeginning ? 'an answer from a member' : 'an earlier append';
+          this.#fail(call, new AbortedError('none', signal?.reason, undefined, awaited));
         }),
       };
       this.#calls.add(call);

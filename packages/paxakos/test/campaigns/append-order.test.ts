@@ -103,6 +103,22 @@ for (const place of places) {
     );
   });
 
+  test(title('one that is aborted behind a large one says what it has waited for'), async (t) => {
+    const { caller, clock, network } = await started(place);
+    await clock.run(caller.append(note('y', 0)));
+    network.setAll({ loss: 1 });
+    const aborting = new AbortController();
+    clock.view().after(500, () => aborting.abort());
+    const large = caller.append(note('x', 0, 300_000));
+    const cause = place === 'client' ? '$' : ', which waits for a majority of a, b, c';
+    await t.throwsAsync(clock.run(caller.append(note('x', 1), { signal: aborting.signal })), {
+      code: 'PAXAKOS_ABORTED',
+      message: new RegExp(`while it waited for an earlier append${cause}`),
+    });
+    network.setAll({ loss: 0 });
+    await clock.run(large);
+  });
+
   test(title('refused ones cost the others at most two further rounds each'), async (t) => {
     const definition = defineMember({ ...parts, schemas: { note: schema((n) => n % 10 === 5) } });
     const { clock, cluster, leader, order, stream } = await started(place, {}, definition);

@@ -344,7 +344,8 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
 
   #abort(): void {
     if (this.#attempt !== undefined) this.#attempt.cancel((effect, awaited) => this.#abortError(effect, awaited));
-    else if (this.#cancelPause !== undefined) this.fail(this.#abortError('none'));
+    else if (this.#cancelPause !== undefined)
+      this.fail(this.#abortError('none', this.#around.order.awaitedBy(this.#place)));
   }
 
   #abortError(effect: AppendEffect, awaited?: string): AppendError {

@@ -15,6 +15,8 @@ export interface AppendOrderParts {
   committed(): RoundNum;
   /** Returns the error of this node's own queue, which names a slow disk. */
   overloaded(): AppendError;
+  /** Returns a phrase for the thing that the first append is waiting for. */
+  awaited(): string;
 }
 
 /** The order of the application's appends on one node. Until `useTickets`, it only keeps them from overtaking a large entry. */
@@ -68,6 +70,11 @@ export class AppendOrder {
   /** Ends the session of a ticket that has expired. The numbers go on, so the next session keeps the order. */
   expire({ session }: SessionTicket): void {
     if (this.#session?.session === session) this.#session = undefined;
+  }
+
+  /** Returns a phrase for the thing that an append is waiting for, if that is its turn. */
+  awaitedBy(place: LinePlace | undefined): string | undefined {
+    return place?.state === 'waiting' ? `an earlier append, which waits for ${this.#parts.awaited()}` : undefined;
   }
 
   /** Lets the waiting appends share the failure of the first one, unless only its entry or its options are the cause. */
