@@ -114,7 +114,7 @@ export const flowMutants = [
   ...of('core/src/communicator/blocks/block-fetcher', [
     [
       'H113 a block that its sender lacks holds up the others',
-      'block.lackedBy = life;',
+      'block.deniedBy = life;',
       'if (block.length > 0) return false;',
       'link beside a lock',
     ],
@@ -122,12 +122,11 @@ export const flowMutants = [
   ...of(
     'core/src/communicator/blocks/block-fetcher',
     [
-      ['a second process with the id of its sender ends the transfer of a block', 'block.lackedBy !== life', 'false'],
-      ['a second process with the id of its sender disturbs each request', 'life !== block.twin', 'true'],
+      ['a twin of its sender ends the transfer of a block', 'block.deniedBy !== block.sourceLife', '!block.deniedBy'],
       [
-        'a late part hides that the restarted sender lacks a block',
-        'now >= block.heardAt + silenceMsMax)) {',
-        'false)) {',
+        'the blocks of a dead process hold up those of its successor',
+        'if (block.source !== sender.id) continue;',
+        'continue;',
       ],
     ],
     ['core', 'communicator/large-blocks'],

@@ -167,47 +167,52 @@ test('a receiver gets the missing parts of a block from another peer if the firs
 });
 
 for (const turn of ['before', 'after'])
-  test(`a block arrives once although a second process with the id of its sender denies it ${turn} each answer`, async (t) => {
+  test(`a block arrives once although other processes with the id of its sender deny it ${turn} each answer`, async (t) => {
     const { clock, sender, receiver } = await pair();
-    const second = await openPeer(a, { clock }, undefined, 'f'.repeat(32));
-    const both = turn === 'before' ? [second, sender] : [sender, second];
+    const twins = await Promise.all(['e', 'f'].map((digit) => openPeer(a, { clock }, undefined, digit.repeat(32))));
+    const all = turn === 'before' ? [...twins, sender] : [sender, ...twins];
     const large = longMessage(4_096 * kibibyte);
     sender.communicator.send([b], large);
     await flushMicrotasks();
     let bytes = 0;
-    while (both.some(({ wire }) => wire.sent.length > 0)) {
-      for (const { frame } of both.flatMap(({ wire }) => wire.sent.splice(0))) {
+    while (all.some(({ wire }) => wire.sent.length > 0)) {
+      for (const { frame } of all.flatMap(({ wire }) => wire.sent.splice(0))) {
         bytes += frame.length;
         receiver.wire.deliver(frame);
       }
-      for (const { frame } of receiver.wire.sent.splice(0)) for (const { wire } of both) wire.deliver(frame);
+      for (const { frame } of receiver.wire.sent.splice(0)) for (const { wire } of all) wire.deliver(frame);
     }
     t.deepEqual(textsOf(receiver), [textOf(large)]);
     t.true(bytes < 4_300 * kibibyte, `${bytes}`);
   });
 
-test('a receiver stops asking a restarted sender for a block, although parts from its former process arrive late', async (t) => {
-  const { clock, sender, receiver } = await pair();
-  const restarted = await openPeer(a, { clock }, undefined, 'f'.repeat(32));
-  const carry = (from: Peer, ...to: Peer[]): number =>
-    from.wire.sent.splice(0).map(({ frame }) => to.map(({ wire }) => wire.deliver(frame))).length;
-  const requestsWithin = (ms: number): number => {
-    let requests = 0;
-    for (let passed = 0; passed < ms; passed += 100) {
-      requests += carry(receiver, restarted);
-      carry(restarted, receiver);
-      clock.advance(100);
-    }
-    return requests;
+test('the blocks of a dead process do not hold up those of its successor, even without a clock', async (t) => {
+  const [dead, receiver] = [await openPeer(a), await openPeer(b)];
+  const successor = await openPeer(a, {}, undefined, 'f'.repeat(32));
+  const carry = (from: Peer, ...to: Peer[]): void => {
+    for (const { frame } of from.wire.sent.splice(0)) for (const { wire } of to) wire.deliver(frame);
   };
-  sender.communicator.send([b], longMessage(1_024 * kibibyte));
-  await flushMicrotasks();
-  carry(sender, receiver);
-  carry(receiver, sender, restarted);
-  carry(restarted, receiver);
-  carry(sender, receiver);
-  t.true(requestsWithin(5_000) > 0);
-  t.is(requestsWithin(20_000), 0);
+  const announce = async (peer: Peer, message: Message): Promise<void> => {
+    peer.communicator.send([b], message);
+    await flushMicrotasks();
+    carry(peer, receiver);
+  };
+  const converse = (): void => {
+    while (receiver.wire.sent.length > 0) {
+      carry(receiver, successor);
+      carry(successor, receiver);
+    }
+  };
+  await announce(dead, longMessage(1_024 * kibibyte));
+  carry(receiver, dead, successor);
+  // The last parts of the dead process arrive after the denial of its successor.
+  carry(successor, receiver);
+  carry(dead, receiver);
+  converse();
+  const next = longMessage(200 * kibibyte, 2);
+  await announce(successor, next);
+  converse();
+  t.deepEqual(textsOf(receiver), [textOf(next)]);
 });
 
 test('H81: a receiver discards messages whose blocks never arrive, and still receives later messages', async (t) => {

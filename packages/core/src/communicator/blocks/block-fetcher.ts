@@ -62,10 +62,25 @@ export class BlockFetcher {
 
   /** Requests a missing block. The message is delivered once the block has arrived. */
   await(sender: Sender, bytes: Uint8Array, { key, length }: MissingBlock): void {
+    for (const block of this.#blocks.values()) {
+      if (block.source !== sender.id) continue;
+      block.sourceLife = sender.life;
+      this.#heedDenial(block);
+    }
     const announcement = { key, length, message: { sender, bytes } };
     if (this.#blocks.has(key) || (this.#queue.isEmpty && this.#hasRoomFor(announcement))) this.#fetch(announcement);
     else this.#postpone(announcement);
     this.#admit();
+  }
+
+  /**
+   * Stops asking for a block that its source lacks. A denial counts only from the process that has last named a block: on a broker,
+   * a second process with the same id gets each request too.
+   */
+  #heedDenial(block: IncomingBlock): void {
+    if (block.deniedBy !== block.sourceLife) return;
+    block.isLacking = true;
+    this.#release(block);
   }
 
   #hasRoomFor({ length, message }: Announcement): boolean {
@@ -116,13 +131,15 @@ export class BlockFetcher {
     let block = this.#blocks.get(key);
     if (block === undefined || block.length !== length) {
       if (block !== undefined) this.#remove(block);
-      block = new IncomingBlock(key, length, this.#parts.partBytes(), sender.id, now);
+      block = new IncomingBlock(key, length, this.#parts.partBytes(), sender, now);
       this.#blocks.set(key, block);
     } else if (block.source !== sender.id && now >= block.heardAt + silenceMsMax) {
       this.#release(block);
       block.source = sender.id;
+      block.sourceLife = sender.life;
     }
-    block.lackedBy = undefined;
+    block.isLacking = false;
+    block.deniedBy = undefined;
     if (!block.addMessage(message)) {
       // The peer has repeated the message. If it does so twice, and no part of the block arrives in between, the requests may have
       // been lost. This node then repeats them.
@@ -140,16 +157,14 @@ export class BlockFetcher {
    */
   take({ id: peer, life }: Sender, key: BlockKey, offset: number, bytes: Uint8Array): boolean {
     const block = this.#blocks.get(key);
-    const now = this.#parts.clock.now();
-    // After a restart of the source, a late part from the former process makes the new one pass for a twin.
-    if (block?.source === peer && bytes.length === 0 && (life !== block.twin || now >= block.heardAt + silenceMsMax)) {
-      block.lackedBy = life;
-      this.#release(block);
+    if (block?.source === peer && bytes.length === 0) {
+      block.deniedBy = life;
+      this.#heedDenial(block);
       this.#requestFrom(peer);
     }
     if (block?.source !== peer || !block.add(offset, bytes)) return false;
+    const now = this.#parts.clock.now();
     block.heardAt = now;
-    if (block.isLacking && block.lackedBy !== life) [block.twin, block.lackedBy] = [block.lackedBy, undefined];
     const request = block.takeAnswered(offset + bytes.length);
     const lost = request && this.#flows.get(peer)?.answered(request, now);
     for (const each of lost ?? []) each.block.lose(each);

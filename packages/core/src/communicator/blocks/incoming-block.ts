@@ -36,6 +36,10 @@ export class IncomingBlock {
   readonly #partBytes: number;
   /** The peer that is asked for the parts. */
   source: NodeId;
+  /** The process of the source that has last named any block. */
+  sourceLife: LifeId;
+  /** The process of the source that has last said that it lacks this block. */
+  deniedBy: LifeId | undefined;
   /**
    * The time at which the most recent part arrived. Until the first part arrives, this is the time at which a message first mentioned the
    * block.
@@ -46,10 +50,8 @@ export class IncomingBlock {
   readonly messages: WaitingMessage[] = [];
   /** True if a message was repeated, and no part has arrived since. */
   isStalled = false;
-  /** The process of the source that has said that it lacks the block, until a message names the block again. */
-  lackedBy: LifeId | undefined;
-  /** A second process with the id of the source, which lacks the block while the first one sends it. On a broker, both get each request. */
-  twin: LifeId | undefined;
+  /** True if the source no longer has the block. Its requests would take the room of other blocks, until a message names it again. */
+  isLacking = false;
   /** The unanswered requests, by part number. */
   readonly requests: Map<number, PartRequest> = new Map();
   /** The parts that must be requested again. */
@@ -64,17 +66,13 @@ export class IncomingBlock {
   readonly #hash = new BlockHash();
   #hashedParts = 0;
 
-  constructor(key: BlockKey, length: number, partBytes: number, source: NodeId, now: number) {
+  constructor(key: BlockKey, length: number, partBytes: number, source: Sender, now: number) {
     this.key = key;
     this.length = length;
     this.#partBytes = partBytes;
-    this.source = source;
+    this.source = source.id;
+    this.sourceLife = source.life;
     this.heardAt = now;
-  }
-
-  /** True if the source no longer has the block. Its requests would take the room of other blocks. */
-  get isLacking(): boolean {
-    return this.lackedBy !== undefined;
   }
 
   /** True if there are parts to request. */
