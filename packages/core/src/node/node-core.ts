@@ -182,7 +182,7 @@ export class NodeCore {
         tuning,
         committed: () => this.replica.view.learner.committed,
         overloaded: () => errorOf({ code: 'overloaded', effect: 'none', isDiskBusy: this.replica.view.writes.isBusy }),
-        awaited: () => this.health.awaited(true),
+        awaited: () => this.health.awaited(),
       }),
       readsOrder: () => this.formats.readsOrder(this.applier.sessions.hasOrder),
       checkType,

@@ -110,10 +110,10 @@ for (const place of places) {
     const aborting = new AbortController();
     clock.view().after(500, () => aborting.abort());
     const large = caller.append(note('x', 0, 300_000));
-    const cause = place === 'client' ? '$' : ', which waits for a majority of a, b, c';
+    const cause = place === 'client' ? '' : ', which needs a majority of a, b, c';
     await t.throwsAsync(clock.run(caller.append(note('x', 1), { signal: aborting.signal })), {
       code: 'PAXAKOS_ABORTED',
-      message: new RegExp(`while it waited for an earlier append${cause}`),
+      message: new RegExp(`while it waited for an earlier append${cause}$`),
     });
     network.setAll({ loss: 0 });
     await clock.run(large);

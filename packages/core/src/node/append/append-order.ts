@@ -74,7 +74,7 @@ export class AppendOrder {
 
   /** Returns a phrase for the thing that an append is waiting for, if that is its turn. */
   awaitedBy(place: LinePlace | undefined): string | undefined {
-    return place?.state === 'waiting' ? `an earlier append, which waits for ${this.#parts.awaited()}` : undefined;
+    return place?.state === 'waiting' ? `an earlier append, which needs ${this.#parts.awaited()}` : undefined;
   }
 
   /** Lets the waiting appends share the failure of the first one, unless only its entry or its options are the cause. */

@@ -112,16 +112,17 @@ export class HealthCheck {
     );
   }
 
-  /** Returns a phrase for the thing that an append is waiting for. `isPlaced` is true if its entry has a round. */
-  awaited(isPlaced: boolean): string {
+  /** Returns a phrase for the thing that an append is waiting for. `isPlaced` is true if its entry has a round, if that is known. */
+  awaited(isPlaced?: boolean): string {
     const { contacts, replica } = this.#core;
     if (replica.waitingFor.length > 0) return `the founders ${replica.waitingFor.join(', ')}`;
     const silent = replica.view.audience.map(({ id }) => id).filter((id) => contacts.silentMsOf([id]) >= absentMs);
     const advice = this.#adviceOn(silent);
     if (advice !== undefined) return `a majority: ${advice}`;
-    if (!isPlaced && replica.mandate !== undefined) return 'a free round';
+    if (isPlaced === false && replica.mandate !== undefined) return 'a free round';
     const voters = [...this.#epoch.incarnations.keys()].join(', ');
-    return `a majority${voters === '' ? '' : ` of ${voters}`} to ${isPlaced ? 'accept its entry' : 'elect this node'}`;
+    const majority = voters === '' ? 'a majority' : `a majority of ${voters}`;
+    return isPlaced === undefined ? majority : `${majority} to ${isPlaced ? 'accept its entry' : 'elect this node'}`;
   }
 
   #adviceOn(silent: readonly NodeId[]): string | undefined {
