@@ -7,6 +7,15 @@ const of = (source, tests, ...changes) =>
 
 const ofEffects = [
   ...of(
+    'delegated-attempt',
+    ['tickets'],
+    [
+      'H53 delegation reports no effect after a doubtful attempt in its session',
+      "if (result.type === 'left') this.#append.doubt(result.error);",
+      '',
+    ],
+  ),
+  ...of(
     'delegatee',
     ['tickets'],
     ['H54 a delegatee appends an entry without its ticket', '        ticket,\n        rounds,', 'rounds,'],

@@ -35,11 +35,4 @@ export const sessionMutants = [
     ],
     ['H53 an append forgets that an earlier attempt may have taken effect', '    this.doubt(error);\n', ''],
   ]),
-  ...mutantsOf('packages/decorations/delegation/src/delegated-attempt.ts', [
-    [
-      'H53 delegation reports no effect after a doubtful attempt in its session',
-      "if (result.type === 'left') this.#append.doubt(result.error);",
-      '',
-    ],
-  ]),
 ];

@@ -46,6 +46,21 @@ test('delegation: if the last attempt has no effect, the error still reports an 
   await cluster.stopAll();
 });
 
+test('delegation: if an attempt moves on to a new leader and fails there, the error reports the copy at the former leader', async (t) => {
+  const cluster = await usedCluster();
+  cluster.onFrame = (from, to) => from !== 'a' || to !== 'b';
+  const entry = add();
+  const append = cluster.node('b').append(entry, { retry: never });
+  const failure = append.catch((error: unknown) => error);
+  await cluster.clock.until(() => cluster.node('c').round === 3);
+  // The node hears of the new leader, but can neither reach it nor fetch the entry.
+  cluster.onFrame = (from, to) => from !== 'b' && (from !== 'a' || to !== 'b');
+  await cluster.elect('c');
+  t.like(await cluster.clock.run(failure), { effect: 'unknown' });
+  t.is(await cluster.count('c', entry.id), 1);
+  await cluster.stopAll();
+});
+
 test('delegation: an append without retries, or for particular rounds, is not repeated if the leader is silent', async (t) => {
   for (const options of [{ retry: never }, { round: { from: 1 } }]) {
     const cluster = await usedCluster();
