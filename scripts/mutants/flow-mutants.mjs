@@ -94,12 +94,6 @@ export const flowMutants = [
         '(isOfLock(append) && entry.bytes.length < bulkyBytesMin) ||',
       ],
       ['H113 the backlog of a leader counts only its payload', ' + (this.#waiting.size + 1) * overheadBytes', ''],
-    ],
-    ['paxakos', 'campaigns/crowds'],
-  ),
-  ...of(
-    'decorations/delegation/src/bulk-gate',
-    [
       ['H113 one session lets the backlog of all go on', 'this.#hurry(earlier, ', 'this.#advance('],
       ['H113 busy sessions starve the others at the gate', 'this.#letPass(oldest);', ''],
       ['H52 a ticket expires at the gate', 'earlier !== undefined', 'earlier === null'],

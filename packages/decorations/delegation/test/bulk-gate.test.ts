@@ -17,10 +17,10 @@ function gated() {
   };
   const limits = { delegatedBytesMax: 1, queuedBytesMax: 2 ** 26, openBytesMax: 2 ** 25 };
   const gate = new BulkGate(route, limits, { inFlight: 0, window });
-  const append = (order: number, length: number, session?: string): void => {
+  const append = (order: number, length: number, session?: string, type = 'add'): void => {
     const [payload, ticket] = [new Uint8Array(length), session && { session }];
     const fields = { order, attempts: 0, leadership: 'acquire', entry: { bytes: payload }, payload, ticket };
-    gate.begin({ ...fields, value: { type: 'add' } } as unknown as RoutedAppend, {} as never);
+    gate.begin({ ...fields, value: { type } } as unknown as RoutedAppend, {} as never);
   };
   return { append, passed, window };
 }
@@ -30,6 +30,20 @@ test('H113: a crowd waits at the gate also after a change of leader', (t) => {
   window.leave(window.enter() as number, 'interrupted');
   for (let order = 0; order < 10_000; order += 1) append(order, 30);
   t.is(passed.length, 8_192);
+});
+
+test('H113: a large entry of locks overtakes a crowd', (t) => {
+  const { append, passed } = gated();
+  for (let order = 0; order < 10_000; order += 1) append(order, 30);
+  append(10_000, 6_000, undefined, 'lease/batch');
+  t.deepEqual(passed.slice(-2), [8_191, 10_000]);
+});
+
+test('H113: each small entry that waits counts with 1 KiB towards the limit of a leader', (t) => {
+  const { append } = gated();
+  const accepted = 8_192 + 2 ** 26 / 1_024;
+  for (let order = 0; order < accepted; order += 1) append(order, 30);
+  t.throws(() => append(accepted, 30), { code: 'PAXAKOS_OVERLOADED' });
 });
 
 test('H52: a waiting append goes on before its ticket could expire, and takes only the oldest other one along', (t) => {
