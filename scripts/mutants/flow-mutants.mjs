@@ -70,23 +70,20 @@ export const flowMutants = [
     ],
     ['client', 'campaigns/strangers'],
   ),
-  ...of('decorations/delegation/src/bulk-gate', [
-    [
-      'H113 a small entry overtakes the backlog of its caller',
-      'this.#waitingOf.has(ticket?.session)',
-      'this.#waitingOf.get(ticket?.session) === null',
-      'backlog',
-    ],
-    [
-      'H113 a renewal waits behind the backlog of its member',
-      'this.#weight < weightMax',
-      'this.#weight >= 0',
-      'backlog',
-    ],
-  ]),
+  ...of(
+    'core/src/node/append/append-order',
+    [['H113 a renewal waits behind the ordered appends of its member', 'appendsMax: 8_000', 'appendsMax: 16_000']],
+    ['paxakos', 'campaigns/crowds'],
+  ),
   ...of(
     'decorations/delegation/src/bulk-gate',
     [
+      [
+        'H113 a small entry overtakes the backlog of its caller',
+        'this.#waitingOf.has(ticket?.session)',
+        'this.#waitingOf.get(ticket?.session) === null',
+      ],
+      ['H113 a renewal waits behind the backlog of its member', 'this.#weight < weightMax', 'this.#weight >= 0'],
       ['H113 a renewal waits behind a crowd of small entries', ' && !isInCrowd', ''],
       [
         'H113 a large entry of locks waits behind a crowd',
