@@ -152,11 +152,14 @@ test('authorize: only true allows a request, an error refuses it, and a refusal 
 
 test('authorize: the appends of a client keep their order, however long each decision takes', async (t) => {
   const delays = [30, 20, 10];
+  let decisions = 0;
   const { cluster, client } = await guardedCluster(
-    () => new Promise((resolve) => cluster.clock.view().after(delays.shift() ?? 0, () => resolve(true))),
+    () => new Promise((resolve) => cluster.clock.view().after(delays[decisions++] ?? 0, () => resolve(true))),
   );
   const commits = await cluster.clock.run(Promise.all([1, 10, 100].map((amount) => client.append(add(amount)))));
   t.deepEqual(await Promise.all(commits.map((commit) => commit.applied())), [1, 11, 111]);
+  // The tickets of a current client would mend a wrong order by a repetition. Those of a client of 0.6 cannot.
+  t.is(decisions, 3);
 });
 
 test('authorize: a deletion by prefix in the map of schedules needs the right to all schedules', (t) => {
