@@ -113,9 +113,13 @@ export const flowMutants = [
   ...of(
     'core/src/communicator/blocks/block-fetcher',
     [
-      ['a twin of its sender ends the transfer of a block', 'block.deniedBy !== block.sourceLife', '!block.deniedBy'],
       [
-        'the blocks of a dead process hold up those of its successor',
+        'H83 a twin of its sender ends the transfer of a block',
+        'block.deniedBy !== block.sourceLife',
+        '!block.deniedBy',
+      ],
+      [
+        'H113 the blocks of a dead process hold up those of its successor',
         'if (block.source !== sender.id) continue;',
         'continue;',
       ],
