@@ -83,6 +83,18 @@ for (const kind of kinds) {
     t.is(cluster.lastCall.tick, 16);
   });
 
+  test(`${kind}: a revoked run is given up after graceMs, although its lock has expired earlier`, async (t) => {
+    const cluster = await scheduleCluster(kind);
+    const [id, other] = cluster.workers;
+    void cluster.join(id, { graceMs: 10_000, job: ({ tick }) => tick === 1 && forever() });
+    await cluster.passTo(2.5);
+    await cluster.clock.run(cluster.worker(other).locks.revoke('paxakos/schedule/0/report'));
+    await cluster.passTo(11.5);
+    t.deepEqual(cluster.ticks, [1]);
+    await cluster.passTo(15.5);
+    t.is(cluster.lastCall.tick, 15);
+  });
+
   test(`${kind}: a sole process waits for its overdue job, although it has lost the lock`, async (t) => {
     const cluster = await scheduleCluster(kind);
     const [id] = cluster.workers;
