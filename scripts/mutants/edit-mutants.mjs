@@ -63,11 +63,7 @@ export const editMutants = [
     'expected',
     'hidden field',
   ]),
-  ...at('paxakos/src/edits/guard-edits', withProcesses, [
-    'H108 an append resolves before its record',
-    '.then(same).then(same)',
-    '',
-  ]),
+  ...of('guard-edits', ['H108 an append resolves before its record', '.then(same).then(same)', '', 'is recorded']),
   ...at('cli/src/check/trial-member', withProcesses, [
     'H108 check passes a loss',
     'kind in remedies',

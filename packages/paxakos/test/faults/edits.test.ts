@@ -65,6 +65,19 @@ test('H108 an edit is refused after a snapshot, beside locks, and after a furthe
   t.is(await (await shop.start({ top: '// a comment' })).query('all'), 35);
 });
 
+// Only an append with `round` on an established leader takes the shortest path, past the line of ordered appends.
+for (const options of [{}, { round: { from: 1 } }]) {
+  test(`H108 an outcome is recorded before its append resolves: ${JSON.stringify(options)}`, async (t) => {
+    const shop = new EditedShop(t);
+    shop.holdsSnapshots = true;
+    const node = await shop.start();
+    await book(node, 5);
+    await node.append({ id: 'last', type: 'book', count: 60 } as never, options);
+    await shop.crash(node);
+    await t.throwsAsync(shop.start(limited), refused);
+  });
+}
+
 test('H108 a consent counts only for the round that it names', async (t) => {
   t.teardown(() => void Reflect.deleteProperty(process.env, 'PAXAKOS_ACCEPT_EDIT'));
   const shop = await new EditedShop(t).run({}, 60, 'crash');
