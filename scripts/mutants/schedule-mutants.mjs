@@ -145,7 +145,8 @@ export const scheduleMutants = [
     [
       'P12 the history shows a failure as a success',
       '[last, ...historyOf(record)]',
-      "[{ ...last, outcome: 'succeeded' }, ...historyOf(record)]",
+      // The latest run is read from `last`, so only an earlier one can show the bug.
+      "[last, ...historyOf(record).map((past) => ({ ...past, outcome: 'succeeded' }))]",
     ],
   ),
 ];
