@@ -1,15 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isPaxakosError, StoppedError } from 'paxakos';
-import { integerOf } from '../cli/settings.ts';
 import { adminPortDefault, type TokenArguments, tokenOf } from '../cluster/connection.ts';
-import { CommandError } from '../command-error.ts';
 import { type OutputArguments, print, say } from '../terminal/output.ts';
+import { freePorts } from './free-ports.ts';
 import { absentRecipes } from './rule-methods.ts';
 import { rulesOf } from './rules-file.ts';
 import { failureOf, type ServedMember, startMember } from './start-member.ts';
@@ -28,8 +25,8 @@ const ids = ['a', 'b', 'c'];
 export async function dev(given: DevArguments): Promise<void> {
   const rules = rulesOf(given.rules);
   for (const warning of absentRecipes(rules, {})) say(warning);
-  const busPorts = await freePorts('--port', given.port ?? '7101');
-  const adminPorts = await freePorts('--admin-port', given.adminPort ?? `${adminPortDefault}`);
+  const busPorts = await freePorts('--port', given.port ?? '7101', ids.length);
+  const adminPorts = await freePorts('--admin-port', given.adminPort ?? `${adminPortDefault}`, ids.length);
   const ownToken = tokenOf(given);
   const token = ownToken ?? randomBytes(16).toString('hex');
   const data = given.data ?? temporaryFolder();
@@ -62,22 +59,6 @@ export async function dev(given: DevArguments): Promise<void> {
   ]);
   await Promise.race(started.map(failureOf));
   await Promise.allSettled(started.map(({ node }) => node.stop()));
-}
-
-/** Resolves to a port for each member: those from `first` on, or any for 0. */
-async function freePorts(name: string, text: string): Promise<readonly number[]> {
-  const first = integerOf({ name, text }, 0, 65_536 - ids.length);
-  const servers = ids.map((_, at) => createServer().listen(first === 0 ? 0 : first + at, '127.0.0.1'));
-  try {
-    await Promise.all(servers.map((server) => once(server, 'listening')));
-    return servers.map((server) => (server.address() as AddressInfo).port);
-  } catch (cause) {
-    throw new CommandError(`${(cause as Error).message}: choose other ports with ${name}, or any with ${name} 0`, {
-      cause,
-    });
-  } finally {
-    await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
-  }
 }
 
 function temporaryFolder(): string {

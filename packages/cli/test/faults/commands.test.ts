@@ -17,6 +17,7 @@ const shown = '<script>alert(1)</script>\\u001b[2J\\nx';
 async function startDev(t: ExecutionContext) {
   const dev = new DemoRun(t, ['dev', '--port', '0', '--admin-port', '0', '--json'], { env: { TMPDIR: dataFolder(t) } });
   const printed = (await dev.printed()) as unknown as Record<'page' | 'url' | 'token' | 'transport' | 'data', string>;
+  t.false('error' in printed, dev.out);
   const env = { PAXAKOS_URL: printed.url, PAXAKOS_TOKEN: printed.token };
   const cli = (...args: string[]) => ran(t, args, { env });
   t.like(await cli('ready', '--wait', '1m'), { code: 0 });
