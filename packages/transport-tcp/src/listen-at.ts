@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { lstatSync, rmSync } from 'node:fs';
+import { lstatSync, unlinkSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { type AddressInfo, connect, type Server } from 'node:net';
 import { dirname } from 'node:path';
@@ -13,7 +13,7 @@ import { type Endpoint, endpointText, showAddress } from './parse-endpoint.ts';
  */
 export async function listenAt(server: Server, endpoint: Endpoint): Promise<Endpoint> {
   // The application may keep libuv's pool busy. These calls block no longer than `listen`, which uses the same path.
-  if ('path' in endpoint && (await isAbandoned(endpoint.path))) rmSync(endpoint.path, { force: true });
+  if ('path' in endpoint && (await isAbandoned(endpoint.path))) removeSocket(endpoint.path);
   const listening = once(server, 'listening');
   // Without `exclusive`, the workers of `node:cluster` would share one port, and each of them would get some of the connections.
   server.listen({ ...endpoint, exclusive: true });
@@ -44,11 +44,24 @@ export async function cannotListen(endpoint: Endpoint, cause: unknown): Promise<
   return new TransportError(`${start} (${code}): ${remedy}`, { cause, isRefusal });
 }
 
+/**
+ * After a plain `lstatSync` of a socket, Node.js stops following links in its imports. Under pnpm, the next lazy import would load a second
+ * copy of a package. `bigint` avoids that.
+ */
 function isSocket(path: string): boolean {
   try {
-    return lstatSync(path).isSocket();
+    return lstatSync(path, { bigint: true }).isSocket();
   } catch {
     return false;
+  }
+}
+
+/** `rmSync` would call a plain `lstatSync`. */
+function removeSocket(path: string): void {
+  try {
+    unlinkSync(path);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
   }
 }
 

@@ -17,7 +17,8 @@ export class InputFile {
 
   /** `command` is the one that writes such files. */
   constructor(path: string, command: string) {
-    const stats = path === '-' ? undefined : statSync(path);
+    // After a plain `statSync` of a pipe, Node.js stops following links in its imports, and would load packages twice under pnpm.
+    const stats = path === '-' ? undefined : statSync(path, { bigint: true });
     if (stats?.isDirectory()) throw new UsageError(`${path} is a directory: name a file that ${command} has written`);
     this.path = path;
     this.isPipe = stats?.isFile() !== true;

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { rm } from 'node:fs/promises';
+import { unlink } from 'node:fs/promises';
 import { connect, createServer, type Server } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CommandError } from '../command-error.ts';
@@ -24,7 +24,7 @@ export class DemoLock {
       if (server !== undefined) return new DemoLock(server);
       // Another demonstration may still be stopping. If it was killed, its socket still exists, but does not answer.
       if (await isAnswered(path)) await sleep(100);
-      else await rm(path, { force: true });
+      else await removeSocket(path);
     }
     throw new CommandError(
       `another demonstration uses ${directory.path}: stop it, or choose another directory with --data DIR`,
@@ -53,5 +53,12 @@ function isAnswered(path: string): Promise<boolean> {
     const socket = connect({ path });
     socket.once('connect', () => resolve(true)).once('error', () => resolve(false));
     socket.once('connect', () => socket.destroy());
+  });
+}
+
+/** `rm` would `lstat` the socket, after which Node.js stops following links in its imports. */
+async function removeSocket(path: string): Promise<void> {
+  await unlink(path).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT') throw error;
   });
 }

@@ -1,6 +1,6 @@
 // Goal: a command uses the directory of a stopped service only as far as that is safe. Method: real members write directories, and the
 // requests of commands run in this process. `stopped-repair.test.ts` runs the program.
-import { chownSync, existsSync, lstatSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { chownSync, existsSync, mkdirSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jsonCodec } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
@@ -10,7 +10,17 @@ import { fsStorage, loadMember, startReplica } from 'paxakos';
 import { BackupFile } from '../../src/backup/backup-file.ts';
 import { foundCluster } from '../../src/backup/found-cluster.ts';
 import { placeBackup } from '../../src/backup/place-backup.ts';
-import { asCommand, backupOf, crashedCopy, filesIn, get, moduleWith, post, startService } from './stopped-service.ts';
+import {
+  asCommand,
+  backupOf,
+  crashedCopy,
+  filesIn,
+  get,
+  moduleWith,
+  post,
+  startService,
+  statsOf,
+} from './stopped-service.ts';
 
 const key = { map: 'config', key: 'limit' };
 const setTo = (directory: string, value: unknown, member?: string) =>
@@ -346,11 +356,11 @@ skipUnless(
   await (await startService(t, directory)).stop();
   const paths = (): string[] => ['.', ...readdirSync(directory)].map((name) => join(directory, name));
   for (const path of paths()) chownSync(path, 4_711, 4_712);
-  const owners = (): string[] => [...new Set(paths().map((path) => `${lstatSync(path).uid}:${lstatSync(path).gid}`))];
+  const owners = (): string[] => [...new Set(paths().map((path) => `${statsOf(path).uid}:${statsOf(path).gid}`))];
   await asCommand(directory, async (client) => {
     await client.post('/api/map/set', { ...key, value: 1 });
     // A killed command would leave its claim and its socket.
-    for (const path of paths().filter((each) => /claim|candidate/.test(each))) t.is(lstatSync(path).uid, 4_711);
+    for (const path of paths().filter((each) => /claim|candidate/.test(each))) t.is(statsOf(path).uid, 4_711n);
     for (const fill of 'ab') await client.post('/api/map/set', { ...key, value: fill.repeat(20_000) });
   });
   t.true(paths().some((path) => path.endsWith('2.seg')));

@@ -1,6 +1,6 @@
 // Services that stop or crash, and the requests of a command to their directories.
 import { createHash } from 'node:crypto';
-import { cpSync, lstatSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { type BigIntStats, cpSync, lstatSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { dataFolder } from '@paxakos/testing';
@@ -25,10 +25,13 @@ export async function startService(t: ExecutionContext, directory: string, optio
   return node;
 }
 
+/** After a plain `lstatSync` of a socket, Node.js stops following links in its imports, and would load packages twice. */
+export const statsOf = (path: string): BigIntStats => lstatSync(path, { bigint: true });
+
 /** Returns a directory as a kill of its idle service would leave it. */
 export function crashedCopy(t: ExecutionContext, directory: string): string {
   const copy = dataFolder(t);
-  const filter = (path: string): boolean => !lstatSync(path).isSocket();
+  const filter = (path: string): boolean => !statsOf(path).isSocket();
   for (;;)
     try {
       cpSync(directory, copy, { recursive: true, filter });
@@ -45,9 +48,9 @@ export function filesIn(directory: string, names = /./): readonly string[] {
     .filter((name) => names.test(name))
     .sort()
     .map((name) => {
-      const stats = lstatSync(join(directory, name));
+      const stats = statsOf(join(directory, name));
       const bytes = stats.isFile() ? readFileSync(join(directory, name)) : '';
-      return `${name} ${stats.mtimeMs} ${createHash('md5').update(bytes).digest('hex')}`;
+      return `${name} ${stats.mtimeNs} ${createHash('md5').update(bytes).digest('hex')}`;
     });
 }
 
