@@ -573,6 +573,9 @@ importers:
       '@paxakos/link':
         specifier: workspace:^
         version: link:../link
+      '@paxakos/requests':
+        specifier: workspace:^
+        version: link:../requests
     devDependencies:
       '@ava/typescript':
         specifier: 6.0.0
@@ -991,6 +994,9 @@ importers:
 
   packages/decorations/schemas:
     dependencies:
+      '@paxakos/requests':
+        specifier: workspace:^
+        version: link:../../requests
       '@paxakos/settings':
         specifier: workspace:^
         version: link:../../settings

@@ -1,3 +1,4 @@
+export { type ClientAppendOptions, checkAppendOptions } from './connection/append-options.ts';
 export { type ClientCalls, type ClientFeatures, connectLink, type LinkedClient } from './connection/client.ts';
 export type { ClientEvent, ClientStatus } from './connection/client-events.ts';
 export type { ClientHealth } from './connection/cluster-monitor.ts';

@@ -7,11 +7,13 @@ import {
   type DecorationHost,
   InvalidError,
   isPaxakosError,
+  showText,
   UnknownEntryError,
 } from '@paxakos/core/contracts';
 import { isInLine, KeptPlace, unlessAborted } from '@paxakos/core/plugin-kit';
 import type { EntryDescription } from '@paxakos/link';
-import { andThen, inOrder } from '../shared/in-order.ts';
+import { CheckQueue } from '@paxakos/requests';
+import { andThen } from '../shared/and-then.ts';
 import { CombinedState } from '../state/combined/combined-state.ts';
 import { isSkipped, versionKey } from '../state/combined/versioned-state.ts';
 import { droppedBy, droppedFields, tooNewFor } from './fields/dropped-fields.ts';
@@ -31,7 +33,7 @@ export class CheckedAppends {
   readonly #newest: MemberVersion;
   readonly #switch: VersionSwitch | undefined;
   readonly #peers: PeerFields;
-  readonly #inOrder = inOrder();
+  readonly #queue: CheckQueue;
   readonly #library = new CombinedState(undefined);
 
   constructor(host: DecorationHost, versions: readonly MemberVersion[], versionSwitch: VersionSwitch | undefined) {
@@ -39,6 +41,7 @@ export class CheckedAppends {
     this.#versions = versions;
     this.#newest = versions.at(-1) as MemberVersion;
     this.#switch = versionSwitch;
+    this.#queue = new CheckQueue(host);
     this.#peers = new PeerFields(host, versions);
   }
 
@@ -52,15 +55,12 @@ export class CheckedAppends {
 
   /** Returns true if an entry of this type needs no check, and cannot overtake an entry of the application that waits for one. */
   skips(type: string): boolean {
-    return !this.#checks(type) && (this.#inOrder.isIdle() || this.#library.coordinates(type));
+    return !this.#checks(type) && (this.#queue.isIdle || this.#library.coordinates(type));
   }
 
   over(next: AppendFunction): AppendFunction {
     return (entry, options) => {
-      if (!this.#checks(entry?.type))
-        return isInLine(options)
-          ? this.#inOrder(entry, options.signal, () => next(entry, options))
-          : next(entry, options);
+      if (!this.#checks(entry?.type)) return this.#queue.runUnchecked(options, () => next(entry, options));
       if (entry.type === versionKey)
         throw new InvalidError(
           'entry.type',
@@ -84,10 +84,11 @@ export class CheckedAppends {
       version = this.#inForce;
       return this.#checked(version, entry, options.signal && this.descriptions.get(options.signal));
     };
-    return this.#inOrder(
-      andThen(() => this.#switch?.verdict(true), check),
-      options.signal,
-      (kept) => {
+    return this.#queue.run({
+      options,
+      value: andThen(() => this.#switch?.verdict(true), check),
+      awaited: () => `the schema of type ${showText(entry.type)}`,
+      pass: (kept) => {
         if (this.#switch === undefined) return next(kept, options);
         const isStamped = this.#switch.state?.needsStamp(kept.type) === true;
         const appending = next(isStamped ? ({ ...kept, [versionKey]: version.version } as AnyLogEntry) : kept, options);
@@ -96,7 +97,7 @@ export class CheckedAppends {
         const again = (): Promise<Commit<unknown>> => this.#append(entry, options, next);
         return this.#followed(appending, { type: kept.type, version, isStamped, again }, options);
       },
-    );
+    });
   }
 
   /** Resolves to the commit once it is certain that the state has not skipped the entry. */

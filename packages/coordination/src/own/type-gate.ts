@@ -12,8 +12,9 @@ import {
   UpgradeError,
 } from '@paxakos/core/contracts';
 import { afterThaw, isAppendError } from '@paxakos/core/plugin-kit';
+import { untilReady } from '@paxakos/link';
+import { CheckQueue } from '@paxakos/requests';
 import { coordinationRefusal, pluginMap } from '../maps/plugin-map.ts';
-import { inOrder } from '../shared/in-order.ts';
 import { CombinedState } from '../state/combined/combined-state.ts';
 import { type HandledTypes, PeerTypes } from './peer-types.ts';
 import { usedTypesIn, usedTypesMap } from './used-by.ts';
@@ -100,7 +101,7 @@ async function admitType(
     isUsed: usedTypesIn(state).includes(type),
     needsDefinition: state instanceof CombinedState && !state.isOwnUsed,
   });
-  const { isUsed, needsDefinition } = await node.read(look, { consistency: 'linearizable' });
+  const { isUsed, needsDefinition } = await untilReady(host, () => node.read(look, { consistency: 'linearizable' }));
   if (isUsed) return;
   const older = await peers.lacking(type, needsDefinition);
   if (older.length > 0) throw tooOld(type, older, host);
@@ -137,13 +138,18 @@ function holdBack(host: DecorationHost, types: readonly string[], admit: (type: 
     admissions.set(type, admission);
     return admission;
   };
-  const ordered = inOrder();
+  const queue = new CheckQueue(host);
   const skips = (type: string): boolean =>
-    !admissions.has(type) || (admissions.get(type) === 'admitted' && ordered.isIdle());
+    !admissions.has(type) || (admissions.get(type) === 'admitted' && queue.isIdle);
   host.aroundAppend(
     (next) => (entry, options) =>
       admissions.has(entry?.type)
-        ? ordered<unknown, Commit<unknown>>(admissionOf(entry.type), options.signal, () => next(entry, options))
+        ? queue.run<unknown, Commit<unknown>>({
+            options,
+            value: admissionOf(entry.type),
+            awaited: () => `the other members to confirm that they handle the type ${showText(entry.type)}`,
+            pass: () => next(entry, options),
+          })
         : next(entry, options),
     { mayWait: true, skips },
   );

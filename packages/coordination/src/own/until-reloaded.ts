@@ -14,6 +14,10 @@ export interface ReloadWait {
   readonly signal: AbortSignal | undefined;
   /** If true, the call waits without a limit, and reports once that it waits. */
   readonly isPatient?: boolean;
+  /** Called after each refusal. If its signal is aborted, the call rejects with that refusal instead of waiting on. */
+  readonly givesWay?: (refusal: unknown) => AbortSignal | undefined;
+  /** Called if the call rejects because its time is up. */
+  readonly onExpiry?: (refusal: unknown) => void;
 }
 
 /**
@@ -29,21 +33,27 @@ export async function untilReloaded<Result>(
   let endsAt = link.clock.now() + reloadMs;
   const end = endOfCall(link);
   for (;;) {
+    let refusal: unknown;
     try {
       return await call();
     } catch (error) {
-      const isOver = link.clock.now() >= endsAt;
-      if (!wait.isTooOld(error) || (isOver && !isPatient)) throw error;
-      if (isOver) {
-        endsAt = Number.POSITIVE_INFINITY;
-        link.reportTrouble?.({ type: 'warning', reason: `a watch waits: ${(error as Error).message}` });
-      }
+      if (!wait.isTooOld(error)) throw error;
+      refusal = error;
     }
+    if (link.clock.now() >= endsAt) {
+      wait.onExpiry?.(refusal);
+      if (!isPatient) throw refusal;
+      endsAt = Number.POSITIVE_INFINITY;
+      link.reportTrouble?.({ type: 'warning', reason: `a watch waits: ${(refusal as Error).message}` });
+    }
+    const givingWay = wait.givesWay?.(refusal);
+    const ends = [signal, end, givingWay];
     const pauses = new WorkPauses(link.clock);
-    const unwatches = [signal, end].map((each) => whenAborted(each, () => pauses.end()));
-    if (!signal?.aborted && !end.aborted) await pauses.pause(retryMs);
+    const unwatches = ends.map((each) => whenAborted(each, () => pauses.end()));
+    if (!ends.some((each) => each?.aborted)) await pauses.pause(retryMs);
     for (const unwatch of unwatches) unwatch();
     if (signal?.aborted) throw new AbortedError('none', signal.reason);
     if (end.aborted) throw new ShutDownError('none');
+    if (givingWay?.aborted) throw refusal;
   }
 }

@@ -193,6 +193,10 @@ class TransportCommunicator implements Communicator {
     this.#onTransfer = listener;
   }
 
+  afterTransfers(peer: NodeId, callback: () => void): void {
+    this.#blocks.afterTransfers(peer, callback);
+  }
+
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;

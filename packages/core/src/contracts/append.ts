@@ -61,6 +61,12 @@ export interface AppendOptions {
   /** Aborts the append. If the entry has already been proposed, it may still be committed. */
   readonly signal?: AbortSignal;
   /**
+   * If `false`, the append waits for no earlier append of this node, and no later one waits for it. Use it for independent appends, such as
+   * those of the requests of a web server.
+   * @defaultValue `true`
+   */
+  readonly ordered?: boolean;
+  /**
    * A ticket from `session.next()`. The entry takes effect at most once, no matter how often and on which nodes you append it with this
    * ticket. Each of these appends resolves to the same round and the same outcome, once the node has applied the entry. The `effect` of
    * an error describes only this call, not earlier calls with the same ticket.

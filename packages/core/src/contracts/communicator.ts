@@ -69,5 +69,11 @@ export interface Communicator {
    * seem to be gone.
    */
   onTransfer(listener: (peer: NodeId) => void): void;
+  /**
+   * Calls `callback` once each long message that has begun to arrive from `peer` is delivered or lost: at once if there is none. The node
+   * uses it to restore the order of appends that have overtaken a large entry. Without this method, the appends of a process wait for the
+   * result of its large entry.
+   */
+  afterTransfers?(peer: NodeId, callback: () => void): void;
   close(): Promise<void>;
 }

@@ -269,6 +269,10 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * entries, which then replaces `tuning.queuedBytesMax`.
    */
   keepOrder(this: void, forwardedBytesMax?: () => number | undefined): void;
+  /** See `Communicator.afterTransfers`. Calls `callback` at once if the communicator lacks that method. */
+  afterTransfers(this: void, peer: NodeId, callback: () => void): void;
+  /** True if all members keep the order of appends that are sent while an earlier large entry is under way. */
+  readonly overlapsLargeEntries: boolean;
   /** The application's appends that wait for earlier ones, so that no route has them at the moment. */
   readonly waitingAppends: { readonly count: number; readonly bytes: number };
   /**

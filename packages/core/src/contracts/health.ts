@@ -42,6 +42,7 @@ export interface RecentError {
  * `'loopEnded'`: the function of a `poll` or a `dueTimer` has thrown.
  */
 export type DecorationProblemCode =
+  | 'appendsWaiting'
   | 'jobsFailed'
   | 'jobsPaused'
   | 'jobsReplaced'

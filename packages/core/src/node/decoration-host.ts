@@ -17,6 +17,7 @@ import type {
   GuardedBids,
   LoggedEntry,
   MandateSeen,
+  NodeId,
   NodeInfo,
   OfState,
   OpenRounds,
@@ -124,6 +125,16 @@ export class CoreDecorationHost implements DecorationHost {
   get waitingAppends(): DecorationHost['waitingAppends'] {
     const { waiting, waitingBytes } = this.#core.appends.order.line;
     return { count: waiting, bytes: waitingBytes };
+  }
+
+  get overlapsLargeEntries(): boolean {
+    return this.#core.appends.order.overlapsLarge;
+  }
+
+  afterTransfers(peer: NodeId, callback: () => void): void {
+    const { communicator } = this.#core;
+    if (communicator.afterTransfers === undefined) callback();
+    else communicator.afterTransfers(peer, callback);
   }
 
   get problems(): Set<() => DecorationProblem | undefined> {

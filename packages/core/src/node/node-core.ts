@@ -9,6 +9,7 @@ import type {
   CommunicatorTrouble,
   Entry,
   Message,
+  NodeId,
   NodeInfo,
   PaxakosEvent,
   Proposal,
@@ -158,15 +159,29 @@ export class NodeCore {
 
   #createAppends(errorOf: LocalRouteParts['errorOf'], onHookError: AppendsParts['onHookError']): Appends {
     const { clock, random, tuning } = this.options;
+    const waitingFor = (): readonly NodeId[] => this.replica.waitingFor;
     const local = new LocalRoute({
       clock,
       errorOf,
       feed: (input) => this.driver.feed(input),
       awaited: (isPlaced) => this.health.awaited(isPlaced),
-      refusalOf: (type) => this.versions.refusalOf(type),
+      refusalOf: (type) => this.versions.refusalBeforeFounding(type, waitingFor) ?? this.versions.refusalOf(type),
       commitOf: (round) => this.applier.commitOf(round),
       isApplying: () => this.applier.hasAwaitedSlice,
+      lastApplied: (session) => this.applier.sessions.table.lastOf(session),
     });
+    const readsOrder = (): boolean | undefined => this.formats.readsOrder(this.applier.sessions.hasOrder);
+    const order = new AppendOrder({
+      clock,
+      random,
+      tuning,
+      committed: () => this.replica.view.learner.committed,
+      overloaded: () => errorOf({ code: 'overloaded', effect: 'none', isDiskBusy: this.replica.view.writes.isBusy }),
+      awaited: () => this.health.awaited(),
+      membersKeepOrder: () => readsOrder() === true && this.formats.restoresOrder,
+      warn: (reason) => this.reportTrouble({ type: 'warning', reason }),
+    });
+    this.health.finders.add(order.watch.problem);
     const checkType = (type: unknown): void => {
       this.applier.checkType(type);
       this.versions.check(type);
@@ -177,14 +192,8 @@ export class NodeCore {
       view: this.replica.view,
       codec: this.entryCodec,
       local,
-      order: new AppendOrder({
-        random,
-        tuning,
-        committed: () => this.replica.view.learner.committed,
-        overloaded: () => errorOf({ code: 'overloaded', effect: 'none', isDiskBusy: this.replica.view.writes.isBusy }),
-        awaited: () => this.health.awaited(),
-      }),
-      readsOrder: () => this.formats.readsOrder(this.applier.sessions.hasOrder),
+      order,
+      readsOrder,
       checkType,
       onHookError,
     });

@@ -5,6 +5,9 @@ const largeBytesMin = 120 * 1_024;
 
 /** An append that wants to make an attempt. */
 export interface LineCaller {
+  /** The time of the call, and the type of its entry, for the report of a long wait. */
+  readonly startedAt?: number;
+  readonly entryType?: string | undefined;
   onTurn(): void;
   /** Called while it waits, if an attempt of the first append has failed for a reason that concerns all. The effect is `'none'`. */
   onOutage?(error: AppendError): void;
@@ -14,8 +17,9 @@ export interface LineCaller {
 export interface LinePlace {
   number: number;
   readonly bytes: number;
-  /** The total size of all earlier appends. */
+  /** The total sizes of all earlier small appends, and of all earlier large ones. */
   readonly offset: number;
+  readonly largeOffset?: number;
   state: 'resting' | 'waiting' | 'sent' | 'over';
   caller: LineCaller | undefined;
   /** The number of setbacks before its last attempt. After a further one, that attempt is expected to come out of turn. */
@@ -32,12 +36,18 @@ export type SessionName = Pick<SessionTicket, 'session' | 'since' | 'keepsOutcom
 /** How far the attempts may run ahead of the first open append, in appends and in bytes. */
 export interface LineWindow {
   readonly appendsMax: number;
+  /** The limit for small entries. */
   readonly bytesMax: number;
+  /** Returns the limit for large entries. With 0, the default, later appends wait for the result of a large one. */
+  largeBytesMax?(): number;
 }
 
 /**
  * Sends the appends of one caller in the order of its calls (H123). Each ticket names the open append before it, and the members skip an
  * entry that comes out of turn. The line then sends it and all later ones again, as go-back-N does on a network.
+ *
+ * Call `enter` for a new append, and `ask` before each attempt. `onTurn` fires when the attempt may be sent. After a failed attempt, call
+ * `interrupt`, and then `ask` again. Always end with `leave`. Each append before `#due` has been sent, in order.
  */
 export class AppendLine {
   /** The number of open appends, and the size of their entries. */
@@ -53,6 +63,7 @@ export class AppendLine {
   #due: LinePlace | undefined;
   #number = 0;
   #offset = 0;
+  #largeOffset = 0;
   #setbacks = 0;
   /** The successes since the last setback, and the window that they have earned. So setbacks waste at most two attempts for each success. */
   #successes: number;
@@ -66,6 +77,11 @@ export class AppendLine {
     this.#room = window.appendsMax;
   }
 
+  /** The oldest open append. All others wait for it, here or at a member. */
+  get first(): LinePlace | undefined {
+    return this.#first;
+  }
+
   /** Adds an append at the end. Later ones wait until it has had its turn, or has left. */
   enter(bytes: number): LinePlace {
     this.#number += 1;
@@ -73,6 +89,7 @@ export class AppendLine {
       number: this.#number,
       bytes,
       offset: this.#offset,
+      largeOffset: this.#largeOffset,
       state: 'resting',
       caller: undefined,
       setbacks: 0,
@@ -84,7 +101,8 @@ export class AppendLine {
     else this.#last.next = place;
     this.#last = place;
     this.#due ??= place;
-    this.#offset += bytes;
+    if (bytes < largeBytesMin) this.#offset += bytes;
+    else this.#largeOffset += bytes;
     this.size += 1;
     this.bytes += bytes;
     return place;
@@ -213,12 +231,19 @@ export class AppendLine {
     }
   }
 
-  #mayGo({ mustBeFirst, number, offset, previous }: LinePlace): boolean {
+  /** Returns the size of the large entries between the first open append and this one. */
+  largeBytesBefore({ largeOffset = 0 }: LinePlace): number {
+    return largeOffset - (this.#first?.largeOffset ?? largeOffset);
+  }
+
+  #mayGo(place: LinePlace): boolean {
+    const { mustBeFirst, number, offset, previous } = place;
     if (this.#isHeld) return false;
     if (previous === undefined) return true;
     const first = this.#first as LinePlace;
     const fits = number - first.number < this.#room && offset - first.offset < this.#window.bytesMax;
-    return fits && !mustBeFirst && previous.bytes < largeBytesMin;
+    const largeBytes = this.largeBytesBefore(place);
+    return fits && !mustBeFirst && (largeBytes === 0 || largeBytes < (this.#window.largeBytesMax?.() ?? 0));
   }
 }
 

@@ -40,6 +40,7 @@ export { issuesText, type SchemaIssue } from './issues-text.ts';
 export { isInLine, KeptPlace, outsideLine } from './kept-place.ts';
 export { OutcomeSlot, type OutcomeWatcher } from './outcome-slot.ts';
 export { QueueClock } from './queue-clock.ts';
+export { type LongestWait, QueueWatch } from './queue-watch.ts';
 export { randomId } from './random-id.ts';
 export { type GroupRoute, ReceiverGroups, type ReceiverGroupsParts } from './receiver-groups.ts';
 export {

@@ -13,7 +13,10 @@ export const outsideLine = (options: AppendOptions): AppendOptions =>
 /** Returns true if an append with these options keeps its order with the other appends of its node. */
 export function isInLine(options: AppendOptions): boolean {
   if (typeof options !== 'object' || options === null) return false;
-  return options.session === undefined && options.round === undefined && (options as WithPlace)[placeKey] !== 'none';
+  const { ordered, round, session } = options;
+  return (
+    ordered !== false && session === undefined && round === undefined && (options as WithPlace)[placeKey] !== 'none'
+  );
 }
 
 /** Keeps the place of an append for a caller that repeats it, as during a reload. Later appends wait until it has succeeded, or `release`. */
@@ -28,6 +31,11 @@ export class KeptPlace {
 
   get hasEntered(): boolean {
     return this.#kept !== undefined;
+  }
+
+  /** True if a later append waits behind this one. */
+  get hasSuccessor(): boolean {
+    return this.#kept?.place.next !== undefined;
   }
 
   /** Returns the options for each repetition. */

@@ -5,6 +5,7 @@ import { whenAborted } from './when-aborted.ts';
 
 /** The maximum number of open tickets. The nodes must remember every outcome that the caller may still ask for. */
 const openMax = 1_024;
+const stragglersMax = openMax / 4;
 /** The limits on waiting appends: how many may wait, and for how many milliseconds. */
 const waitingMax = 65_536;
 const waitMsMax = 30_000;
@@ -15,6 +16,8 @@ const idleMsMax = 10_000;
 export const ticketLimits: {
   readonly [Name in 'openMax' | 'waitingMax' | 'waitMsMax' | 'idleMsMax']: number;
 } & { overloaded(this: void): AppendError } = { openMax, waitingMax, waitMsMax, idleMsMax, overloaded };
+
+type Append<Result> = (ticket: SessionTicket) => Promise<Result>;
 
 interface OpenSession {
   readonly tickets: Session;
@@ -47,11 +50,15 @@ export class TicketQueue {
 
   /**
    * Calls the async function `append` with a new ticket, and acknowledges the ticket once `append` has settled. `signal` ends the wait for
-   * the ticket.
+   * the ticket. If `append` rejects with `PAXAKOS_SESSION_EXPIRED` and the effect `'none'`, it gets one further ticket, of a new session.
    *
    * @throws `AppendError` (`PAXAKOS_OVERLOADED`) if too many appends wait, and any error from `append` or from beginning a session.
    */
   run<Result>(append: (ticket: SessionTicket) => Promise<Result>, signal?: AbortSignal): Promise<Result> {
+    return this.#enqueue(append, signal, true);
+  }
+
+  #enqueue<Result>(append: Append<Result>, signal: AbortSignal | undefined, mayRenew: boolean): Promise<Result> {
     return new Promise((resolve, reject) => {
       if (signal?.aborted) return reject(new AbortedError('none', signal.reason));
       if (this.#waiting.size >= waitingMax) return reject(overloaded());
@@ -64,7 +71,7 @@ export class TicketQueue {
         since: this.#waits.now(),
         begin: (session) => {
           leave();
-          resolve(this.#use(session, append));
+          resolve(this.#use(session, append, mayRenew ? () => this.#enqueue(append, signal, false) : undefined));
         },
         refuse: (error) => {
           leave();
@@ -78,21 +85,27 @@ export class TicketQueue {
     });
   }
 
-  async #use<Result>(session: OpenSession, append: (ticket: SessionTicket) => Promise<Result>): Promise<Result> {
+  async #use<Result>(
+    session: OpenSession,
+    append: Append<Result>,
+    renew: (() => Promise<Result>) | undefined,
+  ): Promise<Result> {
     const ticket = session.tickets.next();
     session.last = ticket.number;
     session.open.add(ticket.number);
     try {
       return await append(ticket);
     } catch (error) {
-      if (isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED') && this.#session === session) this.#session = undefined;
-      throw error;
+      if (!isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED')) throw error;
+      if (this.#session === session) this.#session = undefined;
+      if (renew === undefined || error.effect !== 'none') throw error;
     } finally {
       session.tickets.acknowledge(ticket);
       session.open.delete(ticket.number);
       session.usedAt = this.#clock.now();
       this.#admit();
     }
+    return await renew();
   }
 
   #admit(): void {
@@ -102,7 +115,8 @@ export class TicketQueue {
       if (session === undefined || (session.open.size === 0 && now - session.usedAt > idleMsMax)) return this.#renew();
       // Counts from the first open ticket, because the nodes forget outcomes in the order of their numbers.
       const [first = session.last + 1] = session.open;
-      if (session.last + 1 - first >= openMax) return;
+      // A few slow appends must not hold up all later ones. They keep their session, and the later ones get a new one.
+      if (session.last + 1 - first >= openMax) return session.open.size <= stragglersMax ? this.#renew() : undefined;
       if (this.#waits.now() - next.since >= waitMsMax) next.refuse(overloaded());
       else next.begin(session);
     }

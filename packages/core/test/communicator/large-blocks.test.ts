@@ -297,3 +297,29 @@ test('blockKey: returns different keys for blocks that differ in one bit, in len
   t.true([...keys].every((key) => /^[0-9a-f]{32}$/.test(key)));
   t.is(blockKey(new Uint8Array([0, ...bytes]).subarray(1)), blockKey(bytes));
 });
+
+test('H123: afterTransfers waits for the blocks that are arriving from a peer until they are delivered or lost, but for no later one', async (t) => {
+  const { carry, clock, receiver, sender } = await pair();
+  const seen: string[] = [];
+  const wait = (name: string, peer = a.id): void =>
+    receiver.communicator.afterTransfers?.(peer, () => seen.push(`${name} ${receiver.received.length}`));
+  const announce = async (kibibytes: number): Promise<void> => {
+    sender.communicator.send([b], longMessage(kibibytes * kibibyte));
+    await flushMicrotasks();
+    for (const { frame } of sender.wire.sent.splice(0)) receiver.wire.deliver(frame);
+  };
+  wait('idle');
+  await announce(200);
+  wait('first');
+  wait('other peer', c.id);
+  await announce(2_000);
+  wait('second');
+  await carry();
+  t.deepEqual(seen.splice(0), ['idle 0', 'other peer 0', 'first 1', 'second 2']);
+  await announce(300);
+  wait('lost');
+  clock.advance(29_000);
+  t.deepEqual(seen, []);
+  clock.advance(2_000);
+  t.deepEqual(seen, ['lost 2']);
+});

@@ -145,3 +145,20 @@ test('createNode: refuses invalid versions', async (t) => {
   ] as const)
     await t.throwsAsync(cluster.start('a', options as never), { code: 'PAXAKOS_INVALID', message });
 });
+
+test('H85: append: checks an entry of a new type against the other founders, although it was made before the founding', async (t) => {
+  for (const [other, expected] of [
+    [first, 'PAXAKOS_UPGRADE'],
+    [second, 'committed'],
+  ] as const) {
+    const cluster = new TestCluster({ ids: ['a', 'b'] });
+    const a = await cluster.start('a', second);
+    const result = a.append(bytes()).then(
+      () => 'committed',
+      ({ code }) => code,
+    );
+    await cluster.start('b', other);
+    t.is(await cluster.clock.run(result), expected);
+    await cluster.stopAll();
+  }
+});

@@ -156,3 +156,46 @@ test('H83: a leader does not resend proposals to a voter that is still accepting
   }
   t.true(sent() <= 2, `${sent()}`);
 });
+
+test('H123: the later appends of a sequence wait behind its offers, and all others overtake them', (t) => {
+  const world = World.led('a', { founders: 'abc' });
+  const own = { sequence: 'own', keepsOrder: true };
+  const first = large('l1');
+  // The second offer is received first.
+  world.loses = (_from, _to, message) => message.type === 'offer' && message.entry === first;
+  const keys = [
+    ...world.append('a', 'l1', { ...own, entry: first }),
+    ...world.append('a', 'y1', own),
+    ...world.append('a', 'l2', { ...own, entry: large('l2') }),
+    ...world.append('a', 'y2', own),
+    ...world.append('a', 'y3', { sequence: 'other', keepsOrder: true }),
+    ...world.append('a', 'y4', { sequence: 'own' }),
+  ];
+  transfer(world, 'a', 'b', 3_000);
+  world.heal();
+  transfer(world, 'a', 'b', 3_000);
+  t.deepEqual(
+    keys.map((key) => world.roundOf(key)),
+    [4, 5, 6, 7, 2, 3],
+  );
+});
+
+test('H123: if an offer is abandoned, the appends behind it keep their order, and if it fails, they fail too', (t) => {
+  for (const isHealed of [true, false]) {
+    const world = World.led('a', { founders: 'abc' });
+    const own = { sequence: 'own', keepsOrder: true };
+    world.loses = (_from, _to, { type }) => type === 'received';
+    const keys = ['l1', 'y1', 'l2', 'y2', 'y3'].flatMap((text) =>
+      world.append('a', text, { ...own, ...(text[0] === 'l' && { entry: large(text) }) }),
+    );
+    for (const at of [2, 4]) world.node('a').feed({ type: 'abandon', key: keys[at] as number });
+    world.runFor(500);
+    if (isHealed) world.heal();
+    world.runFor(3_000);
+    const results = keys.map((key) => world.roundOf(key) ?? Object(world.settlements.get(key)).failure.code);
+    t.deepEqual(
+      results,
+      isHealed ? [2, 3, 'aborted', 4, 'aborted'] : ['noQuorum', 'noQuorum', 'aborted', 'noQuorum', 'aborted'],
+    );
+  }
+});

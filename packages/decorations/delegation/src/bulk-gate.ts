@@ -52,7 +52,7 @@ export class BulkGate implements Route {
   readonly #limits: GateLimits;
   readonly #load: GateLoad;
   readonly #waiting = new Set<Bulky>();
-  /** The waiting appends of each session. The appends without a ticket count as one session. */
+  /** The waiting appends of each session. Without a ticket, the ordered appends count as one session, and so do the others. */
   readonly #waitingOf = new Map<string | undefined, Set<Bulky>>();
   /** The arguments of the calls of `#advance` that are due. A batch of commits needs only one. */
   readonly #planned = new Set<number>();
@@ -73,12 +73,14 @@ export class BulkGate implements Route {
   }
 
   begin(append: RoutedAppend, listener: AttemptListener): Attempt {
-    const { attempts, entry, leadership, rounds, ticket, value } = append;
+    const { attempts, entry, leadership, options, rounds, ticket, value } = append;
+    const isOrdered = options?.ordered !== false;
+    const session = ticket?.session ?? (isOrdered ? undefined : 'unordered');
     // An append without a ticket gets one only after the gate.
     const earlier = ticket && this.#waitingOf.get(ticket.session);
     if (earlier !== undefined) this.#hurry(earlier, append.order - overtakingMax);
     // The entries of one caller keep their order. No-ops and changes of members have no value.
-    const isBehind = this.#waitingOf.has(ticket?.session) && value !== undefined;
+    const isBehind = isOrdered && this.#waitingOf.has(session) && value !== undefined;
     const isInCrowd = this.#load.window.attempts >= crowdMin && ticket === undefined && value !== undefined;
     if (
       (entry.bytes.length < bulkyBytesMin && !isBehind && !isInCrowd) ||
@@ -90,7 +92,7 @@ export class BulkGate implements Route {
       return this.#route.begin(append, listener);
     const { payload } = append;
     this.#checkRoom(payload.length);
-    const bulky: Bulky = { session: ticket?.session, append, listener, attempt: undefined, state: 'waiting' };
+    const bulky: Bulky = { session, append, listener, attempt: undefined, state: 'waiting' };
     this.#bytes += payload.length;
     if (this.#weight < weightMax && !isBehind) this.#begin(bulky);
     else {

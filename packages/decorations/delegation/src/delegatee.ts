@@ -14,7 +14,7 @@ import {
   type Route,
 } from '@paxakos/core/contracts';
 import { isAppendError, randomId, realTime, type WireError, wireErrorOf } from '@paxakos/core/plugin-kit';
-import { RequestTable } from '@paxakos/requests';
+import { RequestTable, Resequencer } from '@paxakos/requests';
 import type { AppendRouter } from './append-router.ts';
 import type { AnswerItem, AppendItem, DelegationMessage, RequestItem } from './delegation-message.ts';
 import { encodeDelegationMessage } from './encode-delegation-message.ts';
@@ -55,6 +55,7 @@ export class Delegatee {
   /** The sessions, ordered by last use. */
   readonly #sessions = new Map<string, AppenderSession>();
   readonly #local: Route;
+  readonly #resequencer: Resequencer;
 
   constructor(host: DecorationHost, channel: Channel, doubtMs: () => number, router: AppendRouter, local: Route) {
     this.#local = local;
@@ -62,6 +63,7 @@ export class Delegatee {
     this.#channel = channel;
     this.#doubtMs = doubtMs;
     this.#router = router;
+    this.#resequencer = new Resequencer(host.afterTransfers);
   }
 
   /** The number of requests from other nodes that are in progress. */
@@ -139,7 +141,7 @@ export class Delegatee {
   }
 
   #append(session: AppenderSession, item: AppendItem): void {
-    const { id, entryId, payload, ticket, from, to, mustLead, isChange } = item;
+    const { id, ticket, mustLead } = item;
     const work = new Work(this.#host, this.#doubtMs, (round, error) => {
       const answer: Answer =
         round === undefined
@@ -155,6 +157,23 @@ export class Delegatee {
     });
     session.work.set(id, work);
     if (mustLead) this.#router.countLocalAttempt(1);
+    if (ticket === undefined) return this.#begin(session, item, work);
+    const held: Attempt = {
+      cancel(errorOf) {
+        work.attempt = undefined;
+        work.onFailure(errorOf('none'));
+      },
+      drop() {},
+    };
+    work.attempt = held;
+    this.#resequencer.add(session.peer.id, ticket, () => {
+      if (work.attempt === held) this.#begin(session, item, work);
+    });
+  }
+
+  #begin(session: AppenderSession, item: AppendItem, work: Work): void {
+    const { entryId, payload, ticket, from, to, mustLead, isChange } = item;
+    work.attempt = undefined;
     const isRanged = from !== undefined || to !== undefined;
     const rounds = isRanged ? { from: from ?? 1, to: to ?? Number.MAX_SAFE_INTEGER } : undefined;
     const kind = isChange ? 'members' : 'application';

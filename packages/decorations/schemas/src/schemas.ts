@@ -1,14 +1,13 @@
 import {
-  AbortedError,
   type AnyLogEntry,
   type AppendFunction,
   type Decoration,
   defineDecoration,
   type Later,
   later,
-  ShutDownError,
 } from '@paxakos/core/contracts';
-import { isInLine, unlessAborted } from '@paxakos/core/plugin-kit';
+import { CheckQueue } from '@paxakos/requests';
+import { showText } from '@paxakos/settings';
 import { checkedSchemas, type EntrySchemas, type FieldsSchema, validated } from './entry-schemas.ts';
 
 /**
@@ -28,8 +27,8 @@ export function schemas<E extends AnyLogEntry = AnyLogEntry>(
   return defineDecoration()({
     name: 'schemas',
     needs: { clients: later() },
-    install({ aroundAppend, signal }): object {
-      aroundAppend((next) => checking(checked, next, signal), { mayWait: true });
+    install(host): object {
+      host.aroundAppend((next) => checking(checked, next, new CheckQueue(host)), { mayWait: true });
       return {};
     },
   });
@@ -38,24 +37,16 @@ export function schemas<E extends AnyLogEntry = AnyLogEntry>(
 function checking(
   checked: ReadonlyMap<unknown, FieldsSchema>,
   next: AppendFunction,
-  stopped: AbortSignal,
+  queue: CheckQueue,
 ): AppendFunction {
-  /** Settles when the last entry that had to wait for an asynchronous schema has been passed on. */
-  let last: Promise<unknown> | undefined;
   return (entry, options) => {
     const schema = checked.get(entry?.type);
-    // Locks must not wait for the schemas of the application.
-    if (schema === undefined && !isInLine(options)) return next(entry, options);
-    const result = schema === undefined ? entry : validated(schema, entry);
-    if (last === undefined && !(result instanceof Promise)) return next(result, options);
-    const turn = Promise.allSettled([last, result]).then(() => result);
-    const running = unlessAborted(turn, stopped, () => new ShutDownError('none'));
-    const ready = unlessAborted(running, options.signal, (reason) => new AbortedError('none', reason));
-    const commit = ready.then((valid) => next(valid, options));
-    const passed = Promise.allSettled([turn, running, ready]).then(() => {
-      if (last === passed) last = undefined;
+    if (schema === undefined) return queue.runUnchecked(options, () => next(entry, options));
+    return queue.run({
+      options,
+      value: validated(schema, entry),
+      awaited: () => `the schema of type ${showText(entry.type)}`,
+      pass: (valid) => next(valid, options),
     });
-    last = passed;
-    return commit;
   };
 }

@@ -11,6 +11,7 @@ import {
 } from '@paxakos/core/contracts';
 import { checkedMs, checkNames, UnheardEvents, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterLink } from '../contracts/cluster-link.ts';
+import { type ClientAppendOptions, checkAppendOptions, checkedSignal } from './append-options.ts';
 import { type ClientEvent, ClientEvents, type ClientStatus } from './client-events.ts';
 import { ClusterConnection } from './cluster-connection.ts';
 import { type ClientHealth, ClusterMonitor } from './cluster-monitor.ts';
@@ -26,7 +27,7 @@ export interface ClientCalls<E extends AnyLogEntry = AnyLogEntry> {
 
   /**
    * Appends an entry to the log. The entry takes effect at most once, even if members fail meanwhile. Resolves once a member has applied it,
-   * so `applied()` does not wait. If two appends of this client both take effect, the earlier call comes first.
+   * so `applied()` does not wait. If two appends of this client both take effect, the earlier call comes first, unless one has `ordered: false`.
    *
    * @throws `NoQuorumError` (`PAXAKOS_NO_QUORUM`) if no member completes the append within 30 s, and the other errors of `node.append`.
    * @example
@@ -37,7 +38,7 @@ export interface ClientCalls<E extends AnyLogEntry = AnyLogEntry> {
    */
   append<const A extends E>(
     entry: A,
-    options?: { readonly signal?: AbortSignal },
+    options?: ClientAppendOptions,
   ): Promise<Commit<OutcomeOf<Extract<E, { readonly type: A['type'] }>>>>;
   /**
    * Ends all watches, hands over all locks and terms, and closes the bus. Calls that are still open reject with `PAXAKOS_SHUT_DOWN` or
@@ -132,8 +133,7 @@ export async function connectLink<Apis extends object, E extends AnyLogEntry = A
       return monitor.status;
     },
     async append(entry, appendOptions = {}) {
-      checkNames('append', appendOptions, ['signal']);
-      checkedSignal(appendOptions.signal);
+      checkAppendOptions(appendOptions);
       return (await append(entry, appendOptions)) as Commit<never>;
     },
     async health(healthOptions = {}) {
@@ -165,9 +165,4 @@ async function open(bus: MemberBus, monitor: ClusterMonitor, { id, signal }: Che
   } finally {
     unwatch();
   }
-}
-
-function checkedSignal(signal: AbortSignal | undefined): AbortSignal | undefined {
-  if (signal === undefined || signal instanceof AbortSignal) return signal;
-  throw new InvalidError('signal', signal, 'pass an AbortSignal');
 }

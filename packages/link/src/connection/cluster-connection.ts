@@ -8,6 +8,7 @@ import {
   type Codec,
   type Commit,
   type CommunicatorTrouble,
+  type DecorationProblem,
   IdentityError,
   InvalidError,
   isPaxakosError,
@@ -17,6 +18,7 @@ import {
   OverloadedError,
   type Random,
   type RoundNum,
+  type SessionTicket,
   ShutDownError,
 } from '@paxakos/core/contracts';
 import {
@@ -39,6 +41,7 @@ import {
   entryBytesMax,
   establishedAnswers,
   longQueryVersion,
+  orderVersion,
   type QueryRequest,
   queryBytesMax,
   type WatchStanding,
@@ -76,7 +79,7 @@ interface Call {
   readonly body: AppendRequest | QueryRequest;
   readonly resolve: (completion: Completion) => void;
   readonly fail: (error: Error) => void;
-  /** Set for an attempt of `OrderedAppends`, with the part of the time limit that has passed before it. */
+  /** Set for an append of the application, with the part of the time limit that has passed before this attempt. */
   readonly inLine: { readonly spentMs: number } | undefined;
   startedAt: number;
   effect: AppendEffect;
@@ -158,34 +161,58 @@ export class ClusterConnection implements ClusterLink {
     return this.#bus.formatOf(name);
   }
 
+  get problems(): Set<() => DecorationProblem | undefined> {
+    return this.#monitor.finders;
+  }
+
   createAppender(): ReturnType<ClusterLink['createAppender']> {
+    const withTicket = this.#ticketSource();
+    return async (entry, signal, description) => {
+      const encoded = this.#encoded(entry);
+      const send = (ticket: SessionTicket): Promise<Completion> =>
+        this.#call({ type: 'append', ticket, description, ...encoded }, signal, entry.type);
+      return this.#commitOf(await withTicket(send, signal));
+    };
+  }
+
+  /** Returns a function that calls `send` with a ticket that names no predecessor. */
+  #ticketSource(): (send: (ticket: SessionTicket) => Promise<Completion>, signal?: AbortSignal) => Promise<Completion> {
     const beginSession = async (): Promise<TicketIssuer> => new TicketIssuer(this.random, await this.#round(), true);
     let tickets = new TicketQueue(this.clock, beginSession);
     this.onLoss(() => {
       tickets = new TicketQueue(this.clock, beginSession);
     });
-    return async (entry, signal, description) => {
-      const encoded = this.#encoded(entry);
+    return (send, signal) => {
       const queue = tickets;
-      const completion = await queue.run(
-        (ticket) =>
-          queue === tickets
-            ? this.#call({ type: 'append', ticket, description, ...encoded }, signal, entry.type)
-            : Promise.reject(this.#loss),
-        signal,
-      );
-      return this.#commitOf(completion);
+      return queue.run((ticket) => (queue === tickets ? send(ticket) : Promise.reject(this.#loss)), signal);
     };
   }
 
   createOrderedAppender(): ReturnType<NonNullable<ClusterLink['createOrderedAppender']>> {
-    const appends = new OrderedAppends(this.clock, this.random, () => this.#round());
+    const appends = new OrderedAppends({
+      clock: this.clock,
+      random: this.random,
+      currentRound: () => this.#round(),
+      overlapsLarge: () =>
+        (this.formatOf('clients') ?? 0) >= orderVersion && (this.formatOf('paxakos/overlap') ?? 0) > 1,
+      warn: (reason) => this.reportTrouble({ type: 'warning', reason }),
+    });
+    const withTicket = this.#ticketSource();
     this.onLoss((error) => appends.onLoss(error));
+    this.problems.add(appends.watch.problem);
     return async (entry, options, description) => {
       const { signal } = options;
       const { entryId, payload } = this.#encoded(entry);
       const { type } = entry;
+      if (options.ordered === false) {
+        const send = (ticket: SessionTicket): Promise<Completion> =>
+          this.#call({ type: 'append', ticket, description, entryId, payload, isUnordered: true }, signal, type, {
+            spentMs: 0,
+          });
+        return this.#commitOf(await withTicket(send, signal));
+      }
       const completion = await appends.run({
+        entryType: type,
         bytes: payload.length,
         signal,
         kept: KeptPlace.of(options),
@@ -327,7 +354,7 @@ export class ClusterConnection implements ClusterLink {
           return call.resolve({ answer, member });
         }
         const error = this.#errorOf(answer.error, member);
-        const isUnused = call.inLine !== undefined && !isInDoubt && answer.error.code === 'PAXAKOS_SESSION_EXPIRED';
+        const isUnused = !isInDoubt && answer.error.code === 'PAXAKOS_SESSION_EXPIRED';
         if (isUnused) Object.assign(error, { effect: 'none' });
         call.fail(isInDoubt && body.type === 'append' ? inDoubt(error) : error);
       },
@@ -349,13 +376,18 @@ export class ClusterConnection implements ClusterLink {
   #limitTime(call: Call): void {
     // The limit begins within a tick. Any further time was a block of the event loop.
     const spentMs = (call.inLine?.spentMs ?? 0) + Math.min(this.clock.now() - call.startedAt, tickMs);
-    const leftMs = Math.max(callMsMax - spentMs, 0);
-    call.limit ??= new TimeLimit(this.clock, leftMs, () => {
-      const isBehindOthers = call.effect === 'none' && call.setback === undefined && this.#isMoving(call);
-      if (isBehindOthers)
-        call.fail(this.#refusal('a call has waited for 30 s behind others of this client', fewerCalls));
-      else call.fail(this.#timeout(call.effect, call.setback));
-    });
+    call.limit ??= new TimeLimit(this.clock, Math.max(callMsMax - spentMs, 0), () => this.#onTimeUp(call));
+  }
+
+  #onTimeUp(call: Call): void {
+    const isUnsent = call.effect === 'none' && call.setback === undefined;
+    // The appends of the application wait for as long as their queue moves.
+    const leftMs = (call.place as Place).line.answeredAt + callMsMax - this.clock.now();
+    if (isUnsent && call.inLine !== undefined && leftMs > 0)
+      call.limit = new TimeLimit(this.clock, leftMs, () => this.#onTimeUp(call));
+    else if (isUnsent && this.#isMoving(call))
+      call.fail(this.#refusal('a call has waited for 30 s behind others of this client', fewerCalls));
+    else call.fail(this.#timeout(call.effect, call.setback));
   }
 
   #isMoving({ place }: Call): boolean {

@@ -60,6 +60,7 @@ export class ClusterMonitor {
   failure: Error | undefined;
   /** Called with the error that ends all open calls. */
   onLoss: (error: Error) => void = () => {};
+  readonly finders: Set<() => DecorationProblem | undefined> = new Set();
   readonly #options: CheckedConnectOptions;
   readonly #clock: Clock;
   readonly #bus: MemberBus;
@@ -179,9 +180,10 @@ export class ClusterMonitor {
     }
     const refusals = this.#refusal !== undefined && since < this.#refusal.until ? [this.#refusal.problem] : [];
     const own = [...this.#problemsOf(hasQuorum, since), ...refusals];
-    const details = [...own, ...ofMember.map(({ code, message, remedy }) => ({ code, message, remedy }))];
+    const added = [...Array.from(this.finders, (find) => find() ?? []).flat(), ...ofMember];
+    const details = [...own, ...added.map(({ code, message, remedy }) => ({ code, message, remedy }))];
     return {
-      isHealthy: own.every(({ code }) => code === 'memberDown') && ofMember.every(({ isTolerated }) => isTolerated),
+      isHealthy: own.every(({ code }) => code === 'memberDown') && added.every(({ isTolerated }) => isTolerated),
       problems: details.map(({ message }) => message),
       details,
       status: this.status,

@@ -81,6 +81,7 @@ export class MemberBus {
   #attach(transport: Transport, cluster: string): void {
     this.#communicator = overTransport(transport, { cluster, clock: this.#options.clock });
     this.#communicator.onTrouble((trouble) => this.#onTrouble(trouble));
+    this.#communicator.onTransfer((member) => this.choice.onTransfer(member));
     this.#greeter = overTransport(sendingHalfOf(transport), { cluster });
   }
 

@@ -144,6 +144,11 @@ export class MemberChoice {
     this.#silentTicks ??= 0;
   }
 
+  /** A member is not stuck while a large entry is on its way there. After a move, the transfer would begin again. */
+  onTransfer(member: NodeId): void {
+    if (member === this.current?.id) this.#stuckTicks = 0;
+  }
+
   onCompleted(): void {
     this.#stuckTicks = 0;
     this.#patienceTicks = patienceTicksMin;

@@ -7,6 +7,7 @@ import {
   type Random,
   type RoundNum,
   type SessionTicket,
+  showText,
 } from '@paxakos/core/contracts';
 import {
   AppendLine,
@@ -14,18 +15,34 @@ import {
   type KeptPlace,
   type LineCaller,
   type LinePlace,
+  type LongestWait,
   QueueClock,
+  QueueWatch,
   randomId,
   type SessionName,
   ticketLimits,
   whenAborted,
   withEffect,
 } from '@paxakos/core/plugin-kit';
+import { windowWeight } from '../wire/message-weight.ts';
 
 const { idleMsMax, openMax, overloaded, waitingMax, waitMsMax } = ticketLimits;
+/** A new append is refused if entries of this size wait, and the oldest of them has waited for `waitMsMax`. */
+const backlogBytesMax = 256 * 1_024 * 1_024;
+
+/** The dependencies of the appends of a client. */
+export interface OrderedAppendsParts {
+  readonly clock: Clock;
+  readonly random: Random;
+  currentRound(): Promise<RoundNum>;
+  /** Returns true if the current member restores the order of appends that overtake a large entry. */
+  overlapsLarge(): boolean;
+  warn(this: void, reason: string): void;
+}
 
 /** One append, from its call to its result. */
 export interface OrderedAppend<Result> {
+  readonly entryType: string;
   readonly bytes: number;
   readonly signal: AbortSignal | undefined;
   readonly kept: KeptPlace | undefined;
@@ -36,53 +53,63 @@ export interface OrderedAppend<Result> {
 interface Call extends LineCaller {
   readonly append: OrderedAppend<unknown>;
   readonly place: LinePlace;
+  /** The time of the call, on the `QueueClock`. */
   readonly since: number;
   readonly resolve: (result: unknown) => void;
   readonly reject: (error: unknown) => void;
   unwatch: () => void;
-  hasBegun: boolean;
   hasExpired: boolean;
   /** The session of a copy that may have taken effect. Only that session can tell. */
   doubt: SessionName | undefined;
 }
 
-/** The appends of a client's application. They take effect in the order of their calls (H123). */
+/**
+ * The appends of a client's application, which take effect in the order of their calls (H123). An `AppendLine` decides when each one is
+ * sent. This class adds the sessions and the time limits. An append that comes out of turn is sent again, and so is one whose session has
+ * expired, under a new session. But a copy that may have taken effect stays with its session, because only that session can tell.
+ */
 export class OrderedAppends {
-  readonly #clock: Clock;
-  readonly #random: Random;
-  readonly #currentRound: () => Promise<RoundNum>;
-  readonly #line = new AppendLine({ appendsMax: openMax, bytesMax: Number.POSITIVE_INFINITY });
+  readonly watch: QueueWatch;
+  readonly #parts: OrderedAppendsParts;
+  readonly #line = new AppendLine({
+    appendsMax: openMax,
+    bytesMax: Number.POSITIVE_INFINITY,
+    largeBytesMax: () => (this.#parts.overlapsLarge() ? windowWeight : 0),
+  });
   readonly #waits: QueueClock;
   readonly #calls = new Set<Call>();
   #session: SessionName | undefined;
   #isBeginning = false;
+  /** True from the failure of the waiting appends until the next query has succeeded. The line is held meanwhile. */
+  #isHalted = false;
   #usedAt = 0;
   /** The last append that has failed in doubt, until a later one has succeeded. Only its session can keep it from taking effect late. */
   #stray = 0;
   /** The error of the last append if it found no majority. */
   #outage: AppendError | undefined;
 
-  constructor(clock: Clock, random: Random, currentRound: () => Promise<RoundNum>) {
-    this.#clock = clock;
-    this.#random = random;
-    this.#currentRound = currentRound;
-    this.#waits = new QueueClock(clock, waitMsMax);
+  constructor(parts: OrderedAppendsParts) {
+    this.#parts = parts;
+    this.#waits = new QueueClock(parts.clock, waitMsMax);
+    this.watch = new QueueWatch(parts.clock, () => this.#longestWait, parts.warn);
   }
 
   run<Result>(append: OrderedAppend<Result>): Promise<Result> {
-    const { bytes, kept, signal } = append;
+    const { bytes, entryType, kept, signal } = append;
     return new Promise<unknown>((resolve, reject) => {
       if (signal?.aborted) return reject(new AbortedError('none', signal.reason));
-      if (this.#line.waiting >= waitingMax && kept?.hasEntered !== true) return reject(overloaded());
-      const isIdle = this.#line.size === 0 && this.#stray === 0 && this.#clock.now() - this.#usedAt > idleMsMax;
-      if (isIdle) this.#session = undefined;
+      if (kept?.hasEntered !== true && this.#isFull) return reject(overloaded());
+      const startedAt = this.#parts.clock.now();
+      if (this.#line.size > 0) this.watch.start();
+      else if (startedAt - this.#usedAt > idleMsMax) this.#wake();
       const call: Call = {
         append,
+        entryType,
+        startedAt,
         place: kept?.placeIn(this.#line, bytes) ?? this.#line.enter(bytes),
         since: this.#waits.now(),
         resolve,
         reject,
-        hasBegun: false,
         hasExpired: false,
         doubt: undefined,
         onTurn: () => this.#send(call),
@@ -98,6 +125,32 @@ export class OrderedAppends {
     }) as Promise<Result>;
   }
 
+  /**
+   * Ends an idle time, in which the cluster may have forgotten the session. A session with a stray stays, but its first append waits for a
+   * query too. With the old stamp of its member, that append would be sent twice, and be in doubt if its session has expired.
+   */
+  #wake(): void {
+    if (this.#stray === 0) this.#session = undefined;
+    this.#beginSession();
+  }
+
+  get #isFull(): boolean {
+    const { waiting, waitingBytes } = this.#line;
+    if (waitingBytes <= backlogBytesMax) return waiting >= waitingMax;
+    const [oldest] = this.#calls;
+    return waiting >= waitingMax || this.#waits.now() - (oldest as Call).since >= waitMsMax;
+  }
+
+  get #longestWait(): LongestWait | undefined {
+    const { first } = this.#line;
+    const since = first?.next?.caller?.startedAt;
+    if (first === undefined || since === undefined) return undefined;
+    const earlier = `an earlier append of type ${showText(String(first.caller?.entryType))} with ${first.bytes} bytes`;
+    // Only the wait for a reload keeps a place between two attempts.
+    const need = first.state === 'resting' ? 'a reload of the members' : 'an answer from a member';
+    return { since, awaited: `${earlier}, which needs ${need}` };
+  }
+
   /** Fails the appends that wait, because they were meant for a cluster that the client has lost. */
   onLoss(error: Error): void {
     this.#session = undefined;
@@ -106,7 +159,7 @@ export class OrderedAppends {
   }
 
   #ask(call: Call): void {
-    if (this.#session === undefined) this.#beginSession();
+    if (this.#session === undefined || this.#isHalted) this.#beginSession();
     this.#line.ask(call.place, call);
     if (call.place.state === 'waiting') this.#waits.enter();
   }
@@ -115,10 +168,11 @@ export class OrderedAppends {
     if (this.#isBeginning) return;
     this.#isBeginning = true;
     this.#line.hold(true);
-    this.#currentRound().then(
+    this.#parts.currentRound().then(
       (since) => {
         this.#isBeginning = false;
-        this.#session = { session: randomId(this.#random), since, keepsOutcome: true };
+        this.#session ??= { session: randomId(this.#parts.random), since, keepsOutcome: true };
+        this.#isHalted = false;
         this.#line.hold(false);
       },
       (error: unknown) => {
@@ -128,19 +182,17 @@ export class OrderedAppends {
     );
   }
 
-  /** The line stays held until the next session has begun. */
   #failWaiting(error: unknown): void {
     this.#line.hold(true);
+    this.#isHalted = true;
     for (const call of Array.from(this.#calls)) if (call.place.state === 'waiting') this.#fail(call, error);
   }
 
   #send(call: Call): void {
     const waitedMs = this.#waits.now() - call.since;
     const outage = this.#outage;
-    if (waitedMs >= waitMsMax && (outage !== undefined || !call.hasBegun))
-      return this.#fail(call, outage === undefined ? overloaded() : withEffect(outage, 'none'));
+    if (outage !== undefined && waitedMs >= waitMsMax) return this.#fail(call, withEffect(outage, 'none'));
     const session = call.doubt ?? (this.#session as SessionName);
-    call.hasBegun = true;
     // An append that has waited for others gets its full time, unless they have waited in vain.
     call.append.send(this.#line.ticketOf(session, call.place), outage === undefined ? 0 : waitedMs).then(
       (result) => {
@@ -164,6 +216,8 @@ export class OrderedAppends {
     // No copy has used the ticket, so one of the next session is safe.
     const mayRenew = hasExpired && call.doubt === undefined && !call.hasExpired;
     call.hasExpired ||= hasExpired;
+    if (isPaxakosError(error, 'PAXAKOS_ABORTED') && this.#line.largeBytesBefore(call.place) > 0)
+      return this.#fail(call, new AbortedError('none', signal?.reason, undefined, 'an earlier append'));
     if (!isOutOfTurn && !mayRenew) return this.#fail(call, error);
     if (signal?.aborted) return this.#fail(call, new AbortedError('none', signal.reason));
     this.#line.interrupt(call.place, isOutOfTurn);
@@ -180,12 +234,13 @@ export class OrderedAppends {
   #end(call: Call, hasSucceeded: boolean): void {
     call.unwatch();
     this.#calls.delete(call);
-    this.#usedAt = this.#clock.now();
+    this.#usedAt = this.#parts.clock.now();
     const { kept } = call.append;
     if (kept === undefined) this.#line.leave(call.place, hasSucceeded);
     else kept.onResult(hasSucceeded);
     if (this.#calls.size > 0) return;
     this.#waits.stop();
+    this.watch.stop();
     this.#outage = undefined;
   }
 }

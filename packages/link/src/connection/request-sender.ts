@@ -9,6 +9,7 @@ import {
   flowVersion,
   isNewWatch,
   openMax,
+  orderVersion,
   type QueryRequest,
   referralVersion,
   tallyVersion,
@@ -47,6 +48,12 @@ export const faultTicks = 3;
 /** A block is repeated with the same bytes, so that its transfer continues, until its stamp is this many milliseconds old. */
 const sameStampMs = 15_000;
 
+/**
+ * A member runs a request at most once among the copies whose stamps differ by less than this many milliseconds. It accepts a stamp for 20 s,
+ * remembers a client for 30 s, and begins each of its lives with a random stamp.
+ */
+const sameCopyMs = 10_000;
+
 type Failure = Extract<Answer, { type: 'failure' }>;
 
 /** A request, and the functions that receive its answers. */
@@ -73,6 +80,8 @@ interface Transmission {
   id: number;
   /** The number of copies that may have taken effect. */
   copies: number;
+  /** The copy that was counted last. */
+  counted?: { readonly member: NodeId; readonly id: number; readonly stamp: number };
   /** The number of attempts in a row that have failed because a handler has thrown. */
   faults?: number;
   /** The head with which a block was sent. */
@@ -341,9 +350,13 @@ export class RequestSender {
     if (version === 0 && body.type === 'append' && (body.description ?? body.ticket.follows) !== undefined)
       return void this.#unsent.add(id);
     this.#unsent.delete(id);
-    transmission.copies += 1;
     const error = body.type === 'append' && version < descriptionVersion && body.description?.refusalBy?.(current.id);
-    if (error) return this.#onAnswer(current.id, id, { type: 'failure', error });
+    if (error) {
+      transmission.copies += 1;
+      return this.#onAnswer(current.id, id, { type: 'failure', error });
+    }
+    const head = body.payload.length >= blockBytesMin ? this.#headOf(transmission) : undefined;
+    countCopy(transmission, current.id, head?.stamp ?? stamp);
     const isAttempt = body.payload.length <= attemptBytesMax && version >= attemptVersion;
     const asked =
       body.type === 'append'
@@ -352,9 +365,10 @@ export class RequestSender {
             ...body,
             ticket: this.#ticketFor(current.id, body),
             description: version >= descriptionVersion ? body.description : undefined,
+            isUnordered: body.isUnordered === true && version >= orderVersion,
           }
         : withoutUnknown(body, version);
-    if (body.payload.length >= blockBytesMin) return this.#send(current, { ...this.#headOf(transmission), ...asked });
+    if (head !== undefined) return this.#send(current, { ...head, ...asked });
     // If a literal began with its spread, V8 would create a hidden class for each request.
     this.#send(current, { id, floor: this.#outbox.floor, stamp, ...asked });
   }
@@ -437,6 +451,14 @@ export class RequestSender {
 /** To an older member, a watch is a query like any other. */
 const withoutUnknown = (body: QueryRequest, version: number): QueryRequest =>
   body.watch === undefined || version >= flowVersion ? body : { ...body, watch: undefined };
+
+/** A request that is only sent again, for example while its block is on its way, must not put a clear failure in doubt. */
+function countCopy(transmission: Transmission, member: NodeId, stamp: number): void {
+  const { counted, id } = transmission;
+  if (counted?.member === member && counted.id === id && Math.abs(stamp - counted.stamp) < sameCopyMs) return;
+  transmission.copies += 1;
+  transmission.counted = { member, id, stamp };
+}
 
 function endPause(transmission: Transmission): void {
   transmission.cancelPause?.();

@@ -5,6 +5,7 @@ import {
   type Codec,
   type Commit,
   type CommunicatorTrouble,
+  type DecorationProblem,
   isPaxakosError,
   type NodeId,
   type Random,
@@ -47,10 +48,10 @@ export interface ClusterLink {
     signal?: AbortSignal,
     description?: EntryDescription,
   ) => Promise<Commit<unknown>>;
-  /** Like `createAppender`, but the appends of the function take effect in the order of their calls. Only a client's link has it. */
+  /** Like `createAppender`, but the appends of the function take effect in the order of their calls, unless they have `ordered: false`. Only a client's link has it. */
   createOrderedAppender?(): (
     entry: AnyLogEntry,
-    options: Pick<AppendOptions, 'signal'>,
+    options: Pick<AppendOptions, 'signal' | 'ordered'>,
     description?: EntryDescription,
   ) => Promise<Commit<unknown>>;
   /** Resolves to the answer of a service, and to the round of the state from which the answer was read. */
@@ -67,6 +68,8 @@ export interface ClusterLink {
   formatOf?(name: string): number | undefined;
   /** Calls `listener` if the client loses its cluster or its id, after the open calls have failed with this error. */
   onLoss?(listener: (error: Error) => void): void;
+  /** The functions that the `health()` of a client asks for further problems. */
+  readonly problems?: Set<() => DecorationProblem | undefined>;
   /** Emits a `trouble` event of the client. Its reason should be one sentence with the cause and the remedy. */
   reportTrouble?(trouble: CommunicatorTrouble): void;
 }

@@ -3,6 +3,7 @@ import { backoff, forwardedEntry, wireErrorOf } from '@paxakos/core/plugin-kit';
 import type { ClientCaller } from '../contracts/client-service.ts';
 import type { AppendRequest } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';
+import { largeBytesMin } from '../wire/message-weight.ts';
 import type { ArrivalOrder } from './arrival-order.ts';
 import type { ClientPolicy } from './client-policy.ts';
 import { EntryContent } from './entry-content.ts';
@@ -21,7 +22,7 @@ export interface AttemptParts {
 export async function attemptFor(
   { host, policy, outcomes }: AttemptParts,
   order: ArrivalOrder,
-  { entryId, payload, ticket, isAttempt, description }: AppendRequest,
+  { entryId, payload, ticket, isAttempt, isUnordered, description }: AppendRequest,
   caller: ClientCaller,
 ): Promise<Answer> {
   const { codec } = host;
@@ -29,7 +30,6 @@ export async function attemptFor(
   // Decodes a copy, because the entry may contain views of the bytes, and may be changed in place.
   const sent = forwardedEntry(entryId, payload.slice(), codec);
   const content = new EntryContent(sent, payload);
-  const entry = await order.keep(policy.admit(sent, description === undefined ? caller : { description, ...caller }));
   let isRetryable = false;
   let isOutage = false;
   const once: RetryPolicy = (context) => {
@@ -40,12 +40,19 @@ export async function attemptFor(
     isRetryable = isAttempt === true && delayMs === undefined && context.error.isRetryable;
     return delayMs === undefined ? undefined : order.sharedPause(host.clock.now(), delayMs);
   };
-  const options = { session: ticket, signal: caller.signal, retry: once };
+  const options = { session: ticket, signal: caller.signal, retry: once, ordered: isUnordered !== true };
+  const appending = order.checks.run({
+    options,
+    value: policy.admit(sent, description === undefined ? caller : { description, ...caller }),
+    pass: (entry) =>
+      content.isIn(entry) ? host.appendEncoded(entry, payload, options) : host.node.append(entry, options),
+  });
+  // On the way to an older leader, the client's later appends would overtake this one.
+  if (options.ordered && payload.length >= largeBytesMin && !host.overlapsLargeEntries)
+    order.holdUntil(appending, ticket);
   let commit: Commit<unknown>;
   try {
-    commit = await (content.isIn(entry)
-      ? host.appendEncoded(entry, payload, options)
-      : host.node.append(entry, options));
+    commit = await appending;
   } catch (error) {
     if (!isRetryable) throw error;
     return { type: 'failure', error: wireErrorOf(error, codec), isRetryable };

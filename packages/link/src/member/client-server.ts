@@ -10,6 +10,7 @@ import {
   type Status,
 } from '@paxakos/core/contracts';
 import { type WireError, wireErrorOf } from '@paxakos/core/plugin-kit';
+import { Resequencer } from '@paxakos/requests';
 import {
   channelName,
   decodeClientMessage,
@@ -51,6 +52,7 @@ export class ClientServer {
   readonly #queries: QueryRunner;
   readonly #policy: ClientPolicy;
   readonly #attempts: AttemptParts;
+  readonly #resequencer: Resequencer;
   readonly #roll: ClientRoll;
   readonly #answers: AnswerWindows;
   /** Asks the queries whose answers were discarded. They have their room, so they must not wait for the answers behind them. */
@@ -70,6 +72,7 @@ export class ClientServer {
     this.#queries = queries;
     this.#policy = policy;
     this.#attempts = { host, policy, outcomes: new OutcomeEncoder(host.codec) };
+    this.#resequencer = new Resequencer(host.afterTransfers);
     this.#roll = new ClientRoll(host.clock);
     const answerWith = (client: KnownClient, id: number, answer: Answer): SentAnswer => {
       table.end(client, id, answer);
@@ -206,14 +209,18 @@ export class ClientServer {
     if (!hasRoom && isNewWatch(message)) this.#send(sender.id, { type: 'answer', id, answer: refusedWatch });
     else if (!hasRoom) this.#send(sender.id, { type: 'status', missing: [] }, false);
     else if (isAppend && (age < 0 || age > stampMsMax)) this.#send(sender.id, { type: 'status', missing: [id] });
+    else this.#begin(sender, client, message);
+  }
+
+  #begin(sender: Sender, client: KnownClient, message: RequestMessage): void {
     // The payload is copied, because a view would keep its whole frame in memory.
-    else
-      void this.#run(
-        sender,
-        client,
-        { ...message, payload: message.payload.slice() },
-        this.#table.begin(client, message),
-      );
+    const own = { ...message, payload: message.payload.slice() };
+    const request = this.#table.begin(client, message);
+    const run = (): void => {
+      if (client.running.get(own.id) === request) void this.#run(sender, client, own, request);
+    };
+    if (own.type === 'append') this.#resequencer.add(sender.id, own.ticket, run);
+    else run();
   }
 
   async #run(

@@ -9,7 +9,8 @@ import type {
   Random,
   RoundNum,
 } from '@paxakos/core/contracts';
-import { TicketQueue } from '@paxakos/core/plugin-kit';
+import { isPaxakosError } from '@paxakos/core/contracts';
+import { TicketQueue, withEffect } from '@paxakos/core/plugin-kit';
 import type { AsyncService, ClientService, ClientServices } from '../contracts/client-service.ts';
 import type { ClusterLink, QueryOptions } from '../contracts/cluster-link.ts';
 import type { InstalledRecipe } from '../contracts/installed-recipe.ts';
@@ -88,12 +89,17 @@ export class MemberLink implements ClusterLink {
     const { node } = this.#host;
     const tickets = new TicketQueue(this.clock, () => node.session());
     return (entry, signal) =>
-      tickets.run((session) => node.append(entry, { session, ...(signal && { signal }) }), signal);
+      tickets.run((session) => node.append(entry, { session, ...(signal && { signal }) }).catch(markUnused), signal);
   }
 
   reportTrouble(trouble: CommunicatorTrouble): void {
     this.#host.reportTrouble(trouble);
   }
+}
+
+/** If an append reports an expired ticket, none of its attempts has used that ticket. */
+function markUnused(error: unknown): never {
+  throw isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED') ? withEffect(error, 'none') : error;
 }
 
 /** For plain data, this is several times as fast as `structuredClone`. */

@@ -11,7 +11,7 @@ import {
 import type { EntryDescription } from '../contracts/client-service.ts';
 
 /** The highest version of the message formats. Each message begins with the version that introduced its type. */
-export const wireVersion = 8;
+export const wireVersion = 9;
 /** The version that introduced tallies. */
 export const tallyVersion = 3;
 /** The version that introduced single attempts. */
@@ -24,6 +24,8 @@ export const descriptionVersion = 6;
 export const flowVersion = 7;
 /** The version that lets the request of a query be as long as an entry. */
 export const longQueryVersion = 8;
+/** The version that introduced unordered appends. Such a member also restores the order of appends that overtake a large entry. */
+export const orderVersion = 9;
 /** The name of the channel within the `clients` decoration. */
 export const channelName = 'calls';
 
@@ -42,6 +44,8 @@ export interface AppendRequest {
   /** True if the member should make one attempt. Without it, the member retries, because older clients make no pauses. */
   readonly isAttempt?: boolean;
   readonly description?: EntryDescription | undefined;
+  /** True if the checks of this append and of the others of its session need not wait for each other. */
+  readonly isUnordered?: boolean;
 }
 
 /** The number of answers that a watch has had. A wait after its first value counts as one. */
@@ -156,6 +160,14 @@ function typeOf(message: ClientMessage): (typeof types)[number] {
   return message.type === 'append' && message.isAttempt === true ? 'attempt' : message.type;
 }
 
+/** Returns the version that the fields of a request need; `undefined` if its type decides. */
+function versionOf(message: ClientMessage): number | undefined {
+  if (message.type === 'query') return message.payload.length > queryBytesMax ? longQueryVersion : undefined;
+  if (message.type !== 'append') return undefined;
+  if (message.isUnordered === true) return orderVersion;
+  return message.description === undefined ? undefined : descriptionVersion;
+}
+
 function idsIn(message: ProbeMessage | TallyMessage | ReceiptMessage): readonly number[] {
   if (message.type === 'receipt') return message.received;
   return message.type === 'probe' ? message.open : message.withdrawn;
@@ -165,8 +177,7 @@ export function encodeClientMessage(message: ClientMessage): Uint8Array {
   const writer = new ByteWriter();
   const type = typeOf(message);
   const description = message.type === 'append' ? message.description : undefined;
-  const isLong = message.type === 'query' && message.payload.length > queryBytesMax;
-  writer.u8(isLong ? longQueryVersion : description === undefined ? (laterVersions[type] ?? 1) : descriptionVersion);
+  writer.u8(versionOf(message) ?? laterVersions[type] ?? 1);
   writer.u8(types.indexOf(type));
   if (message.type === 'hello' || message.type === 'goodbye' || message.type === 'whoLeads') return writer.view();
   if (message.type === 'present') {
@@ -254,11 +265,11 @@ function readMessage(reader: ByteReader, version: number): ClientMessage {
       entryId,
       payload,
     } as const;
-    if (version !== descriptionVersion) return request;
-    return {
+    if (version !== descriptionVersion && version !== orderVersion) return request;
+    const description = (version === descriptionVersion || reader.remaining > 0) && {
       description: { version: reader.varint(), droppedFields: readAll(reader, () => readCodeUnits(reader)) },
-      ...request,
     };
+    return { ...request, ...description, ...(version === orderVersion && { isUnordered: true }) };
   }
   const [service, minRound, isLinearizable] = [readCodeUnits(reader), reader.varint(), reader.boolean()];
   const watch = type === 'watch' && { watch: { answers: reader.u8() } };

@@ -2,6 +2,8 @@
 const weighedBytesMin = 1_024;
 /** From about this size on, a message travels as a block: its receiver fetches it, and other messages overtake it. */
 export const blockBytesMin: number = 127 * 1_024;
+/** From this size on, an entry may travel as a block on its way to the leader. */
+export const largeBytesMin: number = 120 * 1_024;
 /** A sender waits while this weight is on its way between one client and its member. */
 export const windowWeight: number = 4 * 1_024 * 1_024;
 /** A client confirms its answers once they have this weight, and otherwise at its next tick. */

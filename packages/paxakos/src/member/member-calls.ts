@@ -2,6 +2,7 @@ import type { ManagedClient } from '@paxakos/client';
 import type { ClientRecipe, QueryCalls } from '@paxakos/coordination';
 import { isPaxakosError } from '@paxakos/core';
 import { KeptPlace } from '@paxakos/core/plugin-kit';
+import { ExpiredWaits } from './expired-waits.ts';
 import { type DefinedMember, entryTypesOf } from './member-definition.ts';
 import { versionsOf } from './member-versions.ts';
 
@@ -19,6 +20,7 @@ export async function memberCalls(
   const { describedAppends, queryCalls, untilReloaded } = await import('@paxakos/coordination');
   const types = entryTypesOf(definition.state) ?? [];
   const versions = versionsOf(definition);
+  const expired = new ExpiredWaits();
   let calls: MemberCalls;
   let append: MemberCalls['append'];
   const onClient: ClientRecipe['onClient'] = ({ link }) => {
@@ -34,11 +36,21 @@ export async function memberCalls(
         const options = place.options(given);
         // An entry that the state has skipped after a switch has used its ticket up.
         const mayRepeat = (error: unknown): boolean => isTooOld(error) && (!isOvertaken(error) || place.renumber());
+        const type = entry?.type;
+        let wasRefused = false;
+        if (options?.ordered !== false) expired.onAppend();
         try {
-          return await untilReloaded(link, () => append(entry, options), {
+          const commit = await untilReloaded(link, () => append(entry, options), {
             isTooOld: mayRepeat,
             signal: options?.signal,
+            onExpiry: (refusal) => expired.onExpiry(type, refusal),
+            givesWay(refusal) {
+              wasRefused = true;
+              return isOvertaken(refusal) ? undefined : expired.givesWay(type, place);
+            },
           });
+          expired.onSuccess(type, wasRefused);
+          return commit;
         } catch (error) {
           if (isTooOld(error) && isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY')) error.message += olderHost;
           throw error;

@@ -4,49 +4,10 @@ import { createNode, defineDecoration, never } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { seeded, TestClock } from '@paxakos/testing';
 import test from 'ava';
-import { defineMember, type FieldsSchema, type MemberDefinition } from '../../src/index.ts';
+import { defineMember } from '../../src/index.ts';
+import { type Caller, places, schema, started } from '../appending-caller.ts';
 import { journal, member, note, parts, upTo } from '../journal.ts';
 import { MemberCluster } from '../member-cluster.ts';
-
-interface Caller {
-  append(entry: object, options?: object): Promise<{ readonly round: number }>;
-  query(name: 'of', by: string): Promise<number[]>;
-}
-
-const places = ['leader', 'follower', 'client'] as const;
-
-async function started(place: (typeof places)[number], more: object = {}, definition: MemberDefinition = member) {
-  const cluster = await new MemberCluster().startAll(definition, more);
-  const { clock, network } = cluster;
-  network.setAll({ delayMs: 1 });
-  await clock.run(cluster.node('a').append(note('first', 0)));
-  await clock.pass(100);
-  const leader = cluster.node('a').leader as string;
-  const follower = ['a', 'b', 'c'].find((id) => id !== leader) as string;
-  const id = { leader, follower, client: 'client' }[place];
-  const caller = (place === 'client' ? await cluster.connect(definition, id) : cluster.node(id)) as unknown as Caller;
-  const order = (by = 'x'): Promise<number[]> => clock.run(caller.query('of', by));
-  /** Appends `count` numbers, one every `gapMs`. Resolves to the codes of the errors. */
-  const stream = async (count: number, gapMs: number, entryOf = (n: number): object => note('x', n)) => {
-    const all: Promise<unknown>[] = [];
-    for (const n of upTo(count)) {
-      all.push(caller.append(entryOf(n)).then(undefined, ({ code }) => code));
-      if (gapMs > 0) await new Promise<void>((resolve) => clock.view().after(gapMs, resolve));
-    }
-    return (await Promise.all(all)).filter((result) => typeof result === 'string');
-  };
-  return { cluster, clock, network, leader, follower, id, caller, order, stream };
-}
-
-/** Accepts every entry but those whose number `refuses`. With `after`, the answer takes that many turns of the microtask queue. */
-function schema(refuses: (n: number) => boolean, after = 0): FieldsSchema<never> {
-  const resultOf = (value: unknown) => (refuses(Object(value).n) ? { issues: [{ message: 'no' }] } : { value });
-  const later = async (value: unknown) => {
-    for (const _ of upTo(after)) await Promise.resolve();
-    return resultOf(value);
-  };
-  return { '~standard': { version: 1, validate: (after > 0 ? later : resultOf) as never } };
-}
 
 const sizes = [140_000, 0, 300_000, 0, 0, 70_000, 0, 5_000, 1_000_000, 140_000, 0, 122_000, 0];
 
@@ -144,7 +105,10 @@ for (const place of places) {
     await clock.run(caller.append(note('y', 0)));
     network.partition(['a'], ['b'], ['c']);
     const began = clock.view().now();
-    const all = upTo(20).map((n) => caller.append(note('x', n, 200_000)).then(undefined, (error) => error));
+    // The first entry fills the window, so the others are not sent.
+    const all = upTo(20).map((n) =>
+      caller.append(note('x', n, n === 0 ? 8_400_000 : 200_000)).then(undefined, (error) => error),
+    );
     const [, ...errors] = await clock.run(Promise.all(all));
     t.true(clock.view().now() - began < 40_000, `${clock.view().now() - began} ms`);
     t.deepEqual(new Set(errors.map(({ code, effect }) => `${code} ${effect}`)), new Set(['PAXAKOS_NO_QUORUM none']));

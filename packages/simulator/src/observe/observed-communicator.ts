@@ -43,6 +43,7 @@ export function observedCommunicator(
     },
     onTrouble: (listener) => inner.onTrouble(listener),
     onTransfer: (listener) => inner.onTransfer(listener),
+    afterTransfers: (peer, callback) => inner.afterTransfers?.(peer, callback),
     close: () => inner.close(),
   };
 }

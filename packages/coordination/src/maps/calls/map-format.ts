@@ -1,6 +1,6 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
 import { checkedMs, encodeWithin, issuesText, longMsMax } from '@paxakos/core/plugin-kit';
-import { andThen } from '../../shared/in-order.ts';
+import { andThen } from '../../shared/and-then.ts';
 import { plainCopyOf } from '../../shared/plain-values.ts';
 import { type WarnOnce, warnOnce } from '../../shared/warn-once.ts';
 import { writesJsonNumbers } from '../../state/entries/counter-bytes.ts';

@@ -6,7 +6,7 @@ import {
   isPaxakosError,
   type SessionTicket,
 } from '@paxakos/core/contracts';
-import { TicketQueue, WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
+import { TicketQueue, WorkPauses, whenAborted, withEffect } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import { untilReady } from '@paxakos/link';
 import { combinedState, currentState } from '../../state/combined/coordinated.ts';
@@ -204,7 +204,9 @@ export class LocalMapStore implements MapStore {
         const commit = await node.append(entry, signal === undefined ? { session } : { session, signal });
         return await commit.applied();
       } catch (error) {
-        if (isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED')) throw error;
+        // This code says that no attempt of this call of `append` has used the ticket.
+        if (isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED'))
+          throw doubt === undefined ? withEffect(error, 'none') : error;
         if (isPaxakosError(error) && 'effect' in error && error.effect === 'unknown') doubt ??= error;
         // Even if this attempt certainly had no effect, an earlier one may have taken effect.
         if (doubt === undefined || this.signal.aborted || signal?.aborted || clock.now() >= until) throw doubt ?? error;

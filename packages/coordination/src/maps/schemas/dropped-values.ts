@@ -1,5 +1,5 @@
 import { exceedsAsJson } from '@paxakos/core/plugin-kit';
-import { andThen } from '../../shared/in-order.ts';
+import { andThen } from '../../shared/and-then.ts';
 import { contentOf, plainCopyOf } from '../../shared/plain-values.ts';
 import { valueBytesMax } from '../../state/entries/is-transaction.ts';
 import { predecessorsOf } from './item-pairs.ts';

@@ -1,7 +1,7 @@
 import type { Clock } from '@paxakos/core/contracts';
 import { endWithin, runSchema } from '@paxakos/core/plugin-kit';
+import { andThen } from '../../shared/and-then.ts';
 import { type AsyncContext, loadAsyncHooks } from '../../shared/async-hooks.ts';
-import { andThen } from '../../shared/in-order.ts';
 import { contentOf } from '../../shared/plain-values.ts';
 import type { WarnOnce } from '../../shared/warn-once.ts';
 import { AsyncReads, defaultsMsMax, type Verdict } from './async-reads.ts';

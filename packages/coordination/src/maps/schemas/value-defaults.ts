@@ -1,4 +1,4 @@
-import { andThen } from '../../shared/in-order.ts';
+import { andThen } from '../../shared/and-then.ts';
 import { contentOf, plainCopyOf } from '../../shared/plain-values.ts';
 import { type MissingField, missingFields, textOf } from './missing-fields.ts';
 

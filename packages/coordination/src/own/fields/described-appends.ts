@@ -1,7 +1,8 @@
-import { type AnyLogEntry, type AppendOptions, type Commit, InvalidError } from '@paxakos/core/contracts';
-import { checkNames, encodeWithin, wireErrorOf } from '@paxakos/core/plugin-kit';
-import type { ClusterLink, EntryDescription } from '@paxakos/link';
-import { andThen, inOrder } from '../../shared/in-order.ts';
+import { type AnyLogEntry, type AppendOptions, type Commit, showText } from '@paxakos/core/contracts';
+import { encodeWithin, wireErrorOf } from '@paxakos/core/plugin-kit';
+import { type ClientAppendOptions, type ClusterLink, checkAppendOptions, type EntryDescription } from '@paxakos/link';
+import { CheckQueue } from '@paxakos/requests';
+import { andThen } from '../../shared/and-then.ts';
 import { warnInTransaction } from '../../shared/running-transaction.ts';
 import type { MemberVersion } from '../member-version.ts';
 import { droppedBy, tooNewFor } from './dropped-fields.ts';
@@ -16,9 +17,19 @@ const entryBytesMax = 16 * 1024 * 1024;
 export function describedAppends(
   link: ClusterLink,
   versions: readonly MemberVersion[],
-): (entry: AnyLogEntry, options?: { readonly signal?: AbortSignal | undefined }) => Promise<Commit<unknown>> {
+): (
+  entry: AnyLogEntry,
+  options?: { readonly [Name in keyof ClientAppendOptions]?: ClientAppendOptions[Name] | undefined },
+) => Promise<Commit<unknown>> {
   const [oldest, newest] = [versions[0], versions.at(-1)] as [MemberVersion, MemberVersion];
-  const [append, ordered] = [(link as Required<ClusterLink>).createOrderedAppender(), inOrder()];
+  const append = (link as Required<ClusterLink>).createOrderedAppender();
+  const { clock, closed = link.signal, problems = new Set() } = link;
+  const queue = new CheckQueue({
+    clock,
+    problems,
+    signal: closed,
+    reportTrouble: (trouble) => link.reportTrouble?.(trouble),
+  });
   const describe = (entry: AnyLogEntry): EntryDescription | Promise<EntryDescription> =>
     andThen(
       () => droppedBy(newest.checks.get(entry?.type), entry),
@@ -40,15 +51,17 @@ export function describedAppends(
     );
   return async (given, options = {}) => {
     warnInTransaction('', 'append');
-    checkNames('append', options, ['signal']);
-    const { signal } = options;
-    if (signal !== undefined && !(signal instanceof AbortSignal))
-      throw new InvalidError('signal', signal, 'pass an AbortSignal');
+    checkAppendOptions(options);
     let entry = given;
     let isPassed = false;
-    const appending = ordered(describe(given), signal, (description) => {
-      isPassed = true;
-      return append(entry, options as AppendOptions, description);
+    const appending = queue.run({
+      options: options as AppendOptions,
+      value: describe(given),
+      awaited: () => `the schema of type ${showText(entry.type)}`,
+      pass(description) {
+        isPassed = true;
+        return append(entry, options as AppendOptions, description);
+      },
     });
     // While the entry waits, the caller may fill its object for the next append.
     if (!isPassed) entry = copyOf(link, given);

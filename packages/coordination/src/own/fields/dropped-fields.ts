@@ -1,6 +1,6 @@
 // A Standard Schema does not list its fields. What it drops from an entry shows which of them it does not know.
 import { type AnyLogEntry, type NodeId, showText, UpgradeError } from '@paxakos/core/contracts';
-import { andThen } from '../../shared/in-order.ts';
+import { andThen } from '../../shared/and-then.ts';
 import { isRecord } from '../../shared/plain-values.ts';
 import type { EntryCheck } from '../member-version.ts';
 

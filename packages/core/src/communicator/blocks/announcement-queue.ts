@@ -41,6 +41,10 @@ export class AnnouncementQueue {
     return true;
   }
 
+  messagesOf(peer: NodeId): readonly WaitingMessage[] {
+    return this.#lines.get(peer)?.map(({ message }) => message) ?? [];
+  }
+
   /** Returns the oldest announcement of the peer from which the fewest blocks are arriving. */
   next(arrivingFrom: (peer: NodeId) => number): Announcement | undefined {
     let next: NodeId | undefined;

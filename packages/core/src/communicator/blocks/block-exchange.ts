@@ -78,6 +78,10 @@ export class BlockExchange {
     this.#fetcher.await(sender, message, missing);
   }
 
+  afterTransfers(peer: NodeId, callback: () => void): void {
+    this.#fetcher.barriers.add(peer, callback);
+  }
+
   /** Sends the parts that a peer requests. An empty part says that the block is no longer in memory. Earlier releases ignore it. */
   answer(peer: NodeId, requests: ByteReader): void {
     let lacking: string | undefined;

@@ -5,6 +5,7 @@ import type { MissingBlock } from './block-reader.ts';
 import type { BlockStore } from './block-store.ts';
 import { IncomingBlock, type PartRequest, type WaitingMessage } from './incoming-block.ts';
 import { PartFlow } from './part-flow.ts';
+import { TransferBarriers } from './transfer-barriers.ts';
 
 /** The interval between two checks for lost requests, in milliseconds. */
 const checkMs = 100;
@@ -45,6 +46,7 @@ export interface BlockFetcherParts {
  * messages on the same link are hardly delayed. If a part is lost, only that part is requested again.
  */
 export class BlockFetcher {
+  readonly barriers: TransferBarriers = new TransferBarriers((peer) => this.#arrivingFrom(peer));
   readonly #parts: BlockFetcherParts;
   readonly #blocks = new Map<BlockKey, IncomingBlock>();
   /** The unanswered requests to each peer from which blocks are arriving. */
@@ -54,6 +56,7 @@ export class BlockFetcher {
   /** The time at which the next check is due. */
   #checkAt = 0;
   #wasLate = false;
+  #serial = 0;
 
   constructor(parts: BlockFetcherParts) {
     this.#parts = parts;
@@ -67,10 +70,16 @@ export class BlockFetcher {
       block.sourceLife = sender.life;
       this.#heedDenial(block);
     }
-    const announcement = { key, length, message: { sender, bytes } };
+    this.#serial += 1;
+    const announcement = { key, length, message: { sender, bytes, serial: this.#serial } };
     if (this.#blocks.has(key) || (this.#queue.isEmpty && this.#hasRoomFor(announcement))) this.#fetch(announcement);
     else this.#postpone(announcement);
     this.#admit();
+  }
+
+  #arrivingFrom(peer: NodeId): readonly WaitingMessage[] {
+    const fetched = [...this.#blocks.values()].flatMap(({ isLacking, messages }) => (isLacking ? [] : messages));
+    return [...fetched.filter(({ sender }) => sender.id === peer), ...this.#queue.messagesOf(peer)];
   }
 
   /**
@@ -171,7 +180,9 @@ export class BlockFetcher {
     const { whole } = block;
     if (whole !== undefined) this.#complete(block, whole);
     this.#requestFrom(peer);
-    if (whole !== undefined) this.#admit();
+    if (whole === undefined) return true;
+    this.#admit();
+    this.barriers.release();
     return true;
   }
 
@@ -181,6 +192,7 @@ export class BlockFetcher {
     this.#cancelCheck = undefined;
     this.#blocks.clear();
     this.#flows.clear();
+    this.barriers.clear();
     this.#queue = new AnnouncementQueue(0);
   }
 
@@ -234,6 +246,7 @@ export class BlockFetcher {
       this.#repeatLost(now);
       this.#admit();
     }
+    this.barriers.release();
     this.#cancelCheck = this.#blocks.size > 0 ? this.#checkLater() : undefined;
   }
 

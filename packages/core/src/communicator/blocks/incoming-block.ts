@@ -9,6 +9,8 @@ const messagesMax = 16;
 export interface WaitingMessage {
   readonly sender: Sender;
   readonly bytes: Uint8Array;
+  /** Greater for each message that arrives later. */
+  readonly serial: number;
 }
 
 export function isSameMessage({ sender, bytes }: WaitingMessage, other: WaitingMessage): boolean {

@@ -134,6 +134,10 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
     return this.value === undefined ? 'members' : 'application';
   }
 
+  get entryType(): string | undefined {
+    return this.value?.type;
+  }
+
   get payload(): Uint8Array {
     return payloadOf(this.#entry);
   }
@@ -193,6 +197,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   }
 
   prepareToLeave(): void {
+    this.#around.order.hasForwarded = true;
     // An entry for particular rounds gets no ticket, because its outcome may have to wait for earlier rounds.
     if (this.ticket === undefined && this.rounds === undefined && this.value !== undefined) this.#takeTicket();
     if (this.#watchedId !== undefined) return;
@@ -344,12 +349,12 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
 
   #abort(): void {
     if (this.#attempt !== undefined) this.#attempt.cancel((effect, awaited) => this.#abortError(effect, awaited));
-    else if (this.#cancelPause !== undefined)
-      this.fail(this.#abortError('none', this.#around.order.awaitedBy(this.#place)));
+    else if (this.#cancelPause !== undefined) this.fail(this.#abortError('none'));
   }
 
   #abortError(effect: AppendEffect, awaited?: string): AppendError {
-    return new AbortedError(effect, this.#signal?.reason, this.lastError ?? this.#doubt, awaited);
+    const phrase = this.#around.order.awaitedBy(this.#place) ?? awaited;
+    return new AbortedError(effect, this.#signal?.reason, this.lastError ?? this.#doubt, phrase);
   }
 
   #endPause(): void {
@@ -368,9 +373,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
     const place = this.#place;
     if (place === undefined) return;
     this.#place = undefined;
-    const kept = KeptPlace.of(this.options);
-    if (kept === undefined) this.#around.order.line.leave(place, hasSucceeded);
-    else kept.onResult(hasSucceeded);
+    this.#around.order.leave(place, KeptPlace.of(this.options), hasSucceeded);
   }
 }
 

@@ -4,7 +4,7 @@ import { checkNames } from '../../plugin-kit/index.ts';
 import { withoutImportance } from '../early/early-api.ts';
 
 const leaderships: ReadonlySet<unknown> = new Set(['acquire', 'require', 'check']);
-const optionNames: readonly string[] = ['round', 'leadership', 'retry', 'signal', 'session'];
+const optionNames: readonly string[] = ['round', 'leadership', 'retry', 'signal', 'ordered', 'session'];
 
 /** Stands for options that the caller has not passed. They need no check. */
 export const noOptions: AppendOptions = Object.freeze({});
@@ -14,13 +14,15 @@ export function checkedAppendOptions(given: AppendOptions): AppendOptions {
   if (given === noOptions) return given;
   const options = withoutImportance(given);
   checkNames('append', options, optionNames);
-  const { leadership, retry, session, signal } = options;
+  const { leadership, ordered, retry, session, signal } = options;
   if (leadership !== undefined && !leaderships.has(leadership))
     throw new InvalidError('leadership', leadership, "pass 'acquire', 'require' or 'check'");
   if (retry !== undefined && typeof retry !== 'function')
     throw new InvalidError('retry', retry, 'pass a policy, such as backoff() or never');
   if (signal !== undefined && !(signal instanceof AbortSignal))
     throw new InvalidError('signal', signal, 'pass an AbortSignal');
+  if (ordered !== undefined && typeof ordered !== 'boolean')
+    throw new InvalidError('ordered', ordered, 'pass true or false');
   if (session !== undefined && !isTicket(session))
     throw new InvalidError('session', session, 'pass a ticket from session.next()');
   return options;

@@ -1,15 +1,26 @@
-import type { AppendError, Random, RoundNum, SessionTicket } from '../../contracts/index.ts';
-import { isPaxakosError, OverloadedError } from '../../contracts/index.ts';
-import { AppendLine, type KeptPlace, type LinePlace, randomId, type SessionName } from '../../plugin-kit/index.ts';
+import type { AppendError, Clock, Random, RoundNum, SessionTicket } from '../../contracts/index.ts';
+import { isPaxakosError, OverloadedError, showText } from '../../contracts/index.ts';
+import {
+  AppendLine,
+  type KeptPlace,
+  type LinePlace,
+  type LongestWait,
+  QueueWatch,
+  randomId,
+  type SessionName,
+} from '../../plugin-kit/index.ts';
 
 /** A ticket expires if 16,384 later ones take effect before it is acknowledged. A renewal cannot overtake what is under way (H113). */
 const ticketedWindow = { appendsMax: 8_000, bytesMax: 4 * 1_024 * 1_024 };
 const endlessWindow = { appendsMax: Number.POSITIVE_INFINITY, bytesMax: Number.POSITIVE_INFINITY };
+/** The large entries of a node overlap up to this size. */
+const largeBytesMax = 8 * 1_024 * 1_024;
 /** The estimated memory that a waiting append takes in addition to its entry, in bytes. */
 const overheadBytes = 1_024;
 
 /** The dependencies of the order of a node. */
 export interface AppendOrderParts {
+  readonly clock: Clock;
   readonly random: Random;
   readonly tuning: { readonly queuedBytesMax: number; readonly openBytesMax: number };
   committed(): RoundNum;
@@ -17,23 +28,39 @@ export interface AppendOrderParts {
   overloaded(): AppendError;
   /** Returns a phrase for the thing that the first append is waiting for. */
   awaited(): string;
+  /** See `DecorationHost.overlapsLargeEntries`. */
+  membersKeepOrder(): boolean;
+  warn(this: void, reason: string): void;
 }
 
-/** The order of the application's appends on one node. Until `useTickets`, it only keeps them from overtaking a large entry. */
+/** The order of the application's appends on one node. Until `useTickets`, it only limits the large entries that are under way. */
 export class AppendOrder {
-  line: AppendLine = new AppendLine(endlessWindow);
+  line: AppendLine = this.#lineWith(endlessWindow);
   hasTickets = false;
+  /** True once an entry has gone to another node. Without a ticket, that node cannot restore the order. */
+  hasForwarded = false;
+  readonly watch: QueueWatch;
   readonly #parts: AppendOrderParts;
   #session: SessionName | undefined;
   #forwardedBytesMax: (() => number | undefined) | undefined;
 
   constructor(parts: AppendOrderParts) {
     this.#parts = parts;
+    this.watch = new QueueWatch(parts.clock, () => this.#longestWait, parts.warn);
+  }
+
+  #lineWith(window: typeof endlessWindow): AppendLine {
+    const limit = (): number => Math.min(largeBytesMax, this.#parts.tuning.queuedBytesMax / 4);
+    return new AppendLine({ ...window, largeBytesMax: () => (this.overlapsLarge ? limit() : 0) });
+  }
+
+  get overlapsLarge(): boolean {
+    return this.hasTickets ? this.#parts.membersKeepOrder() : !this.hasForwarded;
   }
 
   /** See `DecorationHost.keepOrder`. */
   useTickets(forwardedBytesMax?: () => number | undefined): void {
-    if (!this.hasTickets) this.line = new AppendLine(ticketedWindow);
+    if (!this.hasTickets) this.line = this.#lineWith(ticketedWindow);
     this.hasTickets = true;
     this.#forwardedBytesMax ??= forwardedBytesMax;
   }
@@ -49,7 +76,23 @@ export class AppendOrder {
       if (forwardedMax !== undefined && total > forwardedMax) throw new OverloadedError(forwardedMax);
       if (forwardedMax === undefined && queued > queuedBytesMax) throw this.#parts.overloaded();
     }
+    if (line.size > 0) this.watch.start();
     return kept?.placeIn(line, bytes) ?? line.enter(bytes);
+  }
+
+  /** Records the end of a call. A kept place stays in the line. */
+  leave(place: LinePlace, kept: KeptPlace | undefined, hasSucceeded: boolean): void {
+    if (kept === undefined) this.line.leave(place, hasSucceeded);
+    else kept.onResult(hasSucceeded);
+    if (this.line.size <= 1) this.watch.stop();
+  }
+
+  get #longestWait(): LongestWait | undefined {
+    const { first } = this.line;
+    const since = first?.next?.caller?.startedAt;
+    if (first === undefined || since === undefined) return undefined;
+    const earlier = `an earlier append of type ${showText(String(first.caller?.entryType))} with ${first.bytes} bytes`;
+    return { since, awaited: `${earlier}, which needs ${this.#parts.awaited()}` };
   }
 
   /** Returns the ticket for an attempt. `usedBy` is the ticket of a copy that may have taken effect: only its session can tell. */
@@ -72,9 +115,10 @@ export class AppendOrder {
     if (this.#session?.session === session) this.#session = undefined;
   }
 
-  /** Returns a phrase for the thing that an append is waiting for, if that is its turn. */
+  /** Returns a phrase for the thing that an append is waiting for, if that is its turn or a large entry. */
   awaitedBy(place: LinePlace | undefined): string | undefined {
-    return place?.state === 'waiting' ? `an earlier append, which needs ${this.#parts.awaited()}` : undefined;
+    const isBehind = place !== undefined && (place.state === 'waiting' || this.line.largeBytesBefore(place) > 0);
+    return isBehind ? `an earlier append, which needs ${this.#parts.awaited()}` : undefined;
   }
 
   /** Lets the waiting appends share the failure of the first one, unless only its entry or its options are the cause. */

@@ -170,6 +170,7 @@ export class Appends implements CallSurroundings {
     this.refusal = refusal;
     this.local.shut(refusal);
     for (const call of this.pausing) call.fail(refusal('none'));
+    this.order.watch.stop();
   }
 }
 

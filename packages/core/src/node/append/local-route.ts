@@ -11,9 +11,10 @@ import type {
   RoundRange,
   Route,
   RoutedAppend,
+  SessionTicket,
 } from '../../contracts/index.ts';
 import { isPaxakosError, OutOfTurnError, SessionExpiredError } from '../../contracts/index.ts';
-import { type OutcomeSlot, type OutcomeWatcher, realTime } from '../../plugin-kit/index.ts';
+import { isInLine, type OutcomeSlot, type OutcomeWatcher, realTime } from '../../plugin-kit/index.ts';
 import {
   type AppendRequest,
   type AttemptFailure,
@@ -22,6 +23,7 @@ import {
   type Settlement,
 } from '../../protocol/index.ts';
 import { outOfTurn, SkippedEntry } from '../apply/session-filter.ts';
+import { type OpenSession, OpenTickets } from './open-tickets.ts';
 
 /** The maximum number of attempts that reach the replica in one turn of the event loop. A burst must not delay votes and heartbeats. */
 const attemptsOfTurnMax = 4_096;
@@ -41,6 +43,8 @@ export interface LocalRouteParts {
   commitOf(round: RoundNum): OutcomeSlot;
   /** Returns true if the next turn applies further entries for which appends wait. */
   isApplying(): boolean;
+  /** Returns the greatest number of a session that this node has applied. */
+  lastApplied(this: void, session: string): number;
 }
 
 /** The route to this node's own replica. The attempts of one turn reach it together, so their entries become one run. */
@@ -48,6 +52,7 @@ export class LocalRoute implements Route {
   readonly parts: LocalRouteParts;
   /** The attempts that the replica has not settled yet. */
   readonly open: NumberMap<LocalAttempt> = new NumberMap();
+  readonly tickets: OpenTickets;
   #batch: LocalAttempt[] = [];
   #key = 0;
   #slices = 0;
@@ -56,6 +61,7 @@ export class LocalRoute implements Route {
 
   constructor(parts: LocalRouteParts) {
     this.parts = parts;
+    this.tickets = new OpenTickets(parts.lastApplied);
   }
 
   get size(): number {
@@ -65,8 +71,10 @@ export class LocalRoute implements Route {
   begin(append: RoutedAppend, listener: AttemptListener): Attempt {
     const refusal = this.#refusal?.('none') ?? this.parts.refusalOf(append.value?.type);
     if (refusal !== undefined) throw refusal;
+    const session = append.ticket && this.tickets.begin(append.ticket);
+    if (append.ticket !== undefined && session === undefined) throw withoutStack(() => new OutOfTurnError('none'));
     this.#key += 1;
-    const attempt = new LocalAttempt(this, this.#key, append, listener);
+    const attempt = new LocalAttempt(this, this.#key, append, session, listener);
     this.open.set(attempt.key, attempt);
     if (this.#batch.push(attempt) === 1) void Promise.resolve().then(this.#flush);
     return attempt;
@@ -120,9 +128,12 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
   readonly rounds: RoundRange | undefined;
   readonly leadership: AppendLeadership;
   readonly sparesLeader: boolean;
+  readonly sequence: string | undefined;
+  readonly keepsOrder: boolean;
   readonly #route: LocalRoute;
   readonly #listener: AttemptListener;
-  readonly #hasTicket: boolean;
+  readonly #ticket: SessionTicket | undefined;
+  readonly #session: OpenSession | undefined;
   /** True if the caller is on this node, and the ticket is a node's own one. A wrapper passes that on as the option `session`. */
   readonly #isOwn: boolean;
   #phase: 'batched' | 'submitted' | 'applying' | 'ended' = 'batched';
@@ -130,15 +141,28 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
   #cancelError: CancelError | undefined;
   #cancelResume: (() => void) | undefined;
 
-  constructor(route: LocalRoute, key: number, append: RoutedAppend, listener: AttemptListener) {
+  constructor(
+    route: LocalRoute,
+    key: number,
+    append: RoutedAppend,
+    session: OpenSession | undefined,
+    listener: AttemptListener,
+  ) {
+    const { options, ticket, value } = append;
     this.#route = route;
     this.key = key;
     this.entry = append.entry;
     this.rounds = append.rounds;
     this.leadership = append.leadership;
     this.sparesLeader = append.sparesLeader === true;
-    this.#hasTicket = append.ticket !== undefined;
-    this.#isOwn = append.options !== undefined && append.ticket?.keepsOutcome === false;
+    this.keepsOrder =
+      ticket === undefined
+        ? value !== undefined && options !== undefined && isInLine(options)
+        : ticket.follows !== undefined;
+    this.sequence = ticket?.session ?? (this.keepsOrder ? 'own' : undefined);
+    this.#ticket = ticket;
+    this.#session = session;
+    this.#isOwn = options !== undefined && ticket?.keepsOutcome === false;
     this.#listener = listener;
   }
 
@@ -170,9 +194,12 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
   }
 
   #committed(commit: OutcomeSlot): void {
-    this.#end();
-    if (!this.#hasTicket) return this.#listener.onCommit(commit);
+    if (this.#ticket === undefined) {
+      this.#end();
+      return this.#listener.onCommit(commit);
+    }
     // Until the entry is applied, the node cannot know whether an earlier round holds the same ticket.
+    this.#route.open.take(this.key);
     this.#phase = 'applying';
     this.#round = commit.round;
     commit.watch(this);
@@ -216,15 +243,16 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
   }
 
   #fail(error: unknown): void {
-    if (this.#end()) this.#listener.onFailure(error);
+    if (this.#end(true)) this.#listener.onFailure(error);
   }
 
   /** Returns false if the attempt had already ended. */
-  #end(): boolean {
+  #end(hasFailed = false): boolean {
     if (this.#phase === 'ended') return false;
     this.#phase = 'ended';
     this.#cancelResume?.();
     this.#route.open.take(this.key);
+    if (this.#session !== undefined) this.#route.tickets.end(this.#session, this.#ticket as SessionTicket, hasFailed);
     return true;
   }
 }

@@ -81,8 +81,13 @@ export class SessionTable {
   /** Returns true if the predecessor that a ticket names can no longer take effect, and no successor has (H123). */
   isInTurn({ session, number, follows }: SessionTicket): boolean {
     if (follows === undefined) return true;
-    const last = this.#recordOf(session)?.appends.last ?? 0;
+    const last = this.lastOf(session);
     return number - follows <= last && last < number;
+  }
+
+  /** Returns the greatest number of a session that has taken effect. */
+  lastOf(session: string): number {
+    return this.#recordOf(session)?.appends.last ?? 0;
   }
 
   /** Records an append that `admits` and `isInTurn` have allowed. */

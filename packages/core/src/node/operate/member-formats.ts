@@ -18,6 +18,9 @@ import type { NodeParts } from './node-parts.ts';
 /** The application numbers these formats, so neither the limit of a version nor `formatVersionMax` applies. */
 const ofApplication: readonly string[] = ['version', 'memberVersion'];
 
+/** A member declares this format if it restores the order of appends that have overtaken a large entry. It changes no bytes. */
+const overlapFormat = { name: 'paxakos/overlap', version: 2 } as const;
+
 /** A burst of appends shares one look at the members for this many milliseconds. */
 const verdictMs = 20;
 
@@ -55,6 +58,7 @@ export class MemberFormats {
     this.keepsNotes = Object.keys(own).length > 0;
     this.#stored = Object.keys(stored);
     for (const [name, version] of Object.entries(stored)) this.declare(name, version);
+    if (communicator.afterTransfers !== undefined) this.declare(overlapFormat.name, overlapFormat.version);
   }
 
   /** Call it once all formats are declared. Resolves to a function that ends the watch of the standbys. */
@@ -110,6 +114,14 @@ export class MemberFormats {
     if (!isKnown) return undefined;
     this.#order = { isRead, at };
     return isRead;
+  }
+
+  /** False if a member is known to lack `overlapFormat`. A wrong guess about a silent member costs only repetitions. */
+  get restoresOrder(): boolean {
+    const { name, version } = overlapFormat;
+    return [this.#parts.view.self.id, ...this.#versions.started].every(
+      (id) => (this.#versionOf(id, name) ?? version) >= version,
+    );
   }
 
   /** Asks a member again when it next sends something. The message with which it has raised a format may be lost. */

@@ -52,7 +52,7 @@ export class Admission {
   /** Accepts an append, or immediately fails it with a reason. `isHeld` is true if a majority has received the entry already. */
   admit(request: AppendRequest, isHeld = false): void {
     const refusal = this.#refusal();
-    const mustOffer = !isHeld && this.#shared.founding !== undefined && this.offers.mustOffer(request.entry);
+    const mustOffer = !isHeld && this.#shared.founding !== undefined && this.offers.mustWait(request);
     if (refusal !== undefined) this.#shared.effects.fail(request.key, refusal);
     else if (this.#election.leading || request.leadership === 'acquire')
       (mustOffer ? this.offers : this.#queue).add(request);

@@ -1,4 +1,4 @@
-import type { Entry, NodeId, NodeInfo } from '../../contracts/index.ts';
+import type { NodeId, NodeInfo } from '../../contracts/index.ts';
 import { noQuorum } from '../lead/no-quorum.ts';
 import { offeredBytesMin } from '../lead/open-runs.ts';
 import type { SharedState } from '../state/shared-state.ts';
@@ -15,11 +15,13 @@ interface Offer {
   readonly holders: Set<NodeId>;
   readonly startedAt: number;
   readonly resend: Resend;
+  /** The small appends of the same sequence that come between this offer and its next one, by their keys. */
+  readonly followers: Map<number, AppendRequest>;
 }
 
 /**
  * Sends large entries to the members before the entries get a round. An entry gets its round once a majority has received it, so
- * the log does not wait for its bytes.
+ * the log does not wait for its bytes. The later appends of its sequence wait here too, and all others overtake it.
  *
  * Offers do not affect correctness. If a member has dropped an entry by the time the entry is proposed, the bytes are sent again.
  */
@@ -45,9 +47,20 @@ export class Offers {
     this.#fits = fits;
   }
 
-  /** Returns true if an entry is so large that it must be offered first. */
-  mustOffer({ bytes }: Entry): boolean {
-    return bytes.length >= offeredBytesMin;
+  /** Returns true if an append must be offered first, or must wait behind an offer. */
+  mustWait(request: AppendRequest): boolean {
+    return request.entry.bytes.length >= offeredBytesMin || this.#before(request) !== undefined;
+  }
+
+  /** Returns the last offer that an append must not overtake. */
+  #before(request: AppendRequest): Offer | undefined {
+    if (request.keepsOrder !== true || this.#offers.size === 0) return undefined;
+    let before: Offer | undefined;
+    for (const offer of this.#offers.values()) {
+      if (offer.request === request) break;
+      if (offer.request.sequence === request.sequence) before = offer;
+    }
+    return before;
   }
 
   add(request: AppendRequest): void {
@@ -55,8 +68,15 @@ export class Offers {
     const { length } = request.entry.bytes;
     if (this.#offers.size > 0 && this.#bytes + length > settings.tuning.queuedBytesMax)
       return effects.fail(request.key, { code: 'overloaded', effect: 'none', isDiskBusy: writes.isBusy });
+    if (length < offeredBytesMin) return this.#follow(this.#before(request) as Offer, request);
     this.#bytes += length;
-    this.#offers.set(request.key, { request, holders: new Set(), startedAt: now, resend: new Resend() });
+    this.#offers.set(request.key, {
+      request,
+      holders: new Set(),
+      startedAt: now,
+      resend: new Resend(),
+      followers: new Map(),
+    });
   }
 
   /** Records that a node has received the entry with this id. */
@@ -66,9 +86,27 @@ export class Offers {
   }
 
   abandon(key: number): boolean {
-    const offer = this.#offers.get(key);
-    if (offer !== undefined) this.#fail(offer, { code: 'aborted', effect: 'none' });
-    return offer !== undefined;
+    const offer = this.#offers.get(key) ?? [...this.#offers.values()].find(({ followers }) => followers.has(key));
+    if (offer === undefined) return false;
+    const follower = offer.followers.get(key);
+    this.#shared.effects.fail(key, { code: 'aborted', effect: 'none' });
+    if (follower !== undefined) {
+      offer.followers.delete(key);
+      this.#bytes -= follower.entry.bytes.length;
+      return true;
+    }
+    const before = this.#before(offer.request);
+    const followers = this.#remove(offer).slice(1);
+    for (const request of followers) {
+      if (before === undefined) this.#onHeld(request);
+      else this.#follow(before, request);
+    }
+    return true;
+  }
+
+  #follow({ followers }: Offer, request: AppendRequest): void {
+    followers.set(request.key, request);
+    this.#bytes += request.entry.bytes.length;
   }
 
   stop(): void {
@@ -88,13 +126,13 @@ export class Offers {
       // Sending several entries at the same time would only delay the first one.
       const isTurn = bytes <= entryBytesMax || bytes === offer.request.entry.bytes.length;
       if (isTurn && this.#isHeld(offer)) {
+        if (this.#before(offer.request) !== undefined) continue;
         // The other nodes keep the entry only for a while, so it must not wait in the queue until a slow disk has caught up (H87).
         if (writes.isBusy && this.#fits(offer.request)) {
           this.#heldUpAt = now;
           return;
         }
-        this.#remove(offer);
-        this.#onHeld(offer.request);
+        for (const request of this.#remove(offer)) this.#onHeld(request);
       } else if (now >= deadline) {
         this.#fail(offer, noQuorum(this.#shared, undefined, undefined, offer.holders));
       } else {
@@ -118,13 +156,15 @@ export class Offers {
   }
 
   #fail(offer: Offer, failure: AttemptFailure): void {
-    this.#remove(offer);
-    this.#shared.effects.fail(offer.request.key, failure);
+    for (const { key } of this.#remove(offer)) this.#shared.effects.fail(key, failure);
   }
 
-  #remove({ request }: Offer): void {
+  /** Returns the append of the offer, and then its followers. */
+  #remove({ followers, request }: Offer): readonly AppendRequest[] {
+    const requests = [request, ...followers.values()];
     this.#offers.delete(request.key);
-    this.#bytes -= request.entry.bytes.length;
+    for (const { entry } of requests) this.#bytes -= entry.bytes.length;
+    return requests;
   }
 
   privateFields(): object {

@@ -19,6 +19,9 @@ export interface AppendRequest {
   readonly leadership: AppendLeadership;
   /** True if the guard of the bids decides whether this append may start one. */
   readonly sparesLeader?: boolean;
+  /** Names the appends of one caller. With `keepsOrder`, this one does not overtake an earlier one whose entry is offered first. */
+  readonly sequence?: string | undefined;
+  readonly keepsOrder?: boolean;
 }
 
 /** The members and the window size that the application set while it applied the entry of `round`. */

@@ -1,5 +1,5 @@
 // Order of appends: if two appends of one node or client take effect, the earlier call has the earlier round (H123). The calls overlap, have
-// all sizes, and some are aborted. While a member is older, they must only go on working.
+// all sizes, and some are aborted. Some are unordered, and only take effect at most once. While a member is older, they must only go on working.
 import assert from 'node:assert/strict';
 import type { DecoratedState } from '../decorated-state.ts';
 import type { Participant, RunFacts, Workload, WorkloadRun } from '../workload.ts';
@@ -9,7 +9,7 @@ import { impatience, isWithoutEffect, outcomeOf, pass, repeat } from './steps.ts
 const largerBytes = [5_000, 70_000, 140_000, 300_000];
 
 interface Call {
-  /** All calls of the same node or client, in their order. */
+  /** All ordered calls of the same node or client, in their order. It is empty for an unordered call. */
   readonly line: readonly Call[];
   readonly id: string;
   round?: number;
@@ -45,20 +45,24 @@ class AppendOrder implements WorkloadRun {
 
   async #append(participant: Participant, line: Call[]): Promise<boolean> {
     const { client, context, node } = participant;
-    const call: Call = { line, id: `ordered ${this.#calls.size}` };
+    const ordered = context.random.chance(0.75);
+    const call: Call = { line: ordered ? line : [], id: `ordered ${this.#calls.size}` };
     this.#calls.set(call.id, call);
-    line.push(call);
+    if (ordered) line.push(call);
+    const earlier = line.at(-1);
     const bytes = context.random.chance(0.06) ? context.random.pick(largerBytes) : 0;
     const entry = { id: call.id, type: 'note', text: 'x'.repeat(bytes) };
     const caller = (client ?? node) as NonNullable<typeof client>;
-    const outcome = await outcomeOf(caller.append(entry, impatience(participant, 1_000)));
+    const outcome = await outcomeOf(caller.append(entry, { ...impatience(participant, 1_000), ordered }));
     if ('error' in outcome) {
       assert(outcome.error.code !== 'PAXAKOS_OUT_OF_TURN', `${call.id} has failed, because it came out of turn`);
       call.isDenied = isWithoutEffect(outcome.error);
       this.#check(call);
       return false;
     }
-    if (bytes > 100_000 && line.at(-1) !== call) context.count('an append follows a large one');
+    if (ordered && bytes > 100_000 && line.at(-1) !== call) context.count('an append follows a large one');
+    if (!ordered && earlier?.round !== undefined && earlier.round < outcome.value.round)
+      context.count('an unordered append succeeds among ordered ones');
     // A follower may not have applied the entry yet.
     this.#note(call, outcome.value.round);
     return true;
@@ -91,6 +95,10 @@ class AppendOrder implements WorkloadRun {
 /** Appends bursts of entries on the members and the clients. */
 export const appendOrder: Workload = {
   name: 'append order',
-  branches: ['an append follows a large one', 'an append succeeds after an earlier one has failed'],
+  branches: [
+    'an append follows a large one',
+    'an unordered append succeeds among ordered ones',
+    'an append succeeds after an earlier one has failed',
+  ],
   create: (facts) => new AppendOrder(facts),
 };

@@ -1,0 +1,47 @@
+import type { NodeId } from '../../contracts/index.ts';
+import { Fifo } from '../../plugin-kit/index.ts';
+import type { WaitingMessage } from './incoming-block.ts';
+
+interface Barrier {
+  /** The serial of the newest message that the barrier waits for. */
+  readonly serial: number;
+  readonly callback: () => void;
+}
+
+/** Callbacks that wait until the messages that are now arriving from a peer are delivered or lost. Later messages do not delay them. */
+export class TransferBarriers {
+  readonly #arrivingFrom: (peer: NodeId) => readonly WaitingMessage[];
+  readonly #barriers = new Map<NodeId, Fifo<Barrier>>();
+
+  constructor(arrivingFrom: (peer: NodeId) => readonly WaitingMessage[]) {
+    this.#arrivingFrom = arrivingFrom;
+  }
+
+  add(peer: NodeId, callback: () => void): void {
+    const serials = this.#serialsOf(peer);
+    if (serials.length === 0) return callback();
+    const barriers = this.#barriers.get(peer) ?? new Fifo<Barrier>();
+    this.#barriers.set(peer, barriers);
+    barriers.push({ serial: Math.max(...serials), callback });
+  }
+
+  /** Calls the callbacks that are due. Call it after a message has been delivered or lost. */
+  release(): void {
+    for (const [peer, barriers] of this.#barriers) {
+      const oldest = Math.min(...this.#serialsOf(peer));
+      for (let { first } = barriers; first !== undefined && first.serial < oldest; { first } = barriers) {
+        barriers.shift();
+        first.callback();
+      }
+      if (barriers.size === 0) this.#barriers.delete(peer);
+    }
+  }
+
+  clear(): void {
+    this.#barriers.clear();
+  }
+
+  #serialsOf(peer: NodeId): readonly number[] {
+    return this.#arrivingFrom(peer).map(({ serial }) => serial);
+  }
+}

@@ -1,0 +1,42 @@
+import type { SessionTicket } from '../../contracts/index.ts';
+
+/** The attempts of one session that this node has begun, and whose results are not known yet. */
+export interface OpenSession {
+  readonly id: string;
+  /** The greatest number that may still take effect here. */
+  last: number;
+  attempts: number;
+}
+
+/**
+ * Finds the entries whose predecessors have not reached this node, for example because a schema has refused them. The log would skip such
+ * an entry, so it gets no round. A wrong verdict costs only a repetition: the session table alone keeps the order.
+ */
+export class OpenTickets {
+  readonly #sessions = new Map<string, OpenSession>();
+  readonly #lastApplied: (session: string) => number;
+
+  constructor(lastApplied: (session: string) => number) {
+    this.#lastApplied = lastApplied;
+  }
+
+  /** Records the beginning of an attempt. Returns `undefined` instead if its entry comes out of turn. */
+  begin({ session, number, follows }: SessionTicket): OpenSession | undefined {
+    let open = this.#sessions.get(session);
+    const predecessor = follows === undefined ? 0 : number - follows;
+    if (predecessor > (open?.last ?? 0) && predecessor > this.#lastApplied(session)) return undefined;
+    if (open === undefined) {
+      open = { id: session, last: number, attempts: 0 };
+      this.#sessions.set(session, open);
+    }
+    open.last = Math.max(open.last, number);
+    open.attempts += 1;
+    return open;
+  }
+
+  end(open: OpenSession, { number }: SessionTicket, hasFailed: boolean): void {
+    if (hasFailed) open.last = Math.min(open.last, number - 1);
+    open.attempts -= 1;
+    if (open.attempts === 0) this.#sessions.delete(open.id);
+  }
+}

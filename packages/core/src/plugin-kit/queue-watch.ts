@@ -1,0 +1,67 @@
+import type { Clock, DecorationProblem } from '../contracts/index.ts';
+import { TimeLimit } from './time-limit.ts';
+
+/** A wait is reported once it has lasted for this many milliseconds. */
+const longWaitMs = 5_000;
+
+/** The append that has waited longest in a queue. */
+export interface LongestWait {
+  readonly since: number;
+  /** A phrase for the thing that it waits for. */
+  readonly awaited: string;
+}
+
+/**
+ * Tells the log and `health()` what the appends in a queue wait for, once one of them has waited for 5 s. The log gets one warning until
+ * the waits are short again. Call `start` if an append begins to wait, and `stop` if none waits any more.
+ */
+export class QueueWatch {
+  readonly #clock: Clock;
+  readonly #longest: () => LongestWait | undefined;
+  readonly #warn: (reason: string) => void;
+  #limit: TimeLimit | undefined;
+  #hasWarned = false;
+
+  constructor(clock: Clock, longest: () => LongestWait | undefined, warn: (reason: string) => void) {
+    this.#clock = clock;
+    this.#longest = longest;
+    this.#warn = warn;
+  }
+
+  /** The problem is tolerated: a probe that restarted the process would only lose the waiting appends. */
+  readonly problem = (): DecorationProblem | undefined => {
+    const wait = this.#longest();
+    const waitedMs = wait === undefined ? 0 : this.#clock.now() - wait.since;
+    if (wait === undefined || waitedMs < longWaitMs) return undefined;
+    return {
+      code: 'appendsWaiting',
+      message: `an append has waited for ${Math.floor(waitedMs / 1_000)} s for ${wait.awaited}`,
+      remedy: 'pass a signal to limit the wait, or ordered: false if an append needs no order',
+      isTolerated: true,
+    };
+  };
+
+  start(): void {
+    if (this.#limit === undefined) this.#checkIn(longWaitMs);
+  }
+
+  stop(): void {
+    this.#limit?.cancel();
+    this.#limit = undefined;
+    this.#hasWarned = false;
+  }
+
+  #checkIn(ms: number): void {
+    this.#limit = new TimeLimit(this.#clock, ms, () => this.#check());
+  }
+
+  #check(): void {
+    const wait = this.#longest();
+    if (wait === undefined) return this.stop();
+    const problem = this.problem();
+    const isNews = problem !== undefined && !this.#hasWarned;
+    this.#hasWarned = problem !== undefined;
+    this.#checkIn(problem === undefined ? Math.ceil(wait.since + longWaitMs - this.#clock.now()) : longWaitMs);
+    if (isNews) this.#warn(`${problem.message}: ${problem.remedy}`);
+  }
+}

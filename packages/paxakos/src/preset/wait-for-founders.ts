@@ -1,0 +1,29 @@
+import { isPaxakosError } from '@paxakos/core';
+import type { AttemptListener, DecorationHost, Route, RoutedAppend } from '@paxakos/core/contracts';
+import { isInLine } from '@paxakos/core/plugin-kit';
+
+/**
+ * Returns a route that lets the retry policy of the application's appends wait for the other founders, which rarely start at the same
+ * moment. The default policy then waits for 30 s, as the calls of locks, maps and clients do.
+ */
+export function waitingForFounders(node: Pick<DecorationHost['node'], 'clusterId'>, next: Route): Route {
+  return {
+    begin: (append, listener) =>
+      next.begin(append, node.clusterId === undefined && isOfApplication(append) ? retrying(listener) : listener),
+  };
+}
+
+const isOfApplication = ({ options, value }: RoutedAppend): boolean =>
+  value !== undefined && options !== undefined && (options.ordered === false || isInLine(options));
+
+function retrying(listener: AttemptListener): AttemptListener {
+  return {
+    onCommit: (commit) => listener.onCommit(commit),
+    onStall: (error) => listener.onStall(error),
+    onFailure(error) {
+      if (isPaxakosError(error, 'PAXAKOS_UNFOUNDED') && !error.isRetryable)
+        Object.defineProperty(error, 'isRetryable', { value: true });
+      listener.onFailure(error);
+    },
+  };
+}

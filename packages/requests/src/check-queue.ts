@@ -1,0 +1,134 @@
+import {
+  AbortedError,
+  type AppendOptions,
+  type Clock,
+  type DecorationHost,
+  ShutDownError,
+} from '@paxakos/core/contracts';
+import { isInLine, type LongestWait, QueueWatch, whenAborted } from '@paxakos/core/plugin-kit';
+
+/** The parts of a node or a client that a queue needs to end its waits, and to report long ones. */
+export interface CheckQueueParts extends Pick<DecorationHost, 'problems'> {
+  readonly clock: Clock;
+  /** Aborted at the stop. */
+  readonly signal: AbortSignal;
+  reportTrouble?(trouble: { readonly type: 'warning'; readonly reason: string }): void;
+}
+
+/** An append and its check. */
+export interface CheckedAppend<Value, Result> {
+  readonly options: AppendOptions;
+  /** The result of the check. */
+  readonly value: Value | Promise<Value>;
+  /** Returns a phrase for the check, such as `the schema of type "put"`. */
+  awaited?(): string;
+  pass(value: Value): Promise<Result>;
+}
+
+interface Waiting {
+  readonly since: number;
+  readonly awaited: (() => string) | undefined;
+  /** Set once the check has succeeded. */
+  goOn: (() => void) | undefined;
+}
+
+/** Returns the name of the appends among which this one keeps its order; `undefined` if it has none. */
+function sequenceOf(options: AppendOptions): string | undefined {
+  if (options.ordered === false) return undefined;
+  return options.session?.session ?? (isInLine(options) ? 'application' : 'decorations');
+}
+
+/**
+ * Keeps the appends of each caller in order while some of them wait for an asynchronous check, such as a schema or `authorize`. The appends
+ * of other sessions and unordered ones do not wait. An append leaves as soon as its check fails or its signal is aborted. All that are ready
+ * go on at once, so they become one run.
+ */
+export class CheckQueue {
+  readonly #sequences = new Map<string | Waiting, Set<Waiting>>();
+  readonly #parts: CheckQueueParts | undefined;
+  readonly #watch: QueueWatch | undefined;
+
+  /** Without `parts`, only its signal ends the wait of an append, and nothing is reported. */
+  constructor(parts?: CheckQueueParts) {
+    this.#parts = parts;
+    if (parts === undefined) return;
+    const warn = (reason: string): void => parts.reportTrouble?.({ type: 'warning', reason });
+    this.#watch = new QueueWatch(parts.clock, () => this.#longestWait, warn);
+    parts.problems?.add(this.#watch.problem);
+  }
+
+  /** True if no append waits. */
+  get isIdle(): boolean {
+    return this.#sequences.size === 0;
+  }
+
+  /** Calls `pass` as soon as this check and all earlier ones of the caller have ended: at once if none is a promise. */
+  run<Value, Result>(append: CheckedAppend<Value, Result>): Promise<Result> {
+    const { options, value } = append;
+    if (value instanceof Promise) return this.#wait(append, sequenceOf(options));
+    const name = this.isIdle ? undefined : sequenceOf(options);
+    return name !== undefined && this.#sequences.has(name) ? this.#wait(append, name) : append.pass(value);
+  }
+
+  /** Like `run`, for an append that has no check. Those of decorations, such as the renewal of a lock, do not wait. */
+  runUnchecked<Result>(options: AppendOptions, pass: () => Promise<Result>): Promise<Result> {
+    const mayWait = !this.isIdle && (options.session !== undefined || isInLine(options));
+    return mayWait ? this.run({ options, value: undefined, pass }) : pass();
+  }
+
+  #wait<Value, Result>(append: CheckedAppend<Value, Result>, name: string | undefined): Promise<Result> {
+    const { awaited, options, value } = append;
+    const [{ signal }, stopped] = [options, this.#parts?.signal];
+    return new Promise((resolve, reject) => {
+      const waiting: Waiting = { since: this.#parts?.clock.now() ?? 0, awaited, goOn: undefined };
+      const key = name ?? waiting;
+      const sequence = this.#sequences.get(key) ?? new Set();
+      this.#sequences.set(key, sequence.add(waiting));
+      this.#watch?.start();
+      const leave = (): boolean => {
+        for (const unwatch of unwatches) unwatch();
+        return sequence.delete(waiting);
+      };
+      const fail = (error: unknown): void => {
+        if (!leave()) return;
+        reject(error);
+        this.#advance(key, sequence);
+      };
+      const abort = (): void =>
+        fail(new AbortedError('none', signal?.reason, undefined, awaited?.() ?? 'an earlier append'));
+      const stop = (): void => fail(new ShutDownError('none'));
+      const unwatches = [whenAborted(signal, abort), whenAborted(stopped, stop)];
+      const onChecked = (checked: Value): void => {
+        waiting.goOn = () => {
+          leave();
+          try {
+            resolve(append.pass(checked));
+          } catch (error) {
+            reject(error);
+          }
+        };
+        if (sequence.has(waiting)) this.#advance(key, sequence);
+      };
+      if (value instanceof Promise) value.then(onChecked, fail);
+      else onChecked(value);
+      if (signal?.aborted) abort();
+      else if (stopped?.aborted) stop();
+    });
+  }
+
+  #advance(key: string | Waiting, sequence: Set<Waiting>): void {
+    for (const { goOn } of sequence) {
+      if (goOn === undefined) return;
+      goOn();
+    }
+    if (this.#sequences.get(key) === sequence) this.#sequences.delete(key);
+    if (this.isIdle) this.#watch?.stop();
+  }
+
+  get #longestWait(): LongestWait | undefined {
+    let longest: Waiting | undefined;
+    for (const [first] of this.#sequences.values())
+      if (first !== undefined && first.since < (longest?.since ?? Number.POSITIVE_INFINITY)) longest = first;
+    return longest && { since: longest.since, awaited: longest.awaited?.() ?? 'a check' };
+  }
+}
