@@ -26,7 +26,7 @@ export class MemberCluster {
     return this.#nodes.get(id) as MemberNode;
   }
 
-  #common(id: string) {
+  protected commonOptions(id: string) {
     const warn = (_: object, line: string): void => void this.warnings.push(line);
     const [clock, random, transport] = [this.clock.view(), seeded(++this.#lives), this.network.transport(id)];
     // Otherwise, the ticks of a schedule would follow the real time.
@@ -37,7 +37,7 @@ export class MemberCluster {
   async start(id: string, member: MemberDefinition | undefined, more: object = {}): Promise<MemberNode> {
     const disk = this.#disks.get(id) ?? new TestDisk();
     this.#disks.set(id, disk);
-    const options = { ...this.#common(id), storage: disk.storage(), locks: true, member, ...more };
+    const options = { ...this.commonOptions(id), storage: disk.storage(), locks: true, member, ...more };
     const node = (await startNode(options as never)) as unknown as MemberNode;
     this.#nodes.set(id, node);
     return node;
@@ -61,7 +61,7 @@ export class MemberCluster {
 
   async connect(member?: MemberDefinition, id = `client${this.#lives}`, more: object = {}) {
     let isSettled = false;
-    const connecting = connect({ ...this.#common(id), member, ...more }).finally(() => {
+    const connecting = connect({ ...this.commonOptions(id), member, ...more }).finally(() => {
       isSettled = true;
     });
     while (!isSettled) await Promise.all([this.clock.pass(10), new Promise(setImmediate)]);

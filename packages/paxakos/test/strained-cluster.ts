@@ -1,25 +1,7 @@
-import type { Storage } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
-import { type NodeClock, seeded, TestClock, TestDisk } from '@paxakos/testing';
+import { seeded, TestClock, TestDisk } from '@paxakos/testing';
 import { type Features, startNode } from '../src/index.ts';
-
-/** A disk that makes one sync at a time, for all records that have arrived before it. */
-function slowStorage(storage: Storage, clock: NodeClock, syncMs: () => number): Storage {
-  const append = storage.append.bind(storage);
-  let last: Promise<void> = Promise.resolve();
-  let isOpen = false;
-  storage.append = async (records) => {
-    if (records.length > 0 && !isOpen && syncMs() > 0) {
-      isOpen = true;
-      last = last.then(() => {
-        isOpen = false;
-        return new Promise((resolve) => clock.after(syncMs(), resolve));
-      });
-    }
-    await Promise.all([append(records), last]);
-  };
-  return storage;
-}
+import { slowStorage } from './slow-storage.ts';
 
 /** Starts nodes with the defaults of `startNode` on a virtual clock. Each holds a lock. The first of `ids` leads. */
 export async function strainedCluster(
