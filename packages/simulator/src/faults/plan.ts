@@ -5,6 +5,7 @@ import type { ProfileName } from '../options/profile-name.ts';
 import type { Fault } from './fault.ts';
 import { type FaultLimits, type PlanBasis, planFaults } from './plan-faults.ts';
 import { confineFaults, planLastingFaults, planSlowLinks } from './plan-lasting-faults.ts';
+import { type Opening, openingOf } from './plan-openings.ts';
 
 /** All decisions that are made before a run begins. They depend only on the seed and on the options of the run. */
 export interface Plan {
@@ -50,6 +51,8 @@ export interface PlanLimits extends FaultLimits {
   readonly isFlooded?: boolean;
   readonly horizonMs: number;
   readonly appendsPerSecond?: number;
+  /** True if some seeds begin with scripted faults, because a campaign with these options must reach every branch. */
+  readonly hasOpenings?: boolean;
 }
 
 const ids: readonly string[] = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i'];
@@ -87,6 +90,7 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
   const volatile = isForgetful ? random.sample(all, random.chance(0.3) ? all.length : 1 + random.below(2)) : [];
   const isSmall = random.chance(0.3) && limits.isFlooded !== true;
   const planKind = planKindOf(seed, size, profile);
+  const opening = limits.hasOpenings === true ? openingOf(seed) : undefined;
   const plan: Omit<Plan, 'faults' | 'namesCluster' | 'statesVersions'> = {
     founders,
     spares,
@@ -120,6 +124,7 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
     ...(limits.appendsPerSecond !== undefined && { appendsPerSecond: limits.appendsPerSecond }),
     ...(limits.isFlooded === true && flooded),
     ...(profile !== 'none' && seed % 64 === 11 && (seed % 512 === 267 ? huge : large)),
+    ...opening?.settings,
   };
   const faults = [
     ...faultsOf(plan, limits, planKind, random),
@@ -128,26 +133,30 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
   ];
   const has = (kind: Fault['kind']): boolean => faults.some((fault) => fault.kind === kind);
   const statesVersions = has('downgrade') && random.fork('versions').chance(0.5);
-  const whole = { ...plan, faults, statesVersions, namesCluster: has('foreign') };
-  return profile !== 'none' && seed % 32 === 14 ? afterRollBack(whole) : whole;
+  const whole = { statesVersions, ...plan, faults, namesCluster: has('foreign') };
+  return withOpening(whole, opening ?? rollBackOf(seed, plan, profile));
 }
 
 /**
  * A disk is rolled back only if its node has voted for a new leader since the copy, and the others can spare it. Where leaders are stable,
- * chance hardly arranges that. So this puts 6 calm seconds before a plan, in which a blackout forces an election.
+ * chance hardly arranges that. So one seed in 32 opens with 6 calm seconds, in which a blackout forces an election.
  */
-function afterRollBack(plan: Plan): Plan {
-  const { faults, founders, horizonMs, volatile } = plan;
-  if (founders.length < 3 || volatile.length > 0) return plan;
-  const calmMs = 6_000;
+function rollBackOf(
+  seed: number,
+  { founders, volatile }: Pick<Plan, 'founders' | 'volatile'>,
+  profile: ProfileName,
+): Opening | undefined {
+  if (profile === 'none' || seed % 32 !== 14 || founders.length < 3 || volatile.length > 0) return undefined;
   // One of the two nodes may become the leader.
   const copies = founders.slice(-2).map((node): Fault => ({ at: 1_000, kind: 'rollBack', node, backMs: 4_000 }));
-  const later = faults.map((fault) => ({ ...fault, at: fault.at + calmMs }));
-  return {
-    ...plan,
-    horizonMs: horizonMs + calmMs,
-    faults: [...later, ...copies, { at: 1_100, kind: 'blackout', downMs: 50 }],
-  };
+  return { forMs: 6_000, faults: [...copies, { at: 1_100, kind: 'blackout', downMs: 50 }] };
+}
+
+/** Puts the faults of an opening before those of a plan. They come last in the list, because the `keep` option refers to positions. */
+function withOpening(plan: Plan, opening: Opening | undefined): Plan {
+  if (opening === undefined) return plan;
+  const later = plan.faults.map((fault) => ({ ...fault, at: fault.at + opening.forMs }));
+  return { ...plan, horizonMs: plan.horizonMs + opening.forMs, faults: [...later, ...opening.faults] };
 }
 
 /**

@@ -199,6 +199,7 @@ export function checkedSimulation<S extends AnyState, Apis extends object>(
       canResize: changes.window !== undefined,
       ...checkedRate(options),
       isFlooded: sessions === 'expiring',
+      hasOpenings: isDefaultRun(options),
     },
     nodes,
     heals: checkedHeals(options),
@@ -256,3 +257,19 @@ function testbedOf(founders: readonly NodeInfo[], concurrency: number, pages: nu
 }
 
 const digestOfTestbed = ({ digest }: TestbedState): string => digest;
+
+/** Returns true for the testbed with the default cluster, faults and load. The seeds of any other run keep their plans. */
+function isDefaultRun<S extends AnyState, Apis extends object>(options: SimulationOptions<S, Apis>): boolean {
+  const {
+    appendsPerSecond,
+    heals = 'all',
+    horizonMs = horizonMsDefault,
+    nodes,
+    profile = 'rough',
+    sessions,
+    state,
+  } = options;
+  const hasDefaultFaults = profile === 'rough' && heals === 'all' && horizonMs === horizonMsDefault;
+  const hasDefaultLoad = appendsPerSecond === undefined && sessions !== 'expiring';
+  return state === undefined && nodes === undefined && hasDefaultFaults && hasDefaultLoad;
+}
