@@ -20,8 +20,10 @@ export function releasesWith(part) {
 
 export function unpackArchive(file, folder, options) {
   mkdirSync(folder, { recursive: true });
+  // Brotli has no magic number, and `tar` guesses wrongly for some archives.
+  const brotli = file.endsWith('.br');
   // The segments of a log are mostly zeros, so `tar` would take a recorded directory for an attack.
-  void extract({ file, cwd: folder, sync: true, maxDecompressionRatio: Number.POSITIVE_INFINITY, ...options });
+  void extract({ file, cwd: folder, sync: true, brotli, maxDecompressionRatio: Number.POSITIVE_INFINITY, ...options });
 }
 
 /** Links the dependencies of a package on other projects from the workspace into the folder of a program. */
