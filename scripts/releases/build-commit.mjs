@@ -23,13 +23,13 @@ export function buildCommit(commit, scratch) {
 
 /**
  * Writes the public packages of a built workspace into one archive, for `installRelease`. The archive contains the declarations of all
- * packages, and the code of those that the nodes of a mixed cluster run.
+ * packages, and the code of those that the nodes of a mixed cluster and the data program run.
  */
 export function archivePackages(workspace, file) {
   const modules = join(workspace, 'archived');
   const packages = publicPackagesOf(workspace);
-  // The host of a replica loads admin for the commands of operators.
-  const names = ['paxakos', '@paxakos/authenticated', '@paxakos/admin'];
+  // The host of a replica loads admin for the commands of operators. The data program runs the command line.
+  const names = ['paxakos', '@paxakos/authenticated', '@paxakos/admin', '@paxakos/cli'];
   const running = names.flatMap((name) => contentsOf(name, packages).carried);
   for (const each of packages)
     for (const file of [

@@ -1,14 +1,16 @@
 // Writes the data directories of three nodes and of three replicas, or checks them. The record of a release contains a copy of this file,
 // which stays unchanged.
 //
-//   node data-program.mjs stop|kill   writes the directories a, b, c, machine, shop and hall, a backup, and facts.json; then stops, or is killed
+//   node data-program.mjs stop|kill   writes the directories a, b, c, machine, shop and hall, a backup, an export, and facts.json;
+//                                     then stops, or is killed
 //   node data-program.mjs open        starts the nodes on these directories, and checks all data
 //   node data-program.mjs restore     founds a new cluster from the backup, and checks all data. `paxakos restore --data` must have
 //                                     placed the backup in restored-a
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { defineRecipe } from '@paxakos/coordination';
 import { applyWith, BytesMap, fsStorage, StateMap, startNode, startReplica } from 'paxakos';
@@ -54,6 +56,16 @@ const features = {
   schedules: true,
   decorations: [drafts],
 };
+const machineMaps = { ...features.maps, exported: true, imported: true };
+
+/** The keys of the export, in ascending order. The second value only looks like the form in which an export has bytes. */
+const exportedKeys = [
+  { key: 'bytes', value: { list: [Uint8Array.of(0, 1, 255)] } },
+  { key: 'dollars', value: { $bytes: 'AQI=', $$map: [] } },
+  { key: 'expiring', value: 1.5, ttlMs: 86_400_000 },
+  { key: 'line\n"é€😀"', value: [null, true, 'line\n"é€😀"'] },
+  { key: 'null', value: null },
+];
 
 /** The member module of the replica in `shop`. */
 const seats = `import { applyWith, defineMember } from 'paxakos';
@@ -164,6 +176,43 @@ async function planJobs(node, part) {
   }
 }
 
+/** The jobs of each group, in the order of their commits, which is not that of their keys. */
+const hooksOf = (group) => ['c', 'a', 'b'].map((key) => `${group}/${key}`);
+
+/** Leaves a group that a failed job blocks, a group that is due, a paused kind, and a kind that has been resumed. */
+async function planGroups(node, part) {
+  const { schedules } = node;
+  const kind = `hook ${part}`;
+  const planAll = async (group) => {
+    for (const key of hooksOf(group)) await schedules.plan(kind, key, { group });
+  };
+  await planAll('blocked é');
+  const callReceiver = () => Promise.reject(new Error('no receiver', { cause: new Error('no route: é') }));
+  await handleUntil(
+    node,
+    kind,
+    callReceiver,
+    async () => (await schedules.job(kind, 'blocked é/c')).state === 'failed',
+  );
+  await planAll('due');
+  for (const each of [`paused ${part}`, `resumed ${part}`]) {
+    await schedules.plan(each, 'first');
+    await schedules.pauseKind(each);
+  }
+  await schedules.resumeKind(`resumed ${part}`);
+}
+
+/** Runs the command line on the directory of the running replica. */
+function runCommand(...words) {
+  const program = fileURLToPath(new URL('../bin/paxakos.js', import.meta.resolve('paxakos')));
+  return promisify(execFile)(process.execPath, [program, ...words, '--data', 'machine', '--timeout', '60s']);
+}
+
+async function writeExport({ maps }) {
+  for (const { key, value, ...expiry } of exportedKeys) await maps.exported.set(key, value, expiry);
+  await runCommand('map', 'export', 'exported', 'export.jsonl');
+}
+
 /** Starts a job that ignores its signal, and so still runs at a backup, a stop or a kill. Resolves to the token of that run. */
 async function startEndlessJob({ schedules }, part) {
   const kind = `export ${part}`;
@@ -218,13 +267,33 @@ async function fillStores(node, part) {
   return resetTimes;
 }
 
-/** Adds ten notes, the last one with a ticket, and uses all features. Resolves to what a reader must find. */
+/**
+ * Appends three notes with tickets that name their predecessors. The last one also reaches the log before its turn, and each replay must skip
+ * that entry. Resolves to the ticket of that note, and to two unused tickets that continue the order.
+ */
+async function appendInOrder(node, first) {
+  const session = await node.session();
+  const [one, two, three, ...unused] = [1, 2, 3, 4, 5].map((at) => ({
+    ...session.next(),
+    ...(at > 1 && { follows: 1 }),
+  }));
+  await node.append(noteOf(first), { session: one });
+  await assert.rejects(node.append(noteOf(first + 2), { session: three }), { code: 'PAXAKOS_OUT_OF_TURN' });
+  await node.append(noteOf(first + 1), { session: two });
+  await node.append(noteOf(first + 2), { session: three });
+  return { ticket: three, unused };
+}
+
+/**
+ * Uses all features, and adds ten notes. Five of them overlap, and the last three have tickets of their own. The notes come last, so that
+ * no snapshot replaces their entries in the log of c. Resolves to what a reader must find.
+ */
 async function writePart(node, part) {
+  const facts = await useFeatures(node, part);
   const last = part * 10 + 10;
-  for (let number = last - 9; number < last; number += 1) await node.append(noteOf(number));
-  const ticket = (await node.session()).next();
-  await node.append(noteOf(last), { session: ticket });
-  return { last, ticket, ...(await useFeatures(node, part)) };
+  for (const number of [last - 9, last - 8]) await node.append(noteOf(number));
+  await Promise.all([7, 6, 5, 4, 3].map((back) => node.append(noteOf(last - back))));
+  return { last, ...(await appendInOrder(node, last - 2)), ...facts };
 }
 
 /** Resolves to the data of all features. Whether a schedule is overdue depends on the day of the test. */
@@ -240,7 +309,7 @@ async function contentsOf({ drafts, maps, schedules }) {
     drafts: await drafts.all(),
     schedules: statuses.map((status) => ({ ...status, isOverdue: null })),
     histories: await Promise.all(statuses.map(({ name }) => schedules.history(name))),
-    jobs: await Promise.all(['mail', 'charge', 'call'].map((kind) => schedules.jobs(kind))),
+    jobs: await Promise.all(['mail', 'charge', 'call', 'hook 0', 'hook 1'].map((kind) => schedules.jobs(kind))),
   };
 }
 
@@ -272,6 +341,7 @@ async function useFeatures(node, part) {
   await planDate(node, `date ${part}`);
   await countTogether(node);
   await planJobs(node, part);
+  await planGroups(node, part);
   await node.drafts.write(`draft ${part}`, 'é');
   const { token } = await node.locks.take(`lock ${part}`, { value: part });
   const jobToken = await startEndlessJob(node, part);
@@ -292,6 +362,7 @@ async function write([a, b, c], [replica, shop, hall]) {
   await writeFile('backup', await a.takeSnapshot());
   const late = await writePart(b, 1);
   const held = [{ node: 'c', token, value: 'by c' }];
+  await writeExport(replica);
   const machine = await useFeatures(replica, 0);
   const tickets = await hall.schedules.jobs('ticket');
   const facts = { mode, clusterId: a.clusterId, held, present, parts: [early, late], machine, tickets };
@@ -338,6 +409,60 @@ async function checkEndlessJob(node, part, { jobToken }) {
   assert.ok(runs[0].token > jobToken, 'the tokens of a job keep rising');
 }
 
+/** The failed job has its stack, and blocks only its own group. Each group runs in the order of its commits. */
+async function checkGroups(node, part) {
+  const { schedules } = node;
+  const kind = `hook ${part}`;
+  const { error, last } = await schedules.job(kind, 'blocked é/c');
+  assert.match(error, /no receiver.*no route: é/s);
+  assert.match(last.stack, /callReceiver/);
+  const runs = [];
+  for (const group of ['due', 'blocked é']) {
+    const isDone = async () => (await schedules.jobs(kind, { group })).length === 0;
+    if (group !== 'due') assert.equal(await schedules.retry(kind, 'blocked é/c'), true);
+    await handleUntil(node, kind, ({ key }) => runs.push(key), isDone);
+    assert.deepEqual(runs.splice(0), hooksOf(group));
+  }
+}
+
+/** The job of the paused kind waits while that of the resumed kind runs, and runs after `resumeKind`. */
+async function checkPausedKind(node, part) {
+  const { schedules } = node;
+  const [paused, resumed] = [`paused ${part}`, `resumed ${part}`];
+  const kinds = await schedules.jobKinds();
+  assert.ok(kinds.find(({ kind }) => kind === paused).isPaused);
+  const steps = [];
+  const handleAll = (kind) => {
+    const isGone = async () => (await schedules.job(kind, 'first')) === undefined;
+    return handleUntil(node, kind, () => steps.push(kind), isGone);
+  };
+  const waiting = handleAll(paused);
+  await handleAll(resumed);
+  steps.push('resumeKind');
+  await schedules.resumeKind(paused);
+  await waiting;
+  assert.deepEqual(steps, [resumed, 'resumeKind', paused]);
+}
+
+/** An import of the export gives the same keys, values and kinds of expiry. */
+async function checkExport({ maps: { imported } }) {
+  await runCommand('map', 'import', 'imported', 'export.jsonl');
+  assert.deepEqual(
+    (await imported.entries(linearizable)).map(({ key, value }) => [key, value]),
+    exportedKeys.map(({ key, value }) => [key, value]),
+  );
+  for (const { key, ttlMs } of exportedKeys) {
+    const { expiresInMs } = await imported.getExpiry(key);
+    assert.ok(ttlMs === undefined ? expiresInMs === undefined : expiresInMs > ttlMs / 2 && expiresInMs <= ttlMs, key);
+  }
+}
+
+/** The session of the recorded tickets still refuses an entry out of turn, and takes the next one. */
+async function checkOrder(node, { last, unused: [next, early] }) {
+  await assert.rejects(node.append(noteOf(last + 2), { session: early }), { code: 'PAXAKOS_OUT_OF_TURN' });
+  assert.equal(await (await node.append(noteOf(last + 1), { session: next })).applied(), last + 1);
+}
+
 async function checkStores(node, part, { resetTimes }) {
   const { getSession, limiters, caches } = storesOf(node);
   const ends = resetTimes.values();
@@ -357,6 +482,8 @@ async function checkStores(node, part, { resetTimes }) {
 async function checkPart(node, part, facts) {
   await assert.rejects(node.maps.pair.set('third', 0), { code: 'PAXAKOS_MAP_FULL', map: 'pair' });
   await checkStores(node, part, facts);
+  await checkGroups(node, part);
+  await checkPausedKind(node, part);
   await checkEndlessJob(node, part, facts);
 }
 
@@ -373,6 +500,7 @@ async function checkReplica(replica, { contents, runToken, token, ...facts }) {
   assert.ok((await runOnce(replica, 'paused 0')) > runToken, 'the tokens of its runs keep rising');
   await checkJobs(replica);
   await checkPart(replica, 0, facts);
+  await checkExport(replica);
 }
 
 async function check(nodes, [replica, shop, hall]) {
@@ -405,6 +533,7 @@ async function check(nodes, [replica, shop, hall]) {
   }
   assert.equal(await nodes[1].maps.visits.increment('all'), last + 1, 'a counter goes on');
   assert.ok((await runOnce(nodes[2], 'schedule 0')) > parts[0].runToken, 'the tokens of runs keep rising');
+  await checkOrder(nodes[0], parts.at(-1));
   await checkJobs(nodes[1]);
   for (const [part, recorded] of parts.entries()) await checkPart(nodes[part], part, recorded);
   if (replica !== undefined) await checkReplica(replica, facts.machine);
@@ -421,7 +550,7 @@ async function startReplicas() {
     await first.stop();
   }
   return [
-    await startReplica({ ...features, storage: 'machine', locks: shortLocks }),
+    await startReplica({ ...features, maps: machineMaps, storage: 'machine', locks: shortLocks }),
     await startShop('shop', 'seats.mjs'),
     await startShop('hall', 'hall.mjs'),
   ];

@@ -17,7 +17,9 @@ import { runningReleases } from './running-releases.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-upgrade-'));
 const commit = process.env.PAXAKOS_UPGRADE_FROM;
-const archives = commit === undefined ? runningReleases() : [{ name: commit, path: join(scratch, 'packages.tar.br') }];
+// Only an upgrade from 0.6 switches the format of tickets under load.
+const archives =
+  commit === undefined ? runningReleases('aac1d530') : [{ name: commit, path: join(scratch, 'packages.tar.br') }];
 const withSchedules = { SCHEDULES: 'true' };
 /** `formatMax` is the highest format of the entries of a release. `knownFailure` is a bug that stops its nodes, fixed since. */
 const traits = {
@@ -28,6 +30,7 @@ const traits = {
   '9ab94b9a': { formatMax: 4, env: withSchedules },
   '3ff7b0b6': { formatMax: 7, env: withSchedules },
   aac1d530: { formatMax: 8, env: withSchedules },
+  '1e06c992': { formatMax: 9, env: withSchedules },
 };
 const formers = archives.map(({ name, path }, at) => ({
   name: `commit ${name}`,
@@ -105,7 +108,7 @@ for (const former of formers) {
   const reversible = reversibleTo(former);
 
   test.serial(`H41: ${former.name}: the nodes of a cluster can be upgraded one at a time under load`, async (t) => {
-    // CI has only this cluster, so there it also covers the frames with a key.
+    // CI has no downgrade, so there this cluster also covers the frames with a key.
     const cluster = await foundedCluster(t, former, former, isVerifying ? undefined : newKey());
     if (isVerifying) {
       await roll(cluster, former, reversible);
