@@ -55,6 +55,12 @@ export const workloads: readonly Workload[] = [
     ...place,
     calls: documents,
   })),
+  ...Object.entries({ ordered: {}, unordered: { ordered: false } }).map(([name, options]) => ({
+    title: `2 documents of 300 kB and 18 small entries a second, ${name}: a client 150 ms from the members`,
+    ...farClient,
+    options,
+    calls: every(50, 60, (n) => n % 10 === 0 && { kind: 'document', bytes: 300_000 }),
+  })),
   {
     title: '5,000 entries at once, each tenth invalid: a client without the schema',
     ...nearClient,
