@@ -31,6 +31,24 @@ export const censusMutants = [
     formats,
   ),
   ...mutantsOf(
+    `${operate}/order-readers.ts`,
+    [
+      ['H123 the mark of the order outlasts a rollback', 'else this.#around.replaceRecords();', ''],
+      [
+        'H123 a node vouches for a member after its rollback',
+        'else exchange.revise(new Map([[readByAllName, 1]]));',
+        '',
+      ],
+      [
+        'H123 a member that runs counts with its former answer',
+        '&& !this.#isDown(member)) return',
+        "&& member === '') return",
+      ],
+      ['H123 a snapshot takes the mark of the order away', '    this.#isMarked = false;', ''],
+    ],
+    ['paxakos', 'campaigns/order-readers'],
+  ),
+  ...mutantsOf(
     'packages/core/src/plugin-kit/format-exchange.ts',
     [['H106 a lost revision is not repeated', 'this.doubt(id);', '']],
     formats,

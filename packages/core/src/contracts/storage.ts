@@ -145,7 +145,8 @@ export interface Storage {
   onProgress?(listener: ((progress: StorageProgress) => void) | undefined): void;
   /**
    * Replaces a note: a few bytes beside the log, which a power cut may lose or damage. A failure does not poison the storage. `name` consists of
-   * lower-case letters and hyphens. Without notes, a node that restarts forgets which formats the members read that are down.
+   * lower-case letters and hyphens. Without notes, a node that restarts forgets which formats the members read that are down,
+   * except for the format that keeps the order of appends.
    */
   writeNote?(name: string, bytes: Uint8Array): Promise<void>;
   /** Resolves to the note that was written last under this name, or to `undefined`. */

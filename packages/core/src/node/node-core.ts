@@ -51,6 +51,7 @@ import { MemberFormats } from './operate/member-formats.ts';
 import { MemberVersions } from './operate/member-versions.ts';
 import { MovedNodes } from './operate/moved-nodes.ts';
 import type { NodeParts } from './operate/node-parts.ts';
+import type { OrderSurroundings } from './operate/order-readers.ts';
 import { type NodeIdentity, replicaSettings } from './replica-settings.ts';
 import { Snapshots } from './snapshots/snapshots.ts';
 import { isTrouble, troubleOf, unusedBackup } from './trouble-of.ts';
@@ -134,7 +135,7 @@ export class NodeCore {
     };
     this.versions = new MemberVersions(parts, () => this.formats);
     const canApply = (): boolean => this.applier.state !== undefined && this.replica.view.outdated === undefined;
-    this.formats = new MemberFormats(parts, this.versions, canApply);
+    this.formats = new MemberFormats(parts, this.versions, canApply, this.#aroundOrder());
     this.moved = new MovedNodes(parts, this.contacts);
     this.applier = new Applier({
       clock,
@@ -170,7 +171,7 @@ export class NodeCore {
       isApplying: () => this.applier.hasAwaitedSlice,
       lastApplied: (session) => this.applier.sessions.table.lastOf(session),
     });
-    const readsOrder = (): boolean | undefined => this.formats.readsOrder(this.applier.sessions.hasOrder);
+    const readsOrder = (): boolean | undefined => this.formats.order.isReadByAll(this.applier.sessions.hasOrder);
     const order = new AppendOrder({
       clock,
       random,
@@ -199,6 +200,18 @@ export class NodeCore {
     });
   }
 
+  #aroundOrder(): OrderSurroundings {
+    const replaceRecords = (): void => {
+      if (this.#stopped === undefined && !this.driver.halted) this.snapshots.storeSoon();
+    };
+    return {
+      silentMsOf: (member) => this.contacts.silentMsOf([member]),
+      isProvisional: () => this.replica.isProvisional,
+      append: (record) => this.driver.appendAside(record),
+      replaceRecords: () => this.whenStarted(replaceRecords),
+    };
+  }
+
   #createSnapshots(): Snapshots {
     return new Snapshots({
       options: this.options,
@@ -208,6 +221,7 @@ export class NodeCore {
       isStopping: () => this.#stopped !== undefined,
       // No message announces that an old member was removed, or that the note of a silent one counts.
       beforeSave: () => this.formats.guideStorage(),
+      onRecordsReplaced: () => this.formats.onRecordsReplaced(),
       emit: (event) => this.emit(event),
       onFailure: (error) => this.#fail(error),
     });
@@ -307,6 +321,7 @@ export class NodeCore {
     this.#refreshStatus();
     this.likelyLeader.refresh(this.#status);
     this.members.refresh();
+    this.formats.refresh();
     if (this.#stopped === undefined && !this.driver.halted && this.snapshots.lacksBase) this.snapshots.storeIfDue();
   }
 

@@ -277,6 +277,7 @@ async function replay(core: NodeCore, head: DurableRecord[], records: AsyncItera
     if (next.done !== true) batch.push(decodeRecord(next.value));
     if (batch.length < replayBatch && next.done !== true) continue;
     for (const { type } of batch) if (type === 'promise') core.snapshots.replayedPromises += 1;
+    for (const record of batch) core.formats.order.replay(record);
     core.replayed(core.replica.replay(batch));
     batch = [];
     if (next.done === true) return;

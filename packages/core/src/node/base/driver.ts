@@ -199,6 +199,15 @@ export class Driver {
     this.#ticket = ticket;
   }
 
+  /** Stores a record for which nothing waits, after all that the protocol has passed so far. */
+  appendAside(record: DurableRecord): void {
+    if (this.#halted) return;
+    const encoded = encodeRecord(record);
+    const append = async (): Promise<void> => this.#parts.storage.append([encoded]);
+    if (this.#ticket === 0) append().catch((error: unknown) => this.#failed(error));
+    else this.#records.push(encoded);
+  }
+
   /** Writes all new records at once. Once they are durable, carries out the effects that were waiting for them. */
   #write(): void {
     const ticket = this.#ticket;

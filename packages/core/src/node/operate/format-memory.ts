@@ -37,7 +37,12 @@ export class FormatMemory {
   }
 
   versionsOf(member: NodeId): FormatVersions | undefined {
-    return this.#parts.clock.now() < this.#holdsFrom ? undefined : this.#members.get(member);
+    return this.#parts.clock.now() < this.#holdsFrom ? undefined : this.lastVersionsOf(member);
+  }
+
+  /** Does not give the member time to speak for itself. */
+  lastVersionsOf(member: NodeId): FormatVersions | undefined {
+    return this.#members.get(member);
   }
 
   /** Writes only if something has changed. */

@@ -11,18 +11,17 @@ import {
   ticketFormat,
   unknownVersionText,
 } from '../../plugin-kit/index.ts';
+import type { Epoch } from '../../protocol/index.ts';
 import { FormatMemory } from './format-memory.ts';
 import type { MemberVersions } from './member-versions.ts';
 import type { NodeParts } from './node-parts.ts';
+import { OrderReaders, type OrderSurroundings } from './order-readers.ts';
 
 /** The application numbers these formats, so neither the limit of a version nor `formatVersionMax` applies. */
 const ofApplication: readonly string[] = ['version', 'memberVersion'];
 
 /** A member declares this format if it restores the order of appends that have overtaken a large entry. It changes no bytes. */
 const overlapFormat = { name: 'paxakos/overlap', version: 2 } as const;
-
-/** A burst of appends shares one look at the members for this many milliseconds. */
-const verdictMs = 20;
 
 /** Knows which versions of each format this node and the other members read. A member reads only what all its standbys read (H106). */
 export class MemberFormats {
@@ -38,12 +37,13 @@ export class MemberFormats {
   readonly #readable = new Map<string, number>();
   /** The version that the storage was last told; 0 if none. It is `undefined` until the standbys count. */
   #ofStorage: number | undefined;
-  #order: { readonly isRead: boolean; readonly at: number } | undefined;
+  #reviewedEpoch: Epoch | undefined;
+  readonly order: OrderReaders;
   /** False for the founders of `paxakos restore --to`, which stand in for a program. A note would make its members look old. */
   keepsNotes: boolean;
 
   /** `canApply` returns false while the code of this node cannot continue its log. */
-  constructor(parts: NodeParts, versions: MemberVersions, canApply: () => boolean) {
+  constructor(parts: NodeParts, versions: MemberVersions, canApply: () => boolean, aroundOrder: OrderSurroundings) {
     const { communicator, options, view } = parts;
     this.#parts = parts;
     this.#versions = versions;
@@ -53,6 +53,11 @@ export class MemberFormats {
       communicator.send(view.addresses.resolve([view.nodeOf(id)]), { type: 'channel', channel: formatsChannel, bytes }),
     );
     this.#memory = new FormatMemory(parts);
+    this.order = new OrderReaders(parts, aroundOrder, {
+      exchange: this.#exchange,
+      members: () => [view.self.id, ...versions.started],
+      versionOf: (member) => this.#versionOf(member, ticketFormat.name),
+    });
     const own = { ...options.state.formats, ...(options.version > 1 && { version: options.version }) };
     const stored = { ...own, [storageFormat.name]: storageFormat.version, [ticketFormat.name]: ticketFormat.version };
     this.keepsNotes = Object.keys(own).length > 0;
@@ -70,10 +75,13 @@ export class MemberFormats {
     await this.#memory.load();
     revise();
     this.#ofStorage = 0;
+    this.order.restore((member) => this.#memory.lastVersionsOf(member)?.get(ticketFormat.name));
+    this.#reviewOrder();
     await this.#tellStorage();
     return standbys.onChange(() => {
       revise();
       this.guideStorage();
+      this.#reviewOrder();
     });
   }
 
@@ -100,20 +108,22 @@ export class MemberFormats {
     return member === this.#parts.view.self.id ? this.#exchange.own('version') : this.#toldBy(member)?.get('version');
   }
 
-  /**
-   * Returns true if every member reads tickets that name a predecessor; `undefined` if that is not known yet. A member that restarts and is
-   * not heard again changes nothing once all have read them, or the log has them (`isInLog`).
-   */
-  readsOrder(isInLog: boolean): boolean | undefined {
-    const { clock, view } = this.#parts;
-    const at = clock.now();
-    if (this.#order !== undefined && at < this.#order.at + verdictMs) return this.#order.isRead;
-    const versions = [view.self.id, ...this.#versions.started].map((id) => this.#versionOf(id, ticketFormat.name));
-    const isRead = versions.every((version) => (version ?? ticketFormat.version) >= ticketFormat.version);
-    const isKnown = !isRead || !versions.includes(undefined) || (this.#order?.isRead ?? isInLog);
-    if (!isKnown) return undefined;
-    this.#order = { isRead, at };
-    return isRead;
+  /** Call it after each batch of inputs. No answer of a member announces the founding, or a change of the members. */
+  refresh(): void {
+    const { latest } = this.#parts.view.window;
+    if (latest === this.#reviewedEpoch) return;
+    this.#reviewedEpoch = latest;
+    this.#reviewOrder();
+  }
+
+  /** Call it once a snapshot has been passed to the storage. */
+  onRecordsReplaced(): void {
+    this.order.onRecordsReplaced();
+    this.#reviewOrder();
+  }
+
+  #reviewOrder(): void {
+    if (this.keepsNotes && this.#ofStorage !== undefined) this.order.review();
   }
 
   /** False if a member is known to lack `overlapFormat`. A wrong guess about a silent member costs only repetitions. */
@@ -166,6 +176,7 @@ export class MemberFormats {
     const kept = this.keepsNotes ? [...told].filter(([name]) => this.#stored.includes(name)) : [];
     this.#memory.keep(sender.id, new Map(kept));
     this.guideStorage();
+    this.#reviewOrder();
     return isOwn;
   }
 

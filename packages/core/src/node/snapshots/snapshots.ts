@@ -21,6 +21,8 @@ export interface SnapshotsParts {
   readonly driver: Driver;
   readonly isStopping: () => boolean;
   readonly beforeSave: () => void;
+  /** Called right after the call of `saveSnapshot`, so that a record which is appended now outlasts the snapshot. */
+  readonly onRecordsReplaced: () => void;
   readonly emit: (event: PaxakosEvent) => void;
   readonly onFailure: (error: unknown) => void;
 }
@@ -139,7 +141,7 @@ export class Snapshots {
 
   /** Stores a snapshot, unless `isReplaced` returns true before it is complete. */
   async #save(snapshot: LiveSnapshot, isReplaced: () => boolean): Promise<void> {
-    const { beforeSave, driver, onFailure, options } = this.#parts;
+    const { beforeSave, driver, onFailure, onRecordsReplaced, options } = this.#parts;
     beforeSave();
     const hasPeers = this.#hasPeers;
     let [bytes, binaryBytes] = [0, 0];
@@ -152,7 +154,12 @@ export class Snapshots {
       }
     };
     try {
-      await options.storage.saveSnapshot({ round: snapshot.round, [Symbol.asyncIterator]: chunks }, { hasPeers });
+      const saved = options.storage.saveSnapshot(
+        { round: snapshot.round, [Symbol.asyncIterator]: chunks },
+        { hasPeers },
+      );
+      onRecordsReplaced();
+      await saved;
     } catch (error) {
       if (isReplaced()) return;
       if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT')) onFailure(error);
@@ -237,6 +244,12 @@ export class Snapshots {
       .finally(() => {
         this.#isStoring = false;
       });
+  }
+
+  /** Stores a snapshot now, or as soon as one can be taken. */
+  storeSoon(): void {
+    this.#isOverdue = true;
+    this.storeIfDue();
   }
 
   /** Stores the final snapshot of a stopping node. Resolves to `undefined` if none can be taken. */

@@ -1,0 +1,190 @@
+// Goal: appends overlap, in their order, while a member is down and the others have restarted. A member that may not read that order gets no
+// entry with it (H123). Method: nodes on a virtual clock, whose storages count their syncs and have only the required methods.
+import { createNode, defineDecoration, type Storage } from '@paxakos/core';
+import { seeded, TestDisk } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+import { member, note, parts, upTo } from '../journal.ts';
+import { MemberCluster } from '../member-cluster.ts';
+
+interface Caller {
+  append(entry: object): Promise<unknown>;
+  query(name: 'of', by: string): Promise<number[]>;
+}
+
+const count = 300;
+/** Appends that go one by one take a sync each. */
+const sharedSyncsMax = count / 10;
+
+class CountingCluster extends MemberCluster {
+  hasNotes = false;
+  readonly disks = new Map<string, TestDisk>();
+  /** The times at which node a has written. Writes at the same time share a sync. */
+  readonly #syncs = new Set<number>();
+  /** True if a node has stored an entry whose ticket names a predecessor. */
+  hasStoredOrder = false;
+  readonly #kills = new Map<string, () => Promise<void>>();
+  #bursts = 0;
+
+  storageOf(id: string): Storage {
+    const disk = this.disks.get(id) ?? new TestDisk();
+    this.disks.set(id, disk);
+    const storage = disk.storage();
+    const append: Storage['append'] = (records) => {
+      if (id === 'a') this.#syncs.add(this.clock.now);
+      // Each part after the first one is an entry, which begins with its version.
+      this.hasStoredOrder ||= records.some((record) => record.parts.slice(1).some((entry) => entry[0] === 2));
+      return storage.append(records);
+    };
+    return {
+      retainedFrom: 1,
+      open: () => storage.open(),
+      append,
+      saveSnapshot: (snapshot) => storage.saveSnapshot(snapshot),
+      openSnapshot: () => storage.openSnapshot(),
+      read: (rounds) => storage.read(rounds),
+      close: () => storage.close(),
+      ...(this.hasNotes && {
+        writeNote: async (name, bytes) => storage.writeNote?.(name, bytes),
+        readNote: async (name) => storage.readNote?.(name),
+      }),
+    };
+  }
+
+  override start(id: string, _?: unknown, more: object = {}): ReturnType<MemberCluster['start']> {
+    const [clock, transport] = [this.clock.view(), this.network.transport(id)];
+    this.#kills.set(id, () => {
+      clock.kill();
+      this.disks.get(id)?.crash();
+      return transport.close();
+    });
+    return super.start(id, member, { storage: this.storageOf(id), clock, transport, ...more });
+  }
+
+  async found(): Promise<this> {
+    this.network.setAll({ delayMs: 1 });
+    await this.startAll(member);
+    await this.clock.pass(1_000);
+    return this;
+  }
+
+  /** Ends these nodes together, so that none of them can tell another what it has known, and starts them again. */
+  async restartAll(ids: readonly string[], ending: 'stop' | 'kill' = 'stop'): Promise<void> {
+    await this.clock.run(
+      Promise.all(ids.map((id) => (ending === 'kill' ? this.#kills.get(id)?.() : this.node(id).stop()))),
+    );
+    for (const id of ids) await this.start(id);
+  }
+
+  /** Makes appends that overlap, and checks their order. Resolves to the number of their syncs. */
+  async burst(t: ExecutionContext, size: number, caller = this.node('a') as Caller): Promise<number> {
+    const [by, before] = [`burst ${++this.#bursts}`, this.#syncs.size];
+    this.hasStoredOrder = false;
+    await this.clock.run(Promise.all(upTo(size).map((n) => caller.append(note(by, n)))));
+    t.deepEqual(await this.clock.run(caller.query('of', by)), upTo(size));
+    return this.#syncs.size - before;
+  }
+
+  async assertShared(t: ExecutionContext, caller?: Caller): Promise<void> {
+    const syncs = await this.burst(t, count, caller);
+    t.true(syncs <= sharedSyncsMax, `${count} appends take ${syncs} syncs`);
+    t.true(this.hasStoredOrder, 'the tickets name their predecessors');
+    t.deepEqual(this.slowWarnings, []);
+  }
+
+  get slowWarnings(): string[] {
+    return this.warnings.filter((line) => line.includes('one at a time'));
+  }
+}
+
+for (const ending of ['stop', 'kill'] as const)
+  for (const [past, hasOverlapped] of Object.entries({ 'have overlapped': true, 'have never overlapped': false }))
+    test(`H123: without notes and a member, appends that ${past} share their syncs after a ${ending}`, async (t) => {
+      const cluster = await new CountingCluster().found();
+      if (hasOverlapped) await cluster.assertShared(t);
+      await cluster.stop('c');
+      for (const _ of upTo(2)) await cluster.restartAll(['a', 'b'], ending);
+      await cluster.assertShared(t);
+    });
+
+test('H123: without notes and a member, the appends of a client share their syncs after a restart', async (t) => {
+  const cluster = await new CountingCluster().found();
+  await cluster.stop('c');
+  await cluster.restartAll(['a', 'b']);
+  await cluster.assertShared(t, (await cluster.connect(member)) as unknown as Caller);
+});
+
+test('H123: with notes and without a member, appends share their syncs from the start on', async (t) => {
+  const cluster = await Object.assign(new CountingCluster(), { hasNotes: true }).found();
+  await cluster.stop('c');
+  await cluster.restartAll(['a', 'b']);
+  await cluster.assertShared(t);
+});
+
+test('H123: without notes and a member, a node of createNode shares its syncs after a restart', async (t) => {
+  const cluster = new CountingCluster();
+  const { clock, network } = cluster;
+  network.setAll({ delayMs: 1 });
+  const order = defineDecoration()({
+    name: 'order',
+    install({ keepOrder }) {
+      keepOrder();
+      return {};
+    },
+  });
+  let lives = 0;
+  const start = (id: string) => {
+    const own = { id, transport: network.transport(id), storage: cluster.storageOf(id), random: seeded(++lives) };
+    return createNode({ ...own, members: ['a', 'b', 'c'], state: parts.state, clock: clock.view() })
+      .with(order)
+      .start();
+  };
+  const founders = await Promise.all(['a', 'b', 'c'].map(start));
+  await clock.pass(3_000);
+  await clock.run(Promise.all(founders.map((node) => node.stop())));
+  const [node] = await Promise.all([start('a'), start('b')]);
+  await cluster.assertShared(t, {
+    append: (entry) => node.append(entry as never),
+    query: (_, by) => node.read((state) => state.freeze()[by] ?? [], { consistency: 'linearizable' }),
+  });
+});
+
+test('H123: a node that has never heard the member that is down learns from its peers that all read the order', async (t) => {
+  const cluster = await Object.assign(new CountingCluster(['a', 'b', 'c', 'd', 'e']), { hasNotes: true }).found();
+  for (const id of ['e', 'a']) await cluster.stop(id);
+  cluster.disks.delete('a');
+  const node = await cluster.start('a');
+  await cluster.clock.until(() => node.participation.type === 'active');
+  await cluster.assertShared(t);
+});
+
+for (const ending of ['stop', 'kill'] as const)
+  test(`H123: a member that has lowered its formats and is down gets no ordered entry after a ${ending}`, async (t) => {
+    const cluster = await new CountingCluster().found();
+    await cluster.restart('c', member, { formatVersionMax: 8 });
+    await cluster.stop('c');
+    // Node b stays, so that it could vouch for c.
+    await cluster.restartAll(['a'], ending);
+    await cluster.clock.pass(3_000);
+    for (const _ of upTo(2)) {
+      t.true((await cluster.burst(t, 10)) >= 10);
+      t.false(cluster.hasStoredOrder);
+    }
+    t.is(cluster.slowWarnings.length, 1);
+    t.regex(cluster.slowWarnings[0] as string, /"c".*members\.remove/);
+  });
+
+test('H123: a member that runs, and has not named its formats since its rollback, gets no ordered entry', async (t) => {
+  const cluster = await new CountingCluster().found();
+  for (const id of ['a', 'b', 'c']) await cluster.stop(id);
+  const transport = cluster.network.transport('c');
+  const send = transport.send.bind(transport);
+  // An early release answers no question about its formats.
+  transport.send = (to, frame) => {
+    if (!Buffer.from(frame).includes('paxakos/tickets')) send(to, frame);
+  };
+  await cluster.start('c', member, { formatVersionMax: 8, transport });
+  for (const id of ['a', 'b']) await cluster.start(id);
+  await cluster.clock.pass(500);
+  await cluster.burst(t, 10);
+  t.false(cluster.hasStoredOrder);
+});
