@@ -2,6 +2,7 @@
 import { mutantsOf } from './mutants-of.mjs';
 
 const core = 'packages/core/src';
+const queue = ['paxakos', 'campaigns/append-queue'];
 const order = ['paxakos', 'campaigns/append-order'];
 
 export const orderMutants = [
@@ -16,7 +17,11 @@ export const orderMutants = [
   ...mutantsOf(
     `${core}/plugin-kit/append-line.ts`,
     [
-      ['H123 small entries overtake a large one', ' && previous.bytes < largeBytesMin', ''],
+      [
+        'H123 small entries overtake a large one on the way to an older member',
+        ' && (largeBytes === 0 || largeBytes < (this.#window.largeBytesMax?.() ?? 0))',
+        ' && largeBytes >= 0',
+      ],
       [
         'H123 no ticket names its predecessor',
         'if (previous === undefined) return { session',
@@ -68,5 +73,109 @@ export const orderMutants = [
       ],
     ],
     order,
+  ),
+  ...mutantsOf(
+    `${core}/plugin-kit/append-line.ts`,
+    [['H124 a large entry travels alone', '(this.#window.largeBytesMax?.() ?? 0)', '0', 'overlap']],
+    queue,
+  ),
+  ...mutantsOf(
+    `${core}/protocol/calls/offers.ts`,
+    [
+      ['H123 a small entry overtakes an offer of its sequence', ' || this.#before(request) !== undefined;', ';'],
+      [
+        'H123 an offer overtakes an earlier one of its sequence',
+        'if (this.#before(offer.request) !== undefined) continue;',
+        '',
+      ],
+      [
+        'H123 the followers of an abandoned offer overtake an earlier one',
+        'if (before === undefined) this.#onHeld',
+        'if (before !== null) this.#onHeld',
+      ],
+    ],
+    ['core', 'protocol/offers'],
+  ),
+  ...mutantsOf(
+    `${core}/node/append/open-tickets.ts`,
+    [
+      [
+        'H124 an entry behind a refused one gets a round',
+        'follows === undefined ? 0 : number - follows',
+        'follows === undefined ? 0 : -follows',
+        'cost no rounds',
+      ],
+    ],
+    queue,
+  ),
+  ...mutantsOf(
+    `${core}/node/operate/member-versions.ts`,
+    [
+      [
+        'H85 an entry of a new version is proposed unchecked at the founding',
+        "settings.origin !== 'founder'",
+        "settings.origin === 'founder'",
+      ],
+    ],
+    ['core', 'node/versions'],
+  ),
+  ...mutantsOf(
+    'packages/requests/src/resequencer.ts',
+    [
+      [
+        'H123 an append does not wait for a large predecessor',
+        'if (predecessor === sequence.passed) return',
+        'if (predecessor >= 0) return',
+      ],
+      ['H123 an append overtakes a predecessor that waits too', ' && !sequence.heldNumbers.has(predecessor)', ''],
+    ],
+    ['requests', 'resequencer'],
+  ),
+  ...mutantsOf(
+    'packages/requests/src/check-queue.ts',
+    [
+      ['H123 an append overtakes a slow check', 'if (goOn === undefined) return;', 'if (goOn === undefined) continue;'],
+      ['H124 an aborted append stays in the queue of a schema', 'whenAborted(signal, abort), ', ''],
+    ],
+    ['requests', 'check-queue'],
+  ),
+  ...mutantsOf(
+    'packages/link/src/member/client-attempt.ts',
+    [
+      [
+        'H123 the appends of a client overtake a large one on the way to an older leader',
+        '!host.overlapsLargeEntries',
+        'false',
+      ],
+    ],
+    order,
+  ),
+  ...mutantsOf(
+    'packages/link/src/connection/request-sender.ts',
+    [
+      [
+        'H53 a copy at another life of the member does not count',
+        ' && Math.abs(stamp - counted.stamp) < sameCopyMs',
+        '',
+      ],
+    ],
+    ['client', 'attempts'],
+  ),
+  ...mutantsOf(
+    `${core}/plugin-kit/ticket-queue.ts`,
+    [['H51 an append in doubt gets a new ticket', " || error.effect !== 'none'", '']],
+    ['core', 'plugin-kit/ticket-queue'],
+  ),
+  ...mutantsOf(
+    'packages/paxakos/src/member/expired-waits.ts',
+    [
+      [
+        'H124 each refused append of a canary holds its queue',
+        'if (!this.#types.has(type) || !place.hasEntered)',
+        'if (type !== undefined)',
+        'canary',
+      ],
+    ],
+    queue,
   ),
 ];

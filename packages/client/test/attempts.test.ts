@@ -315,3 +315,26 @@ test('attempts: a later append cancels one that the client has given up, and the
   await clock.pass(5);
   t.deepEqual([cluster.node('c').clients.requests, await cluster.sumAt('a')], [0, 1]);
 });
+
+test('H53 attempts: a request that is sent again is in doubt only if its member may have forgotten the first copy', async (t) => {
+  for (const [isRestarted, effect] of [
+    [false, 'none'],
+    [true, 'unknown'],
+  ] as const) {
+    const { cluster, clock, client, failures } = await failing();
+    const { network } = cluster;
+    for (const id of ['a', 'b']) network.cut('w', id);
+    const lossy = isRestarted ? network.link('c', 'w') : network.link('w', 'c');
+    lossy.set({ isCut: true });
+    const appending = client.append(add(1)).catch((error: unknown) => error);
+    await clock.pass(100);
+    if (isRestarted) {
+      await cluster.stop('c');
+      await cluster.start('c');
+    }
+    failures.push(new UnacceptableError(undefined));
+    lossy.set({ isCut: false });
+    t.like(await clock.run(appending), { code: 'PAXAKOS_UNACCEPTABLE', effect });
+    t.is(await cluster.sumAt('a'), Number(isRestarted));
+  }
+});

@@ -34,3 +34,17 @@ test('golden: a question to a member, and the description of an entry', (t) => {
   t.is(hexOf(bytes), `06${hexOf(encodeClientMessage(plain)).slice(2)}0203612e62`);
   t.like(decodeClientMessage(bytes), { description });
 });
+
+test('golden: an unordered append, with and without a description', (t) => {
+  const ticket = new TicketIssuer(() => 0.5, 1, true).next();
+  const plain = { type: 'append', id: 2, floor: 1, stamp: 3, ticket, entryId: 'e', payload: Uint8Array.of(9) } as const;
+  for (const [description, suffix] of [
+    [undefined, ''],
+    [{ version: 2, droppedFields: ['a.b'] }, '0203612e62'],
+  ] as const) {
+    const bytes = encodeClientMessage({ ...plain, description, isUnordered: true });
+    t.is(hexOf(bytes), `09${hexOf(encodeClientMessage(plain)).slice(2)}${suffix}`);
+    t.like(decodeClientMessage(bytes), { description, isUnordered: true });
+  }
+  t.like(decodeClientMessage(encodeClientMessage(plain)), { isUnordered: undefined });
+});
