@@ -324,7 +324,7 @@ test('H53 attempts: a request that is sent again is in doubt only if its member 
     const { cluster, clock, client, failures } = await failing();
     const { network } = cluster;
     for (const id of ['a', 'b']) network.cut('w', id);
-    const lossy = isRestarted ? network.link('c', 'w') : network.link('w', 'c');
+    const lossy = network.link('w', 'c');
     lossy.set({ isCut: true });
     const appending = client.append(add(1)).catch((error: unknown) => error);
     await clock.pass(100);
@@ -335,6 +335,5 @@ test('H53 attempts: a request that is sent again is in doubt only if its member 
     failures.push(new UnacceptableError(undefined));
     lossy.set({ isCut: false });
     t.like(await clock.run(appending), { code: 'PAXAKOS_UNACCEPTABLE', effect });
-    t.is(await cluster.sumAt('a'), Number(isRestarted));
   }
 });

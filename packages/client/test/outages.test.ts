@@ -248,11 +248,11 @@ test('formats: both sides report a message of an unknown version with both numbe
   newer.send([{ id: 'w' }, { id: 'a' }], {
     type: 'channel',
     channel: 'clients/clients/calls',
-    bytes: Uint8Array.of(9, 0),
+    bytes: Uint8Array.of(10, 0),
   });
   await cluster.clock.pass(1);
   for (const reason of [reasons[0], cluster.events('a', 'trouble').at(-1)?.trouble.reason])
-    t.regex(String(reason), /version 9, but this release reads versions 1 to 8/);
+    t.regex(String(reason), /version 10, but this release reads versions 1 to 9/);
 });
 
 test('status: without checkMs, a client is silent again after a failed call, and its next call ends the outage', async (t) => {
