@@ -5,6 +5,8 @@ import test from 'ava';
 import { z } from 'zod';
 import * as mini from 'zod/mini';
 import { z as z3 } from 'zod/v3';
+import { z as oldest3 } from 'zod-3.24';
+import { z as oldest4 } from 'zod-4.0';
 
 const down = async (): Promise<boolean> => {
   throw new Error('the service is down');
@@ -33,6 +35,13 @@ function shapesOf(zod: typeof z): Record<string, [z.ZodType, unknown]> {
         .refine(slow)
         .pipe(zod.object({ a: bad.refine(down), b: bad, c: zod.preprocess(fails, zod.any()) })),
       { ...pair, c: 1 },
+    ],
+    'a check of its own form': [
+      zod
+        .string()
+        .superRefine(down as never)
+        .superRefine(down as never),
+      'x',
     ],
     'a union': [zod.union([zod.object({ a: bad, b: bad }), zod.object({ b: bad })]), pair],
     'a schema that contains itself': [tree(), { ...pair, next: { ...pair, next: pair } }],
@@ -76,11 +85,22 @@ test('a valid value passes an asynchronous part of Zod Mini, and a compiled chec
 
 const miniField = mini.string().check(mini.refine(slow));
 const miniChecks = mini.object({ a: miniField }).check(mini.refine(down), mini.refine(down));
+const byGetter = z.object({
+  a: z.string().refine(down).refine(down),
+  get next() {
+    return byGetter.optional();
+  },
+});
 const libraries = {
+  'Zod 3.24': shapesOf(oldest3 as never),
   'Zod 3': shapesOf(z3 as never),
+  'Zod 4.0': shapesOf(oldest4 as never),
   'Zod 4': {
     ...shapesOf(z),
     'a compiled schema': [z.compile(z.object({ a: z.string().refine(() => down()) })), { a: 'x' }],
+    'a function as a check': [z.string().check(down as never, down as never), 'x'],
+    'a check of a property': [z.string().check(z.property('length', z.number().refine(down).refine(down))), 'x'],
+    'a getter that contains its own object': [byGetter, { a: 'x', next: { a: 'x' } }],
     'a check before a condition that throws': [z.string().refine(down).refine(slow, { when: fails }), 'x'],
   },
   'Zod Mini': {

@@ -84,4 +84,4 @@ export {
   writeWireError,
 } from './wire-error.ts';
 export { WorkPauses, WorkSlices } from './work-slices.ts';
-export { zodPartsOf } from './zod-promises.ts';
+export { zodPartsOf } from './zod-parts.ts';

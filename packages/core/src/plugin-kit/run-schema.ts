@@ -1,5 +1,5 @@
 // Zod's `validate` first makes a synchronous attempt, and drops the promise of an asynchronous check. If that rejects, the process ends.
-import { watchZodPromises, zodPromiseCount } from './zod-promises.ts';
+import { withHandledPromises, zodPromiseCount } from './zod-promises.ts';
 
 /** The result of a Standard Schema. */
 export type Validation =
@@ -43,12 +43,14 @@ export function zodOf(schema: Validator): ZodSchema | undefined {
   return isZod ? (schema as unknown as ZodSchema) : undefined;
 }
 
-/** Zod Mini has no method `refine`, and its `run` drops the promise of a transform. */
+const isMini = (zod: ZodSchema): boolean => !('refine' in zod);
+
+/** Returns a `run` that handles the promises of the schema. That of Zod Mini cannot await a transform. */
 export const zodRunOf = (zod: ZodSchema | undefined): Run | undefined =>
-  zod?.refine === undefined ? undefined : zod._zod?.run;
+  zod === undefined || isMini(zod) ? undefined : withHandledPromises(zod)._zod?.run;
 
 /**
- * Like `validate` of the schema, but handles the promises that Zod drops. `isAsync` spares the synchronous attempt. With `isProbe`, the
+ * Like `validate` of the schema, but handles the promises that Zod drops, and never changes the schema. `isAsync` spares the synchronous attempt. With `isProbe`, the
  * caller only needs the result of Zod 3 if that is synchronous.
  */
 export function runSchema(
@@ -57,9 +59,9 @@ export function runSchema(
   isAsync: boolean | undefined,
   isProbe = false,
 ): Validation | Promise<Validation> {
-  const zod = zodOf(schema);
-  if (zod === undefined) return schema['~standard'].validate(value);
-  watchZodPromises(zod);
+  const original = zodOf(schema);
+  if (original === undefined) return schema['~standard'].validate(value);
+  const zod = withHandledPromises(original);
   const parseAsync = (): Promise<Validation> => zod.safeParseAsync(value).then(resultOf);
   if (isAsync) return parseAsync();
   const promises = zodPromiseCount();
@@ -80,8 +82,7 @@ function attempt(
 ): Validation | Promise<Validation> {
   const run = zod._zod?.run;
   if (run === undefined) return resultOf(zod.safeParse(value));
-  const mode = zodRunOf(zod) === undefined && { async: false };
-  const payload = run({ value, issues: [] }, { ...mode, isUncompiled: true });
+  const payload = run({ value, issues: [] }, isMini(zod) ? { async: false } : {});
   // Only the public calls give the issues their messages.
   if (!('then' in payload))
     return payload.issues.length > 0 ? resultOf(zod.safeParse(value)) : { value: payload.value };

@@ -1,105 +1,57 @@
 // Zod starts several checks, and then awaits them one by one. If one rejects before its turn, or after another one, nobody hears it, and
-// Node.js ends the process. Zod offers no access to these promises, so the functions of a schema that return them get a wrapper.
+// Node.js ends the process. Zod offers no access to these promises, so paxakos runs a copy of the schema, whose functions have wrappers.
+// The application's schema stays as it is: it may be frozen, and `zod/compile` replaces its functions too.
+import { type Part, zodPartsOf } from './zod-parts.ts';
 
-/** A recursive schema may create new parts without end, and Zod follows those that exist on its stack. */
-const partsMax = 10_000;
-const depthMax = 500;
-
-// biome-ignore lint/suspicious/noExplicitAny: the internals of two versions of Zod
-type Part = Record<string, any>;
-
-type Step = ((payload: object, context?: { async?: boolean; isUncompiled?: boolean }) => unknown) & {
-  __originalRun?: Step;
-};
+type Step = (payload: object, context?: { async?: boolean }) => unknown;
 
 const ignore = (): void => {};
-const examined = new WeakSet<object>();
-const wrappers = new WeakSet<object>();
+const runnables = new WeakMap<object, object>();
+const copies = new WeakMap<object, Part>();
 const deferred = new WeakMap<object, unknown>();
 const withPromise = new WeakSet<object>();
 let count = 0;
 
-/** The number of promises that the parts of watched schemas have returned so far. */
+/** The number of promises that the parts of copies have returned so far. */
 export const zodPromiseCount = (): number => count;
 
-function innerOf(part: Part, entersLazy: boolean): unknown[] {
-  if (part instanceof Map) return [...part.values()];
-  const { _def, _zod } = part;
-  const def = _zod?.def ?? _def;
-  if (def === undefined)
-    return Array.isArray(part) || Object.getPrototypeOf(part) === Object.prototype ? Object.values(part) : [];
-  // The getter of a default would run the application's function.
-  const fields = Object.keys(def).flatMap((key) => (key === 'defaultValue' ? [] : [def[key]]));
-  if (def.typeName === 'ZodObject') return [def.shape(), ...fields];
-  return [entersLazy ? _zod?.innerType : Object.getOwnPropertyDescriptor(_zod ?? {}, 'innerType')?.value, ...fields];
-}
-
-/**
- * Returns the schemas, checks and collections in a schema of Zod, and whether these are all. Only `entersLazy` calls the function of a
- * `lazy` of Zod 4, which may name a schema that does not exist yet.
- */
-export function zodPartsOf(schema: object, entersLazy: boolean): { parts: Part[]; isWhole: boolean } {
-  const depths = new Map<Part, number>([[schema, 0]]);
-  for (const [part, depth] of depths) {
-    if (depth === depthMax || depths.size >= partsMax) return { parts: [...depths.keys()], isWhole: false };
-    for (const inner of innerOf(part, entersLazy))
-      if (typeof inner === 'object' && inner !== null && !depths.has(inner)) depths.set(inner, depth + 1);
-  }
-  return { parts: [...depths.keys()], isWhole: true };
-}
-
-/** The copies of a schema share its functions, so a wrapper may be there already. */
-function replace(owner: Part | undefined, name: string, wrapperOf: (original: Step) => Step): void {
-  const original = owner?.[name];
-  if (typeof original !== 'function' || wrappers.has(original)) return;
-  const wrapper = wrapperOf(original);
-  wrappers.add(wrapper);
-  Reflect.set(owner as Part, name, wrapper);
-}
-
-const reporting =
-  (onResult: (result: unknown) => void) =>
-  (original: Step): Step =>
-    function (this: unknown, first, second) {
-      const result = original.call(this, first, second);
-      onResult(result);
-      return result;
-    };
-
-function handle(result: unknown): void {
-  if (!(result instanceof Promise)) return;
+function handled(result: unknown): unknown {
+  if (!(result instanceof Promise)) return result;
   count += 1;
   result.catch(ignore);
+  return result;
 }
+
+const handling =
+  (step: Step): Step =>
+  (first, second) =>
+    handled(step(first, second));
 
 /**
  * Zod 4 derives promises of its own, and drops them if the next field or check throws. So that error becomes a rejection too. All parts of a
  * run get the same context, and all checks of a part the same payload.
  */
-function rejecting(original: Step): Step {
-  return function (this: unknown, payload, context) {
+function rejecting(step: Step): Step {
+  return (payload, context) => {
     const shared = context ?? payload;
-    // The code of `z.compile` calls the application's functions directly, and drops their promises.
-    const step = (context?.isUncompiled && original.__originalRun) || original;
     let result: unknown;
     try {
       if (deferred.has(payload)) throw deferred.get(payload);
-      result = step.call(this, payload, context);
+      result = step(payload, context);
     } catch (error) {
       if (context?.async === false || !withPromise.has(shared)) throw error;
       result = Promise.reject(error as Error);
     }
     if (result instanceof Promise) withPromise.add(shared);
-    handle(result);
-    return result;
+    return handled(result);
   };
 }
 
 /** Likewise, the error of a condition `when` becomes that of its check. */
-function deferring(original: Step): Step {
+function deferring(condition: Step): Step {
   return (payload) => {
     try {
-      return original(payload);
+      return condition(payload);
     } catch (error) {
       if (!withPromise.has(payload)) throw error;
       return deferred.set(payload, error);
@@ -107,31 +59,105 @@ function deferring(original: Step): Step {
   };
 }
 
+/** A function from `z.function().implement` has `_zod` too. */
+const isPart = (value: unknown): value is Part =>
+  typeof value === 'object' && (Object(value)._zod?.def !== undefined || typeof Object(value)._parse === 'function');
+
+/** Returns a field of a definition with copies in place of its schemas and checks. */
+function withCopies(field: unknown): unknown {
+  if (field instanceof Map) return new Map(Array.from(field, ([key, each]) => [key, withCopies(each)]));
+  if (Array.isArray(field)) return field.some(isPart) ? field.map(withCopies) : field;
+  if (!isPart(field)) return field;
+  if (!copies.has(field)) copies.set(field, field['_zod'] === undefined ? copyOfZod3(field) : copyOfZod4(field));
+  return copies.get(field);
+}
+
+const fieldsWithCopies = (fields: Part, keys = Reflect.ownKeys({ ...fields })): Part =>
+  Object.fromEntries(keys.map((key) => [key, withCopies(Reflect.get(fields, key))]));
+
+/** Is true for the definition of a part without inner parts. Calls no getter. */
+const isSame = (def: Part, original: Part): boolean =>
+  Object.entries(Object.getOwnPropertyDescriptors(def)).every(
+    ([key, { get, value }]) => !get && value === original[key],
+  );
+
+/** Inherits from the part, because a subclass may have a constructor with other parameters. */
+function copyOfZod3(part: Part): Part {
+  const { _def: original, _parse: parse } = part;
+  const { effect, getter, typeName } = original;
+  const def = fieldsWithCopies(original);
+  // A shape and a lazy part are copied on demand, because a schema may contain itself.
+  if (typeName === 'ZodObject') def['shape'] = () => fieldsWithCopies(original.shape());
+  if (typeName === 'ZodLazy') def['getter'] = () => withCopies(getter());
+  for (const name of ['refinement', 'transform'])
+    if (effect?.[name] !== undefined) def['effect'] = { ...effect, [name]: handling(effect[name]) };
+  const copy: Part = Object.create(part);
+  // Only the part itself has its private fields.
+  const runner = isSame(def, original) ? part : copy;
+  // The methods of the part are bound to it, and its cache has the original shape.
+  const { safeParse, safeParseAsync } = Object.getPrototypeOf(part);
+  const own = { _def: def, _cached: null, _parse: handling(parse.bind(runner)), safeParse, safeParseAsync };
+  return Object.defineProperties(copy, Object.getOwnPropertyDescriptors(own));
+}
+
+/** A shape may contain its own object, a default may differ on each read, and a lazy part must fill its own cache. */
+const unreadKeys: readonly string[] = ['shape', 'defaultValue', '_cachedInner'];
+
+function definitionOfZod4(internals: Part): Part {
+  const { def: original } = internals;
+  const def = fieldsWithCopies(
+    original,
+    Object.keys(original).filter((key) => !unreadKeys.includes(key)),
+  );
+  const define = (key: string, descriptor: PropertyDescriptor): Part =>
+    Object.defineProperty(def, key, { configurable: true, enumerable: true, ...descriptor });
+  if ('defaultValue' in original) define('defaultValue', { get: () => original.defaultValue });
+  if ('shape' in original)
+    define('shape', { get: () => define('shape', { value: fieldsWithCopies(original.shape) })['shape'] });
+  if (original.type === 'lazy') def['getter'] = () => wholeCopyOf(internals['innerType']);
+  if (original.transform !== undefined) def['transform'] = handling(original.transform);
+  if (original.check === 'custom' && original.when !== undefined) def['when'] = deferring(original.when);
+  return def;
+}
+
+/** The functions of a part are closures over its definition, so the copy needs its constructor. A plain function as a check has none. */
+function copyOfZod4(part: Part): Part {
+  const { _zod: original } = part;
+  const def = definitionOfZod4(original);
+  const copy = original.constr === undefined ? { _zod: { def, onattach: [] } } : new original.constr(def);
+  const { _zod: internals } = copy;
+  // The registries of Zod find the metadata of a copy through its parent.
+  internals.parent = part;
+  // Zod assigns some checks after their construction, such as those of `superRefine` and `instanceof`.
+  const check = def['check'] === 'custom' ? original.check : (internals.check ?? original.check);
+  if (check !== undefined) internals.check = rejecting(check);
+  // A subclass may have changed how the part runs, which the constructor of Zod does not repeat.
+  const { run } = check === undefined && isSame(def, original.def) ? original : internals;
+  // The code of `zod/compile` calls the application's functions directly, and drops their promises.
+  if (run !== undefined) internals.run = rejecting(run.__originalRun ?? run);
+  return copy;
+}
+
+/** Reads each shape of the copy, because Zod 4 treats a schema with an unread shape as recursive. */
+function wholeCopyOf(schema: object): object {
+  const copy = withCopies(schema) as object;
+  zodPartsOf(copy, false);
+  return copy;
+}
+
+/** Without a function of the application, there is no promise. */
 function hasOwnCode({ _def, _zod }: Part): boolean {
   const { check, effect, fn, getter, transform } = _zod?.def ?? _def ?? {};
   return check === 'custom' || (effect ?? fn ?? getter ?? transform) !== undefined;
 }
 
-function watchPart(part: Part): void {
-  const { _def: old, _zod: internals } = part;
-  const def = internals?.def ?? old;
-  if (def === undefined) return;
-  if (internals === undefined) replace(part, '_parse', reporting(handle));
-  for (const name of ['run', 'check']) replace(internals, name, rejecting);
-  for (const name of ['refinement', 'transform']) replace(def.effect ?? def, name, reporting(handle));
-  if (def.check === 'custom') replace(def, 'when', deferring);
-  replace(
-    def,
-    'getter',
-    reporting((inner) => watchZodPromises(inner as object)),
-  );
-}
-
-/** Marks each promise that a part of this schema returns as handled. The results and errors of the schema stay as they are. */
-export function watchZodPromises(schema: object): void {
-  if (examined.has(schema)) return;
-  examined.add(schema);
-  const { parts } = zodPartsOf(schema, false);
-  // Without a function of the application, there is no promise.
-  if (parts.some(hasOwnCode)) for (const part of parts) watchPart(part);
+/** Returns a schema with the same results and errors, which marks each promise of its parts as handled. */
+export function withHandledPromises<Schema extends object>(schema: Schema): Schema {
+  if (!runnables.has(schema)) {
+    const { parts, isWhole } = zodPartsOf(schema, false);
+    // Zod 4 adds a method to a schema at its first use, which a frozen schema refuses.
+    const needsCopy = !isWhole || !Object.isExtensible(schema) || parts.some(hasOwnCode);
+    runnables.set(schema, needsCopy ? wholeCopyOf(schema) : schema);
+  }
+  return runnables.get(schema) as Schema;
 }

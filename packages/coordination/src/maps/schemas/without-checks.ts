@@ -10,7 +10,7 @@ export function withoutChecks(schema: ValueSchema): ValueSchema | undefined {
   try {
     return uncheckedZod(schema);
   } catch {
-    // A `lazy` may name a schema that does not exist yet.
+    // A subclass of Zod 3 may have a constructor with other parameters.
     return undefined;
   }
 }
