@@ -47,11 +47,35 @@ export const transactionMutants = [
     'contentOf(former) === contentOf(value)',
     'former !== undefined',
   ]),
-  ...tested('map-schemas', 'maps/schemas/value-defaults', [
-    'H118 a read adds a default that differs on each call',
-    'return isSteady ? fields : [];',
-    'return fields;',
+  ...tested(
+    'map-schemas',
+    'maps/schemas/value-defaults',
+    ['H118 a read adds a default that differs on each call', 'return isSteady ? fields : [];', 'return fields;'],
+    ['H118 a refusal at an earlier time proves a default steady', '      () => this.#repeats(sample, place),\n', ''],
+    [
+      'H118 the first variant vouches for the defaults of all',
+      "isSteady ? sample : 'unsteady'",
+      "isSteady ? (known ?? sample) : 'unsteady'",
+    ],
+  ),
+  ...tested('map-schemas', 'maps/schemas/async-reads', [
+    'H118 a read omits the default of a further variant in silence',
+    'if (run === undefined) this.#parts.onSkipped();',
+    '',
   ]),
+  ...mutantsOf(
+    'packages/core/src/plugin-kit/zod-promises.ts',
+    [
+      ['H118 a run changes the schema of the application', 'new original.constr(def)', 'part'],
+      [
+        'H118 a rejection of a Zod check stays unhandled',
+        'internals.check = rejecting(check)',
+        'internals.check = check',
+      ],
+      ['H118 the copy of a Zod schema counts as recursive', '  zodPartsOf(copy, false);\n', ''],
+    ],
+    ['coordination', 'unchanged-schemas', 'rejecting-checks'],
+  ),
   ...simulated('state/table/call-chain', [
     'H110 a follower ignores the conflict of the earlier call',
     "!== 'committed') return false;",

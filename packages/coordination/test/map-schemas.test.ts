@@ -3,6 +3,8 @@ import test from 'ava';
 import { z } from 'zod';
 import * as mini from 'zod/mini';
 import { z as z3 } from 'zod/v3';
+import { z as oldest3 } from 'zod-3.24';
+import { z as oldest4 } from 'zod-4.0';
 import type { ClusterMap, ClusterMaps, ValueSchema } from '../src/index.ts';
 import { ClientCluster, clientMaps } from './client-cluster.ts';
 
@@ -530,3 +532,78 @@ test('H118: a read warns once if the schema refuses a stored value', async (t) =
     );
   }
 });
+
+test('H118: a read that spares an asynchronous schema a value gives its default, or warns', async (t) => {
+  const numbered = (count: number) => Array.from({ length: count }, (_, at) => `kind${at}`);
+  const long = 'x'.repeat(64);
+  const tags = [numbered(8), numbered(10), numbered(50), [`${long}a`, `${long}b`], [1, '1'], [[1], [1, 1]]];
+  for (const kinds of tags) {
+    const values = kinds.map((kind) => ({ kind }));
+    const last = { ...values.at(-1), unit: 'cent' };
+    const isLast = (value: unknown) => JSON.stringify(value) === JSON.stringify(values.at(-1));
+    const { read, store, warnings } = await setUp(
+      'client',
+      custom(async (value) => ({ value: isLast(value) ? last : value })),
+    );
+    const results: unknown[] = [];
+    for (const value of [values[0], ...values]) results.push(await store(value).then(() => read()));
+    if (kinds === tags[0]) t.deepEqual([results.at(-1), warnings], [last, []]);
+    else t.regex(warnings.join('\n'), /^the schema of map config is asynchronous, .* may omit a default .*$/);
+  }
+});
+
+const unsteadyIn = (warnings: readonly string[]) =>
+  warnings.map((each) => /the field "(\w+)" another default on each call/.exec(each)?.[1] ?? each);
+
+for (const [library, zod] of Object.entries(zods))
+  test(`H118: with ${library}, a read leaves out a random default beside a rule that depends on the time`, async (t) => {
+    const at = Date.now();
+    const rules = [
+      (time: number) => time <= Date.now(),
+      (time: number) => Math.abs(time - Date.now()) < 86_400_000,
+      (time: number) => time <= Date.now() || JSON.parse('{'),
+    ];
+    for (const rule of rules) {
+      const schema = zod.object({
+        at: zod.number().refine(rule),
+        id: zod.string().default(() => crypto.randomUUID()),
+        unit: zod.string().default('cent'),
+      });
+      for (const each of [schema, later(schema)]) {
+        const { read, store, warnings } = await setUp('client', each);
+        await store({ at });
+        for (const _ of [1, 2]) t.deepEqual(await read(), { at, unit: 'cent' });
+        t.deepEqual(unsteadyIn(warnings), ['id']);
+      }
+    }
+  });
+
+test('H118: a steady default of one value does not vouch for the random default of another one', async (t) => {
+  const schemaOf = (isAccepted: (kind: string) => boolean) =>
+    z
+      .object({ kind: z.string().refine(isAccepted) })
+      .transform(({ kind }) => ({ kind, id: kind === 'old' ? 'none' : crypto.randomUUID() }));
+  for (const isOldRefused of [true, false]) {
+    let hasExpired = false;
+    const { read, store, warnings } = await setUp(
+      'client',
+      schemaOf((kind) => kind === 'new' || !hasExpired),
+    );
+    for (const kind of ['old', 'new']) await store({ kind }, kind);
+    t.deepEqual(await read('old'), { kind: 'old', id: 'none' });
+    hasExpired = isOldRefused;
+    // While the schema accepts the earlier value, only a second read shows the difference.
+    if (!isOldRefused) await read('new');
+    t.deepEqual([await read('new'), unsteadyIn(warnings)], [{ kind: 'new' }, ['id']]);
+  }
+});
+
+for (const [library, zod] of Object.entries({ ...zods, 'Zod 3.24': oldest3 as never, 'Zod 4.0': oldest4 as never }))
+  test(`H118: with ${library}, a read outlasts transforms that reject after it has learnt of a refinement`, async (t) => {
+    const down = () => Promise.reject(new Error('the service is down'));
+    const field = zod.string().refine(down).refine(down).or(zod.number().transform(down));
+    const failing = zod.preprocess(() => JSON.parse('{'), zod.any());
+    const { read, store } = await setUp('client', zod.object({ a: field, b: zod.any().transform(down), c: failing }));
+    await store({ a: 'x', b: 1, c: 1 });
+    for (const _ of [1, 2]) t.deepEqual(await read(), { a: 'x', b: 1, c: 1 });
+  });

@@ -14,6 +14,8 @@ export interface AsyncReadsParts {
   verdictOf(bytes: Uint8Array): Verdict | Promise<Verdict>;
   /** Returns the stored value with the defaults that are in this output. */
   complete(bytes: Uint8Array, output: unknown): unknown;
+  /** Is called if a read skips the schema, because other values with the same fields have needed no default. */
+  onSkipped(): void;
 }
 
 /** What is known of the values that have the same fields. */
@@ -65,9 +67,13 @@ export class AsyncReads {
     this.#forgetIfDue();
     const kind = this.#kindOf(this.#shapeOf(stored, ''));
     while (kind.trial !== undefined) await kind.trial;
-    if (kind.lacksDefaults === false) return stored;
     const content = contentOf(stored) ?? '';
     let run = this.#runs.get(content);
+    if (kind.lacksDefaults === false) {
+      // Only a call for each value could tell a further variant from a further name, so this result is a guess.
+      if (run === undefined) this.#parts.onSkipped();
+      return stored;
+    }
     if (run === undefined || clock.now() >= run.failedAt + restMs) {
       if (kind.failures >= failuresMax && clock.now() < kind.failedAt + restMs) return stored;
       run = this.#run(bytes, kind);

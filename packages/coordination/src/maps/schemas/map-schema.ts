@@ -69,6 +69,10 @@ export class MapSchema<Value> {
       decode: parts.decode,
       verdictOf: (bytes) => this.#verdictForRead(bytes),
       complete: (bytes, output) => this.#defaults.complete(parts.decode(bytes), bytes, output),
+      onSkipped: () =>
+        this.#warn(
+          'is asynchronous, so reads run it on only some of the values with the same fields, and may omit a default that only the others get, as in a union of many variants: use a synchronous one, or set the stored values again after you add such a default',
+        ),
     });
   }
 

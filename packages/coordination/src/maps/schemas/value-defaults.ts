@@ -14,11 +14,14 @@ export interface DefaultsParts {
 /** The missing fields of a value, by their place. */
 type Defaults = ReadonlyMap<string, readonly MissingField[]>;
 
-/** A stored value, and the default that the schema has given it twice. */
+/** A stored value, and the default that the schema has given it. */
 interface Sample {
   readonly bytes: Uint8Array;
   readonly content: string;
 }
+
+/** `undefined` if the schema has given no default, which proves nothing. */
+type Answer = boolean | undefined | Promise<boolean | undefined>;
 
 /** The keys of a record can be data, so only this many places are remembered. Each further one is tried in each read. */
 const placesMax = 64;
@@ -36,6 +39,9 @@ function defaultsIn(output: unknown, stored: unknown): Defaults {
   }
   return defaults;
 }
+
+const firstAnswerOf = ([first, ...others]: readonly (() => Answer)[]): Answer =>
+  first && andThen(first, (answer) => answer ?? firstAnswerOf(others));
 
 /** More than a year, and another day, hour, minute and second. */
 const earlierMs = 400 * 86_400_000 + 3_661_001;
@@ -92,17 +98,34 @@ export class ValueDefaults {
     if (known === 'unsteady') return [];
     const [fields = [], content] = [defaults.get(place), contentAt(defaults, place)];
     if (known?.content === content) return fields;
-    const sample = known ?? { bytes: bytes.slice(), content };
+    const sample = { bytes: bytes.slice(), content };
+    // A rule such as `at <= Date.now()` refuses a value at the earlier time, and another rule may refuse the known sample by now.
+    const trials = [
+      () => known && this.#repeats(known, place),
+      () => muchEarlier(() => this.#repeats(sample, place)),
+      () => this.#repeats(sample, place),
+    ];
     return andThen(
-      () => muchEarlier(() => this.#parts.outputOf(sample.bytes)),
-      (output) => {
-        const again = defaultsIn(output, this.#parts.decode(sample.bytes));
-        // An asynchronous schema may refuse the sample by now.
-        const isSteady = !again.has(place) || contentAt(again, place) === sample.content;
-        if (known !== undefined || this.#samples.size < placesMax)
+      () => firstAnswerOf(trials),
+      (repeats) => {
+        // Another read may have ended its trial meanwhile.
+        const isSteady = repeats !== false && this.#samples.get(place) !== 'unsteady';
+        // The next trial takes this value, because its variant may have another default than that of the known sample.
+        if (this.#samples.has(place) || this.#samples.size < placesMax)
           this.#samples.set(place, isSteady ? sample : 'unsteady');
         if (!isSteady) this.#parts.onUnsteady(place);
         return isSteady ? fields : [];
+      },
+    );
+  }
+
+  /** Returns whether the schema gives the sample the same default again. */
+  #repeats({ bytes, content }: Sample, place: string): Answer {
+    return andThen(
+      () => this.#parts.outputOf(bytes),
+      (output) => {
+        const again = defaultsIn(output, this.#parts.decode(bytes));
+        return again.has(place) ? contentAt(again, place) === content : undefined;
       },
     );
   }
