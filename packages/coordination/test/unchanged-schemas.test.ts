@@ -45,7 +45,7 @@ function propertiesIn(schema: object): Map<object, unknown[]> {
   const found = new Map<object, unknown[]>([[schema, []]]);
   for (const [owner, values] of found)
     for (const key of Reflect.ownKeys(owner)) {
-      const { value, get } = Object.getOwnPropertyDescriptor(owner, key) ?? {};
+      const { value, get }: { value?: unknown; get?: unknown } = Object.getOwnPropertyDescriptor(owner, key) ?? {};
       values.push(key, value ?? get);
       if (typeof value === 'object' && value !== null && !found.has(value)) found.set(value, []);
     }
@@ -141,7 +141,7 @@ test('H118: a simple part of Zod 4 keeps a rule that a subclass has given it', (
   class Absent extends z.ZodAny {
     constructor() {
       super({ type: 'any' });
-      this._zod.run = z.undefined()._zod.run as never;
+      this._zod.run = (payload, context) => z.undefined()._zod.run(payload, context);
     }
   }
   const schema = z.object({ name: new Absent() }).refine(Boolean);

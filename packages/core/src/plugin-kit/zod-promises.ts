@@ -78,7 +78,7 @@ const fieldsWithCopies = (fields: Part, keys = Reflect.ownKeys({ ...fields })): 
 /** Is true for the definition of a part without inner parts. Calls no getter. */
 const isSame = (def: Part, original: Part): boolean =>
   Object.entries(Object.getOwnPropertyDescriptors(def)).every(
-    ([key, { get, value }]) => !get && value === original[key],
+    ([key, field]) => 'value' in field && field.value === original[key],
   );
 
 /** Inherits from the part, because a subclass may have a constructor with other parameters. */
