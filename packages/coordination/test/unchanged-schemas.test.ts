@@ -37,6 +37,7 @@ const libraries = {
   'Zod Mini': small(mini),
 };
 
+const checks: Record<string, Check> = { synchronous: () => true, asynchronous: () => nextTurn(true) };
 const valid = { name: 'ada', at: new Date(0), list: [{ kind: 'a' }], text: ' x ' };
 const invalid = { name: 'a', size: 'l', at: 0, list: [{ kind: 'b' }], text: 1 };
 
@@ -45,8 +46,9 @@ function propertiesIn(schema: object): Map<object, unknown[]> {
   const found = new Map<object, unknown[]>([[schema, []]]);
   for (const [owner, values] of found)
     for (const key of Reflect.ownKeys(owner)) {
-      const { value, get }: { value?: unknown; get?: unknown } = Object.getOwnPropertyDescriptor(owner, key) ?? {};
-      values.push(key, value ?? get);
+      const field = Object.getOwnPropertyDescriptor(owner, key) ?? {};
+      const { value } = field;
+      values.push(key, value ?? Reflect.get(field, 'get'));
       if (typeof value === 'object' && value !== null && !found.has(value)) found.set(value, []);
     }
   return found;
@@ -58,7 +60,7 @@ async function resultsOfZod(schema: z.ZodType): Promise<unknown[]> {
 }
 
 for (const [library, schemaOf] of Object.entries(libraries)) {
-  for (const [kind, check] of Object.entries({ synchronous: () => true, asynchronous: () => nextTurn(true) }))
+  for (const [kind, check] of Object.entries(checks))
     test(`H118: with ${library}, a schema with ${kind} checks stays as it is, and gives the results of Zod`, async (t) => {
       const schema = schemaOf(check);
       const expected = await resultsOfZod(schema);
