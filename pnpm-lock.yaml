@@ -1516,6 +1516,9 @@ importers:
       '@paxakos/core':
         specifier: workspace:^
         version: link:../core
+      '@paxakos/link':
+        specifier: workspace:^
+        version: link:../link
       '@paxakos/testing':
         specifier: workspace:^
         version: link:../../tests/testing

@@ -68,13 +68,16 @@ export class DatedMap<Value extends Dated> {
     this.#timer = new CallTimer(this.#timeoutMs);
   }
 
-  /** Gives all steps of a call one time limit, and logs its failure. Express and Fastify answer with the `statusCode` of an error. */
-  async call<Result>(steps: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
+  /**
+   * Gives all steps of a call one time limit, and logs its failure, unless the error has the code `expected`. Express and Fastify answer
+   * with the `statusCode` of an error.
+   */
+  async call<Result>(steps: (signal: AbortSignal) => Promise<Result>, expected = 'ENOENT'): Promise<Result> {
     const limit = this.#timer.enter();
     try {
       return await steps(limit.abort.signal);
     } catch (error) {
-      if (!(error instanceof Error) || codeOf(error) === 'ENOENT') throw error;
+      if (!(error instanceof Error) || codeOf(error) === expected) throw error;
       if (codeOf(error) === 'PAXAKOS_ABORTED') {
         const message = `${this.#store} has no answer after ${this.#timeoutMs} ms: check that a majority of the members runs, or raise timeoutMs`;
         Object.assign(error, { stack: error.stack?.replace(error.message, message), message });
@@ -138,10 +141,10 @@ export class DatedMap<Value extends Dated> {
   }
 
   /** Each page has its own time limit, and is from its own moment. */
-  async *entries(prefix: string): AsyncGenerator<Found<Value>, void> {
+  async *entries(prefix: string, expected?: string): AsyncGenerator<Found<Value>, void> {
     for (let after: string | undefined = ''; after !== undefined; ) {
       const range: { prefix: string; after: string } = { prefix, after };
-      const items = await this.call((signal) => this.#map.entries({ ...range, limit: pageKeys, signal }));
+      const items = await this.call((signal) => this.#map.entries({ ...range, limit: pageKeys, signal }), expected);
       for (const item of items) {
         const found = this.#live(item);
         if (found !== undefined) yield found;
@@ -152,6 +155,14 @@ export class DatedMap<Value extends Dated> {
 
   delete(key: string): Promise<void> {
     return this.call((signal) => this.order.alone(key, () => this.#map.delete(key, { signal })));
+  }
+
+  /** Ends the value of a key with only the right to set it. */
+  async expire(key: string, signal: AbortSignal): Promise<void> {
+    await this.#map.set(key, { expiresAt: 0 }, { ttlMs: 1, signal }).catch((error: unknown) => {
+      // This value is smaller than any that it replaces, so a full map refuses it only if the key is absent.
+      if (codeOf(error) !== 'PAXAKOS_MAP_FULL') throw error;
+    });
   }
 
   async clear(prefix: string): Promise<void> {

@@ -1,6 +1,8 @@
 // Release 0.1 did not learn the namespace of Keyv 6. It stored those values as keys without a namespace, in the form `NAMESPACE::KEY`.
-// They stay readable until they are replaced or deleted.
+// They stay readable until they are replaced or deleted. `authorize` may allow a call only what that release needed for it: `get` lists nothing,
+// `set` neither reads nor deletes, and `clear` only deletes a prefix.
 import { type Dated, type DatedMap, type Found, fittingKey } from './dated-map.ts';
+import { codeOf } from './store-map.ts';
 
 /** A stored value of Keyv. */
 export interface Entry extends Dated {
@@ -11,13 +13,14 @@ export interface Entry extends Dated {
   readonly isBare?: boolean;
 }
 
+const forbidden = 'PAXAKOS_FORBIDDEN';
 const prefixOf = (namespace: string): string => `keyv "":\n${namespace}::`;
 const isEarly = (entry: Entry | undefined): entry is Entry => entry !== undefined && entry.isBare !== true;
 
 /** The early keys of a map. Without a namespace, there are none. */
 export class EarlyKeys {
   readonly #map: DatedMap<Entry>;
-  /** A namespace without early keys costs one read. */
+  /** A namespace without early keys costs one read. One that cannot be listed counts as having some. */
   readonly #hasAny = new Map<string, Promise<boolean>>();
 
   constructor(map: DatedMap<Entry>) {
@@ -37,6 +40,17 @@ export class EarlyKeys {
     return isEarly((await this.#map.update(fittingKey(prefixOf(namespace) + key), change, signal)).former);
   }
 
+  /** Called after a new value is stored. Otherwise, the early value would come back when the new one ends. */
+  async supersede(namespace: string | undefined, key: string, signal: AbortSignal): Promise<void> {
+    if (namespace === undefined) return;
+    try {
+      await this.delete(namespace, key, signal);
+    } catch (error) {
+      if (codeOf(error) !== forbidden) throw error;
+      await this.#map.expire(fittingKey(prefixOf(namespace) + key), signal);
+    }
+  }
+
   async *entries(namespace: string | undefined): AsyncGenerator<[key: string, value: unknown], void> {
     if (namespace === undefined) return;
     for await (const { value } of this.#map.entries(prefixOf(namespace)))
@@ -47,13 +61,23 @@ export class EarlyKeys {
   async clear(namespace: string | undefined): Promise<void> {
     if (namespace === undefined) return;
     this.#hasAny.set(namespace, Promise.resolve(false));
-    const keys: string[] = [];
     try {
-      for await (const { key, value } of this.#map.entries(prefixOf(namespace))) if (isEarly(value)) keys.push(key);
-      await this.#map.many(keys.map((key) => this.#map.delete(key)));
+      await this.#deleteAll(prefixOf(namespace));
     } catch (error) {
       this.#hasAny.delete(namespace);
       throw error;
+    }
+  }
+
+  async #deleteAll(prefix: string): Promise<void> {
+    const keys: string[] = [];
+    try {
+      for await (const { key, value } of this.#map.entries(prefix, forbidden)) if (isEarly(value)) keys.push(key);
+      await this.#map.many(keys.map((key) => this.#map.delete(key)));
+    } catch (error) {
+      if (codeOf(error) !== forbidden) throw error;
+      // This also deletes the bare keys that look like early ones.
+      await this.#map.clear(prefix);
     }
   }
 
@@ -65,8 +89,10 @@ export class EarlyKeys {
 
   async #find(namespace: string): Promise<boolean> {
     try {
-      return (await this.entries(namespace).next()).done !== true;
+      for await (const { value } of this.#map.entries(prefixOf(namespace), forbidden)) if (isEarly(value)) return true;
+      return false;
     } catch (error) {
+      if (codeOf(error) === forbidden) return true;
       this.#hasAny.delete(namespace);
       throw error;
     }

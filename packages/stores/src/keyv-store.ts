@@ -124,7 +124,7 @@ class PaxakosKeyvStore implements KeyvStore {
         if (isRefused && this.#map.evicts) await this.#remove(key, mapKey, signal);
         throw error;
       }
-      await this.#early.delete(this.#namespace6, key, signal);
+      await this.#early.supersede(this.#namespace6, key, signal);
     };
     await this.#map.call((signal) => this.#map.order.put(mapKey, () => write(signal)));
     return true;

@@ -107,15 +107,18 @@ class PaxakosRateLimitStore implements RateLimitStore {
     if (window === undefined || window.value.expiresAt <= Date.now()) return undefined;
     const adding = this.#add(window, 1, signal);
     adding.catch(() => {});
-    return (await this.#versionOf(key, signal)) === window.version ? [window, await adding] : undefined;
+    return (await this.#versionOf(window, signal)) === window.version ? [window, await adding] : undefined;
   }
 
-  /** A change whose condition cannot hold tells the version of its key. It shares the entry of the increment, and spares a read. */
-  async #versionOf(key: string, signal: AbortSignal): Promise<number | undefined> {
+  /**
+   * A change whose condition cannot hold tells the version of its key. It shares the entry of the increment, and spares a read. The change
+   * is a `set`, because `authorize` may deny deletions to a limiter.
+   */
+  async #versionOf({ key, value }: Found<Window>, signal: AbortSignal): Promise<number | undefined> {
     // The increment waits for the limit too, so both are made in one turn.
     await this.#windows.room.limit(signal);
     try {
-      await this.#map.delete(key, { if: Number.MAX_SAFE_INTEGER, signal });
+      await this.#map.set(key, value, { if: Number.MAX_SAFE_INTEGER, signal });
     } catch (error) {
       if (codeOf(error) !== 'PAXAKOS_MAP_CONFLICT') throw error;
       return (error as { current?: number }).current;
