@@ -109,6 +109,34 @@ export const jobStopMutants = [
     ['H111 a stored error loses its end', 'gap, ...end]', 'gap, ...end.slice(0, 0)]', 'both ends'],
     ['H111 a stored error exceeds its size', ' && bytesOf(text) <= bytesMax', '', 'its size'],
   ),
+  ...of('schedules/src/jobs/job-attempt', 'error-quota', [
+    'H111 long errors fill the quota of jobs',
+    'isNearLimit ? briefEnd(end)',
+    'isNearLimit && false ? briefEnd(end)',
+    '500 long errors',
+  ]),
+  ...of(
+    'schedules/src/jobs/job-index',
+    'error-quota',
+    [
+      'H111 a running job misses that the limit is near',
+      '&& !wasNearLimit)',
+      '&& !wasNearLimit && false)',
+      'another kind',
+    ],
+    [
+      'H111 long errors have no share',
+      '(this.#maps, this.#longErrorBytes)',
+      '(this.#maps, 0 * this.#longErrorBytes)',
+      'an eighth',
+    ],
+  ),
+  ...of('schedules/src/record/schedule-store', 'error-quota', [
+    'H111 a long error keeps a full quota from recording a run',
+    'briefEnd(record.last, errorBytes)',
+    'briefEnd(record.last, errorBytes * 100)',
+    'filled during the run',
+  ]),
   ...of('schedules/src/runs/run-arguments', 'job-errors', [
     'H111 attemptsMax has no effect, in silence',
     'options.failed === undefined',

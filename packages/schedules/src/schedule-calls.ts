@@ -71,7 +71,12 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     const store = ScheduleStore.of(context.data);
     const gates = { updates: new Gate(gateWidth), claims: new Gate(gateWidth), ends: new Gate(gateWidth) };
     const scheduleCount = (): number => Math.max(1, this.#loops.size, clusterClock.scheduleCount);
-    this.#parts = { ...context, store, clusterClock, reports, probe, gates, scheduleCount };
+    const isNearLimit = (record: ScheduleRecord): boolean => {
+      const { jobs = false, schedules = false } = clusterClock.nearLimit ?? {};
+      // A finished date counts towards the quota of jobs.
+      return schedules || (jobs && dateOf(record) !== undefined);
+    };
+    this.#parts = { ...context, store, clusterClock, reports, probe, gates, scheduleCount, isNearLimit };
   }
 
   /** Adds the calls for jobs, which share the time, the reports and the probe with the schedules. */

@@ -105,11 +105,11 @@ export interface RunResult extends RunStatus {
   /** `null` if the process of the run has not reported its end. */
   readonly durationMs: number | null;
   /**
-   * The error that the job threw and its causes, or `null`. It has up to 2,000 bytes, or 200 for the earlier runs of a history. A longer
-   * message keeps its beginning and its end.
+   * The error that the job threw and its causes, or `null`. It has up to 2,000 bytes, or 200 for the earlier runs of a history and near
+   * the limit of a quota. A longer message keeps its beginning and its end.
    */
   readonly error: string | null;
-  /** The frames of the error's stack, one in each line, in up to 2,000 bytes. Only the last run has them. */
+  /** The frames of the error's stack, one in each line, in up to 2,000 bytes. Only the last run has them, and not near the limit of a quota. */
   readonly stack?: string;
 }
 

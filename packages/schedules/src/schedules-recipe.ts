@@ -21,6 +21,7 @@ import { checkNames } from '@paxakos/core/plugin-kit';
 import { JobIndex } from './jobs/job-index.ts';
 import { jobServices } from './jobs/job-services.ts';
 import type { JobCalls, JobKindCalls, JobKindStatus, SchedulesWithJobs } from './jobs-api.ts';
+import { areJobsNearLimit, areSchedulesNearLimit } from './record/error-quota.ts';
 import { ScheduleStore } from './record/schedule-store.ts';
 import { JobProblems } from './reports/job-problems.ts';
 import { watchOverdueWork } from './reports/overdue-work.ts';
@@ -144,11 +145,11 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
   const index = new JobIndex(context, wallClock, new JobProblems(context));
   indexes.set(data, index);
   watchOverdueWork(context, index, wallClock);
-  const isFull = (): Promise<boolean> => host.node.read(isFullForDates, { consistency: 'stale' }).catch(() => false);
   const time = async (): Promise<ClusterTime> => {
     const reading = await clocks.read();
     index.adjustTo(reading);
-    return { ...reading, scheduleCount: totals.count, isFull: await isFull() };
+    const quotas = await host.node.read(quotasIn, { consistency: 'stale' }).catch(() => ({ isFull: false }));
+    return { ...reading, scheduleCount: totals.count, ...quotas };
   };
   const nameIn = (request: unknown): string => {
     checkName('trigger', request);
@@ -169,7 +170,10 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
 /** Jobs must not crowd out dates, so this many schedules may exist whatever the jobs take. */
 const assuredSchedules = 65_536;
 
-function isFullForDates(state: unknown): boolean {
+function quotasIn(state: unknown): Pick<ClusterTime, 'isFull' | 'nearLimit'> {
   const maps = mapsIn(state);
-  return maps.room.isFullOfJobs && maps.sizeOf(reservedNames.schedules.map.name) >= assuredSchedules;
+  return {
+    isFull: maps.room.isFullOfJobs && maps.sizeOf(reservedNames.schedules.map.name) >= assuredSchedules,
+    nearLimit: { jobs: areJobsNearLimit(maps), schedules: areSchedulesNearLimit(maps) },
+  };
 }

@@ -37,6 +37,7 @@ async function afterMicrotasks(): Promise<void> {
 export class HandleLoop extends WorkLoop {
   readonly handling: Handling;
   readonly isPlanned = true;
+  isNearLimit = false;
   readonly #parts: JobParts;
   /** By key. */
   readonly #attempts = new Map<string, JobAttempt>();
@@ -130,16 +131,17 @@ export class HandleLoop extends WorkLoop {
     const demand = this.#demandAt(now);
     // The answer says nothing about a later attempt with the same key, which may start from the reserve meanwhile.
     const asked = new Map(this.#attempts);
-    const { offers, changed, nextAt, isShared, sharesLocks = false } = await this.#ask(demand);
+    const { offers, changed, nextAt, isShared, sharesLocks = false, isNearLimit = false } = await this.#ask(demand);
     if (this.isEnding) return 0;
     this.#holds.isSharing = sharesLocks;
+    this.isNearLimit = isNearLimit;
     this.#isFull = offers.length === demand.count;
     for (const [key, plan, by] of changed) asked.get(key)?.replace(plan, by);
     this.#reserve.add(offers);
     if (!this.#isFull) this.#window.shrinkTo(this.#reserve.size);
     await this.#fill();
     if (this.alarm.hasRung || offers.length === answerJobsMax) return 0;
-    const listen = (): void => this.#listen({ nextAt, isShared, ...this.#demandAt(now) });
+    const listen = (): void => this.#listen({ nextAt, isShared, isNearLimit, ...this.#demandAt(now) });
     if (this.#isFull) this.#whenBusy(listen);
     else listen();
     this.idleUntil = nextAt ?? Number.POSITIVE_INFINITY;

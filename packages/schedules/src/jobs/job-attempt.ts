@@ -1,6 +1,7 @@
 import type { ClusterLink, Lock, SignalOptions, VersionedMap } from '@paxakos/coordination';
 import type { EnclosingRun, JobPlan, RunCalls } from '@paxakos/coordination/jobs';
 import { endWithin, whenAborted } from '@paxakos/core/plugin-kit';
+import { briefEnd } from '../record/error-quota.ts';
 import { type ClaimedRun, type RunEnd, unreported } from '../record/schedule-record.ts';
 import { overdueMsOf } from '../reports/schedule-status.ts';
 import type { LoopParts } from '../runs/claim-loop.ts';
@@ -26,6 +27,8 @@ export interface JobParts extends LoopParts {
 export interface AttemptOwner {
   readonly handling: Handling;
   readonly ending: AbortSignal;
+  /** True if the member has last asked for brief errors. */
+  readonly isNearLimit: boolean;
   /** Returns `undefined` if another process has the job, or the majority is gone. */
   hold(id: string): RunHold | Promise<RunHold | undefined>;
   /** Frees the place of an attempt that has to wait. */
@@ -247,10 +250,11 @@ export class JobAttempt {
   }
 
   async #fail(hold: RunHold, record: JobRecord, version: number, run: ClaimedRun, end: RunEnd): Promise<void> {
-    const { handling } = this.#owner;
-    const ended = endedJob(record, run, handling, end);
+    const { handling, isNearLimit } = this.#owner;
+    const ended = endedJob(record, run, handling, isNearLimit ? briefEnd(end) : end);
     if (!(await hold.close({ version, record: ended }))) return;
-    if (ended.error !== undefined) this.#parts.reports.givenUp(handling, this.#offer.key, run, end, ended.error);
+    if (ended.error !== undefined)
+      this.#parts.reports.givenUp(handling, this.#offer.key, run, end, end.error ?? ended.error);
     else if (end.outcome === 'interrupted') this.#parts.reports.repeated(handling, run);
   }
 }

@@ -1,6 +1,7 @@
 import type { ClusterTime, MemberContext, QueryWait } from '@paxakos/coordination';
 import { jobsMap, type MapContent, mapsIn, SortedKeys, type StoredKey } from '@paxakos/coordination/jobs';
 import { pause } from '@paxakos/core/plugin-kit';
+import { areJobsNearLimit } from '../record/error-quota.ts';
 import type { JobProblems } from '../reports/job-problems.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
 import { JobLine } from './job-line.ts';
@@ -37,6 +38,9 @@ export class JobIndex {
   #load: { after: string } | undefined;
   /** By this many milliseconds, the member's wall clock is known to be ahead of the cluster. */
   #errorMs = 0;
+  /** The sum for all jobs in the lines. */
+  #longErrorBytes = 0;
+  #wasNearLimit = false;
 
   constructor(context: MemberContext, wallClock: () => number, problems: JobProblems) {
     this.#problems = problems;
@@ -53,7 +57,7 @@ export class JobIndex {
     if (this.#load !== undefined) return undefined;
     return new JobView(
       state,
-      { lines: this.#lines, kinds: this.#kinds, deleted: this.#deleted },
+      { lines: this.#lines, kinds: this.#kinds, deleted: this.#deleted, isNearLimit: this.#isNearLimit },
       {
         wall: this.#now,
         monotonic: this.#context.clock.now(),
@@ -87,6 +91,10 @@ export class JobIndex {
     if (this.#maps !== undefined) this.#follow(this.#maps);
   }
 
+  get #isNearLimit(): boolean {
+    return this.#maps !== undefined && areJobsNearLimit(this.#maps, this.#longErrorBytes);
+  }
+
   get #now(): number {
     return this.#wallClock() - this.#errorMs;
   }
@@ -105,7 +113,12 @@ export class JobIndex {
   }
 
   #catchUp(): void {
+    if (this.#pending.length === 0) return;
     for (const change of this.#pending.splice(0)) this.#wake(this.#note(change));
+    const wasNearLimit = this.#wasNearLimit;
+    this.#wasNearLimit = this.#isNearLimit;
+    // One kind may fill the quota while the jobs of another one run.
+    if (this.#wasNearLimit && !wasNearLimit) this.#wakeAll();
   }
 
   async #reload(maps: MapContent): Promise<void> {
@@ -113,6 +126,7 @@ export class JobIndex {
     const load = { after: '' };
     this.#load = load;
     this.#lines.clear();
+    this.#longErrorBytes = 0;
     this.#problems.clear();
     this.#kinds = new SortedKeys();
     while (this.#loadSlice(maps, load)) {
@@ -120,7 +134,7 @@ export class JobIndex {
       if (this.#load !== load || host.signal.aborted) return;
     }
     this.#load = undefined;
-    for (const kind of this.#waits.keys()) this.#wake(kind);
+    this.#wakeAll();
   }
 
   /** Returns true if more jobs may follow. */
@@ -133,6 +147,10 @@ export class JobIndex {
       if (bytes >= sliceBytes) return true;
     }
     return false;
+  }
+
+  #wakeAll(): void {
+    for (const kind of this.#waits.keys()) this.#wake(kind);
   }
 
   #wake(kind: string): void {
@@ -154,7 +172,9 @@ export class JobIndex {
     else if (line.byKey.size === 0 && this.#lines.delete(kind)) this.#kinds.delete(kind);
     if (change.value === undefined && (before?.token ?? before?.by) !== undefined)
       this.#noteDeleted(change.key, before as LinedJob);
-    this.#problems.note(kind, line, before, line.byKey.get(key));
+    const after = line.byKey.get(key);
+    this.#longErrorBytes += (after?.longErrorBytes ?? 0) - (before?.longErrorBytes ?? 0);
+    this.#problems.note(kind, line, before, after);
     return kind;
   }
 

@@ -1,9 +1,11 @@
 // What the cluster stores for a job, and how runs change it. The functions are pure.
 import { type JobPlan, recipeCodec, type StoredKey } from '@paxakos/coordination/jobs';
 import type { HandleOptions, JobStatus } from '../jobs-api.ts';
+import { briefErrorBytes } from '../record/error-quota.ts';
 import { nextAttemptOf } from '../record/run-transitions.ts';
 import { type ClaimedRun, isClaimed, isoOf, isTime, type RunEnd } from '../record/schedule-record.ts';
 import { resultOf, runStatusOf } from '../reports/schedule-status.ts';
+import { bytesOf } from '../runs/error-text.ts';
 import type { RunPolicy } from '../runs/run-arguments.ts';
 
 /** A plan, and its attempts so far. A success deletes it. */
@@ -13,6 +15,7 @@ export interface JobRecord extends JobPlan {
   readonly run?: ClaimedRun | undefined;
   /** True if the run goes on after a new plan. */
   readonly finishes?: true | undefined;
+  /** If the job has failed for good, `error` has the error of this run. */
   readonly last?: (ClaimedRun & RunEnd) | undefined;
   /** The end of the backoff after a failure. */
   readonly notBefore?: number | undefined;
@@ -77,12 +80,22 @@ export function claimedJob(
   return Object.assign({}, holding(record), { at, plan, run, finishes: replaced === 'finish' || undefined });
 }
 
+/** Stands in `last` for the error that a failed job has in `error`. Only older releases show this text. */
+const errorPointer = "see the job's error";
+
 /** Returns the record after a run that has not succeeded. */
 export function endedJob(record: JobRecord, run: ClaimedRun, policy: RunPolicy, end: RunEnd): JobRecord {
   const next = nextAttemptOf(run, policy, end);
   const error = next === undefined ? (end.error ?? 'its process has died, or has lost the lock of the run') : undefined;
   const stops = end.isStopped ? (record.stops ?? 0) + 1 : record.stops;
-  return { ...record, run: undefined, last: { ...run, ...end }, notBefore: next?.notBefore, error, stops };
+  const last = { ...run, ...end, ...(error !== undefined && end.error !== null && { error: errorPointer }) };
+  return { ...record, run: undefined, last, notBefore: next?.notBefore, error, stops };
+}
+
+/** Returns the bytes by which the error and the stack of a job exceed a brief error, which older releases store twice. */
+export function longErrorBytesOf({ error = '', last }: JobRecord): number {
+  if (last === undefined) return 0;
+  return Math.max(0, bytesOf(`${error}${last.error ?? ''}${last.stack ?? ''}`) - 2 * briefErrorBytes);
 }
 
 export function jobStatusOf(kind: string, job: StoredJob): JobStatus {
@@ -99,7 +112,7 @@ export function jobStatusOf(kind: string, job: StoredJob): JobStatus {
     ...(data !== undefined && { data }),
     attempt: (run ?? last)?.attempt ?? 0,
     running: run !== undefined && state === 'running' ? runStatusOf(run) : null,
-    last: last === undefined ? null : resultOf(last),
+    last: last === undefined ? null : resultOf({ ...last, error: last.error && (error ?? last.error) }),
     error,
   };
 }

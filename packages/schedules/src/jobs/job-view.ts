@@ -35,6 +35,8 @@ export interface Outlook {
   readonly nextAt: number | null;
   /** True if another process has a due job, and may die. */
   readonly isShared: boolean;
+  /** True if failed runs must store brief errors. Members and processes up to 0.7.3 omit it. */
+  readonly isNearLimit?: boolean;
 }
 
 export interface Supply<Job = StoredJob> extends Outlook {
@@ -57,6 +59,7 @@ interface IndexContent {
   readonly lines: ReadonlyMap<string, JobLine>;
   readonly kinds: SortedKeys;
   readonly deleted: ReadonlyMap<string, number>;
+  readonly isNearLimit: boolean;
 }
 
 interface MemberTime {
@@ -71,13 +74,15 @@ export class JobView {
   readonly #kinds: SortedKeys;
   readonly #deleted: ReadonlyMap<string, number>;
   readonly #time: MemberTime;
+  readonly #isNearLimit: boolean;
 
-  constructor(state: unknown, { lines, kinds, deleted }: IndexContent, time: MemberTime) {
+  constructor(state: unknown, { lines, kinds, deleted, isNearLimit }: IndexContent, time: MemberTime) {
     this.#deleted = deleted;
     this.#state = state;
     this.#lines = lines;
     this.#kinds = kinds;
     this.#time = time;
+    this.#isNearLimit = isNearLimit;
   }
 
   /** `isReadByAll` tells whether all members read the format in which runs share a lock. */
@@ -87,11 +92,13 @@ export class JobView {
     const last = supply.offers.at(-1);
     if (last !== undefined) (this.#lines.get(demand.kind) as JobLine).isTurnOfGroups = last.place === undefined;
     const sharesLocks = isReadByAll || mapsIn(this.#state).runs !== undefined;
-    return { ...supply, sharesLocks, offers: supply.offers.map((job) => this.#stored(demand.kind, job)) };
+    const offers = supply.offers.map((job) => this.#stored(demand.kind, job));
+    return { ...supply, sharesLocks, isNearLimit: this.#isNearLimit, offers };
   }
 
   /** Returns true if a process with this outlook should ask again now. */
   hasNews(known: Demand & Outlook): boolean {
+    if (this.#isNearLimit && known.isNearLimit === false && known.own.length > 0) return true;
     const { offers, changed, nextAt, isShared } = this.#supplyFor(known);
     const isSooner = nextAt !== null && (known.nextAt === null || nextAt < known.nextAt);
     return offers.length + changed.length > 0 || isSooner || (isShared && !known.isShared);

@@ -1,5 +1,5 @@
 import { type Due, digitsOf } from './due-order.ts';
-import { dueAtOf, isSuspect, type JobRecord } from './job-record.ts';
+import { dueAtOf, isSuspect, type JobRecord, longErrorBytesOf } from './job-record.ts';
 
 /** The time of a plan counts only up to this many milliseconds ahead of the member. Otherwise, a wrong clock could hold a group until a far date. */
 export const aheadMsMax = 10_000;
@@ -25,6 +25,7 @@ export interface LinedJob extends Due {
   /** True if a new plan aborts that run. */
   readonly isAbortable: boolean;
   readonly isSuspect: boolean;
+  readonly longErrorBytes: number;
   readonly place: GroupPlace | undefined;
   /** On the member's monotonic clock. */
   offeredAt: number;
@@ -41,6 +42,7 @@ export function linedJob(key: string, version: number, record: JobRecord, now: n
     token: run?.token,
     isAbortable: run !== undefined && !record.finishes,
     isSuspect: isSuspect(record),
+    longErrorBytes: longErrorBytesOf(record),
     part,
     dueAt: dueAt ?? now,
     order: part === 'failed' ? key : [digitsOf(dueAt ?? 0), digitsOf(version)].join(''),

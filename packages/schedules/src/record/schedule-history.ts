@@ -1,18 +1,18 @@
 import { shortened } from '../runs/error-text.ts';
+import { briefEnd, briefErrorBytes } from './error-quota.ts';
 import type { ClaimedRun, PastRun, RunEnd, ScheduleRecord } from './schedule-record.ts';
 
 export type EndedRun = Omit<ClaimedRun, 'lane'> & RunEnd;
 
 const runsMax = 20;
 const bytesMax = 8 * 1024;
-const pastErrorBytes = 200;
 /** The histories of all schedules share this many bytes, because they take room from the maps of the application. */
 const totalBytes = 4 * 1024 * 1024;
 
 /** Returns the size that the history of one schedule may have. */
 export const historyBytesOf = (scheduleCount: number): number => Math.min(bytesMax, totalBytes / scheduleCount);
 
-/** Returns the latest runs, the latest first. A process of an older release records its run only in `last`. */
+/** Returns the latest runs, the latest first. The stored history repeats `last` only if a process of 0.3 to 0.7.3 has written it. */
 export function historyOf({ history = [], last }: ScheduleRecord): readonly EndedRun[] {
   const runs = history.map((run) => (run[0] === last?.token ? last : unpacked(run)));
   return last === null || runs.some(({ token }) => token === last.token) ? runs : [last, ...runs].slice(0, runsMax);
@@ -20,13 +20,12 @@ export function historyOf({ history = [], last }: ScheduleRecord): readonly Ende
 
 /** Returns the end as the last run keeps it. With many schedules, its error and its stack shrink as the history does. */
 export function fittedEnd(end: RunEnd, historyBytes: number): RunEnd {
-  const { error, stack } = end;
-  const bytes = Math.max(pastErrorBytes, Math.floor(historyBytes / 4));
-  const frames = stack !== undefined && bytes > pastErrorBytes ? shortened(stack, bytes) : undefined;
-  return { ...end, error: error && shortened(error, bytes), stack: frames };
+  const bytes = Math.floor(historyBytes / 4);
+  if (bytes <= briefErrorBytes) return briefEnd(end);
+  return { ...briefEnd(end, bytes), stack: end.stack && shortened(end.stack, bytes) };
 }
 
-/** Returns the stored form of as many of the first runs as fit. */
+/** Returns the stored form of as many of the first runs as fit. It leaves out the latest run, which the record has as `last`. */
 export function packedHistory(runs: readonly EndedRun[], bytes: number): readonly PastRun[] {
   const encoder = new TextEncoder();
   let left = bytes;
@@ -36,12 +35,13 @@ export function packedHistory(runs: readonly EndedRun[], bytes: number): readonl
     .filter((run) => {
       left -= encoder.encode(JSON.stringify(run)).length + 1;
       return left >= 0;
-    });
+    })
+    .slice(1);
 }
 
 function packed(run: EndedRun): PastRun {
   const { token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, error } = run;
-  const brief = error && shortened(error, pastErrorBytes);
+  const brief = error && shortened(error, briefErrorBytes);
   return [token, scheduledAt, startedAt, node, attempt, isTriggered, outcome, durationMs, brief];
 }
 

@@ -67,7 +67,7 @@ export interface ScheduleRecord extends Pick<ScheduleStatus, 'expression' | 'tim
   readonly waiting: readonly WaitingRun[];
   readonly running: readonly ClaimedRun[];
   readonly last: (ClaimedRun & RunEnd) | null;
-  /** The latest run comes first. */
+  /** The runs before `last`, the latest first. Older releases also have `last` in it. */
   readonly history?: readonly PastRun[] | undefined;
   /** The processes, in the order in which they try to claim a run. Some may be dead. */
   readonly line?: readonly NodeId[];

@@ -6,6 +6,7 @@ import {
   type TransactionMap,
 } from '@paxakos/coordination';
 import { type Consistency, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
+import { briefEnd, briefErrorBytes } from './error-quota.ts';
 import { ScheduleFeed } from './schedule-feed.ts';
 import { endedKeptMs, hasEnded, isRecord, type ScheduleRecord } from './schedule-record.ts';
 
@@ -41,6 +42,15 @@ const recordsIn = (items: Items): readonly Named[] =>
 
 const plainAttemptsMax = 12;
 
+/** In a full quota, an error of this many bytes fits into the space that the claim of its run frees. */
+const leastErrorBytes = 40;
+
+const trimmed = (record: ScheduleRecord, errorBytes: number): ScheduleRecord => ({
+  ...record,
+  last: record.last && briefEnd(record.last, errorBytes),
+  history: undefined,
+});
+
 const lifetimeOf = (record: ScheduleRecord | undefined): { readonly ttlMs?: number } =>
   record !== undefined && hasEnded(record) ? { ttlMs: endedKeptMs } : {};
 
@@ -70,23 +80,20 @@ export class ScheduleStore {
 
   /** Changes a schedule atomically. May call `change` several times. Resolves to its last result, and to the record that it received. */
   async change(name: string, change: (stored: Stored) => Change, signal?: AbortSignal): Promise<Changed> {
-    const attempt = (keepsHistory: boolean): Promise<Changed> =>
+    const attempt = (errorBytes?: number): Promise<Changed> =>
       this.#data.transaction((map) => {
         const stored = storedIn(map, name);
         const result = change(stored);
         const { record } = result;
         if (record !== stored.record)
-          map.set(recordKeyOf(name), keepsHistory ? record : { ...record, history: undefined }, lifetimeOf(record));
+          map.set(recordKeyOf(name), record && errorBytes ? trimmed(record, errorBytes) : record, lifetimeOf(record));
         if (result.usesTrigger) map.delete(triggerKeyOf(name));
         return { ...result, before: stored.record };
       }, signal && { signal });
-    try {
-      return await attempt(true);
-    } catch (error) {
-      // A history must not stop its schedule.
-      if (isPaxakosError(error, 'PAXAKOS_MAP_FULL')) return attempt(false);
-      throw error;
-    }
+    const ifFull = (errorBytes: number) => (error: unknown) =>
+      isPaxakosError(error, 'PAXAKOS_MAP_FULL') ? attempt(errorBytes) : Promise.reject(error);
+    // Neither a history nor an error may stop its schedule.
+    return attempt().catch(ifFull(briefErrorBytes)).catch(ifFull(leastErrorBytes));
   }
 
   /**

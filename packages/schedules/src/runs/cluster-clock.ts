@@ -8,6 +8,8 @@ export interface ClusterTime extends MembersTime {
   readonly scheduleCount?: number;
   /** True if there is no room for a further date. */
   readonly isFull?: boolean;
+  /** The quotas that have space only for brief errors. An older member omits it. */
+  readonly nearLimit?: { readonly jobs: boolean; readonly schedules: boolean } | undefined;
 }
 
 /** While the process runs schedules, it reads the time at least this often, in milliseconds, to notice steps. */
@@ -36,6 +38,10 @@ export class ClusterClock {
 
   get scheduleCount(): number {
     return this.#last?.scheduleCount ?? 0;
+  }
+
+  get nearLimit(): ClusterTime['nearLimit'] {
+    return this.#last?.nearLimit;
   }
 
   /** Returns the probable time, which is good enough to set a timer. Requires an earlier reading. */

@@ -1,7 +1,4 @@
-/**
- * The size of a stored error, and that of its stack, in bytes of JSON. A failed job has its error twice, and a full room of jobs lets it
- * grow by 8 KiB.
- */
+/** The size of a stored error, and that of its stack, in bytes of JSON. Both must fit into the 8 KiB by which a full quota lets a job grow. */
 export const errorBytesMax = 2_000;
 /** Of a longer chain of causes, the first two and the last ones stay. */
 const textsMax = 5;
@@ -12,7 +9,8 @@ const foreignFrame =
   /[( ]node:|node_modules|\bschedules.(dist|src|build.src).(runs.job-call|runs.run-arguments|jobs.[\w-]+|schedule-calls)\./;
 
 const encoder = new TextEncoder();
-const bytesOf = (text: string): number => encoder.encode(JSON.stringify(text)).length - 2;
+/** Returns the size of a text in JSON, without its quotes. */
+export const bytesOf = (text: string): number => encoder.encode(JSON.stringify(text)).length - 2;
 
 function countWithin(characters: readonly string[], bytes: number): number {
   let left = bytes;

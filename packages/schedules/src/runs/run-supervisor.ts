@@ -1,5 +1,6 @@
 import type { Lock, Locks } from '@paxakos/coordination';
 import { pause } from '@paxakos/core/plugin-kit';
+import { briefEnd } from '../record/error-quota.ts';
 import { ended, succeededLate } from '../record/run-transitions.ts';
 import { historyBytesOf } from '../record/schedule-history.ts';
 import { type ClaimedRun, type RunEnd, type ScheduleRecord, unreported } from '../record/schedule-record.ts';
@@ -16,6 +17,8 @@ export interface RunParts extends CallParts {
   readonly gates: Readonly<Record<'updates' | 'claims' | 'ends', Gate>>;
   /** Returns the number of schedules in the cluster, as far as the process knows it. */
   scheduleCount(this: void): number;
+  /** Returns true if a schedule must store only a brief error. */
+  isNearLimit(this: void, record: ScheduleRecord): boolean;
 }
 
 /** The end of a run of this process. */
@@ -144,7 +147,7 @@ export class RunSupervisor {
   }
 
   async #record(run: ClaimedRun): Promise<void> {
-    const { gates, reports, scheduleCount, store } = this.#parts;
+    const { gates, isNearLimit, reports, scheduleCount, store } = this.#parts;
     const schedule = this.#schedule;
     const own = this.#ends.get(run.token);
     const { end = unreported, countedAs } = own ?? {};
@@ -152,8 +155,9 @@ export class RunSupervisor {
     const isListed = (record: ScheduleRecord): boolean => record.running.some(({ token }) => token === run.token);
     const change = (record: ScheduleRecord): ScheduleRecord => {
       const bytes = historyBytesOf(scheduleCount());
+      const stored = end !== 'unstarted' && isNearLimit(record) ? briefEnd(end) : end;
       return isListed(record) || end === 'unstarted' || end.outcome !== 'succeeded'
-        ? ended(record, schedule, run.token, end, bytes)
+        ? ended(record, schedule, run.token, stored, bytes)
         : succeededLate(record, run, end, countedAs, bytes);
     };
     const { before, record } = await gates.ends.pass(() =>

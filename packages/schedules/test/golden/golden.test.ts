@@ -2,9 +2,10 @@
 import { readFileSync } from 'node:fs';
 import test from 'ava';
 import { checkedHandling } from '../../src/jobs/handle-arguments.ts';
-import { claimedJob, endedJob, recordIn } from '../../src/jobs/job-record.ts';
+import { claimedJob, endedJob, jobStatusOf, recordIn } from '../../src/jobs/job-record.ts';
 import { dated } from '../../src/record/date-transitions.ts';
 import { claimed, ended } from '../../src/record/run-transitions.ts';
+import { historyOf } from '../../src/record/schedule-history.ts';
 import { isRecord, type ScheduleRecord } from '../../src/record/schedule-record.ts';
 import { created, offerOf, paused } from '../../src/record/tick-transitions.ts';
 import { joined } from '../../src/runs/process-line.ts';
@@ -25,7 +26,8 @@ test('a record with a running, a waiting and an ended run has the recorded text'
   const failure = { outcome: 'failed', durationMs: 7, error: 'Error: y' } as const;
   record = ended(joined(record, 'a', 0), { ...schedule, failed: 'retry' }, 2, failure, 1_000);
   record = claimed(record, { startedAt: 4_009, node: 'a', token: 3, lane: 0, overdueAt: 9_009 }) as ScheduleRecord;
-  t.is(JSON.stringify({ ...paused(record, timeAt(4_500)), rollCall: 0.5 }), golden.recordWithOptionalFields);
+  t.is(JSON.stringify({ ...paused(record, timeAt(4_500)), rollCall: 0.5 }), golden.recordWithLastRunOnce);
+  t.is(JSON.stringify(historyOf(JSON.parse(golden.recordWithOptionalFields))), JSON.stringify(historyOf(record)));
 });
 
 test('the record of a date has the recorded text', (t) => {
@@ -48,6 +50,18 @@ test('a job that a stop has interrupted has the recorded text', (t) => {
   const end = { outcome: 'interrupted', durationMs: 3, error: 'x', stack: 'at y', isStopped: true } as const;
   const policy = checkedHandling('mail', () => {}, {});
   t.is(JSON.stringify(endedJob(first, first.run, policy, end)), stoppedJob);
+});
+
+test('a failed job has the recorded text, and the same status as one that has its error twice', (t) => {
+  const { failedJob, failedJobWithErrorTwice } = JSON.parse(readFileSync('test/golden/job-1.json', 'utf8'));
+  const first = claimedJob({ format: 1 }, 7, { startedAt: 5, node: 'a', token: 2, overdueAt: 9 });
+  const end = { outcome: 'failed', durationMs: 3, error: 'Error: x', stack: 'at y' } as const;
+  const policy = checkedHandling('mail', () => {}, {});
+  t.is(JSON.stringify(endedJob(first, first.run, policy, end)), failedJob);
+  for (const text of [failedJob, failedJobWithErrorTwice]) {
+    const value = new TextEncoder().encode(text);
+    t.like(jobStatusOf('mail', { key: 'a', version: 8, state: 'failed', value }), { error: end.error, last: end });
+  }
 });
 
 test('a job with a group has the recorded text', (t) => {

@@ -1,4 +1,5 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
+import type { LimitUse } from '@paxakos/link';
 import { combinedState, currentState } from './coordinated.ts';
 
 /** A key as its last change has left it. A deleted key has no value. */
@@ -13,7 +14,10 @@ export interface StoredKey {
 export interface MapContent {
   /** Called amid an entry, so it must not throw. A pause or its end comes as the deletion of the kind's empty key. */
   onJobChange: ((change: StoredKey) => void) | undefined;
-  readonly room: { readonly isFullOfJobs: boolean };
+  readonly room: {
+    readonly isFullOfJobs: boolean;
+    useOf(room: 'jobs' | 'library'): { readonly keys: LimitUse; readonly bytes: LimitUse };
+  };
   /** Exists once the runs of jobs may share a lock. */
   readonly runs: { tokenOf(key: string): number | undefined; hasRunIn(group: string): boolean } | undefined;
   /** Exists once kinds of jobs can be paused. */
