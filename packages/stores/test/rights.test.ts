@@ -17,7 +17,7 @@ async function startClient(t: ExecutionContext) {
   const [network, members] = [memoryNetwork(), [{ id: 'a' }]];
   let granted: readonly string[] = [];
   const rightOf = (operation: string, isPrefix?: boolean): string =>
-    isPrefix ? `${{ read: 'list', delete: 'clear' }[operation]}` : operation;
+    (isPrefix && { read: 'list', delete: 'clear' }[operation]) || operation;
   const parts = { state: coordinated(), transport: network.transport('a'), storage: volatileStorage() };
   const node = await createNode({ id: 'a', members, ...parts })
     .with(
@@ -68,17 +68,25 @@ test.serial('rateLimitStore: counts without the right to delete, and sees the re
 test.serial('sessionStore: only destroy and clear need the right to delete', async (t) => {
   const [{ map, only }, clock] = [await startClient(t), wallClock(t)];
   for (const store of [sessionStore(map, { session, ...patient }), sessionStore(map, patient)]) {
-    const [set, touch] = [store.set, store.touch].map((call) => promisify<string, object, unknown>(call));
+    const [set, touch] = [store.set.bind(store), store.touch.bind(store)].map((call) =>
+      promisify<string, object, unknown>(call),
+    );
     await only(['set'], async () => set?.('s', { user: 'ada' }));
-    const read = await only(['read'], () => promisify(store.get)('s'));
+    const read = await only(['read'], () => promisify(store.get.bind(store))('s'));
     await only(['read', 'set'], async () => set?.('s', Object.assign(read, { cart: 1 })));
     clock.ms += 5_000;
     await only(['read', 'set'], async () => touch?.('s', read));
-    await only(['read', 'set'], () => promisify(store.compareAndSet)('s', 's', Object.assign(read, { cart: 2 })));
-    t.like(await only(['list'], promisify(store.all)), { s: { user: 'ada', cart: 2 } });
-    await only(['delete'], () => promisify(store.destroy)('s'));
-    await only(['clear'], promisify(store.clear));
-    t.is(await only(['list'], promisify(store.length)), 0);
+    await only(['read', 'set'], () =>
+      promisify<string, string, object, unknown>(store.compareAndSet.bind(store))(
+        's',
+        's',
+        Object.assign(read, { cart: 2 }),
+      ),
+    );
+    t.like(await only(['list'], promisify(store.all.bind(store))), { s: { user: 'ada', cart: 2 } });
+    await only(['delete'], () => promisify(store.destroy.bind(store))('s'));
+    await only(['clear'], promisify(store.clear.bind(store)));
+    t.is(await only(['list'], promisify(store.length.bind(store))), 0);
   }
 });
 
@@ -93,20 +101,23 @@ test.serial('keyvStore: under Keyv 5, each call needs only its own right', async
 });
 
 for (const rights of [['set'], ['set', 'read'], ['set', 'read', 'list']] as const)
-  test.serial(`keyvStore: under Keyv 6, a value that is set with only ${rights} ends the one of 0.6`, async (t) => {
-    const [{ map, unrestricted, only }, clock, warnings] = [await startClient(t), wallClock(t), warningsOf(t)];
-    await unrestricted.set('keyv "":\nn::k', { value: 'old', key: 'n::k' });
-    const store = storeOfKeyv6(map);
-    t.true(await only(rights, () => store.set('k', 'new', 3_600_000)));
-    t.is(await only(['read'], () => store.get('k')), 'new');
-    clock.ms += 3_600_000;
-    t.is(await storeOfKeyv6(unrestricted).get('k'), undefined);
-    // The new key takes the last place.
-    await unrestricted.delete({ prefix: '' });
-    await unrestricted.setLimits({ keysMax: 1 });
-    t.true(await only(rights, () => store.set('last', 1)));
-    t.deepEqual(warnings, []);
-  });
+  test.serial(
+    `keyvStore: under Keyv 6, a value that is set with only ${rights.join()} ends the one of 0.6`,
+    async (t) => {
+      const [{ map, unrestricted, only }, clock, warnings] = [await startClient(t), wallClock(t), warningsOf(t)];
+      await unrestricted.set('keyv "":\nn::k', { value: 'old', key: 'n::k' });
+      const store = storeOfKeyv6(map);
+      t.true(await only(rights, () => store.set('k', 'new', 3_600_000)));
+      t.is(await only(['read'], () => store.get('k')), 'new');
+      clock.ms += 3_600_000;
+      t.is(await storeOfKeyv6(unrestricted).get('k'), undefined);
+      // The new key takes the last place.
+      await unrestricted.delete({ prefix: '' });
+      await unrestricted.setLimits({ keysMax: 1 });
+      t.true(await only(rights, () => store.set('last', 1)));
+      t.deepEqual(warnings, []);
+    },
+  );
 
 test.serial('keyvStore: under Keyv 6, get, delete and clear reach the values of 0.6 without a listing', async (t) => {
   const [{ map, unrestricted, only }, warnings] = [await startClient(t), warningsOf(t)];

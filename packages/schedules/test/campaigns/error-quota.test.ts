@@ -66,11 +66,11 @@ test('H111: jobs that have started far from the limit store short errors if anot
   await planMany(cluster, 20);
   void cluster.handle('x', { job, jobMs: 2_000, concurrency: 50 });
   await cluster.started(20);
-  await cluster.clock.pass(500);
+  await cluster.clock.pass(1_850);
   await fill(cluster, 'jobs', 20 * 600);
   await cluster.clock.run(cluster.api.plan('other', 'a'));
   await cluster.clock.pass(3_000);
-  t.is((await cluster.jobs()).filter(({ state }) => state === 'failed').length, 20);
+  t.is((await cluster.jobs()).filter(({ state, last }) => state === 'failed' && last?.stack === undefined).length, 20);
   await t.notThrowsAsync(cluster.clock.run(cluster.api.plan('other', 'b')));
 });
 

@@ -1,5 +1,4 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
-import type { LimitUse } from '@paxakos/link';
 import { combinedState, currentState } from './coordinated.ts';
 
 /** A key as its last change has left it. A deleted key has no value. */
@@ -16,7 +15,7 @@ export interface MapContent {
   onJobChange: ((change: StoredKey) => void) | undefined;
   readonly room: {
     readonly isFullOfJobs: boolean;
-    useOf(room: 'jobs' | 'library'): { readonly keys: LimitUse; readonly bytes: LimitUse };
+    useOf(room: 'jobs' | 'library'): Record<'keys' | 'bytes', Record<'used' | 'max', number>>;
   };
   /** Exists once the runs of jobs may share a lock. */
   readonly runs: { tokenOf(key: string): number | undefined; hasRunIn(group: string): boolean } | undefined;
