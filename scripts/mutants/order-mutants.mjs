@@ -19,7 +19,7 @@ export const orderMutants = [
     [
       [
         'H123 small entries overtake a large one on the way to an older member',
-        ' && (largeBytes === 0 || largeBytes < (this.#window.largeBytesMax?.() ?? 0))',
+        ' && (largeBytes === 0 || largeBytes < this.#largeBytesMax)',
         ' && largeBytes >= 0',
       ],
       [
@@ -76,7 +76,7 @@ export const orderMutants = [
   ),
   ...mutantsOf(
     `${core}/plugin-kit/append-line.ts`,
-    [['H124 a large entry travels alone', '(this.#window.largeBytesMax?.() ?? 0)', '0', 'overlap']],
+    [['H124 a large entry travels alone', 'this.#window.large?.bytesMax() ?? 0', '0', 'overlap']],
     queue,
   ),
   ...mutantsOf(
@@ -109,32 +109,26 @@ export const orderMutants = [
     queue,
   ),
   ...mutantsOf(
-    `${core}/node/operate/member-versions.ts`,
-    [
-      [
-        'H85 an entry of a new version is proposed unchecked at the founding',
-        "settings.origin !== 'founder'",
-        "settings.origin === 'founder'",
-      ],
-    ],
+    `${core}/node/node-core.ts`,
+    [['H85 an entry of a new version is proposed unchecked at the founding', 'this.appends.local.checkAgain();', '']],
     ['core', 'node/versions'],
   ),
   ...mutantsOf(
     'packages/requests/src/resequencer.ts',
     [
+      ['H123 an append does not wait for a large predecessor', 'predecessor <= sequence.passed && ', ''],
       [
-        'H123 an append does not wait for a large predecessor',
-        'if (predecessor === sequence.passed) return',
-        'if (predecessor >= 0) return',
+        'H123 an append overtakes a predecessor that waits too',
+        'append.pass !== undefined && !sequence.held.has(predecessor)',
+        'append.pass !== undefined',
       ],
-      ['H123 an append overtakes a predecessor that waits too', ' && !sequence.heldNumbers.has(predecessor)', ''],
     ],
     ['requests', 'resequencer'],
   ),
   ...mutantsOf(
     'packages/requests/src/check-queue.ts',
     [
-      ['H123 an append overtakes a slow check', 'if (goOn === undefined) return;', 'if (goOn === undefined) continue;'],
+      ['H123 an append overtakes a slow check', 'name !== undefined && this.#sequences.has(name)', 'name === ""'],
       ['H124 an aborted append stays in the queue of a schema', 'whenAborted(signal, abort), ', ''],
     ],
     ['requests', 'check-queue'],

@@ -21,10 +21,11 @@ for (const [path, fields] of Object.entries(entries)) {
   test(`H109 fields: ${path} waits while the host is old, also if it takes over during the call`, async (t) => {
     const cluster = await new MemberCluster(['a']).startAll(older);
     const { clock } = cluster;
-    const client = await cluster.connect(newer);
-    const error = await clock.failure(outcomeOf(client, fields));
+    const error = await clock.failure(outcomeOf(await cluster.connect(newer), fields));
     t.like(error, refusal);
     t.true(String(error).includes(`the field "${path}"`));
+    // A client whose wait has expired would no longer hold its later appends up.
+    const client = await cluster.connect(newer);
     const waiting = outcomeOf(client, fields);
     const later = outcomeOf(client, { count: 3 });
     t.deepEqual(await clock.run(outcomeOf(await cluster.connect(newer), { count: 2 })), { count: 2 });

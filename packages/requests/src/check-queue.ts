@@ -32,6 +32,19 @@ interface Waiting {
   goOn: (() => void) | undefined;
 }
 
+/** The waiting appends of one caller. A new iterator would have to skip all that have left, so one serves from the first to the last. */
+class Sequence {
+  readonly all = new Set<Waiting>();
+  readonly #rest = this.all.values();
+  #first: Waiting | undefined;
+
+  /** Once this is `undefined`, the sequence is over. */
+  get first(): Waiting | undefined {
+    if (this.#first === undefined || !this.all.has(this.#first)) this.#first = this.#rest.next().value;
+    return this.#first;
+  }
+}
+
 /** Returns the name of the appends among which this one keeps its order; `undefined` if it has none. */
 function sequenceOf(options: AppendOptions): string | undefined {
   if (options.ordered === false) return undefined;
@@ -44,7 +57,7 @@ function sequenceOf(options: AppendOptions): string | undefined {
  * go on at once, so they become one run.
  */
 export class CheckQueue {
-  readonly #sequences = new Map<string | Waiting, Set<Waiting>>();
+  readonly #sequences = new Map<string | Waiting, Sequence>();
   readonly #parts: CheckQueueParts | undefined;
   readonly #watch: QueueWatch | undefined;
 
@@ -82,12 +95,13 @@ export class CheckQueue {
     return new Promise((resolve, reject) => {
       const waiting: Waiting = { since: this.#parts?.clock.now() ?? 0, awaited, goOn: undefined };
       const key = name ?? waiting;
-      const sequence = this.#sequences.get(key) ?? new Set();
-      this.#sequences.set(key, sequence.add(waiting));
+      const sequence = this.#sequences.get(key) ?? new Sequence();
+      sequence.all.add(waiting);
+      this.#sequences.set(key, sequence);
       this.#watch?.start();
       const leave = (): boolean => {
         for (const unwatch of unwatches) unwatch();
-        return sequence.delete(waiting);
+        return sequence.all.delete(waiting);
       };
       const fail = (error: unknown): void => {
         if (!leave()) return;
@@ -107,7 +121,7 @@ export class CheckQueue {
             reject(error);
           }
         };
-        if (sequence.has(waiting)) this.#advance(key, sequence);
+        if (sequence.all.has(waiting)) this.#advance(key, sequence);
       };
       if (value instanceof Promise) value.then(onChecked, fail);
       else onChecked(value);
@@ -116,10 +130,10 @@ export class CheckQueue {
     });
   }
 
-  #advance(key: string | Waiting, sequence: Set<Waiting>): void {
-    for (const { goOn } of sequence) {
-      if (goOn === undefined) return;
-      goOn();
+  #advance(key: string | Waiting, sequence: Sequence): void {
+    for (let { first } = sequence; first !== undefined; { first } = sequence) {
+      if (first.goOn === undefined) return;
+      first.goOn();
     }
     if (this.#sequences.get(key) === sequence) this.#sequences.delete(key);
     if (this.isIdle) this.#watch?.stop();
@@ -127,7 +141,7 @@ export class CheckQueue {
 
   get #longestWait(): LongestWait | undefined {
     let longest: Waiting | undefined;
-    for (const [first] of this.#sequences.values())
+    for (const { first } of this.#sequences.values())
       if (first !== undefined && first.since < (longest?.since ?? Number.POSITIVE_INFINITY)) longest = first;
     return longest && { since: longest.since, awaited: longest.awaited?.() ?? 'a check' };
   }

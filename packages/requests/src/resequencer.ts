@@ -5,16 +5,17 @@ const sessionsMax = 4_096;
 
 interface HeldAppend {
   readonly number: number;
-  readonly predecessor: number;
-  readonly pass: () => void;
+  /** `undefined` once the append has passed. */
+  pass: (() => void) | undefined;
 }
 
 interface Sequence {
-  /** The number of the append that has passed last. */
+  /** The greatest number that has passed, unless it or a lower one has failed since. Its sender then goes back. */
   passed: number;
-  /** The appends that wait, by the numbers of their predecessors. */
+  /** The appends that wait, by the numbers of their predecessors. After an abort, two of them can name the same one. */
+  readonly successors: Map<number, HeldAppend[]>;
+  /** The last copy of each append that waits, by its own number. */
   readonly held: Map<number, HeldAppend>;
-  readonly heldNumbers: Set<number>;
 }
 
 /**
@@ -36,38 +37,48 @@ export class Resequencer {
   /** Calls `pass` once: at once, or in the turn of the append. The caller must limit the number of appends that it has open. */
   add(peer: NodeId, { session, number, follows }: SessionTicket, pass: () => void): void {
     const sequence = this.#sequenceOf(session);
-    const predecessor = follows === undefined ? sequence.passed : number - follows;
-    const append = { number, predecessor, pass };
-    if (predecessor === sequence.passed) return passFrom(sequence, append);
-    // The sender has given up the append that has named the same predecessor before, or has sent it again.
-    passFrom(sequence, sequence.held.get(predecessor));
-    sequence.held.set(predecessor, append);
-    sequence.heldNumbers.add(number);
+    const predecessor = follows === undefined ? 0 : number - follows;
+    const append: HeldAppend = { number, pass };
+    if (predecessor <= sequence.passed && !sequence.held.has(predecessor)) return passInOrder(sequence, [append]);
+    sequence.successors.set(predecessor, [...(sequence.successors.get(predecessor) ?? []), append]);
+    sequence.held.set(number, append);
     this.#afterTransfers(peer, () => {
-      if (sequence.held.get(predecessor) === append && !sequence.heldNumbers.has(predecessor))
-        passFrom(sequence, append);
+      if (append.pass !== undefined && !sequence.held.has(predecessor))
+        passInOrder(sequence, takeSuccessors(sequence, predecessor));
     });
+  }
+
+  /** Records that an append has failed after it had passed, so that its successors wait for its next copy. */
+  onFailure({ session, number }: SessionTicket): void {
+    const sequence = this.#sequences.get(session);
+    if (sequence !== undefined) sequence.passed = Math.min(sequence.passed, number - 1);
   }
 
   #sequenceOf(session: string): Sequence {
     let sequence = this.#sequences.get(session);
     if (sequence !== undefined) return sequence;
-    sequence = { passed: 0, held: new Map(), heldNumbers: new Set() };
+    sequence = { passed: 0, successors: new Map(), held: new Map() };
     this.#sequences.set(session, sequence);
     if (this.#sequences.size > sessionsMax) this.#sequences.delete(this.#sequences.keys().next().value as string);
     return sequence;
   }
 }
 
-/** Lets an append pass, and then the chain of those that wait behind it. */
-function passFrom(sequence: Sequence, first: HeldAppend | undefined): void {
-  const { held, heldNumbers } = sequence;
-  for (let append = first; append !== undefined; append = held.get(append.number)) {
-    if (held.get(append.predecessor) === append) {
-      held.delete(append.predecessor);
-      heldNumbers.delete(append.number);
-    }
-    sequence.passed = append.number;
-    append.pass();
+/** Returns the appends that wait for this number, the last to arrive first. */
+function takeSuccessors({ successors }: Sequence, number: number): HeldAppend[] {
+  const taken = successors.get(number) ?? [];
+  successors.delete(number);
+  return taken.reverse();
+}
+
+/** Lets the appends on a stack pass, each followed by the chain of those that wait behind it. */
+function passInOrder(sequence: Sequence, stack: HeldAppend[]): void {
+  for (let append = stack.pop(); append !== undefined; append = stack.pop()) {
+    const { number, pass } = append;
+    append.pass = undefined;
+    sequence.passed = Math.max(sequence.passed, number);
+    if (sequence.held.get(number) === append) sequence.held.delete(number);
+    pass?.();
+    if (sequence.successors.size > 0) stack.push(...takeSuccessors(sequence, number));
   }
 }

@@ -12,7 +12,7 @@ function arriving() {
       { session, since: 0, number, settled: 0, keepsOutcome: false, ...(follows && { follows }) },
       () => passed.push(session + number),
     );
-  return { add, barriers, passed };
+  return { add, barriers, passed, resequencer };
 }
 
 test('H123 Resequencer: an append waits for its predecessor, but not for that of another session', (t) => {
@@ -37,11 +37,23 @@ test('H124 Resequencer: if a predecessor never comes, its successors pass in ord
   t.deepEqual(passed, ['s2', 's3']);
 });
 
-test('Resequencer: each append passes once, also if two name the same predecessor', (t) => {
+test('H123 Resequencer: two appends that name the same predecessor both wait for it', (t) => {
   const { add, barriers, passed } = arriving();
   add(2, 1);
   add(3, 2);
   add(1);
   for (const barrier of barriers) barrier();
-  t.deepEqual(passed, ['s2', 's1', 's3']);
+  t.deepEqual(passed, ['s1', 's2', 's3']);
+});
+
+test('H124 Resequencer: after a failure, an append waits only if its predecessor must come again', (t) => {
+  const { add, passed, resequencer } = arriving();
+  add(1);
+  for (const number of [2, 3, 4]) add(number, 1);
+  for (const number of [2, 3, 4])
+    resequencer.onFailure({ session: 's', since: 0, number, settled: 0, keepsOutcome: false });
+  passed.length = 0;
+  add(4, 1);
+  add(3, 2);
+  t.deepEqual(passed, ['s3', 's4']);
 });

@@ -9,7 +9,6 @@ import type {
   CommunicatorTrouble,
   Entry,
   Message,
-  NodeId,
   NodeInfo,
   PaxakosEvent,
   Proposal,
@@ -91,6 +90,7 @@ export class NodeCore {
   failure: unknown;
   #status: Status = 'following';
   #started = false;
+  #isFounded = false;
   #isCutOff = false;
   #stopping: Promise<Snapshot | undefined> | undefined;
   #stopped: Promise<Snapshot | undefined> | undefined;
@@ -160,13 +160,12 @@ export class NodeCore {
 
   #createAppends(errorOf: LocalRouteParts['errorOf'], onHookError: AppendsParts['onHookError']): Appends {
     const { clock, random, tuning } = this.options;
-    const waitingFor = (): readonly NodeId[] => this.replica.waitingFor;
     const local = new LocalRoute({
       clock,
       errorOf,
       feed: (input) => this.driver.feed(input),
       awaited: (isPlaced) => this.health.awaited(isPlaced),
-      refusalOf: (type) => this.versions.refusalBeforeFounding(type, waitingFor) ?? this.versions.refusalOf(type),
+      refusalOf: (type) => this.versions.refusalOf(type),
       commitOf: (round) => this.applier.commitOf(round),
       isApplying: () => this.applier.hasAwaitedSlice,
       lastApplied: (session) => this.applier.sessions.table.lastOf(session),
@@ -322,6 +321,10 @@ export class NodeCore {
     this.likelyLeader.refresh(this.#status);
     this.members.refresh();
     this.formats.refresh();
+    if (!this.#isFounded && this.replica.view.founding !== undefined) {
+      this.#isFounded = true;
+      this.appends.local.checkAgain();
+    }
     if (this.#stopped === undefined && !this.driver.halted && this.snapshots.lacksBase) this.snapshots.storeIfDue();
   }
 

@@ -1,4 +1,5 @@
-import type { AppendEffect, AppendError, SessionTicket } from '../contracts/index.ts';
+import type { AppendEffect, AppendError, Clock, SessionTicket } from '../contracts/index.ts';
+import { LargeWindow } from './large-window.ts';
 
 /** From about this size on, an entry travels as a block, which smaller messages overtake. */
 const largeBytesMin = 120 * 1_024;
@@ -22,6 +23,8 @@ export interface LinePlace {
   readonly largeOffset?: number;
   state: 'resting' | 'waiting' | 'sent' | 'over';
   caller: LineCaller | undefined;
+  /** The time of the last attempt, if the entry is large. */
+  sentAt?: number | undefined;
   /** The number of setbacks before its last attempt. After a further one, that attempt is expected to come out of turn. */
   setbacks: number;
   /** True if only the end of all earlier appends can keep it from overtaking one again. */
@@ -38,8 +41,8 @@ export interface LineWindow {
   readonly appendsMax: number;
   /** The limit for small entries. */
   readonly bytesMax: number;
-  /** Returns the limit for large entries. With 0, the default, later appends wait for the result of a large one. */
-  largeBytesMax?(): number;
+  /** Without this, or while its limit is 0, later appends wait for the result of a large entry. */
+  readonly large?: { readonly clock: Clock; bytesMax(): number };
 }
 
 /**
@@ -57,6 +60,7 @@ export class AppendLine {
   waiting = 0;
   waitingBytes = 0;
   readonly #window: LineWindow;
+  readonly #largeWindow = new LargeWindow();
   #first: LinePlace | undefined;
   #last: LinePlace | undefined;
   /** The append that must be sent next. The attempts of all earlier ones are under way, in their order. */
@@ -92,6 +96,7 @@ export class AppendLine {
       largeOffset: this.#largeOffset,
       state: 'resting',
       caller: undefined,
+      sentAt: undefined,
       setbacks: 0,
       mustBeFirst: false,
       previous: this.#last,
@@ -152,6 +157,9 @@ export class AppendLine {
     this.size -= 1;
     this.bytes -= place.bytes;
     if (hasSucceeded) this.#successes += 1;
+    const { large } = this.#window;
+    if (hasSucceeded && large !== undefined && place.sentAt !== undefined)
+      this.#largeWindow.onSuccess(place.bytes, large.clock.now() - place.sentAt, large.bytesMax());
     if (this.#room < this.#window.appendsMax) this.#room += 1;
     this.#advance();
   }
@@ -224,6 +232,7 @@ export class AppendLine {
         this.#due = place.next;
         this.#enterState(place, 'sent');
         place.setbacks = this.#setbacks;
+        if (place.bytes >= largeBytesMin) place.sentAt = this.#window.large?.clock.now();
         place.caller?.onTurn();
       }
     } finally {
@@ -243,7 +252,11 @@ export class AppendLine {
     const first = this.#first as LinePlace;
     const fits = number - first.number < this.#room && offset - first.offset < this.#window.bytesMax;
     const largeBytes = this.largeBytesBefore(place);
-    return fits && !mustBeFirst && (largeBytes === 0 || largeBytes < (this.#window.largeBytesMax?.() ?? 0));
+    return fits && !mustBeFirst && (largeBytes === 0 || largeBytes < this.#largeBytesMax);
+  }
+
+  get #largeBytesMax(): number {
+    return Math.min(this.#largeWindow.bytes, this.#window.large?.bytesMax() ?? 0);
   }
 }
 

@@ -40,9 +40,13 @@ export class TicketQueue {
   readonly #beginSession: () => Promise<Session>;
   readonly #waiting = new Set<Waiting>();
   #session: OpenSession | undefined;
+  readonly #isPatient: boolean;
   #isBeginning = false;
+  #succeededAt = Number.NEGATIVE_INFINITY;
 
-  constructor(clock: Clock, beginSession: () => Promise<Session>) {
+  /** An append is refused after a wait of 30 s. With `isPatient`, only if no other one has succeeded in that time. */
+  constructor(clock: Clock, beginSession: () => Promise<Session>, options: { readonly isPatient?: boolean } = {}) {
+    this.#isPatient = options.isPatient === true;
     this.#clock = clock;
     this.#waits = new QueueClock(clock, waitMsMax);
     this.#beginSession = beginSession;
@@ -94,7 +98,9 @@ export class TicketQueue {
     session.last = ticket.number;
     session.open.add(ticket.number);
     try {
-      return await append(ticket);
+      const result = await append(ticket);
+      if (this.#isPatient) this.#succeededAt = this.#waits.now();
+      return result;
     } catch (error) {
       if (!isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED')) throw error;
       if (this.#session === session) this.#session = undefined;
@@ -117,7 +123,7 @@ export class TicketQueue {
       const [first = session.last + 1] = session.open;
       // A few slow appends must not hold up all later ones. They keep their session, and the later ones get a new one.
       if (session.last + 1 - first >= openMax) return session.open.size <= stragglersMax ? this.#renew() : undefined;
-      if (this.#waits.now() - next.since >= waitMsMax) next.refuse(overloaded());
+      if (this.#waits.now() - Math.max(next.since, this.#succeededAt) >= waitMsMax) next.refuse(overloaded());
       else next.begin(session);
     }
   }

@@ -94,7 +94,7 @@ test('append, read and events: refuse unknown options and list the known ones', 
   };
   await refused(
     { rety: 1 },
-    /^append\.rety is 1: this option does not exist; the options are round, leadership, retry, signal, session$/,
+    /^append\.rety is 1: this option does not exist; the options are round, leadership, retry, signal, ordered, session$/,
   );
   await refused({ round: { form: 1 } }, /^append\.round\.form is 1: .*the options are from, to$/);
   await refused({ round: 0 }, /^append\.round is 0: pass an object with any of from, to$/);

@@ -162,3 +162,16 @@ test('H85: append: checks an entry of a new type against the other founders, alt
     await cluster.stopAll();
   }
 });
+
+test('append: entries of a new type that were made before the founding keep their order, and need no retry', async (t) => {
+  const cluster = new TestCluster({ ids: ['a', 'b'] });
+  const a = await cluster.start('a', second);
+  const all = Promise.all(Array.from({ length: 8 }, () => a.append(bytes(), { retry: never })));
+  await cluster.start('b', second);
+  const rounds = (await cluster.clock.run(all)).map(({ round }) => round);
+  t.deepEqual(
+    rounds,
+    rounds.toSorted((one, other) => one - other),
+  );
+  await cluster.stopAll();
+});

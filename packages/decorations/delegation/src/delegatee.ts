@@ -148,6 +148,7 @@ export class Delegatee {
           ? { type: 'failed', error: wireErrorOf(this.#withSuccessor(error), this.#host.codec) }
           : { type: 'committed', round };
       if (mustLead) this.#router.countLocalAttempt(-1);
+      if (round === undefined && ticket !== undefined) this.#resequencer.onFailure(ticket);
       session.work.delete(id);
       session.table.answer(id, answer, this.#host.clock.now());
       this.#answerSoon(

@@ -56,6 +56,7 @@ import { endOfWatch, OpenWatches } from './open-watches.ts';
 import { inDoubt, OrderedAppends } from './ordered-appends.ts';
 import { tickMs } from './request-sender.ts';
 import { type Place, RequestWindow } from './request-window.ts';
+import { type TicketSource, UnorderedAppends } from './unordered-appends.ts';
 
 /** The time after which a call fails if no member has completed it, in milliseconds. */
 const callMsMax = 30_000;
@@ -175,12 +176,11 @@ export class ClusterConnection implements ClusterLink {
     };
   }
 
-  /** Returns a function that calls `send` with a ticket that names no predecessor. */
-  #ticketSource(): (send: (ticket: SessionTicket) => Promise<Completion>, signal?: AbortSignal) => Promise<Completion> {
+  #ticketSource(options?: { readonly isPatient: boolean }): TicketSource {
     const beginSession = async (): Promise<TicketIssuer> => new TicketIssuer(this.random, await this.#round(), true);
-    let tickets = new TicketQueue(this.clock, beginSession);
+    let tickets = new TicketQueue(this.clock, beginSession, options);
     this.onLoss(() => {
-      tickets = new TicketQueue(this.clock, beginSession);
+      tickets = new TicketQueue(this.clock, beginSession, options);
     });
     return (send, signal) => {
       const queue = tickets;
@@ -189,17 +189,18 @@ export class ClusterConnection implements ClusterLink {
   }
 
   createOrderedAppender(): ReturnType<NonNullable<ClusterLink['createOrderedAppender']>> {
+    const warn = (reason: string): void => this.reportTrouble({ type: 'warning', reason });
     const appends = new OrderedAppends({
       clock: this.clock,
       random: this.random,
       currentRound: () => this.#round(),
       overlapsLarge: () =>
         (this.formatOf('clients') ?? 0) >= orderVersion && (this.formatOf('paxakos/overlap') ?? 0) > 1,
-      warn: (reason) => this.reportTrouble({ type: 'warning', reason }),
+      warn,
     });
-    const withTicket = this.#ticketSource();
+    const unordered = new UnorderedAppends(this.clock, () => this.#ticketSource({ isPatient: true }), warn);
     this.onLoss((error) => appends.onLoss(error));
-    this.problems.add(appends.watch.problem);
+    this.problems.add(appends.watch.problem).add(unordered.watch.problem);
     return async (entry, options, description) => {
       const { signal } = options;
       const { entryId, payload } = this.#encoded(entry);
@@ -209,7 +210,7 @@ export class ClusterConnection implements ClusterLink {
           this.#call({ type: 'append', ticket, description, entryId, payload, isUnordered: true }, signal, type, {
             spentMs: 0,
           });
-        return this.#commitOf(await withTicket(send, signal));
+        return this.#commitOf(await unordered.run(payload.length, send, signal));
       }
       const completion = await appends.run({
         entryType: type,
@@ -381,10 +382,10 @@ export class ClusterConnection implements ClusterLink {
 
   #onTimeUp(call: Call): void {
     const isUnsent = call.effect === 'none' && call.setback === undefined;
-    // The appends of the application wait for as long as their queue moves.
+    // An append of the application gets more time while those before it succeed. Once it is sent, an unordered one has none before it.
+    const isQueued = call.inLine !== undefined && (isUnsent || (call.body as AppendRequest).isUnordered !== true);
     const leftMs = (call.place as Place).line.answeredAt + callMsMax - this.clock.now();
-    if (isUnsent && call.inLine !== undefined && leftMs > 0)
-      call.limit = new TimeLimit(this.clock, leftMs, () => this.#onTimeUp(call));
+    if (isQueued && leftMs > 0) call.limit = new TimeLimit(this.clock, leftMs, () => this.#onTimeUp(call));
     else if (isUnsent && this.#isMoving(call))
       call.fail(this.#refusal('a call has waited for 30 s behind others of this client', fewerCalls));
     else call.fail(this.#timeout(call.effect, call.setback));

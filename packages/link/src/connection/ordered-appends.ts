@@ -28,7 +28,7 @@ import { windowWeight } from '../wire/message-weight.ts';
 
 const { idleMsMax, openMax, overloaded, waitingMax, waitMsMax } = ticketLimits;
 /** A new append is refused if entries of this size wait, and the oldest of them has waited for `waitMsMax`. */
-const backlogBytesMax = 256 * 1_024 * 1_024;
+export const backlogBytesMax: number = 256 * 1_024 * 1_024;
 
 /** The dependencies of the appends of a client. */
 export interface OrderedAppendsParts {
@@ -71,11 +71,7 @@ interface Call extends LineCaller {
 export class OrderedAppends {
   readonly watch: QueueWatch;
   readonly #parts: OrderedAppendsParts;
-  readonly #line = new AppendLine({
-    appendsMax: openMax,
-    bytesMax: Number.POSITIVE_INFINITY,
-    largeBytesMax: () => (this.#parts.overlapsLarge() ? windowWeight : 0),
-  });
+  readonly #line: AppendLine;
   readonly #waits: QueueClock;
   readonly #calls = new Set<Call>();
   #session: SessionName | undefined;
@@ -90,6 +86,8 @@ export class OrderedAppends {
 
   constructor(parts: OrderedAppendsParts) {
     this.#parts = parts;
+    const large = { clock: parts.clock, bytesMax: (): number => (parts.overlapsLarge() ? windowWeight : 0) };
+    this.#line = new AppendLine({ appendsMax: openMax, bytesMax: Number.POSITIVE_INFINITY, large });
     this.#waits = new QueueClock(parts.clock, waitMsMax);
     this.watch = new QueueWatch(parts.clock, () => this.#longestWait, parts.warn);
   }

@@ -30,13 +30,8 @@ export interface Place {
   state: 'waiting' | 'open' | 'over';
 }
 
-/** A small unordered append does not wait behind larger ones that have no room yet. */
-const sizeClassOf = (bytes: number): string =>
-  bytes >= blockBytesMin ? ' block' : weightOf(bytes) > 0 ? ' medium' : '';
-
 function keyOf(body: AppendRequest | QueryRequest): string {
-  if (body.type === 'append')
-    return body.ticket.session + (body.isUnordered === true ? sizeClassOf(body.payload.length) : '');
+  if (body.type === 'append') return body.ticket.session;
   if (body.watch !== undefined) return `watch ${body.service}`;
   return body.isLinearizable ? body.service : `stale ${body.service}`;
 }

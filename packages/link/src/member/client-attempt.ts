@@ -43,13 +43,15 @@ export async function attemptFor(
   const options = { session: ticket, signal: caller.signal, retry: once, ordered: isUnordered !== true };
   const appending = order.checks.run({
     options,
-    value: policy.admit(sent, description === undefined ? caller : { description, ...caller }),
+    value: order.afterPredecessors(
+      ticket,
+      policy.admit(sent, description === undefined ? caller : { description, ...caller }),
+    ),
     pass: (entry) =>
       content.isIn(entry) ? host.appendEncoded(entry, payload, options) : host.node.append(entry, options),
   });
   // On the way to an older leader, the client's later appends would overtake this one.
-  if (options.ordered && payload.length >= largeBytesMin && !host.overlapsLargeEntries)
-    order.holdUntil(appending, ticket);
+  if (payload.length >= largeBytesMin && !host.overlapsLargeEntries) order.sendAlone(ticket, appending);
   let commit: Commit<unknown>;
   try {
     commit = await appending;

@@ -247,6 +247,7 @@ export class ClientServer {
     const answer = await running.catch(
       (error: unknown): Answer => ({ type: 'failure', error: this.#wireErrorOf(error) }),
     );
+    if (message.type === 'append' && answer.type === 'failure') this.#resequencer.onFailure(message.ticket);
     if (client.running.get(id) !== request) return;
     const service = message.type === 'query' ? message.service : undefined;
     const runAgain = (): void => void this.#run(sender, client, message, request, this.#reruns);

@@ -21,8 +21,7 @@ function retrying(listener: AttemptListener): AttemptListener {
     onCommit: (commit) => listener.onCommit(commit),
     onStall: (error) => listener.onStall(error),
     onFailure(error) {
-      if (isPaxakosError(error, 'PAXAKOS_UNFOUNDED') && !error.isRetryable)
-        Object.defineProperty(error, 'isRetryable', { value: true });
+      if (isPaxakosError(error, 'PAXAKOS_UNFOUNDED')) Object.defineProperty(error, 'isRetryable', { value: true });
       listener.onFailure(error);
     },
   };

@@ -41,7 +41,7 @@ for (const place of places) {
   for (const [bytes, trips] of [
     [130_000, 8],
     [140_000, 32],
-    [300_000, 48],
+    [300_000, 60],
   ] as const)
     test(
       title(`entries of ${bytes} bytes overlap with small ones over a slow link, in order and once each`),
@@ -230,6 +230,29 @@ for (const [kind, more] of Object.entries({ 'of one release': {}, 'with the form
     t.deepEqual(await clock.run(stream(count, 0, (n) => note('x', n, 130_000))), []);
     t.true(clock.now - began > 33_000, `the last append has waited for only ${clock.now - began} ms`);
   });
+
+for (const place of ['client', 'leader'] as const)
+  test(`H124: the large entries of a ${place} all succeed on a narrow link`, async (t) => {
+    const { caller, clock, network, order, stream } = await started(place);
+    await clock.run(caller.append(note('y', 0)));
+    const [from, others] = place === 'client' ? ['client', ['a', 'b', 'c']] : [Object(caller).id, ['a', 'b', 'c']];
+    for (const id of others) if (id !== from) network.link(from, id).set({ bytesPerSecond: 60_000 });
+    t.deepEqual(await clock.run(stream(16, 0, (n) => note('x', n, 140_000))), []);
+    t.deepEqual(await order(), upTo(16));
+  });
+
+test('H124: unordered appends wait for as long as their queue moves, and a small one passes them', async (t) => {
+  const { caller, clock, cluster, network, stream } = await started('client');
+  await clock.run(caller.append(note('y', 0), unordered));
+  for (const id of ['a', 'b', 'c']) network.link('client', id).set({ bytesPerSecond: 80_000 });
+  const all = stream(3_600, 0, (n) => note('x', n, 1_100), unordered);
+  await clock.pass(6_000);
+  const small = timed(cluster, caller.append(note('y', 1), unordered));
+  t.deepEqual(await clock.run(all, 120_000), []);
+  const { code, ms } = await small;
+  t.true(code === undefined && ms < 30_000, `${code} after ${ms} ms`);
+  t.regex(cluster.warnings.join(), /for the member to work through \d+ unordered appends/);
+});
 
 const withoutMemo = { create: () => journal({}, ['note']), thaw: (lines: never) => journal(lines, ['note']) };
 const fieldsOf = (...names: string[]): FieldsSchema<never> => ({

@@ -35,7 +35,7 @@ export interface AppendOrderParts {
 
 /** The order of the application's appends on one node. Until `useTickets`, it only limits the large entries that are under way. */
 export class AppendOrder {
-  line: AppendLine = this.#lineWith(endlessWindow);
+  line: AppendLine;
   hasTickets = false;
   /** True once an entry has gone to another node. Without a ticket, that node cannot restore the order. */
   hasForwarded = false;
@@ -46,12 +46,14 @@ export class AppendOrder {
 
   constructor(parts: AppendOrderParts) {
     this.#parts = parts;
+    this.line = this.#lineWith(endlessWindow);
     this.watch = new QueueWatch(parts.clock, () => this.#longestWait, parts.warn);
   }
 
   #lineWith(window: typeof endlessWindow): AppendLine {
-    const limit = (): number => Math.min(largeBytesMax, this.#parts.tuning.queuedBytesMax / 4);
-    return new AppendLine({ ...window, largeBytesMax: () => (this.overlapsLarge ? limit() : 0) });
+    const { clock, tuning } = this.#parts;
+    const limit = Math.min(largeBytesMax, tuning.queuedBytesMax / 4);
+    return new AppendLine({ ...window, large: { clock, bytesMax: () => (this.overlapsLarge ? limit : 0) } });
   }
 
   get overlapsLarge(): boolean {

@@ -14,7 +14,7 @@ import type {
   SessionTicket,
 } from '../../contracts/index.ts';
 import { isPaxakosError, OutOfTurnError, SessionExpiredError } from '../../contracts/index.ts';
-import { isInLine, type OutcomeSlot, type OutcomeWatcher, realTime } from '../../plugin-kit/index.ts';
+import { isInLine, type OutcomeSlot, type OutcomeWatcher, realTime, withEffect } from '../../plugin-kit/index.ts';
 import {
   type AppendRequest,
   type AttemptFailure,
@@ -97,6 +97,14 @@ export class LocalRoute implements Route {
     this.open.get(key)?.settled(settlement);
   }
 
+  /** Call it at the founding. Until then, the versions of the other founders have not counted, and no entry has had a round. */
+  checkAgain(): void {
+    for (const attempt of this.open.values()) {
+      const refusal = this.parts.refusalOf(attempt.entryType);
+      if (refusal !== undefined) attempt.cancel((effect) => withEffect(refusal, effect));
+    }
+  }
+
   /** Ends every attempt and refuses new ones. */
   shut(refusal: (effect: AppendEffect) => AppendError): void {
     this.#refusal = refusal;
@@ -128,6 +136,7 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
   readonly rounds: RoundRange | undefined;
   readonly leadership: AppendLeadership;
   readonly sparesLeader: boolean;
+  readonly entryType: string | undefined;
   readonly sequence: string | undefined;
   readonly keepsOrder: boolean;
   readonly #route: LocalRoute;
@@ -152,6 +161,7 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
     this.#route = route;
     this.key = key;
     this.entry = append.entry;
+    this.entryType = value?.type;
     this.rounds = append.rounds;
     this.leadership = append.leadership;
     this.sparesLeader = append.sparesLeader === true;

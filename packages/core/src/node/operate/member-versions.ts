@@ -1,5 +1,5 @@
 import type { NodeId, Sender, Versions } from '../../contracts/index.ts';
-import { UnfoundedError, UpgradeError } from '../../contracts/index.ts';
+import { UpgradeError } from '../../contracts/index.ts';
 import type { NodeParts } from './node-parts.ts';
 
 /** What the exchange of formats adds to the frames: the versions of standbys, and those of members that are down. */
@@ -92,17 +92,6 @@ export class MemberVersions implements Versions {
     if (older.length === 0) return undefined;
     this.probe(older.map(([id]) => id));
     return this.withStandbys(new UpgradeError(type as string, version, new Map(older)), 'version');
-  }
-
-  /**
-   * Returns a retryable error if entries of this type must wait for the founding. Before it, the versions of the other founders are not
-   * known, and an entry that waited in the proposal queue would never be checked against them.
-   */
-  refusalBeforeFounding(type: unknown, waitingFor: () => readonly NodeId[]): UnfoundedError | undefined {
-    const { founding, settings } = this.#parts.view;
-    if (founding !== undefined || settings.origin !== 'founder' || this.started.length === 1) return undefined;
-    if ((this.#needed.get(type as string) ?? 1) <= this.#used) return undefined;
-    return Object.defineProperty(new UnfoundedError(waitingFor()), 'isRetryable', { value: true });
   }
 
   /** Adds the standbys that cause a refusal to its message. */
