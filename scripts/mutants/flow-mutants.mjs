@@ -80,8 +80,8 @@ export const flowMutants = [
     [
       [
         'H113 a small entry overtakes the backlog of its caller',
-        'this.#waitingOf.has(ticket?.session)',
-        'this.#waitingOf.get(ticket?.session) === null',
+        'this.#waitingOf.has(session)',
+        'this.#waitingOf.get(session) === null',
       ],
       ['H113 a renewal waits behind the backlog of its member', 'this.#weight < weightMax', 'this.#weight >= 0'],
       ['H113 a renewal waits behind a crowd of small entries', ' && !isInCrowd', ''],

@@ -21,7 +21,7 @@ export interface CheckedAppend<Value, Result> {
   /** The result of the check. */
   readonly value: Value | Promise<Value>;
   /** Returns a phrase for the check, such as `the schema of type "put"`. */
-  awaited?(): string;
+  awaited?(this: void): string;
   pass(value: Value): Promise<Result>;
 }
 

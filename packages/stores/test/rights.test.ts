@@ -31,7 +31,10 @@ async function startClient(t: ExecutionContext) {
     .start();
   const options = { id: 'x', members, transport: network.transport('x'), maps: { one: true } as const };
   const client = await connectCoordinated(options, []);
-  t.teardown(() => client.stop().finally(() => node.stop()));
+  t.teardown(async () => {
+    await client.stop();
+    await node.stop();
+  });
   const only = <Result>(rights: readonly Right[], call: () => Promise<Result>): Promise<Result> => {
     granted = rights;
     return call();

@@ -1,5 +1,6 @@
 // Keeps a member with older code from getting an entry that it does not handle, and from thawing a state that such an entry has changed.
 import {
+  type AppendOptions,
   type Commit,
   type DecorationHost,
   defineDecoration,
@@ -11,8 +12,7 @@ import {
   showText,
   UpgradeError,
 } from '@paxakos/core/contracts';
-import { afterThaw, isAppendError } from '@paxakos/core/plugin-kit';
-import { untilReady } from '@paxakos/link';
+import { afterThaw, backoff, isAppendError, pause } from '@paxakos/core/plugin-kit';
 import { CheckQueue } from '@paxakos/requests';
 import { coordinationRefusal, pluginMap } from '../maps/plugin-map.ts';
 import { CombinedState } from '../state/combined/combined-state.ts';
@@ -101,7 +101,7 @@ async function admitType(
     isUsed: usedTypesIn(state).includes(type),
     needsDefinition: state instanceof CombinedState && !state.isOwnUsed,
   });
-  const { isUsed, needsDefinition } = await untilReady(host, () => node.read(look, { consistency: 'linearizable' }));
+  const { isUsed, needsDefinition } = await node.read(look, { consistency: 'linearizable' });
   if (isUsed) return;
   const older = await peers.lacking(type, needsDefinition);
   if (older.length > 0) throw tooOld(type, older, host);
@@ -122,6 +122,29 @@ function tooOld(
   return error;
 }
 
+const retryDefault = backoff();
+
+/** Repeats `work` until the other founders have started, for as long as the retry policy of the append allows. */
+async function afterFounding(
+  host: DecorationHost,
+  work: () => Promise<void> | 'admitted',
+  options: AppendOptions,
+): Promise<unknown> {
+  const { clock, random } = host;
+  const { retry = retryDefault, signal } = options;
+  for (let attempts = 1, startedAt = clock.now(); ; attempts += 1) {
+    try {
+      return await work();
+    } catch (error) {
+      if (!isPaxakosError(error, 'PAXAKOS_UNFOUNDED') || signal?.aborted) throw error;
+      Object.defineProperty(error, 'isRetryable', { value: true });
+      const delayMs = retry({ attempts, error, elapsedMs: clock.now() - startedAt, random });
+      if (typeof delayMs !== 'number') throw error;
+      await pause(clock, delayMs, host.signal);
+    }
+  }
+}
+
 /** Holds the entries of a type back until it is admitted. The application's later entries keep their order behind them. */
 function holdBack(host: DecorationHost, types: readonly string[], admit: (type: string) => Promise<void>): void {
   const admissions = new Map<string, Promise<void> | 'admitted' | undefined>(types.map((type) => [type, undefined]));
@@ -138,6 +161,8 @@ function holdBack(host: DecorationHost, types: readonly string[], admit: (type: 
     admissions.set(type, admission);
     return admission;
   };
+  const admitted = (type: string, options: AppendOptions): Promise<unknown> | 'admitted' =>
+    admissions.get(type) === 'admitted' ? 'admitted' : afterFounding(host, () => admissionOf(type), options);
   const queue = new CheckQueue(host);
   const skips = (type: string): boolean =>
     !admissions.has(type) || (admissions.get(type) === 'admitted' && queue.isIdle);
@@ -146,7 +171,7 @@ function holdBack(host: DecorationHost, types: readonly string[], admit: (type: 
       admissions.has(entry?.type)
         ? queue.run<unknown, Commit<unknown>>({
             options,
-            value: admissionOf(entry.type),
+            value: admitted(entry.type, options),
             awaited: () => `the other members to confirm that they handle the type ${showText(entry.type)}`,
             pass: () => next(entry, options),
           })

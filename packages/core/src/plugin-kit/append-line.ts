@@ -23,8 +23,8 @@ export interface LinePlace {
   readonly largeOffset?: number;
   state: 'resting' | 'waiting' | 'sent' | 'over';
   caller: LineCaller | undefined;
-  /** The time of the last attempt, if the entry is large. */
-  sentAt?: number | undefined;
+  /** The last attempt, if the entry is large. */
+  sent?: { readonly at: number; readonly bytesBefore: number } | undefined;
   /** The number of setbacks before its last attempt. After a further one, that attempt is expected to come out of turn. */
   setbacks: number;
   /** True if only the end of all earlier appends can keep it from overtaking one again. */
@@ -96,7 +96,7 @@ export class AppendLine {
       largeOffset: this.#largeOffset,
       state: 'resting',
       caller: undefined,
-      sentAt: undefined,
+      sent: undefined,
       setbacks: 0,
       mustBeFirst: false,
       previous: this.#last,
@@ -146,6 +146,7 @@ export class AppendLine {
   leave(place: LinePlace, hasSucceeded: boolean): void {
     if (place.state === 'over') return;
     const { next, previous } = place;
+    if (hasSucceeded && place.sent !== undefined) this.#endTrip(place, place.sent);
     this.#enterState(place, 'over');
     if (previous === undefined) this.#first = next;
     else previous.next = next;
@@ -157,9 +158,6 @@ export class AppendLine {
     this.size -= 1;
     this.bytes -= place.bytes;
     if (hasSucceeded) this.#successes += 1;
-    const { large } = this.#window;
-    if (hasSucceeded && large !== undefined && place.sentAt !== undefined)
-      this.#largeWindow.onSuccess(place.bytes, large.clock.now() - place.sentAt, large.bytesMax());
     if (this.#room < this.#window.appendsMax) this.#room += 1;
     this.#advance();
   }
@@ -213,6 +211,17 @@ export class AppendLine {
     this.hold(wasHeld);
   }
 
+  #beginTrip(place: LinePlace): void {
+    const { large } = this.#window;
+    place.sent = large && { at: large.clock.now(), bytesBefore: this.largeBytesBefore(place) };
+  }
+
+  #endTrip({ bytes, largeOffset = 0 }: LinePlace, { at, bytesBefore }: NonNullable<LinePlace['sent']>): void {
+    const ms = (this.#window.large?.clock.now() ?? at) - at;
+    const bytesBehind = Math.max((this.#due?.largeOffset ?? this.#largeOffset) - largeOffset - bytes, 0);
+    this.#largeWindow.onSuccess({ bytes, bytesBefore, bytesBehind, ms });
+  }
+
   #goBack(place: LinePlace): void {
     if (this.#due === undefined || place.number < this.#due.number) this.#due = place;
   }
@@ -232,7 +241,7 @@ export class AppendLine {
         this.#due = place.next;
         this.#enterState(place, 'sent');
         place.setbacks = this.#setbacks;
-        if (place.bytes >= largeBytesMin) place.sentAt = this.#window.large?.clock.now();
+        if (place.bytes >= largeBytesMin) this.#beginTrip(place);
         place.caller?.onTurn();
       }
     } finally {

@@ -36,7 +36,7 @@ export class QueueWatch {
     return {
       code: 'appendsWaiting',
       message: `an append has waited for ${Math.floor(waitedMs / 1_000)} s for ${wait.awaited}`,
-      remedy: 'pass a signal to limit the wait, or ordered: false if an append needs no order',
+      remedy: 'remove that cause. A signal limits the wait, and with ordered: false an append waits for no other one',
       isTolerated: true,
     };
   };

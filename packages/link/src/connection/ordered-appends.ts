@@ -81,6 +81,8 @@ export class OrderedAppends {
   #usedAt = 0;
   /** The last append that has failed in doubt, until a later one has succeeded. Only its session can keep it from taking effect late. */
   #stray = 0;
+  /** The time on the `QueueClock` at which an append has last ended for another reason than an outage. */
+  #movedAt = 0;
   /** The error of the last append if it found no majority. */
   #outage: AppendError | undefined;
 
@@ -98,7 +100,7 @@ export class OrderedAppends {
       if (signal?.aborted) return reject(new AbortedError('none', signal.reason));
       if (kept?.hasEntered !== true && this.#isFull) return reject(overloaded());
       const startedAt = this.#parts.clock.now();
-      if (this.#line.size > 0) this.watch.start();
+      if (this.#line.size > 0) this.#beginWait();
       else if (startedAt - this.#usedAt > idleMsMax) this.#wake();
       const call: Call = {
         append,
@@ -121,6 +123,11 @@ export class OrderedAppends {
       this.#calls.add(call);
       this.#ask(call);
     }) as Promise<Result>;
+  }
+
+  #beginWait(): void {
+    this.#waits.enter();
+    this.watch.start();
   }
 
   /**
@@ -171,6 +178,7 @@ export class OrderedAppends {
         this.#isBeginning = false;
         this.#session ??= { session: randomId(this.#parts.random), since, keepsOutcome: true };
         this.#isHalted = false;
+        this.#movedAt = this.#waits.now();
         this.#line.hold(false);
       },
       (error: unknown) => {
@@ -187,14 +195,14 @@ export class OrderedAppends {
   }
 
   #send(call: Call): void {
-    const waitedMs = this.#waits.now() - call.since;
+    const waitedMs = this.#waits.now() - Math.max(call.since, this.#movedAt);
     const outage = this.#outage;
     if (outage !== undefined && waitedMs >= waitMsMax) return this.#fail(call, withEffect(outage, 'none'));
     const session = call.doubt ?? (this.#session as SessionName);
     // An append that has waited for others gets its full time, unless they have waited in vain.
-    call.append.send(this.#line.ticketOf(session, call.place), outage === undefined ? 0 : waitedMs).then(
+    call.append.send(this.#line.ticketOf(session, call.place), waitedMs).then(
       (result) => {
-        this.#outage = undefined;
+        this.#noteResult(undefined);
         if (call.place.number > this.#stray) this.#stray = 0;
         this.#end(call, true);
         call.resolve(result);
@@ -209,7 +217,7 @@ export class OrderedAppends {
     const hasExpired = isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED');
     if (isAppendError(error) && error.effect === 'unknown') call.doubt = session;
     if (hasExpired && this.#session === session) this.#session = undefined;
-    this.#outage = isPaxakosError(error, 'PAXAKOS_NO_QUORUM') ? error : undefined;
+    if (!isOutOfTurn) this.#noteResult(isPaxakosError(error, 'PAXAKOS_NO_QUORUM') ? error : undefined);
     if (hasExpired && this.#session === undefined && this.#line.size > 1) this.#beginSession();
     // No copy has used the ticket, so one of the next session is safe.
     const mayRenew = hasExpired && call.doubt === undefined && !call.hasExpired;
@@ -220,6 +228,11 @@ export class OrderedAppends {
     if (signal?.aborted) return this.#fail(call, new AbortedError('none', signal.reason));
     this.#line.interrupt(call.place, isOutOfTurn);
     this.#ask(call);
+  }
+
+  #noteResult(outage: AppendError | undefined): void {
+    this.#outage = outage;
+    if (outage === undefined) this.#movedAt = this.#waits.now();
   }
 
   #fail(call: Call, error: unknown): void {

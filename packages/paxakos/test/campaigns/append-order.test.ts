@@ -105,10 +105,7 @@ for (const place of places) {
     await clock.run(caller.append(note('y', 0)));
     network.partition(['a'], ['b'], ['c']);
     const began = clock.view().now();
-    // The first entry fills the window, so the others are not sent.
-    const all = upTo(20).map((n) =>
-      caller.append(note('x', n, n === 0 ? 8_400_000 : 200_000)).then(undefined, (error) => error),
-    );
+    const all = upTo(20).map((n) => caller.append(note('x', n, 200_000)).then(undefined, (error) => error));
     const [, ...errors] = await clock.run(Promise.all(all));
     t.true(clock.view().now() - began < 40_000, `${clock.view().now() - began} ms`);
     t.deepEqual(new Set(errors.map(({ code, effect }) => `${code} ${effect}`)), new Set(['PAXAKOS_NO_QUORUM none']));

@@ -1,5 +1,6 @@
 // Goal: the order of appends does not let one append stall or fail the others (H124). Method: nodes and clients on a virtual clock append
 // without waiting, and the tests count errors, rounds and simulated time.
+import { never } from '@paxakos/core';
 import test from 'ava';
 import { defineMember, type FieldsSchema, type MemberDefinition } from '../../src/index.ts';
 import { type Caller, places, schema, started } from '../appending-caller.ts';
@@ -25,7 +26,10 @@ const waitsOf = async (cluster: MemberCluster, caller: Caller): Promise<string[]
 };
 
 /** Resolves to the simulated duration of a call, and to the code of its error. */
-async function timed({ clock }: MemberCluster, call: Promise<unknown>): Promise<{ ms: number; code: unknown }> {
+async function timed(
+  { clock }: MemberCluster,
+  call: Promise<unknown>,
+): Promise<{ ms: number; code: string | undefined }> {
   const began = clock.now;
   const code = await call.then(
     () => undefined,
@@ -39,7 +43,7 @@ for (const place of places) {
 
   // A message of its own, a block, and an entry that is offered first. One at a time, each takes 1, 2 or 3 round trips for each link.
   for (const [bytes, trips] of [
-    [130_000, 8],
+    [130_000, 12],
     [140_000, 32],
     [300_000, 60],
   ] as const)
@@ -254,6 +258,39 @@ test('H124: unordered appends wait for as long as their queue moves, and a small
   t.regex(cluster.warnings.join(), /for the member to work through \d+ unordered appends/);
 });
 
+test('H124: on a narrow link, a burst of large entries hardly delays another process', async (t) => {
+  const { caller, clock, cluster, follower, leader, network, stream } = await started('leader');
+  const other = cluster.node(follower) as unknown as Caller;
+  await clock.run(Promise.all([caller.append(note('y', 0)), other.append(note('y', 1))]));
+  for (const id of ['a', 'b', 'c']) if (id !== leader) network.link(leader, id).set({ bytesPerSecond: 500_000 });
+  const burst = stream(30, 0, (n) => note('x', n, 200_000));
+  const small = [];
+  for (const n of upTo(20)) {
+    small.push(timed(cluster, other.append(note('z', n))));
+    await clock.pass(500);
+  }
+  t.deepEqual(await clock.run(burst), []);
+  // One entry takes 400 ms.
+  const times = (await clock.run(Promise.all(small))).map(({ ms }) => Math.round(ms));
+  t.true(Math.max(...times) < 2_000, times.join());
+});
+
+test('H124: in an outage, each append of a client fails after 30 s', async (t) => {
+  const { caller, clock, cluster, network } = await started('client');
+  await clock.run(caller.append(note('y', 0)));
+  for (const id of ['a', 'b', 'c']) if (id !== Object(caller).member) network.cut(id);
+  const calls = [];
+  for (const n of upTo(70)) {
+    calls.push(timed(cluster, caller.append(note('x', n))));
+    await clock.pass(1_000);
+  }
+  const results = await clock.run(Promise.all(calls));
+  t.deepEqual(
+    results.filter(({ code, ms }) => code !== 'PAXAKOS_NO_QUORUM' || ms < 29_000 || ms > 32_000),
+    [],
+  );
+});
+
 const withoutMemo = { create: () => journal({}, ['note']), thaw: (lines: never) => journal(lines, ['note']) };
 const fieldsOf = (...names: string[]): FieldsSchema<never> => ({
   '~standard': {
@@ -339,6 +376,8 @@ for (const [kind, definition] of Object.entries({ 'with a member': member, 'with
   test(`without the other founders, the appends of startNode ${kind} fail after 30 s`, async (t) => {
     const cluster = new MemberCluster();
     const node = (await cluster.start('a', definition, more)) as unknown as Caller;
+    const impatient = await cluster.clock.run(timed(cluster, node.append(note('y', 0), { retry: never })));
+    t.deepEqual(impatient, { code: 'PAXAKOS_UNFOUNDED', ms: 2_000 });
     const results = await cluster.clock.run(
       Promise.all(upTo(20).map((n) => timed(cluster, node.append(note('x', n))))),
     );

@@ -70,7 +70,7 @@ class CountingCluster extends MemberCluster {
   /** Ends these nodes together, so that none of them can tell another what it has known, and starts them again. */
   async restartAll(ids: readonly string[], ending: 'stop' | 'kill' = 'stop'): Promise<void> {
     await this.clock.run(
-      Promise.all(ids.map((id) => (ending === 'kill' ? this.#kills.get(id)?.() : this.node(id).stop()))),
+      Promise.all(ids.map(async (id) => (ending === 'kill' ? this.#kills.get(id)?.() : this.node(id).stop()))),
     );
     for (const id of ids) await this.start(id);
   }
