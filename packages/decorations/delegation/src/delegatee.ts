@@ -4,6 +4,7 @@ import {
   type AppendLeadership,
   type Attempt,
   type AttemptListener,
+  type CancelError,
   type Channel,
   type Commit,
   type DecorationHost,
@@ -125,7 +126,7 @@ export class Delegatee {
         this.#append(session, item as AppendItem);
         break;
       case 'working':
-        if (item.type === 'cancel') work.get(id)?.attempt?.cancel((effect) => new AbortedError(effect, 'cancelled'));
+        if (item.type === 'cancel') work.get(id)?.cancel();
         break;
       case 'answered':
         this.#answerSoon(session, { id, ...state.answer });
@@ -158,23 +159,14 @@ export class Delegatee {
     });
     session.work.set(id, work);
     if (mustLead) this.#router.countLocalAttempt(1);
-    if (ticket === undefined) return this.#begin(session, item, work);
-    const held: Attempt = {
-      cancel(errorOf) {
-        work.attempt = undefined;
-        work.onFailure(errorOf('none'));
-      },
-      drop() {},
-    };
-    work.attempt = held;
-    this.#resequencer.add(session.peer.id, ticket, () => {
-      if (work.attempt === held) this.#begin(session, item, work);
-    });
+    if (ticket === undefined) this.#begin(session, item, work);
+    else this.#resequencer.add(session.peer.id, ticket, this.#begin.bind(this, session, item, work));
   }
 
   #begin(session: AppenderSession, item: AppendItem, work: Work): void {
+    if (work.phase === 'cancelled') return;
+    work.phase = 'begun';
     const { entryId, payload, ticket, from, to, mustLead, isChange } = item;
-    work.attempt = undefined;
     const isRanged = from !== undefined || to !== undefined;
     const rounds = isRanged ? { from: from ?? 1, to: to ?? Number.MAX_SAFE_INTEGER } : undefined;
     const kind = isChange ? 'members' : 'application';
@@ -246,6 +238,8 @@ export class Delegatee {
 /** The single attempt that a request gets. Its sender decides whether to try again. */
 class Work implements AttemptListener {
   attempt: Attempt | undefined;
+  /** A request is held while its predecessor is on its way. It is `'cancelled'` only if that happens meanwhile. */
+  phase: 'held' | 'begun' | 'cancelled' = 'held';
   readonly #host: DecorationHost;
   readonly #doubtMs: () => number;
   readonly #end: (round: number | undefined, error?: unknown) => void;
@@ -257,6 +251,13 @@ class Work implements AttemptListener {
     this.#host = host;
     this.#doubtMs = doubtMs;
     this.#end = end;
+  }
+
+  cancel(): void {
+    const errorOf: CancelError = (effect) => new AbortedError(effect, 'cancelled');
+    if (this.phase !== 'held') return this.attempt?.cancel(errorOf);
+    this.phase = 'cancelled';
+    this.onFailure(errorOf('none'));
   }
 
   onCommit({ round }: Commit<unknown>): void {

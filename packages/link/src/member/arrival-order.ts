@@ -22,8 +22,11 @@ export class ArrivalOrder {
   }
 
   /** Settles as `checking` does, but not before a predecessor that travels alone has ended. */
-  afterPredecessors<Value>({ follows, session }: SessionTicket, checking: Promise<Value>): Promise<Value> {
-    const ended = follows === undefined ? undefined : this.#alone.get(session);
+  afterPredecessors<Value>(
+    { follows, session }: SessionTicket,
+    checking: Value | Promise<Value>,
+  ): Value | Promise<Value> {
+    const ended = follows === undefined || this.#alone.size === 0 ? undefined : this.#alone.get(session);
     return ended === undefined ? checking : Promise.all([checking, ended]).then(([value]) => value);
   }
 }

@@ -40,9 +40,11 @@ export async function attemptFor(
     isRetryable = isAttempt === true && delayMs === undefined && context.error.isRetryable;
     return delayMs === undefined ? undefined : order.sharedPause(host.clock.now(), delayMs);
   };
-  const options = { session: ticket, signal: caller.signal, retry: once, ordered: isUnordered !== true };
+  const ordered = isUnordered !== true;
+  const options = { session: ticket, signal: caller.signal, retry: once, ordered };
   const appending = order.checks.run({
-    options,
+    // The checks end with the signal by themselves, and a further listener would slow each append down.
+    options: { session: ticket, ordered },
     value: order.afterPredecessors(
       ticket,
       policy.admit(sent, description === undefined ? caller : { description, ...caller }),

@@ -97,13 +97,13 @@ export class ClientPolicy {
     };
   }
 
-  /** Resolves to the entry that the member appends for a client. */
-  async admit(entry: AnyLogEntry, caller: ClientCaller): Promise<AnyLogEntry> {
+  /** Returns the entry that the member appends for a client. Without a guard or `authorize`, that needs no promise and no queue. */
+  admit(entry: AnyLogEntry, caller: ClientCaller): AnyLogEntry | Promise<AnyLogEntry> {
     const { type } = entry;
     if (typeof type !== 'string') throw new InvalidError('entry.type', type, 'pass a string');
     for (const guard of this.#guards) {
       const admitted = guard(entry, caller);
-      if (admitted !== undefined) return admitted;
+      if (admitted !== undefined) return Promise.resolve(admitted);
     }
     if (guardedTypes.test(type))
       throw new InvalidError(
@@ -111,8 +111,7 @@ export class ClientPolicy {
         type,
         `switch ${type.startsWith('lease/') ? 'locks' : 'maps'} on for all members`,
       );
-    if (caller.isRestricted) await caller.demand([{ operation: 'append', name: type, entry }]);
-    return entry;
+    return caller.isRestricted ? caller.demand([{ operation: 'append', name: type, entry }]).then(() => entry) : entry;
   }
 
   async #demand(sender: Sender, accesses: readonly ClientAccess[]): Promise<void> {
