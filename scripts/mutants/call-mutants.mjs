@@ -33,7 +33,7 @@ export const callMutants = [
   ...at(
     'coordination/src/own/type-gate',
     ['paxakos', 'new-entry-types'],
-    ['H114 an entry skips the gate while an earlier one waits', ' && ordered.isIdle()', ''],
+    ['H114 an entry skips the gate while an earlier one waits', ' && queue.isIdle', ''],
   ),
   ...at('coordination/src/own/version-layers', shared, [
     'H114 an append inherits the description of another',

@@ -369,8 +369,8 @@ const ofAttempts = [
     attempts,
   ),
   ...mutantsOf(
-    `${member}/arrival-order.ts`,
-    [['H52 the append of a client overtakes an earlier one', '=== undefined) return;', '=== undefined) continue;']],
+    `${member}/client-attempt.ts`,
+    [['H52 the append of a client overtakes an earlier one', '{ session: ticket, ordered },', '{ ordered: false },']],
     access,
   ),
   ...mutantsOf(

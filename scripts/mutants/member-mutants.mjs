@@ -29,9 +29,11 @@ export const memberMutants = [
     ['H85 older code thaws a state with a newer type', 'types?.includes(type) === false', 'type === undefined'],
     ['H85 a type is used before it is recorded', '  await record(type);', '  void record;'],
     ['H85 a new type does not wait for a member without a state', '&& !state.isOwnUsed', '&& state.isOwnUsed'],
-  ]),
-  ...of('../shared/in-order', 'new-entry-types', [
-    ['H85 an entry overtakes one that waits for its type', 'last === undefined && ', ''],
+    [
+      'H85 an entry overtakes one that waits for its type',
+      'options,\n            value:',
+      'options: { ordered: false },\n value:',
+    ],
   ]),
   ...of('peer-types', 'new-entry-types', [
     ['H85 a new type passes a member that is known to lack it', '?.includes(type) === false', '?.length === -1'],
