@@ -2,6 +2,7 @@
 import { mutantsOf } from './mutants-of.mjs';
 
 const core = 'packages/core/src';
+const costs = ['paxakos', 'campaigns/costs'];
 const queue = ['paxakos', 'campaigns/append-queue'];
 const order = ['paxakos', 'campaigns/append-order'];
 
@@ -76,8 +77,8 @@ export const orderMutants = [
   ),
   ...mutantsOf(
     `${core}/plugin-kit/append-line.ts`,
-    [['H124 a large entry travels alone', 'this.#window.large?.bytesMax() ?? 0', '0', 'overlap']],
-    queue,
+    [['H124 a large entry travels alone', 'this.#window.large?.bytesMax() ?? 0', '0']],
+    costs,
   ),
   ...mutantsOf(
     `${core}/protocol/calls/offers.ts`,
@@ -167,9 +168,24 @@ export const orderMutants = [
         'H124 each refused append of a canary holds its queue',
         'if (!this.#types.has(type) || !place.hasEntered)',
         'if (type !== undefined)',
-        'canary',
       ],
     ],
+    costs,
+  ),
+  ...mutantsOf(
+    `${core}/node/operate/order-readers.ts`,
+    [
+      [
+        'H124 appends go one at a time after a restart',
+        'return this.#readers.has(member) || members.some(vouches);',
+        'return members.some(vouches) && false;',
+      ],
+    ],
+    costs,
+  ),
+  ...mutantsOf(
+    `${core}/plugin-kit/large-window.ts`,
+    [['H124 large entries fill a narrow link', 'delayMsMax / (ms - baseMs), ', 'delayMsMax, ', 'hardly delays']],
     queue,
   ),
 ];
