@@ -177,8 +177,8 @@ export const orderMutants = [
     [
       [
         'H124 appends go one at a time after a restart',
-        'return this.#readers.has(member) || members.some(vouches);',
-        'return members.some(vouches) && false;',
+        'return this.#readers.has(member) || this.#isVouchedFor(members);',
+        'return this.#isVouchedFor(members) && false;',
       ],
     ],
     costs,

@@ -98,6 +98,11 @@ export class FormatExchange {
     return peer?.versions ?? ((peer?.unanswered ?? 0) > unansweredMax ? noVersions : undefined);
   }
 
+  /** Returns true if a peer counts as old only because it leaves the questions unanswered. A lossy link looks the same. */
+  isGuessed(id: NodeId): boolean {
+    return this.versionsOf(id) === noVersions;
+  }
+
   own(name: string): number {
     return this.#own.get(name) ?? 1;
   }

@@ -102,6 +102,8 @@ export class RequestSender {
   readonly #send: (member: NodeInfo, message: ClientMessage) => void;
   /** Returns the highest version of the messages, or of another format, that a member reads; 0 until it has said so. */
   readonly #versionRead: (member: NodeId, format?: string) => number;
+  /** Returns true if a member seems old, although its answers about its formats may only be lost. */
+  readonly #isDoubted: (member: NodeId) => boolean;
   /** The ids of the appends that wait for that version. */
   readonly #unsent = new Set<number>();
   readonly #referral = new LeaderReferral();
@@ -134,12 +136,14 @@ export class RequestSender {
     choice: MemberChoice,
     send: (member: NodeInfo, message: ClientMessage) => void,
     versionRead: (member: NodeId, format?: string) => number,
+    isDoubted: (member: NodeId) => boolean = () => false,
   ) {
     this.pace = new ClientPace(clock);
     this.#clock = clock;
     this.#choice = choice;
     this.#send = send;
     this.#versionRead = versionRead;
+    this.#isDoubted = isDoubted;
     this.#outbox = new Outbox({
       clock,
       last: Math.floor(random() * 2 ** 32) * 2 ** 16,
@@ -350,7 +354,7 @@ export class RequestSender {
     if (version === 0 && body.type === 'append' && (body.description ?? body.ticket.follows) !== undefined)
       return void this.#unsent.add(id);
     this.#unsent.delete(id);
-    const error = body.type === 'append' && version < descriptionVersion && body.description?.refusalBy?.(current.id);
+    const error = body.type === 'append' && version < descriptionVersion && this.#refusalFor(current.id, body);
     if (error) {
       transmission.copies += 1;
       return this.#onAnswer(current.id, id, { type: 'failure', error });
@@ -371,6 +375,12 @@ export class RequestSender {
     if (head !== undefined) return this.#send(current, { ...head, ...asked });
     // If a literal began with its spread, V8 would create a hidden class for each request.
     this.#send(current, { id, floor: this.#outbox.floor, stamp, ...asked });
+  }
+
+  /** Returns the error for an append that an older member must not get. Without its predecessor, it would lose its order. */
+  #refusalFor(member: NodeId, { description, ticket }: AppendRequest): Failure['error'] | undefined {
+    if (ticket.follows === undefined || !this.#isDoubted(member)) return description?.refusalBy?.(member);
+    return { code: 'PAXAKOS_OUT_OF_TURN', effect: 'none', message: 'the release of this member is not known' };
   }
 
   #ticketFor(member: NodeId, { ticket }: AppendRequest): AppendRequest['ticket'] {

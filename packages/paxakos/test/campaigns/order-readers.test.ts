@@ -1,6 +1,6 @@
 // Goal: appends overlap, in their order, while a member is down and the others have restarted. A member that may not read that order gets no
 // entry with it (H123). Method: nodes on a virtual clock, whose storages count their syncs and have only the required methods.
-import { createNode, defineDecoration, type Storage } from '@paxakos/core';
+import { createNode, defineDecoration, overTransport, type Storage } from '@paxakos/core';
 import { seeded, TestDisk } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { member, note, parts, upTo } from '../journal.ts';
@@ -188,3 +188,41 @@ test('H123: a member that runs, and has not named its formats since its rollback
   await cluster.burst(t, 10);
   t.false(cluster.hasStoredOrder);
 });
+
+/** Returns the options of a node whose messages about its formats are all lost. */
+function withoutFormats(cluster: MemberCluster, id: string): object {
+  const inner = overTransport(cluster.network.transport(id), { cluster: 'paxakos' });
+  const send = inner.send.bind(inner);
+  inner.send = (to, message) =>
+    message.type === 'channel' && message.channel === 'formats' ? undefined : send(to, message);
+  return { transport: undefined, communicator: inner };
+}
+
+for (const hasOverlapped of [true, false])
+  test(`H123: a member whose answers about its formats are lost costs no order, ${hasOverlapped ? 'after' : 'before'} the first overlap`, async (t) => {
+    const cluster = await new MemberCluster().startAll(member);
+    const { clock, network } = cluster;
+    await clock.run(cluster.node('a').append(note('first', 0)));
+    if (hasOverlapped) await clock.run(Promise.all(upTo(3).map((n) => cluster.node('a').append(note('warm', n)))));
+    const client = await cluster.connect(member, 'client');
+    await clock.pass(1_000);
+    await cluster.restart('c', member, withoutFormats(cluster, 'c'));
+    for (const id of ['a', 'b']) network.cut('client', id);
+    for (const n of upTo(10)) {
+      await clock.run(Promise.all([client.append(note('idle', n)), cluster.node('c').health()]));
+      await clock.pass(1_000);
+    }
+    network.setAll({ delayMs: 2, jitterMs: 20 });
+    for (const [by, caller] of Object.entries({ a: cluster.node('a'), b: cluster.node('b'), client }) as [
+      string,
+      Caller,
+    ][]) {
+      const all = [];
+      for (const n of upTo(40)) {
+        all.push(caller.append(note(by, n)));
+        await clock.pass(1);
+      }
+      await clock.run(Promise.all(all));
+      t.deepEqual(await clock.run(caller.query('of', by)), upTo(40), by);
+    }
+  });

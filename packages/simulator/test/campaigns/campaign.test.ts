@@ -14,7 +14,7 @@ function report(failures: readonly SimulationResult[]): string {
 }
 
 /** These reach the branches that the first 8 seeds miss. If a change moves a branch, `SEEDS=250` logs the seeds that reach it now. */
-const rareSeeds = [11, 13, 14, 25, 27, 29, 31, 35, 53, 93, 125, 237];
+const rareSeeds = [11, 13, 14, 25, 27, 29, 31, 35, 44, 53, 93, 125, 237];
 const firstSeeds = seedCount(250, 8);
 const ranges = rareSeeds.filter((seed) => seed >= firstSeeds).map((from) => ({ from, count: 1 }));
 const seeds = firstSeeds + ranges.length;

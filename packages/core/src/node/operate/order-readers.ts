@@ -47,6 +47,8 @@ export class OrderReaders {
   readonly #declared: Declarations;
   /** The members whose last answer to this node, in this life or an earlier one, was that they read the order. */
   readonly #readers = new Set<NodeId>();
+  /** The same, but a member also stays here if it only leaves the questions unanswered. */
+  readonly #formerReaders = new Set<NodeId>();
   /** True if the records after the last snapshot include the mark. */
   #isMarked = false;
   #verdict: { readonly isRead: boolean; readonly at: number } | undefined;
@@ -81,10 +83,13 @@ export class OrderReaders {
     const members = this.#declared.members();
     // A log must begin with the identity of its node, and with the founding.
     if (view.founding === undefined || members.every((id) => id === view.self.id)) return;
-    for (const id of this.#readers) if (!members.includes(id)) this.#readers.delete(id);
+    for (const id of this.#readers) this.#formerReaders.add(id);
+    for (const known of [this.#readers, this.#formerReaders])
+      for (const id of known) if (!members.includes(id)) known.delete(id);
     for (const id of members) {
       const version = this.#declared.versionOf(id);
       if (version !== undefined) this.#readers[version >= ticketFormat.version ? 'add' : 'delete'](id);
+      if (!this.#readers.has(id) && !exchange.isGuessed(id)) this.#formerReaders.delete(id);
     }
     const isReadByAll = members.every((id) => this.#readers.has(id));
     // A peer that starts will ask, so only a withdrawal needs a message.
@@ -105,10 +110,14 @@ export class OrderReaders {
     const at = this.#parts.clock.now();
     if (this.#verdict !== undefined && at < this.#verdict.at + verdictMs) return this.#verdict.isRead;
     const members = this.#declared.members();
-    const versions = members.map((id) => this.#declared.versionOf(id));
+    // Lost answers must not pass for an old release, because plain tickets would lose the order.
+    const isDoubted = (id: NodeId): boolean =>
+      this.#declared.exchange.isGuessed(id) && (isInLog || this.#formerReaders.has(id) || this.#isVouchedFor(members));
+    const versions = members.map((id) => (isDoubted(id) ? undefined : this.#declared.versionOf(id)));
     const isRead = versions.every((version) => (version ?? ticketFormat.version) >= ticketFormat.version);
     const unknown = members.filter((id, index) => versions[index] === undefined && !this.#isAbsentReader(id, members));
-    if (isRead && unknown.length > 0 && !(this.#verdict?.isRead ?? isInLog)) {
+    const isInUse = members.some(isDoubted) ? isInLog : (this.#verdict?.isRead ?? isInLog);
+    if (isRead && unknown.length > 0 && !isInUse) {
       this.#warnOf(unknown.filter((id) => this.#isDown(id)));
       return undefined;
     }
@@ -125,8 +134,13 @@ export class OrderReaders {
   #isAbsentReader(member: NodeId, members: readonly NodeId[]): boolean {
     const { exchange } = this.#declared;
     if (exchange.hasHeard(member) && !this.#isDown(member)) return false;
-    const vouches = (peer: NodeId): boolean => (exchange.versionOf(peer, readByAllName) ?? 1) >= ticketFormat.version;
-    return this.#readers.has(member) || members.some(vouches);
+    return this.#readers.has(member) || this.#isVouchedFor(members);
+  }
+
+  #isVouchedFor(members: readonly NodeId[]): boolean {
+    return members.some(
+      (peer) => (this.#declared.exchange.versionOf(peer, readByAllName) ?? 1) >= ticketFormat.version,
+    );
   }
 
   #warnOf(down: readonly NodeId[]): void {
