@@ -218,11 +218,11 @@ for (const hasOverlapped of [true, false])
       Caller,
     ][]) {
       const all = [];
-      for (const n of upTo(40)) {
+      for (const n of upTo(120)) {
         all.push(caller.append(note(by, n)));
         await clock.pass(1);
       }
       await clock.run(Promise.all(all));
-      t.deepEqual(await clock.run(caller.query('of', by)), upTo(40), by);
+      t.deepEqual(await clock.run(caller.query('of', by)), upTo(120), by);
     }
   });
