@@ -61,7 +61,9 @@ export class QueueWatch {
     const problem = this.problem();
     const isNews = problem !== undefined && !this.#hasWarned;
     this.#hasWarned = problem !== undefined;
-    this.#checkIn(problem === undefined ? Math.ceil(wait.since + longWaitMs - this.#clock.now()) : longWaitMs);
+    // Rounding can leave no time at all, and a virtual clock would then never advance.
+    const leftMs = Math.max(Math.ceil(wait.since + longWaitMs - this.#clock.now()), 1);
+    this.#checkIn(problem === undefined ? leftMs : longWaitMs);
     if (isNews) this.#warn(`${problem.message}: ${problem.remedy}`);
   }
 }
