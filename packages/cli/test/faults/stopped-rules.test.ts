@@ -112,6 +112,8 @@ test('H1: a member of several is read as old data, and neither votes nor changes
     startService(t, id === 'a' ? stopped : dataFolder(t), { id, members, transport: network.transport(id) });
   const nodes = await Promise.all(members.map(start));
   const [a] = nodes as [(typeof nodes)[number]];
+  // Otherwise b and c could commit everything before the disk of a has any of it.
+  await nodes[2]?.stop();
   await fill(a);
   // A member stores the news of a commit with its next entry.
   await a.maps.config.set('later', 1);
