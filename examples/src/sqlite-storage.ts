@@ -10,24 +10,26 @@ import {
 } from '@paxakos/core/contracts';
 import sqlite from 'node-sqlite3-wasm';
 
-const retainedRounds = 10_000;
 const chunkBytes = 1024 * 1024;
 const schema = `
   PRAGMA locking_mode = EXCLUSIVE; PRAGMA synchronous = EXTRA;
   CREATE TABLE IF NOT EXISTS log (id INTEGER PRIMARY KEY AUTOINCREMENT, low, high, bytes);
   CREATE TABLE IF NOT EXISTS snapshot (id INTEGER PRIMARY KEY, round, replaces, bytes);`;
 
-/** Creates a storage that keeps the log and the last snapshot in one SQLite file. */
-export const sqliteStorage = (file: string): Storage => new SqliteStorage(file);
+/** Creates a storage that keeps the log and the last snapshot in one SQLite file. It retains some rounds before the snapshot. */
+export const sqliteStorage = (file: string, retainedRounds = 10_000): Storage =>
+  new SqliteStorage(file, retainedRounds);
 
 class SqliteStorage implements Storage {
   readonly name: string;
   retainedFrom = 1;
+  readonly #retainedRounds: number;
   #opened: sqlite.Database | undefined;
   #commit: Promise<void> | undefined;
   #poison: StorageError | undefined;
 
-  constructor(file: string) {
+  constructor(file: string, retainedRounds: number) {
+    this.#retainedRounds = retainedRounds;
     this.name = file;
   }
 
@@ -42,7 +44,7 @@ class SqliteStorage implements Storage {
     }
     this.#opened = database;
     const { round = 0, replaces = 0 } = database.get('SELECT round, replaces FROM snapshot') ?? {};
-    this.retainedFrom = Math.max(1, Number(round) - retainedRounds);
+    this.retainedFrom = Math.max(1, Number(round) - this.#retainedRounds);
     return { records: this.#records('id > ? AND id <= ?', [Number(replaces), this.#lastId]) };
   }
 
@@ -62,7 +64,7 @@ class SqliteStorage implements Storage {
     const replaces = this.#lastId;
     const chunks: Uint8Array[] = [];
     for await (const chunk of snapshot) chunks.push(Buffer.from(chunk));
-    const retainedFrom = Math.max(this.retainedFrom, snapshot.round - retainedRounds);
+    const retainedFrom = Math.max(this.retainedFrom, snapshot.round - this.#retainedRounds);
     await this.#write((database) => {
       database.run('REPLACE INTO snapshot VALUES (1, ?, ?, ?)', [snapshot.round, replaces, Buffer.concat(chunks)]);
       database.run('DELETE FROM log WHERE id <= ? AND high < ?', [replaces, retainedFrom]);

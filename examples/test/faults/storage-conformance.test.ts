@@ -9,9 +9,10 @@ import test from 'ava';
 async function fixture(): Promise<StorageFixture> {
   const directory = await mkdtemp(join(tmpdir(), 'storage-'));
   return {
-    storage: () => fsStorage({ directory }),
+    storage: () => fsStorage({ directory, segmentBytes: 65_536, retain: { entries: 100, bytes: 300_000 } }),
     [Symbol.asyncDispose]: () => rm(directory, { recursive: true }),
   };
 }
 
-for (const each of storageCases(fixture, ['durable'])) test.serial(each.title, (t) => t.notThrowsAsync(each.run()));
+for (const each of storageCases(fixture, ['durable', 'trims']))
+  test.serial(each.title, (t) => t.notThrowsAsync(each.run()));

@@ -18,6 +18,8 @@ export class Place {
   isPowered = true;
   /** True if the first record is damaged. */
   isDamaged = false;
+  isFailing = false;
+  notes = new Map<string, Uint8Array>();
 }
 
 /** A fault of the reference storage. */
@@ -71,7 +73,17 @@ export type Fault =
   | 'savesEarly'
   | 'refusesOldDamage'
   | 'retainsDamage'
-  | 'returnsDamage';
+  | 'returnsDamage'
+  | 'neverDrops'
+  | 'acknowledgesFailedAppends'
+  | 'acknowledgesFailedSnapshots'
+  | 'throwsPlainErrors'
+  | 'goesOnAfterAFailure'
+  | 'wipesAfterAFailure'
+  | 'ignoresNotes'
+  | 'keepsOneNote'
+  | 'forgetsNotes'
+  | 'snapshotTakesNotes';
 
 const retainedRounds = 200;
 
@@ -108,6 +120,7 @@ export class ReferenceStorage implements Storage {
     this.#state = 'open';
     if (this.#has('leavesATimer')) setInterval(() => {}, 60_000).unref();
     if (this.#has('forgetsWhatWasDropped')) place.droppedTo = 0;
+    if (this.#has('forgetsNotes')) place.notes.clear();
     if (this.#has('forgets')) place.records = [];
     if (this.#has('forgetsPast10000')) place.records.length = Math.min(place.records.length, 10_000);
     this.#count = place.droppedCount + place.records.length;
@@ -121,6 +134,7 @@ export class ReferenceStorage implements Storage {
 
   append(records: readonly LogRecord[]): Promise<void> {
     if ((this.#state !== 'open' && !this.#has('appendsWhileClosed')) || this.#isBroken) return this.#refuse();
+    if (this.#place.isFailing) return this.#fail('acknowledgesFailedAppends');
     if (records.length === 0 && this.#has('ignoresEmptyAppends')) return Promise.resolve();
     for (const { parts, rounds } of records) this.#waiting.push({ bytes: this.#joined(parts), rounds });
     if (this.#has('joinsRecords') && records.length > 1) {
@@ -135,7 +149,9 @@ export class ReferenceStorage implements Storage {
   }
 
   saveSnapshot(snapshot: Snapshot): Promise<void> {
-    if (this.#state !== 'open' && !this.#has('savesWhileClosed')) return this.#refuse();
+    if ((this.#state !== 'open' && !this.#has('savesWhileClosed')) || this.#isBroken) return this.#refuse();
+    if (this.#place.isFailing) return this.#fail('acknowledgesFailedSnapshots');
+    if (this.#has('snapshotTakesNotes')) this.#place.notes.clear();
     const position = this.#count;
     const before = this.#saving ?? Promise.resolve();
     const saving = before.then(() => this.#save(snapshot, position));
@@ -205,6 +221,22 @@ export class ReferenceStorage implements Storage {
     this.#readers -= 1;
   }
 
+  async writeNote(name: string, bytes: Uint8Array): Promise<void> {
+    if (this.#has('keepsOneNote')) this.#place.notes.clear();
+    if (!this.#has('ignoresNotes')) this.#place.notes.set(name, bytes);
+  }
+
+  async readNote(name: string): Promise<Uint8Array | undefined> {
+    return this.#place.notes.get(name);
+  }
+
+  async #fail(swallows: Fault): Promise<void> {
+    if (this.#has(swallows)) return;
+    this.#isBroken = !this.#has('goesOnAfterAFailure');
+    if (this.#has('wipesAfterAFailure')) this.#place.records = [];
+    throw this.#has('throwsPlainErrors') ? new Error('EIO') : new StorageError('PAXAKOS_STORAGE_POISONED', 'EIO');
+  }
+
   async close(): Promise<void> {
     if (this.#state === 'closed' && this.#has('closesOnce')) throw new Error('closed already');
     if (this.#has('closeDropsWhatWaits')) this.#waiting = [];
@@ -260,6 +292,7 @@ export class ReferenceStorage implements Storage {
 
   #drop(round: number, position: number): void {
     const place = this.#place;
+    if (this.#has('neverDrops')) return;
     while (place.records.length > 0 && place.droppedCount < position) {
       const to = place.records[0]?.rounds?.to ?? 0;
       if (to > round - retainedRounds) return;

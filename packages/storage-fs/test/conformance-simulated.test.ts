@@ -15,13 +15,18 @@ function diskFixture(): StorageFixture {
     crash() {
       disk = disk.cut(() => random(2) === 0);
     },
+    failWrites(isFailing) {
+      disk.onCall = () => {
+        if (isFailing) throw Object.assign(new Error('EIO'), { code: 'EIO' });
+      };
+    },
     async [Symbol.asyncDispose]() {},
   };
 }
 
 const heavy = /16 MiB|20,000 records|retainedFrom|a reader gets all/; // too slow on a simulated disk
 
-for (const each of storageCases(diskFixture, ['durable', 'exclusive', 'crash'])) {
+for (const each of storageCases(diskFixture, ['durable', 'exclusive', 'crash', 'failsWrites'])) {
   if (heavy.test(each.title)) continue;
   test.serial(`simulated disk: ${each.title}`, (t) => t.notThrowsAsync(each.run()));
 }

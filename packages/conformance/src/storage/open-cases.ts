@@ -1,4 +1,5 @@
-import { expect, until } from '../transport/expect.ts';
+import { expect } from '../transport/expect.ts';
+import { expectNoLeak } from '../transport/expect-no-leak.ts';
 import {
   count,
   expectCode,
@@ -68,18 +69,19 @@ async function manyOpeners(harness: StorageHarness): Promise<void> {
 }
 
 async function nothingLeft(harness: StorageHarness): Promise<void> {
-  const names = (): readonly string[] => [...(harness.fixture.resources?.() ?? [])].sort();
-  const before = names();
-  for (const seed of count(1, 5)) {
-    const { storage } = await harness.open();
-    await storage.append([recordOf(seed, { from: seed, to: seed })]);
-    await storage.saveSnapshot(snapshotOf(seed, new Uint8Array(100)));
-    for await (const _ of storage.read({ from: 1, to: 10 })) break;
-    await storage.close();
-  }
-  await until(
-    () => names().length <= before.length,
-    () => `nothing is left after close; before: ${before.join(', ')}; now: ${names().join(', ')}`,
+  const use = async (seeds: readonly number[]): Promise<void> => {
+    for (const seed of seeds) {
+      const { storage } = await harness.open();
+      await storage.append([recordOf(seed, { from: seed, to: seed })]);
+      await storage.saveSnapshot(snapshotOf(seed, new Uint8Array(100)));
+      for await (const _ of storage.read({ from: 1, to: 10 })) break;
+      await storage.close();
+    }
+  };
+  await expectNoLeak(
+    harness.fixture,
+    () => use([1]),
+    () => use(count(2, 6)),
   );
 }
 

@@ -13,6 +13,8 @@ import {
 
 const roundsMax = 30_000;
 
+const smallRetention = 'let the storage of the fixture retain at most 1,000 rounds';
+
 /** Appends one record for each round, 50 at a time. */
 async function appendRounds(storage: Storage, from: number, to: number, length: number): Promise<void> {
   for (let first = from; first <= to; first += 50) {
@@ -46,6 +48,20 @@ async function honest(harness: StorageHarness): Promise<void> {
     expect(storage.retainedFrom >= before, 'retainedFrom never decreases');
     before = storage.retainedFrom;
   }
+  if (before === 1)
+    console.warn(
+      `paxakos conformance: no record was dropped, so no case has checked that code: ${smallRetention}, and declare trims`,
+    );
+}
+
+async function trimmed(harness: StorageHarness): Promise<void> {
+  const { storage } = await harness.open();
+  await appendRounds(storage, 1, 10_000, 500);
+  await storage.saveSnapshot(snapshotOf(9_990, bytesOf(100, 1)), { hasPeers: true });
+  await expectRetained(storage, 10_000, 500, 'after a snapshot');
+  const { retainedFrom } = storage;
+  expect(retainedFrom > 1, `a snapshot after 10,000 rounds drops old records: ${smallRetention}`);
+  expect(retainedFrom <= 9_991, `the rounds after the snapshot are retained; retainedFrom is ${retainedFrom}`);
 }
 
 async function honestAfterReopening(harness: StorageHarness): Promise<void> {
@@ -190,6 +206,7 @@ async function ranges(harness: StorageHarness): Promise<void> {
 
 export const snapshotCases: StorageCaseTable = [
   ['retainedFrom: read returns every record from this round onwards', honest],
+  ['retainedFrom: rises when a snapshot drops old records, but not beyond the snapshot', trimmed, ['trims']],
   ['retainedFrom: stays correct after a restart', honestAfterReopening, ['durable']],
   ['a reader gets all records that existed when it began, even if a snapshot drops them', readWhileDropped],
   ['a snapshot replaces records appended before saveSnapshot was called, and no later ones', standsFor, ['durable']],

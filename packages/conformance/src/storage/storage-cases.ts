@@ -1,6 +1,8 @@
 import { within } from '../transport/expect.ts';
 import { appendCases } from './append-cases.ts';
 import { durabilityCases } from './durability-cases.ts';
+import { failureCases } from './failure-cases.ts';
+import { noteCases } from './note-cases.ts';
 import { openCases } from './open-cases.ts';
 import { readCases } from './read-cases.ts';
 import { snapshotCases } from './snapshot-cases.ts';
@@ -32,7 +34,7 @@ export function storageCases(
   create: () => StorageFixture | Promise<StorageFixture>,
   capabilities: readonly StorageCapability[] = [],
 ): readonly StorageCase[] {
-  const tables = [openCases, appendCases, readCases, snapshotCases, durabilityCases];
+  const tables = [openCases, appendCases, readCases, snapshotCases, durabilityCases, failureCases, noteCases];
   const applies = (requires: readonly StorageCapability[]): boolean =>
     requires.every((capability) => capabilities.includes(capability));
   return tables.flat().flatMap(([title, work, requires = []]) => {

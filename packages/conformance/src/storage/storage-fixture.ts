@@ -8,9 +8,11 @@ import type { Storage } from '@paxakos/core/contracts';
  * - `exclusive`: while one storage has the location open, no other storage can open it.
  * - `crash`: the fixture has `crash()`.
  * - `damage`: the fixture has `damage()`.
+ * - `failsWrites`: the fixture has `failWrites()`.
+ * - `trims`: the storage retains at most 1,000 rounds before its snapshot, so that the cases see it drop records.
  * - `resources`: the fixture has `resources()`.
  */
-export type StorageCapability = 'durable' | 'exclusive' | 'crash' | 'damage' | 'resources';
+export type StorageCapability = 'durable' | 'exclusive' | 'crash' | 'damage' | 'failsWrites' | 'trims' | 'resources';
 
 /** The location where one test case's storages keep their data. Disposing of the fixture deletes the location and its contents. */
 export interface StorageFixture extends AsyncDisposable {
@@ -23,6 +25,8 @@ export interface StorageFixture extends AsyncDisposable {
   crash?(): void | Promise<void>;
   /** Changes a byte of the oldest record at the location. Only called while all storages are closed. */
   damage?(): void | Promise<void>;
+  /** From now on, makes each write or sync at the location fail as on a broken disk. With `false`, makes them work again. */
+  failWrites?(isFailing: boolean): void | Promise<void>;
   /** Returns the names of all resources that are keeping the process alive, as `process.getActiveResourcesInfo()` does. */
   resources?(): readonly string[];
 }

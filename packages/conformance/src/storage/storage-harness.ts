@@ -27,6 +27,7 @@ export type StorageCaseTable = readonly (readonly [
 export class StorageHarness implements AsyncDisposable {
   readonly fixture: StorageFixture;
   readonly #storages: Storage[] = [];
+  #hasFailed = false;
 
   constructor(fixture: StorageFixture) {
     this.fixture = fixture;
@@ -58,8 +59,19 @@ export class StorageHarness implements AsyncDisposable {
     this.#storages.length = 0;
   }
 
+  async failWrites(isFailing: boolean): Promise<void> {
+    expect(this.fixture.failWrites !== undefined, 'a fixture with failWrites(), because it declares failsWrites');
+    this.#hasFailed = true;
+    await this.fixture.failWrites(isFailing);
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
-    for (const storage of this.#storages) await storage.close();
+    if (this.#hasFailed) await this.fixture.failWrites?.(false);
+    for (const storage of this.#storages) {
+      const closed = storage.close();
+      // A storage whose write has failed cannot make its records durable, and may say so again.
+      await (this.#hasFailed ? closed.catch(() => {}) : closed);
+    }
     await this.fixture[Symbol.asyncDispose]();
   }
 }

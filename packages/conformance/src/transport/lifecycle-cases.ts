@@ -1,5 +1,6 @@
 import type { TransportTrouble } from '@paxakos/core/contracts';
 import { bytesOf, ends, expect, pause, until } from './expect.ts';
+import { expectNoLeak } from './expect-no-leak.ts';
 import {
   type RecordingNode,
   sendUntilReceived,
@@ -169,27 +170,17 @@ async function closeWithinDeliver(harness: TransportHarness): Promise<void> {
 }
 
 async function nothingLeft(harness: TransportHarness): Promise<void> {
-  const resources = () => count(harness.fixture.resources?.() ?? []);
-  const first = await harness.openAll('w', 'x'); // the first transports may create resources that the process keeps
-  await Promise.all(first.map(({ transport }) => transport.close()));
-  await pause(200);
-  const before = resources();
-  const members = await harness.openAll('a', 'b', 'c');
-  const absent = await harness.node('y');
-  for (const { transport } of members)
-    transport.send([absent.info], bytesOf(Math.min(100_000, transport.frameBytesMax), 1));
-  await Promise.all(members.map(({ transport }) => transport.close()));
-  const more = () => [...resources()].filter(([name, number]) => number > (before.get(name) ?? 0));
-  await until(
-    () => more().length === 0,
-    () => `nothing is left open after close; still open: ${more().join(' ')}`,
-  );
-}
-
-function count(names: readonly string[]): Map<string, number> {
-  const numbers = new Map<string, number>();
-  for (const name of names) numbers.set(name, (numbers.get(name) ?? 0) + 1);
-  return numbers;
+  const warmUp = async (): Promise<void> => {
+    const first = await harness.openAll('w', 'x');
+    await Promise.all(first.map(({ transport }) => transport.close()));
+  };
+  await expectNoLeak(harness.fixture, warmUp, async () => {
+    const members = await harness.openAll('a', 'b', 'c');
+    const absent = await harness.node('y');
+    for (const { transport } of members)
+      transport.send([absent.info], bytesOf(Math.min(100_000, transport.frameBytesMax), 1));
+    await Promise.all(members.map(({ transport }) => transport.close()));
+  });
 }
 
 async function connectionsReported(harness: TransportHarness): Promise<void> {

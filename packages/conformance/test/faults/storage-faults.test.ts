@@ -6,7 +6,15 @@ import { eventTimeout } from '../../src/transport/expect.ts';
 import { brokenTimeoutMs } from '../broken-fixture.ts';
 import { type Fault, Place, ReferenceStorage } from '../reference-storage.ts';
 
-const capabilities: StorageCapability[] = ['durable', 'exclusive', 'crash', 'damage', 'resources'];
+const capabilities: StorageCapability[] = [
+  'durable',
+  'exclusive',
+  'crash',
+  'damage',
+  'failsWrites',
+  'trims',
+  'resources',
+];
 
 function fixture(fault: Fault): StorageFixture {
   let place = new Place();
@@ -23,6 +31,9 @@ function fixture(fault: Fault): StorageFixture {
     },
     damage() {
       place.isDamaged = true;
+    },
+    failWrites(isFailing) {
+      place.isFailing = isFailing;
     },
     resources: () => Array.from({ length: timers }, () => 'Timeout'),
     async [Symbol.asyncDispose]() {},
@@ -85,6 +96,16 @@ const faults: Record<string, readonly Fault[]> = {
   'H39 after a crash, there is a complete snapshot: the last saved one, or a newer one': ['savesEarly'],
   'H43 a log opens if only records that its snapshot covers are damaged': ['refusesOldDamage', 'retainsDamage'],
   'H43 a log is refused if a record that no snapshot covers is damaged': ['returnsDamage'],
+  'retainedFrom: rises when a snapshot drops old records, but not beyond the snapshot': ['neverDrops'],
+  'all appends whose write fails reject with a StorageError': ['acknowledgesFailedAppends', 'throwsPlainErrors'],
+  'a snapshot whose write fails rejects with a StorageError': ['acknowledgesFailedSnapshots'],
+  'after a failed append, every later write rejects, even if the disk works again': ['goesOnAfterAFailure'],
+  'after a failed append, the next storage has all earlier records': ['wipesAfterAFailure'],
+  'readNote, if the storage has it, returns the note that was written last under a name': [
+    'ignoresNotes',
+    'keepsOneNote',
+  ],
+  'a note survives a snapshot and a restart, if the storage has notes': ['forgetsNotes', 'snapshotTakesNotes'],
 };
 
 const fullTimeoutMs = eventTimeout.ms;

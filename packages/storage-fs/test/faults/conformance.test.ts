@@ -31,7 +31,14 @@ async function filesFixture(options: Omit<FsStorageOptions, 'directory'>): Promi
 const kinds = { default: {}, tiny: { segmentBytes: 65_536, retain: { entries: 100, bytes: 300_000 } } };
 
 for (const [name, options] of Object.entries(kinds)) {
-  for (const each of storageCases(() => filesFixture(options), ['durable', 'exclusive', 'damage', 'resources'])) {
+  const capabilities = [
+    'durable',
+    'exclusive',
+    'damage',
+    'resources',
+    ...('retain' in options ? (['trims'] as const) : []),
+  ] as const;
+  for (const each of storageCases(() => filesFixture(options), capabilities)) {
     test.serial(`real files, ${name} segments: ${each.title}`, (t) => t.notThrowsAsync(each.run()));
   }
 }
