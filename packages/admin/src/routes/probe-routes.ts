@@ -12,6 +12,8 @@ const warned: ReadonlySet<string> = new Set([
   'slowNetwork',
   'blockedLoop',
   'busyPool',
+  'memberStranded',
+  'gapOpen',
   'stateEdited',
   'statesDiffer',
   'mapsNearlyFull',

@@ -5,7 +5,7 @@ import type { ClusterStatus, Problem, RecentProblem } from '../answers.ts';
 
 /** The library alone writes the messages with these codes. Any other message may quote an error or a value of the application. */
 const plainCodes: ReadonlySet<string> = new Set(
-  `blockedLoop busyPool slowDisk slowNetwork voterBehind noVotes migrationFailed watchesFull jobsFailed jobsPaused loopEnded
+  `blockedLoop busyPool slowDisk slowNetwork voterBehind noVotes gapOpen memberStranded migrationFailed watchesFull jobsFailed jobsPaused loopEnded
   deadlock differs disconnected disoriented dropped lost mapsNearlyFull memberDown noAddress noMajority noStorage notMember notVoting occupied outdated reconnected recovered
   refused slow slowStorage stateEdited statesDiffer stopped stopping stranded unasked unfounded unheard unjoined unreachable workOverdue`.split(
     /\s+/,

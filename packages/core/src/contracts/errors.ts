@@ -374,7 +374,8 @@ export class DisorientedError extends AppendError {
   /** `isContained`: true if a snapshot contains the entry. This only changes the message. */
   constructor(effect: AppendEffect, isContained = false) {
     const contained = 'the entry is committed, but this node got it in a snapshot, without its outcome: read the state';
-    super('PAXAKOS_DISORIENTED', effect, isContained ? contained : 'this node has no state: install a snapshot');
+    const lacking = 'this node has no state: install a snapshot, or let the catchUp decoration fetch one';
+    super('PAXAKOS_DISORIENTED', effect, isContained ? contained : lacking);
   }
 }
 

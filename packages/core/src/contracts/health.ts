@@ -59,6 +59,8 @@ export type HealthProblemCode =
   | 'failed'
   | 'stopped'
   | 'disoriented'
+  /** The node needs a snapshot, because no member retains the entries that it lacks. */
+  | 'stranded'
   | 'handlerThrew'
   | 'outdated'
   | 'notMember'
@@ -75,6 +77,10 @@ export type HealthProblemCode =
   | 'noVotes'
   | DecorationProblemCode
   | 'memberDown'
+  /** Another member needs a snapshot, and this node has no `catchUp` to serve one. */
+  | 'memberStranded'
+  /** Committed entries wait behind an open round, and this node has no `autofill` to fill it. */
+  | 'gapOpen'
   | 'slowDisk'
   | 'slowNetwork'
   | 'blockedLoop'

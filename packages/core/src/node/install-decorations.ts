@@ -92,6 +92,7 @@ export async function installDecorations(
       off.add(name);
       continue;
     }
+    core.missing.installed.add(name);
     const uses: Record<string, unknown> = {};
     // An optional decoration that is off counts as absent.
     for (const [need, { optional }] of Object.entries(needs))

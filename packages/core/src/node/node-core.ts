@@ -48,6 +48,7 @@ import { HealthCheck } from './operate/health-check.ts';
 import { LeaderWatch } from './operate/leader-watch.ts';
 import { MemberFormats } from './operate/member-formats.ts';
 import { MemberVersions } from './operate/member-versions.ts';
+import { MissingDecorations } from './operate/missing-decorations.ts';
 import { MovedNodes } from './operate/moved-nodes.ts';
 import type { NodeParts } from './operate/node-parts.ts';
 import type { OrderSurroundings } from './operate/order-readers.ts';
@@ -71,6 +72,7 @@ export class NodeCore {
   readonly members: ClusterMembers;
   readonly versions: MemberVersions;
   readonly formats: MemberFormats;
+  readonly missing: MissingDecorations;
   readonly moved: MovedNodes;
   readonly voter: SafeVoter<AnyLogEntry>;
   readonly contacts: Contacts;
@@ -123,6 +125,7 @@ export class NodeCore {
       () => this.snapshots.offeredFrom,
     );
     this.contacts = new Contacts(clock, this.replica);
+    this.missing = new MissingDecorations(clock, this.replica, (text) => this.hub.print(text));
     this.likelyLeader = new LeaderWatch(this.replica, onHookError);
     this.driver = this.#createDriver();
     const parts: NodeParts = {
@@ -150,10 +153,13 @@ export class NodeCore {
     });
     this.applier.applyTo = options.state.aroundApply ?? this.applier.applyTo;
     const errorOf = (failure: AttemptFailure): AppendError => this.health.errorOf(failure);
-    this.readQueue = new ReadQueue((key) => this.driver.feed({ type: 'read', key }), errorOf);
+    const awaited = (): string | undefined => this.health.awaitedSnapshot([options.id]);
+    this.readQueue = new ReadQueue((key) => this.driver.feed({ type: 'read', key }), errorOf, awaited);
     this.appends = this.#createAppends(errorOf, onHookError);
-    this.members = new ClusterMembers(parts, (entry, given) =>
-      this.appends.appendSystemEntry(this.appends.outermost, entry, given),
+    this.members = new ClusterMembers(
+      parts,
+      (entry, given) => this.appends.appendSystemEntry(this.appends.outermost, entry, given),
+      (ids) => this.health.awaitedSnapshot(ids),
     );
     this.snapshots = this.#createSnapshots();
   }
@@ -281,6 +287,7 @@ export class NodeCore {
       this.driver.deliver(sender, message);
       this.versions.note(sender);
       this.contacts.note(sender, message);
+      this.missing.stranded.note(sender.id, message);
       this.pace.noteReceived(sender, message);
     };
     await this.communicator.open(self, this.replica.view.settings.life, deliver, this.options.version);
@@ -344,6 +351,7 @@ export class NodeCore {
 
   #onReplicaEvent(event: ReplicaEvent): void {
     this.likelyLeader.note(event);
+    this.missing.note(event);
     if (event.type === 'vote') {
       const { kind, voter, incarnation, number, round, requestedAt } = event;
       const data = voteData(event.data, this.options.codec);
@@ -408,6 +416,7 @@ export class NodeCore {
     if (this.#stopped !== undefined) return;
     this.driver.halt();
     this.moved.stop();
+    this.missing.stop();
     this.#refuseCalls(error);
     this.applier.failUnlearned(new ShutDownError('unknown', error));
     this.members.shut(new ShutDownError('unknown', error));
@@ -434,6 +443,8 @@ export class NodeCore {
     this.applier.drop(new DisorientedError('unknown'));
     this.snapshots.ejected();
     this.members.fail();
+    // No snapshot helps if a handler throws, because it throws on every member. The errors of the node say so.
+    if (entryType === undefined) this.whenStarted(() => this.missing.noteEjection(reason));
     if (!this.#started) {
       this.replica.disorient();
       this.whenStarted(() => this.emit(event));
@@ -486,6 +497,7 @@ export class NodeCore {
   #halt(): void {
     this.driver.halt();
     this.moved.stop();
+    this.missing.stop();
     this.snapshots.abandon();
     this.applier.drop(new ShutDownError('unknown'));
     this.members.shut(new ShutDownError('unknown'));

@@ -125,6 +125,16 @@ export class Replica {
     return this.#fetcher.behind ? 'lagging' : 'following';
   }
 
+  /** True if this node needs a snapshot, because no peer retains the entries that it lacks. */
+  get isStranded(): boolean {
+    return this.#fetcher.isStranded;
+  }
+
+  /** The first round whose entry this node can send to a peer. */
+  get retained(): RoundNum {
+    return this.#fetcher.retained;
+  }
+
   /** A read-only view of the state of this replica. */
   get view(): ReplicaView {
     return this.#shared;

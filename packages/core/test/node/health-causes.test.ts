@@ -132,12 +132,12 @@ test('health: names a voter that is too far behind, if the majority needs it', a
   }
   await cluster.startAll();
   await cluster.clock.pass(10_000);
-  t.deepEqual(codesOf(await healthOf(cluster, 'a')), []);
-  t.like(await healthOf(cluster, 'c'), { isHealthy: false, details: [{ code: 'notVoting' }] });
+  t.like(await healthOf(cluster, 'a'), { isHealthy: true, details: [{ code: 'memberStranded' }] });
+  t.like(await healthOf(cluster, 'c'), { isHealthy: false, details: [{ code: 'stranded' }, { code: 'notVoting' }] });
   cluster.kill('b');
   const health = await healthOf(cluster, 'a');
   t.like(health, { isHealthy: false, hasQuorum: true, details: [{ code: 'voterBehind' }] });
-  t.regex(health.problems.join(), /c is 4\d rounds behind/);
+  t.regex(health.problems.join(), /c is 4\d rounds behind; c needs a snapshot/);
   await cluster.stopAll();
 });
 

@@ -243,7 +243,8 @@ test('P15, H74: if two new processes share an id, the second does not replace th
     world.runFor(100);
     named.add(world.node('a').replica.view.window.incarnationOf('d'));
   }
-  t.deepEqual([...named], ['d1']);
+  // The log names none until the first one has caught up.
+  t.deepEqual([...named], [undefined, 'd1']);
 });
 
 test('P15: an old unanswered challenge does not let a new leader replace a running incarnation', (t) => {

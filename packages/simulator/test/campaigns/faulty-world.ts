@@ -11,16 +11,23 @@ export function worldOf(
   faults: readonly Fault[],
   nodes = 3,
   changes: Partial<Plan> = {},
+  seed = 1,
 ): { readonly world: World; readonly counts: () => Record<string, number> } {
-  const checked = checkedSimulation({ seed: 1, profile: 'none', nodes });
-  const plan = { ...planOf(1, checked.limits), spares: ['d'], volatile: [], snapshotEveryBytes: 1_000_000, ...changes };
+  const checked = checkedSimulation({ seed, profile: 'none', nodes });
+  const plan = {
+    ...planOf(seed, checked.limits),
+    spares: ['d'],
+    volatile: [],
+    snapshotEveryBytes: 1_000_000,
+    ...changes,
+  };
   const { models } = checked;
   const workload: EnvironmentParts['workload'] = (id, random) => checked.workload(id, random, 1_200);
   const members = plan.founders.map((id) => ({ id }));
   const factory = checked.state(members, plan.window, plan.pages);
   const digest = (state: AnyState): string =>
     checked.digest?.(state) ?? new TextDecoder().decode(jsonCodec.encode(state.freeze()));
-  const parts = { seed: 1, plan, factory, codec: undefined, probe: { digest }, workload, models, checked };
+  const parts = { seed, plan, factory, codec: undefined, probe: { digest }, workload, models, checked };
   const world = new World({ ...parts, onLine: undefined });
   new Nemesis(world, checked.changes).plan(faults);
   const counts = () =>

@@ -10,20 +10,27 @@ interface ReadGroup {
   readonly reject: (error: AppendError) => void;
 }
 
-const aborted = (reason: unknown): AppendError => new AbortedError('none', reason);
-
 /** Makes linearizable reads wait until the state is recent enough. Reads from the same turn of the event loop wait together. */
 export class ReadQueue {
   readonly #start: (key: number) => void;
   readonly #errorOf: (failure: AttemptFailure) => AppendError;
+  readonly #aborted: (reason: unknown) => AppendError;
   readonly #groups = new Map<number, ReadGroup>();
   #lastKey = 0;
   /** The group for the current event loop turn; `undefined` until a read begins in that turn. */
   #current: Promise<void> | undefined;
   #refusal: AppendError | undefined;
 
-  /** `start` tells the protocol that a group of reads, identified by `key`, has begun. The protocol answers with `settled`. */
-  constructor(start: (key: number) => void, errorOf: (failure: AttemptFailure) => AppendError) {
+  /**
+   * `start` tells the protocol that a group of reads, identified by `key`, has begun. The protocol answers with `settled`. `awaited`
+   * returns a phrase for what the reads wait for, if that is known.
+   */
+  constructor(
+    start: (key: number) => void,
+    errorOf: (failure: AttemptFailure) => AppendError,
+    awaited: () => string | undefined,
+  ) {
+    this.#aborted = (reason) => new AbortedError('none', reason, undefined, awaited());
     this.#start = start;
     this.#errorOf = errorOf;
   }
@@ -31,9 +38,9 @@ export class ReadQueue {
   /** Resolves once this node's state contains every entry that was committed before this call. */
   wait(signal: AbortSignal | undefined): Promise<void> {
     if (this.#refusal !== undefined) return Promise.reject(this.#refusal);
-    if (signal?.aborted) return Promise.reject(aborted(signal.reason));
+    if (signal?.aborted) return Promise.reject(this.#aborted(signal.reason));
     this.#current ??= this.#begin();
-    return unlessAborted(this.#current, signal, aborted);
+    return unlessAborted(this.#current, signal, this.#aborted);
   }
 
   #begin(): Promise<void> {

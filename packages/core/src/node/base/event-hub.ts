@@ -56,8 +56,13 @@ export class EventHub<E extends AnyLogEntry> {
 
   /** Emits a warning about the options, which is printed unless something logs the node's errors. Metrics only count trouble. */
   warn(reason: string): void {
-    if (!this.wants('trouble') || !this.wants('hookError')) this.#unheard.warning(reason);
+    this.print(reason);
     this.emit({ type: 'trouble', trouble: { type: 'warning', reason } });
+  }
+
+  /** Prints a warning, unless something logs the node's errors. */
+  print(text: string): void {
+    if (!this.#closed && !(this.wants('trouble') && this.wants('hookError'))) this.#unheard.warning(text);
   }
 
   /** Returns true if a listener or an iterator would receive events of this type. */

@@ -32,19 +32,23 @@ import { cleanAddress, knownIdOf } from '../base/node-names.ts';
 import { addressHolder } from './address-holder.ts';
 import type { NodeParts } from './node-parts.ts';
 
+type DescribeWait = (nodes: readonly NodeId[]) => string | undefined;
 type Append = (entry: Entry, options: MemberChangeOptions) => Promise<Commit<unknown>>;
 
 /** Changes the cluster's members and window size by appending log entries. */
 export class ClusterMembers implements Members {
   readonly #parts: NodeParts;
   readonly #append: Append;
+  readonly #describeWait: DescribeWait;
   /** The results of `members` entries that were applied while a call was in progress. */
   readonly #results = new Map<RoundNum, ChangeRefusal | undefined>();
   readonly #waiters = new Map<{ isMet(): boolean }, { resolve(): void; reject(error: unknown): void }>();
   #calls = 0;
   #refusal: AppendError | undefined;
 
-  constructor(parts: NodeParts, append: Append) {
+  /** `describeWait` returns a phrase for the reason why these nodes make no progress, if it is known. */
+  constructor(parts: NodeParts, append: Append, describeWait: DescribeWait) {
+    this.#describeWait = describeWait;
     this.#append = append;
     this.#parts = parts;
   }
@@ -225,20 +229,28 @@ export class ClusterMembers implements Members {
     };
     if (!isMet()) probe();
     try {
-      await this.#waitUntil(isMet, signal);
+      await this.#waitUntil(isMet, signal, nodes);
     } finally {
       cancel();
     }
   }
 
-  async #waitUntil(isMet: () => boolean, signal: AbortSignal | undefined): Promise<void> {
+  async #waitUntil(
+    isMet: () => boolean,
+    signal: AbortSignal | undefined,
+    nodes: () => readonly NodeId[] = () => [],
+  ): Promise<void> {
     if (isMet()) return;
     if (this.#refusal !== undefined) throw this.#refusal;
     const condition = { isMet };
     const met = new Promise<void>((resolve, reject) => this.#waiters.set(condition, { resolve, reject }));
     this.refresh();
     try {
-      await unlessAborted(met, signal, (reason) => new AbortedError('unknown', reason));
+      await unlessAborted(
+        met,
+        signal,
+        (reason) => new AbortedError('unknown', reason, undefined, this.#describeWait(nodes())),
+      );
     } finally {
       this.#waiters.delete(condition);
     }

@@ -12,7 +12,7 @@ import type {
 } from '../../contracts/index.ts';
 import { escapeText, NoQuorumError } from '../../contracts/index.ts';
 import { checkedMs, checkNames, TimeLimit } from '../../plugin-kit/index.ts';
-import { type Epoch, type Replica, spareVotes } from '../../protocol/index.ts';
+import { type AttemptFailure, type Epoch, type Replica, spareVotes } from '../../protocol/index.ts';
 import { appendErrorOf } from '../append/append-errors.ts';
 import type { Appends } from '../append/appends.ts';
 import type { Applier } from '../apply/applier.ts';
@@ -22,6 +22,7 @@ import { earlyFailureOf } from '../early/early-api.ts';
 import { absentVoters } from './absent-voters.ts';
 import type { Contacts } from './contacts.ts';
 import { loopProblem, problem, remedies, removedProblem, seconds, tolerated } from './health-problem.ts';
+import type { MissingDecorations } from './missing-decorations.ts';
 import { adviceOnWrites, type SlownessParts, slownessOf, type WriteDelay, writeDelayOf } from './slowness.ts';
 
 /** The parts of a node that a health check reads. */
@@ -32,6 +33,7 @@ export interface HealthCheckParts extends SlownessParts {
   readonly applier: Applier;
   readonly contacts: Contacts;
   readonly driver: Driver;
+  readonly missing: MissingDecorations;
   readonly moved: { readonly remedy: string | undefined };
   readonly replica: Replica;
   readonly stopHooks: StopHooks;
@@ -71,8 +73,9 @@ export class HealthCheck {
   }
 
   /** Returns the error for a failed attempt, and remembers it. */
-  errorOf(failure: Parameters<typeof appendErrorOf>[0]): AppendError {
-    const { applier, contacts, options } = this.#core;
+  errorOf(reported: AttemptFailure): AppendError {
+    const { applier, contacts, missing, options } = this.#core;
+    const failure = this.#withoutBlameless(reported);
     if (failure.code === 'disoriented' && applier.fault !== undefined) return applier.fault.errorOf(failure.effect);
     const error = appendErrorOf(
       options.early ? earlyFailureOf(failure) : failure,
@@ -82,11 +85,20 @@ export class HealthCheck {
       (ids) => this.#adviceOn(ids),
       () => adviceOnWrites(this.#core),
     );
+    missing.explain(error, failure);
     if (ordinary.has(error.code)) return error;
     if (failure.code === 'noQuorum') this.#noteUnvoted(failure.unreachable.map(({ node }) => node));
     this.#errors.delete(error.code);
     this.#errors.set(error.code, { error, at: options.clock.now(), round: applier.round });
     return error;
+  }
+
+  /** A stranded node gets no votes, because it asks for rounds that are long committed. That is no fault of the members that it hears. */
+  #withoutBlameless(failure: AttemptFailure): AttemptFailure {
+    const { contacts, replica } = this.#core;
+    if (failure.code !== 'noQuorum' || !replica.isStranded) return failure;
+    const unreachable = failure.unreachable.filter(({ node }) => contacts.silentMsOf([node]) >= refusalMs);
+    return { ...failure, unreachable };
   }
 
   #noteUnvoted(missing: readonly NodeId[]): void {
@@ -106,16 +118,20 @@ export class HealthCheck {
     const last = this.#unvoted;
     if (last?.round !== this.#core.applier.round || now > last.at + refusalMs || last.at < last.since + refusalMs / 2)
       return undefined;
-    return problem(
-      'noVotes',
-      `nothing commits, because needed members answer, but do not vote: ${last.ids.join(', ')}`,
-    );
+    const message = `nothing commits, because needed members answer, but do not vote: ${last.ids.join(', ')}`;
+    const found = problem('noVotes', message);
+    return { ...found, remedy: this.#core.missing.adviceOnStranded(last.ids) ?? found.remedy };
   }
 
   /** Returns a phrase for the thing that an append is waiting for. `isPlaced` is true if its entry has a round, if that is known. */
   awaited(isPlaced?: boolean): string {
     const { contacts, replica } = this.#core;
     if (replica.waitingFor.length > 0) return `the founders ${replica.waitingFor.join(', ')}`;
+    const snapshot = this.awaitedSnapshot([
+      replica.view.self.id,
+      ...(this.#lacksCurrentVoters ? this.#epoch.incarnations.keys() : []),
+    ]);
+    if (snapshot !== undefined) return snapshot;
     const silent = replica.view.audience.map(({ id }) => id).filter((id) => contacts.silentMsOf([id]) >= absentMs);
     const advice = this.#adviceOn(silent);
     if (advice !== undefined) return `a majority: ${advice}`;
@@ -125,7 +141,20 @@ export class HealthCheck {
     return isPlaced === undefined ? majority : `${majority} to ${isPlaced ? 'accept its entry' : 'elect this node'}`;
   }
 
+  /** Returns a phrase for the thing that a call is waiting for, if one of these nodes needs a snapshot. */
+  awaitedSnapshot(ids: readonly NodeId[]): string | undefined {
+    const advice = this.#core.missing.adviceOnStranded(ids);
+    return advice && `a catch-up: ${advice}`;
+  }
+
+  /** True if no majority is possible without a voter that needs a snapshot. */
+  get #lacksCurrentVoters(): boolean {
+    return spareVotes(this.#epoch, (id) => this.#core.missing.stranded.roundOf(id) === undefined) < 0;
+  }
+
   #adviceOn(silent: readonly NodeId[]): string | undefined {
+    const stranded = this.#core.missing.adviceOnStranded(silent);
+    if (stranded !== undefined) return stranded;
     const absent = absentVoters(this.#core.replica.view, silent);
     return absent && `${absent.message}: ${absent.remedy}`;
   }
@@ -153,6 +182,13 @@ export class HealthCheck {
     return this.#lagOf(id) >= this.#core.options.tuning.acceptAheadMax;
   }
 
+  /** Returns true if a voter cannot help to commit further entries. A stranded one still votes, unless it lacks the entry that gave it its vote. */
+  #cannotVote(id: NodeId): boolean {
+    const { missing, replica } = this.#core;
+    const lacked = missing.stranded.roundOf(id) ?? Number.POSITIVE_INFINITY;
+    return this.#isBehind(id) || lacked <= (replica.view.window.factOf(id)?.since ?? 0);
+  }
+
   async run(given: HealthOptions = {}): Promise<Health> {
     checkNames('health', given, ['waitMs', 'progress']);
     const askedAt = this.#core.options.clock.now();
@@ -174,7 +210,7 @@ export class HealthCheck {
       quorum,
       this.#votingProblem(),
       this.#storageProblem(),
-      ...(driver.halted ? [] : slownessOf(this.#core)),
+      ...(driver.halted ? [] : [...this.#core.missing.lastingProblems, ...slownessOf(this.#core)]),
     ];
     const own = all.filter((each) => each !== undefined);
     const added = driver.halted ? [] : [...this.finders].flatMap((find) => find() ?? []);
@@ -233,7 +269,7 @@ export class HealthCheck {
         if (message.type === 'response') answers.set(member, message.incarnation);
         else reported.add(member);
         // A report of progress waits for the disk, so the check waits for it only if the last one is alarming.
-        if (audience.every(({ id }) => answers.has(id) && (reported.has(id) || !this.#isBehind(id)))) end();
+        if (audience.every(({ id }) => answers.has(id) && (reported.has(id) || !this.#cannotVote(id)))) end();
       };
       const { cancel } = new TimeLimit(options.clock, waitMs, end);
       contacts.answerListeners.add(onAnswer);
@@ -257,6 +293,8 @@ export class HealthCheck {
       return problem(status, applier.outdatedError('none')?.message ?? 'this node is outdated');
     const removal = this.#removal;
     if (removal !== undefined) return removedProblem('notMember', `this node ${removal}`);
+    const stranded = this.#core.missing.ownProblem;
+    if (stranded !== undefined) return stranded;
     if (isMember === false) return problem('notMember', 'this node is not a member of the cluster');
     if (!writes.isSlow) return undefined;
     // A disk may hang after a block has ended.
@@ -307,12 +345,16 @@ export class HealthCheck {
   /** Returns the reason why the log stands still although a majority answers: some of that majority cannot accept entries. */
   #lagProblem(answers: Answers, reported: ReadonlySet<NodeId>): HealthProblem | undefined {
     const { self } = this.#core.replica.view;
-    const behind = [...this.#epoch.incarnations.keys()].filter((id) => reported.has(id) && this.#isBehind(id));
+    const behind = [...this.#epoch.incarnations.keys()].filter((id) => reported.has(id) && this.#cannotVote(id));
     const canVote = (id: NodeId, voter: IncarnationId): boolean =>
       (id === self.id || answers.get(id) === voter) && !behind.includes(id);
     if (spareVotes(this.#epoch, canVote) >= 0) return undefined;
+    const { missing } = this.#core;
     const lags = behind.map((id) => `${id} is ${this.#lagOf(id)} rounds behind`).join(', ');
-    return problem('voterBehind', `nothing commits until a needed voter has caught up: ${lags}`);
+    const message = `nothing commits until a needed voter has caught up: ${lags}`;
+    const stranded = missing.stranded.describe(behind);
+    if (stranded === undefined) return problem('voterBehind', message);
+    return { ...problem('voterBehind', `${message}; ${stranded}`), remedy: missing.snapshotRemedy };
   }
 
   #storageProblem(): HealthProblem | undefined {

@@ -9,11 +9,16 @@ import { faultRemedy } from '../apply/handler-fault.ts';
 
 type OwnCode = Exclude<HealthProblemCode, DecorationProblemCode>;
 
+const catchUpRemedy = 'add the catchUp decoration to every member, and restart them one by one';
+
 export const remedies: Readonly<Record<OwnCode, string>> = {
   failed: 'remove the cause, and restart the process',
   stopped: 'start a new node',
   disoriented:
     'the catchUp decoration fetches one from a member that has a state; without such a member, fix the cause and restart',
+  stranded: catchUpRemedy,
+  memberStranded: catchUpRemedy,
+  gapOpen: 'append further entries, or add the autofill decoration',
   handlerThrew: faultRemedy,
   outdated: 'until then, the node votes but applies nothing',
   notMember: 'call members.add on a member, because the members option only creates a new cluster',
@@ -62,6 +67,8 @@ export function loopProblem(ended: ReadonlySet<string>): DecorationProblem | und
 /** A node with only these problems serves all calls. */
 export const tolerated: ReadonlySet<HealthProblemCode> = new Set([
   'memberDown',
+  'memberStranded',
+  'gapOpen',
   'slowDisk',
   'slowNetwork',
   'blockedLoop',

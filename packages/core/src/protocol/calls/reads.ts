@@ -112,7 +112,7 @@ export class Reads {
     const refusal = this.#refusal();
     if (refusal !== undefined) return this.fail(refusal);
     this.#finish(isWoken);
-    this.#expire(this.#waiting, [], isWoken);
+    this.#expire(this.#waiting, this.#queries.at(-1), isWoken);
     if (this.#waiting.size === 0 || this.#queries.length >= queriesMax || this.#shared.founding === undefined) return;
     this.#ask();
     // If this node is the only voter, its own answer is sufficient.
@@ -156,7 +156,7 @@ export class Reads {
         query.groups.clear();
         continue;
       }
-      this.#expire(query.groups, query.answers.keys(), isWoken);
+      this.#expire(query.groups, query, isWoken);
       if (now >= query.resend.dueAt) this.#repeat(query, needed);
       effects.wakeAt(query.resend.dueAt);
     }
@@ -235,16 +235,16 @@ export class Reads {
   }
 
   /**
-   * Fails the reads that have waited too long. Only the timer does that, because the answers may wait behind any other input. `heard`
-   * contains the nodes that have answered.
+   * Fails the reads that have waited too long. Only the timer does that, because the answers may wait behind any other input. Their
+   * error does not blame the nodes that have answered `query`.
    */
-  #expire(groups: Fifo<ReadGroup>, heard: Iterable<NodeId>, isWoken: boolean): void {
+  #expire(groups: Fifo<ReadGroup>, query: Query | undefined, isWoken: boolean): void {
     const { effects, founding, now, settings } = this.#shared;
     // A read that outlasts the founding gets the full time, because the voters need a moment before they answer.
     const waitMs = founding === undefined && settings.origin === 'founder' ? settings.tuning.attemptMs : readMsMax;
     for (let { first } = groups; first !== undefined; { first } = groups) {
       if (!isWoken || now < first.startedAt + waitMs) return effects.wakeAt(first.startedAt + waitMs);
-      effects.readable(first.key, this.#lateness(heard));
+      effects.readable(first.key, this.#lateness(query?.answers.keys() ?? []));
       groups.shift();
     }
   }

@@ -52,7 +52,8 @@ export class Fetcher {
     this.#stored = () => Math.max(stored(), shared.storedFrom);
   }
 
-  get #retained(): RoundNum {
+  /** The first round whose entry this node can send to a peer. */
+  get retained(): RoundNum {
     return Math.max(Math.min(this.#stored(), this.#shared.learner.inMemoryFrom), this.#offered());
   }
 
@@ -63,6 +64,19 @@ export class Fetcher {
     if (this.#wanted >= missing) return true;
     for (const peer of this.#shared.peers.all()) if (peer.committed >= missing && this.#mayServe(peer)) return true;
     return false;
+  }
+
+  /** True if no peer that answers retains the next entry that this node needs. */
+  get isStranded(): boolean {
+    return this.#stranded === this.#shared.learner.missing && this.behind;
+  }
+
+  /** The last round that a peer is known to have committed. */
+  get committedByPeers(): RoundNum {
+    let committed = 0;
+    for (const peer of this.#shared.peers.all())
+      if (this.#mayServe(peer)) committed = Math.max(committed, peer.committed);
+    return committed;
   }
 
   /** True if this node is not a member, and no entry that it has yet to fetch or to apply can make it one. */
@@ -305,7 +319,7 @@ export class Fetcher {
     const { effects, learner, peers } = this.#shared;
     const partial = !reply && (isUrgent || !this.#shared.isStorageWhole()) && ({ partial: true } as const);
     const { committed } = learner;
-    const progress = { type: 'progress', committed, retained: this.#retained, reply, ...partial } as const;
+    const progress = { type: 'progress', committed, retained: this.retained, reply, ...partial } as const;
     // If there is only one receiver, reminds it of its last vote, in case its storage has been rolled back to before that vote.
     const [only] = to;
     const seen = to.length === 1 && only !== undefined ? peers.get(only.id)?.seen : undefined;

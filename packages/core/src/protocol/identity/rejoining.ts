@@ -8,6 +8,7 @@ import type {
   OccupiedMessage,
   Rejoin,
   RejoinMessage,
+  RoundNum,
 } from '../../contracts/index.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { IdentityConflict } from '../terms/invariant.ts';
@@ -61,6 +62,9 @@ export class Rejoining {
   #ownFact: MemberFact | undefined;
   #factCluster: ClusterId | undefined;
   #attempt = 0;
+  /** The round that a new member must apply before it asks for its vote. */
+  #catchUpTo: RoundNum = Number.POSITIVE_INFINITY;
+  #isCatchingUp = false;
   /** The beginning of the time for which this node has been displaced. */
   #displacedAt = 0;
   readonly #resend = new Resend();
@@ -75,19 +79,42 @@ export class Rejoining {
 
   /**
    * Repeatedly asks the members to append a `rejoin` entry, until this node knows that the log contains its incarnation. `isLate`
-   * is true if a running cluster has answered.
+   * is true if a running cluster has answered. `committedByPeers` returns the end of the log, once a majority has been heard.
    */
-  ask(isLate: boolean): void {
+  ask(isLate: boolean, committedByPeers: () => RoundNum | undefined): void {
     const { founding, incarnation, effects, participation, self, settings, window, audience } = this.#shared;
     if (participation.type !== 'passive') return;
     const asks = founding === undefined ? settings.origin === 'newcomer' || isLate : this.#shared.isMember === true;
-    if (!asks || window.incarnationOf(self.id) === incarnation || !this.#resend.take(this.#shared)) return;
-    const since = (this.#ownFact ?? window.factOf(self.id))?.since;
+    if (!asks || window.incarnationOf(self.id) === incarnation) return;
+    const fact = this.#ownFact ?? window.factOf(self.id);
+    // A member that has lost its disk need not wait, because the majority counts it already.
+    const mustWait = fact?.incarnation === undefined && !this.#hasCaughtUp(committedByPeers);
+    if (this.#isCatchingUp && !mustWait && fact?.incarnation === undefined) {
+      // The leader could grant none of the earlier requests, so they must not make another voter bid.
+      this.#attempt = 0;
+      this.#resend.reset();
+    }
+    this.#isCatchingUp = mustWait;
+    if ((mustWait && founding !== undefined) || !this.#resend.take(this.#shared)) return;
+    // A request without `since` only asks how the cluster was founded.
+    const since = mustWait ? undefined : fact?.since;
     this.#attempt += 1;
     // Once the request takes effect, no later life of this node may found a cluster. So the request waits until the storage has
     // recorded that a cluster has answered.
     const request = { type: 'rejoin', incarnation, since, attempt: this.#attempt } as const;
     for (const node of audience) effects.sendDurably(node, request);
+  }
+
+  /**
+   * Returns true once this node has the state that the cluster had when this node learned that it is a member. An earlier vote would
+   * enlarge the majority by a member that cannot vote yet, and that may never get the state. The target does not follow the end of the
+   * log, because a new member would then never vote under load.
+   */
+  #hasCaughtUp(committedByPeers: () => RoundNum | undefined): boolean {
+    const { isMember, learner, window } = this.#shared;
+    if (isMember !== true || learner.disoriented) return false;
+    this.#catchUpTo = Math.min(this.#catchUpTo, committedByPeers() ?? Number.POSITIVE_INFINITY);
+    return window.applied >= this.#catchUpTo;
   }
 
   /** Handles a peer's report of what the log records about this node. */
@@ -204,6 +231,9 @@ export class Rejoining {
   }
 
   privateFields(): object {
-    return [this.#ownFact, this.#factCluster, this.#attempt, this.#displacedAt, this.#resend, this.#requests];
+    return [
+      [this.#ownFact, this.#factCluster, this.#attempt, this.#displacedAt, this.#resend, this.#requests],
+      [this.#catchUpTo, this.#isCatchingUp],
+    ];
   }
 }

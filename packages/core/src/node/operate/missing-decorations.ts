@@ -1,0 +1,130 @@
+import type { AppendError, Clock, HealthProblem, NodeId, RoundNum } from '../../contracts/index.ts';
+import { escapeText } from '../../contracts/index.ts';
+import { thrownText } from '../../plugin-kit/index.ts';
+import type { AttemptFailure, Replica, ReplicaEvent } from '../../protocol/index.ts';
+import { problem, remedies } from './health-problem.ts';
+import { StrandedMembers } from './stranded-members.ts';
+
+/** Core closes most gaps by itself. One that stays open for this many milliseconds needs `autofill`. */
+const gapMs = 10_000;
+
+const fetching = 'wait until the catchUp decoration has fetched one, which only a member with this decoration serves';
+
+/**
+ * Explains the situations that core leaves to a decoration, and names that decoration.
+ *
+ * A node without it still waits or refuses in the same way. But its errors and its health say why, and it prints a warning if the situation
+ * does not end by itself and nothing logs for the node.
+ */
+export class MissingDecorations {
+  /** The names of the decorations that are on. */
+  readonly installed: Set<string> = new Set();
+  readonly stranded: StrandedMembers;
+  readonly #clock: Clock;
+  readonly #replica: Replica;
+  readonly #print: (text: string) => void;
+  /** The first gap of the log, if the node has no `autofill`. */
+  #gap: { readonly round: RoundNum; isOverdue: boolean; readonly cancel: () => void } | undefined;
+
+  constructor(clock: Clock, replica: Replica, print: (text: string) => void) {
+    this.#clock = clock;
+    this.#replica = replica;
+    this.#print = print;
+    this.stranded = new StrandedMembers(clock, replica, (member) => this.#warnOfStranded(member));
+  }
+
+  note(event: ReplicaEvent): void {
+    if (event.type === 'stranded') this.#warnOfStranded(this.#replica.view.self.id);
+    if (event.type === 'gaps' && !this.installed.has('autofill')) this.#watchGap(event.gaps[0]?.from);
+  }
+
+  #watchGap(round: RoundNum | undefined): void {
+    if (round === this.#gap?.round) return;
+    this.stop();
+    if (round === undefined) return;
+    const onOverdue = (): void => {
+      gap.isOverdue = true;
+      const found = this.#gapProblem;
+      if (found !== undefined) this.#print(`${found.message}: ${found.remedy}`);
+    };
+    const gap = { round, isOverdue: false, cancel: this.#clock.after(gapMs, onOverdue) };
+    this.#gap = gap;
+  }
+
+  stop(): void {
+    this.#gap?.cancel();
+    this.#gap = undefined;
+  }
+
+  noteEjection(reason: unknown): void {
+    if (!this.installed.has('catchUp'))
+      this.#print(
+        `this node has discarded its state (${thrownText(reason)}), and needs a snapshot: ${remedies.stranded}`,
+      );
+  }
+
+  #warnOfStranded(member: NodeId): void {
+    const advice = this.installed.has('catchUp') ? undefined : this.adviceOnStranded([member]);
+    if (advice !== undefined) this.#print(advice);
+  }
+
+  get snapshotRemedy(): string {
+    return this.installed.has('catchUp') ? fetching : remedies.stranded;
+  }
+
+  /** Returns the cause and the remedy if one of these nodes needs a snapshot. */
+  adviceOnStranded(ids: readonly NodeId[]): string | undefined {
+    const cause = this.stranded.describe(ids);
+    return cause && `${escapeText(cause, Number.POSITIVE_INFINITY)}: ${this.snapshotRemedy}`;
+  }
+
+  /** Returns the problem of this node if it needs a snapshot. */
+  get ownProblem(): HealthProblem | undefined {
+    const cause = this.stranded.describe([this.#replica.view.self.id]);
+    return cause === undefined ? undefined : { ...problem('stranded', cause), remedy: this.snapshotRemedy };
+  }
+
+  /** Returns the problems that will not end by themselves, although this node serves calls. */
+  get lastingProblems(): readonly HealthProblem[] {
+    const { audience } = this.#replica.view;
+    const cause = this.installed.has('catchUp') ? undefined : this.stranded.describe(audience.map(({ id }) => id));
+    const gap = this.#gapProblem;
+    return [...(cause === undefined ? [] : [problem('memberStranded', cause)]), ...(gap === undefined ? [] : [gap])];
+  }
+
+  /** The gap of a lagging node has an entry, which the node is fetching. */
+  get #gapProblem(): HealthProblem | undefined {
+    if (this.#gap?.isOverdue !== true || this.#replica.status === 'lagging') return undefined;
+    return problem('gapOpen', `no entry is committed in round ${this.#gap.round}, so later entries wait`);
+  }
+
+  /** Adds to the message of the error which decoration would have prevented the failure. */
+  explain(error: AppendError, failure: AttemptFailure): AppendError {
+    const advice = this.#adviceOn(failure);
+    if (advice === undefined) return error;
+    const { message, stack } = error;
+    error.message = `${message}; ${advice}`;
+    if (stack !== undefined) error.stack = stack.replace(message, () => error.message);
+    return error;
+  }
+
+  #adviceOn(failure: AttemptFailure): string | undefined {
+    const { code } = failure;
+    const unless = (name: string, benefit: string): string | undefined =>
+      this.installed.has(name) ? undefined : `the ${name} decoration ${benefit}`;
+    const forwarding = (): string | undefined => unless('delegation', 'sends appends to the leader');
+    const isOutOfDate = code === 'noQuorum' || code === 'passive' || code === 'lost' || code === 'converged';
+    const stranded = isOutOfDate ? this.adviceOnStranded([this.#replica.view.self.id]) : undefined;
+    if (stranded !== undefined) return stranded;
+    if (code === 'lost' && failure.leader === undefined) return unless('ensureLeadership', 'keeps a node leading');
+    if (code === 'lost' || code === 'railroaded') return forwarding();
+    if (code === 'passive') return this.#isLearner ? forwarding() : undefined;
+    const isLeased = code === 'noQuorum' && failure.abstentions.length > 0 && this.installed.has('masterLeases');
+    return isLeased ? forwarding() : undefined;
+  }
+
+  get #isLearner(): boolean {
+    const { self, window } = this.#replica.view;
+    return window.members.some(({ id, votes }) => id === self.id && votes === false);
+  }
+}

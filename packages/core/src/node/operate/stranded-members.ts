@@ -1,0 +1,63 @@
+import type { Clock, Message, NodeId, RoundNum } from '../../contracts/index.ts';
+import type { Replica } from '../../protocol/index.ts';
+
+/** Another member may still retain the round, so a peer counts as stranded only after it has lacked it for this many milliseconds. */
+const stalledMs = 3_000;
+
+/** A round that a peer lacks, and that this node no longer retains. */
+interface Lack {
+  readonly round: RoundNum;
+  readonly since: number;
+  isConfirmed: boolean;
+}
+
+/** Knows which members need a snapshot, because the log that they lack is no longer retained. */
+export class StrandedMembers {
+  readonly #clock: Clock;
+  readonly #replica: Replica;
+  readonly #onFound: (member: NodeId) => void;
+  readonly #lacks = new Map<NodeId, Lack>();
+
+  /** `onFound` is called once each time that a peer is found stranded. */
+  constructor(clock: Clock, replica: Replica, onFound: (member: NodeId) => void) {
+    this.#clock = clock;
+    this.#replica = replica;
+    this.#onFound = onFound;
+  }
+
+  /** Only a report of progress counts, because followers hear nothing else from each other. */
+  note(sender: NodeId, message: Message): void {
+    if (message.type !== 'progress') return;
+    const { audience, peers } = this.#replica.view;
+    for (const id of this.#lacks.keys()) if (!audience.some((member) => member.id === id)) this.#lacks.delete(id);
+    const round = message.committed + 1;
+    // The protocol has dropped the message, if its sender is no member of this cluster.
+    if (peers.get(sender)?.committed !== message.committed || !audience.some(({ id }) => id === sender)) return;
+    if (round >= this.#replica.retained) return void this.#lacks.delete(sender);
+    const now = this.#clock.now();
+    const lack = this.#lacks.get(sender);
+    if (lack?.round !== round) this.#lacks.set(sender, { round, since: now, isConfirmed: false });
+    else if (!lack.isConfirmed && now >= lack.since + stalledMs) {
+      lack.isConfirmed = true;
+      this.#onFound(sender);
+    }
+  }
+
+  /** Says why the stranded ones among these nodes need a snapshot. Returns `undefined` if none is stranded. */
+  describe(ids: readonly NodeId[]): string | undefined {
+    const causes = ids.flatMap((id) => {
+      const round = this.roundOf(id);
+      const name = id === this.#replica.view.self.id ? 'this node' : id;
+      return round === undefined ? [] : `${name} needs a snapshot, because the members no longer retain round ${round}`;
+    });
+    return causes.length === 0 ? undefined : causes.join('; ');
+  }
+
+  /** Returns the first round that a node lacks; `undefined` if the node is not stranded. */
+  roundOf(id: NodeId): RoundNum | undefined {
+    const { learner, peers, self } = this.#replica.view;
+    if (id === self.id) return this.#replica.isStranded ? learner.missing : undefined;
+    const lack = this.#lacks.get(id);
+    return lack?.isConfirmed && (peers.get(id)?.committed ?? 0) < lack.round ? lack.round : undefined;
+  }
+}
