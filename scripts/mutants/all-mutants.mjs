@@ -21,6 +21,7 @@ import { livenessMutants } from './liveness-mutants.mjs';
 import { lockMutants } from './lock-mutants.mjs';
 import { mapMutants } from './map-mutants.mjs';
 import { memberMutants } from './member-mutants.mjs';
+import { newcomerMutants } from './newcomer-mutants.mjs';
 import { orderMutants } from './order-mutants.mjs';
 import { presenceMutants } from './presence-mutants.mjs';
 import { protocolMutants } from './protocol-mutants.mjs';
@@ -80,5 +81,6 @@ export const allMutants = [
   ...directoryMutants,
   ...stoppedMutants,
   ...orderMutants,
+  ...newcomerMutants,
   ...surroundingsMutants,
 ];

@@ -1,5 +1,6 @@
 import { type ApplyContext, type Codec, SnapshotError, type StateFactory } from '../contracts/index.ts';
 import { syncResult } from '../plugin-kit/state-results.ts';
+import { checkMapsEncoded } from '../values/check-maps-encoded.ts';
 import { jsonCodec, unshared } from '../values/json-codec.ts';
 import { ValueCopy } from '../values/value-copy.ts';
 
@@ -37,6 +38,7 @@ export class FrozenState {
       const value = syncResult('freeze', state.freeze());
       const whole =
         codec.encodeParts === undefined ? unshared(codec, codec.encode(value)) : onlyPart(this.#encode(value));
+      if (whole !== undefined) checkMapsEncoded(codec, value, whole);
       if (whole === undefined) this.#steps = this.#detach(value);
       else this.#encoded = [whole];
     } catch (cause) {

@@ -1,7 +1,8 @@
 // Goal: a `StateMap` behaves like a `Map`, its frozen copies never change, and its order depends only on its entries.
 import test from 'ava';
 import fc from 'fast-check';
-import { StateMap } from '../../src/index.ts';
+import { FrozenState } from '../../src/formats/frozen-state.ts';
+import { BytesMap, type Codec, StateMap } from '../../src/index.ts';
 
 const key = fc.integer({ min: 0, max: 300 }).map(String);
 const change = fc.oneof(
@@ -89,3 +90,19 @@ test('H82: StateMap: a write after a freeze copies only a small part of the map,
   }
   t.true(copied < 400, `${copied} entries were copied`);
 });
+
+for (const [kind, filled] of [
+  ['StateMap', () => new StateMap([['apple', 1]])],
+  ['BytesMap', () => new BytesMap([['apple', new Uint8Array(1)]])],
+] as const)
+  test(`snapshot: is refused if the codec leaves out the content of a ${kind}, so that the log stays`, async (t) => {
+    const codecWith = (replacer?: (key: string, value: unknown) => unknown): Codec => ({
+      encode: (value) => new TextEncoder().encode(JSON.stringify(value, replacer)),
+      decode: (bytes) => JSON.parse(new TextDecoder().decode(bytes)),
+    });
+    const state = { apply: () => {}, freeze: () => ({ shop: [{ items: filled().freeze() }] }) };
+    const error = t.throws(() => new FrozenState(state, codecWith()), { code: 'PAXAKOS_SNAPSHOT' });
+    t.regex(String(error.cause), /codec leaves out the content.*\[\.\.\.map]/);
+    const knowing = codecWith((key, value) => (key === 'items' ? [...(value as Iterable<unknown>)] : value));
+    t.regex(new TextDecoder().decode([...new FrozenState(state, knowing).parts()][0]), /apple/);
+  });
