@@ -8,7 +8,7 @@ const codes: Uint8Array = Uint8Array.from(alphabet, (character) => character.cha
 const values: Int8Array = new Int8Array(256).fill(-1);
 for (let value = 0; value < 64; value++) values[codes[value] as number] = value;
 
-/** The part of Node.js's `Buffer` that is used here. */
+/** The part of Node.js's `Buffer` that is used here. Not for plugins. */
 export interface NativeBytes {
   from(
     buffer: ArrayBufferLike,
@@ -21,7 +21,7 @@ let native: NativeBytes | undefined;
 
 /**
  * Lets the default codec convert long byte arrays with the platform's own code, which core cannot name. The results are the same, but a new
- * process is ten times as fast with megabytes. A storage for Node.js passes that class, to shorten the start.
+ * process is ten times as fast with megabytes. A storage for Node.js passes that class, to shorten the start. Not for plugins.
  */
 export function useNativeBytes(bytes: NativeBytes): void {
   native = bytes;

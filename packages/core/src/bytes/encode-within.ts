@@ -5,14 +5,17 @@ const depthMax = 500;
 /** In the first bytes of a value, a number counts as one digit. Counting its digits takes as long as encoding it. */
 const roughBytes = 16 * 1024;
 
-/** Marks the `encode` function of a codec whose bytes are never shorter than JSON. Another codec may compress, and so needs the whole value. */
+/**
+ * Marks the `encode` function of a codec whose bytes are never shorter than JSON. Another codec may compress, and so needs the whole value.
+ * Not for plugins.
+ */
 export function writingJson(encode: Codec['encode']): Codec['encode'] {
   return Object.assign(encode, { writesJson: true });
 }
 
 /**
  * Encodes a value into bytes that the caller may keep. Returns `undefined` if they would be more than `bytesMax`. With the default codec,
- * the cost of that refusal depends on the limit, and not on the value. Errors of the codec propagate.
+ * the cost of that refusal depends on the limit, and not on the value. Errors of the codec propagate. Not for plugins.
  */
 export function encodeWithin(codec: Codec, value: unknown, bytesMax: number): Uint8Array | undefined {
   if ('writesJson' in Reflect.get(codec, 'encode') && exceedsAsJson(value, bytesMax)) return undefined;
@@ -21,7 +24,7 @@ export function encodeWithin(codec: Codec, value: unknown, bytesMax: number): Ui
   return bytes.length > bytesMax ? undefined : new Uint8Array(bytes);
 }
 
-/** Returns true if the JSON of a value is certainly longer than `lengthMax`. Reads the value only up to that length. */
+/** Returns true if the JSON of a value is certainly longer than `lengthMax`. Reads the value only up to that length. Not for plugins. */
 export function exceedsAsJson(value: unknown, lengthMax: number): boolean {
   const meter = new JsonMeter(lengthMax);
   if (meter.add(value, 0)) return false;

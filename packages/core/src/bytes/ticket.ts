@@ -6,7 +6,7 @@ import type { ByteWriter } from './byte-writer.ts';
 const keepsOutcomeFlag = 1;
 const followsFlag = 2;
 
-/** Reads a ticket. Throws a `MalformedError` if the bytes are not a valid ticket. */
+/** Reads a ticket. Throws a `MalformedError` if the bytes are not a valid ticket. Not for plugins. */
 export function readTicket(reader: ByteReader): SessionTicket {
   const session = reader.longId();
   const since = reader.varint();
@@ -22,7 +22,7 @@ export function readTicket(reader: ByteReader): SessionTicket {
   return { session, since, number, settled, keepsOutcome, follows };
 }
 
-/** Writes a ticket in the form that `readTicket` reads. */
+/** Writes a ticket in the form that `readTicket` reads. Not for plugins. */
 export function writeTicket(
   writer: ByteWriter,
   { session, since, number, settled, keepsOutcome, follows }: SessionTicket,
@@ -35,7 +35,7 @@ export function writeTicket(
   if (follows !== undefined) writer.varint(follows);
 }
 
-/** Returns the ticket that an older member reads. With it, an entry can overtake its predecessor. */
+/** Returns the ticket that an older member reads. With it, an entry can overtake its predecessor. Not for plugins. */
 export function withoutPredecessor({ session, since, number, settled, keepsOutcome }: SessionTicket): SessionTicket {
   return { session, since, number, settled, keepsOutcome };
 }

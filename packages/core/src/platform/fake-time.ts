@@ -2,7 +2,7 @@
 // short timers follow only the real time, so no node takes the leap for a pause or an outage.
 import { fakeClock } from './real-time.ts';
 
-/** The clock behind the fake timers of Jest, Vitest and Sinon. */
+/** The clock behind the fake timers of Jest, Vitest and Sinon. Not for plugins. */
 export interface FakeClock {
   /** The fake time, in milliseconds since 1970. */
   readonly now: number;
@@ -10,7 +10,7 @@ export interface FakeClock {
   countTimers(): number;
 }
 
-/** The tools for a plugin that skips the fake time between its events. */
+/** The tools for a plugin that skips the fake time between its events. Not for plugins. */
 export interface FakeTime {
   /** Returns the clock if both the timers and `Date` are fake. */
   clock(): FakeClock | undefined;
@@ -60,6 +60,7 @@ export function startTwin(leftMs: () => number, isShort: boolean, callback: () =
 
 const twinsOf = (clock: object | undefined): Twin[] => [...twins].filter((twin) => twin.clock === clock);
 
+/** Not for plugins. */
 export const fakeTime: FakeTime = {
   clock() {
     const clock = fakeClock() as FakeClock | undefined;

@@ -4,7 +4,7 @@ import { LargeWindow } from './large-window.ts';
 /** From about this size on, an entry travels as a block, which smaller messages overtake. */
 const largeBytesMin = 120 * 1_024;
 
-/** An append that wants to make an attempt. */
+/** An append that wants to make an attempt. Not for plugins. */
 export interface LineCaller {
   /** The time of the call, and the type of its entry, for the report of a long wait. */
   readonly startedAt?: number;
@@ -14,7 +14,7 @@ export interface LineCaller {
   onOutage?(error: AppendError): void;
 }
 
-/** The place of one append, from its call to its result. Only its line changes it. */
+/** The place of one append, from its call to its result. Only its line changes it. Not for plugins. */
 export interface LinePlace {
   number: number;
   readonly bytes: number;
@@ -33,10 +33,10 @@ export interface LinePlace {
   next: LinePlace | undefined;
 }
 
-/** What all tickets of a session have in common. */
+/** What all tickets of a session have in common. Not for plugins. */
 export type SessionName = Pick<SessionTicket, 'session' | 'since' | 'keepsOutcome'>;
 
-/** How far the attempts may run ahead of the first open append, in appends and in bytes. */
+/** How far the attempts may run ahead of the first open append, in appends and in bytes. Not for plugins. */
 export interface LineWindow {
   readonly appendsMax: number;
   /** The limit for small entries. */
@@ -50,7 +50,7 @@ export interface LineWindow {
  * entry that comes out of turn. The line then sends it and all later ones again, as go-back-N does on a network.
  *
  * Call `enter` for a new append, and `ask` before each attempt. `onTurn` fires when the attempt may be sent. After a failed attempt, call
- * `interrupt`, and then `ask` again. Always end with `leave`. Each append before `#due` has been sent, in order.
+ * `interrupt`, and then `ask` again. Always end with `leave`. Each append before `#due` has been sent, in order. Not for plugins.
  */
 export class AppendLine {
   /** The number of open appends, and the size of their entries. */
@@ -269,7 +269,7 @@ export class AppendLine {
   }
 }
 
-/** Returns a copy of an error that other appends may have got, too. */
+/** Returns a copy of an error that other appends may have got, too. Not for plugins. */
 export function withEffect(error: AppendError, effect: AppendEffect): AppendError {
   const copy = Object.setPrototypeOf(new Error(), Object.getPrototypeOf(error));
   const { stack: _, ...fields } = Object.getOwnPropertyDescriptors(error);

@@ -4,7 +4,7 @@ import { escapeText, isPaxakosError } from '../contracts/index.ts';
 const causesMax = 4;
 const causeLengthMax = 300;
 
-/** Returns the text of anything that code has thrown. */
+/** Returns the text of anything that code has thrown. Not for plugins. */
 export function thrownText(error: unknown): string {
   try {
     if (isPaxakosError(error)) return error.message;
@@ -16,7 +16,10 @@ export function thrownText(error: unknown): string {
   }
 }
 
-/** Returns the direct causes of an error. A failed connection to a name with several addresses is an `AggregateError` without a message. */
+/**
+ * Returns the direct causes of an error. A failed connection to a name with several addresses is an `AggregateError` without a message.
+ * Not for plugins.
+ */
 export function causesOf(error: unknown): readonly unknown[] {
   try {
     const { cause, errors } = Object(error) as Partial<AggregateError>;
@@ -26,7 +29,10 @@ export function causesOf(error: unknown): readonly unknown[] {
   }
 }
 
-/** Returns the causes of an error that `message` does not name yet, as the end of a line. Most loggers show nothing but the message. */
+/**
+ * Returns the causes of an error that `message` does not name yet, as the end of a line. Most loggers show nothing but the message.
+ * Not for plugins.
+ */
 export function causesText(message: string, error: unknown): string {
   const causes = [...causesOf(error)];
   for (let at = 0; at < Math.min(causes.length, causesMax); at += 1) causes.push(...causesOf(causes[at]));

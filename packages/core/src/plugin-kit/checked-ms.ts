@@ -3,7 +3,10 @@ import { InvalidError, type OfState } from '../contracts/index.ts';
 /** The longest delay of a platform timer, in milliseconds: about 25 days. */
 const msMax = 2 ** 31 - 1;
 
-/** The longest duration that an application may name, such as a time to live, in milliseconds: 100 years. `Clock.after` takes any delay. */
+/**
+ * The longest duration that an application may name, such as a time to live, in milliseconds: 100 years. `Clock.after` takes any delay.
+ * Not for plugins.
+ */
 export const longMsMax: number = 36_525 * 86_400_000;
 
 /**

@@ -1,7 +1,7 @@
 // Reads ids and cluster names as people type them. A name that differs unnoticed leads to a node that starts and commits nothing.
 import { cleanSetting, InvalidError, type Member, showText } from '../contracts/index.ts';
 
-/** The options that name a process, its cluster and its members. */
+/** The options that name a process, its cluster and its members. Not for plugins. */
 export interface TypedNames {
   readonly id?: string | undefined;
   readonly cluster?: string | undefined;
@@ -15,7 +15,7 @@ export const literalRemedy = 'if the name is right, set literalNames: true';
 
 /**
  * Returns the options without the white space, line ends and quotes that files and environment variables leave around names. A plain id in
- * `members` becomes `{ id }`. A value of a wrong type stays as it is, so the caller must still check the result.
+ * `members` becomes `{ id }`. A value of a wrong type stays as it is, so the caller must still check the result. Not for plugins.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if a name is ambiguous, or if a member has a misspelt field.
  */

@@ -10,7 +10,7 @@ interface Entry<Item> {
  * A priority queue that returns the item with the earliest time first. Calls take logarithmic time on average.
  *
  * An item is unwanted if `isWanted` returns false for it. `take` skips unwanted items. Such an item stays in memory until it is due, or
- * until the next purge, which happens whenever the queue has doubled in size.
+ * until the next purge, which happens whenever the queue has doubled in size. Not for plugins.
  */
 export class DueQueue<Item> {
   readonly #isWanted: (item: Item) => boolean;

@@ -3,7 +3,7 @@ const keptMs = 60_000;
 
 /**
  * Estimates a duration from its last three measurements. All times are in milliseconds. Members read `host.pace`, which consists of such
- * estimates. A process without a replica, such as a client, keeps its own.
+ * estimates. A process without a replica, such as a client, keeps its own. Not for plugins.
  */
 export class Estimate {
   #last = 0;

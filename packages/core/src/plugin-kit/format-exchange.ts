@@ -2,7 +2,10 @@ import { ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { Clock, LifeId, NodeId, Sender } from '../contracts/index.ts';
 
-/** The channel of the exchange. Releases without the exchange ignore it, and no decoration has a channel without a slash in its name. */
+/**
+ * The channel of the exchange. Releases without the exchange ignore it, and no decoration has a channel without a slash in its name.
+ * Not for plugins.
+ */
 export const formatsChannel = 'formats';
 
 /** The limits of one process: the number of its formats, and the length of a name in bytes. */
@@ -11,11 +14,11 @@ export const formatNameBytesMax = 64;
 
 /**
  * The format that says how a storage may arrange its data. It has the versions 1 and 8: `formatVersionMax` limits all formats with one
- * number, and 7 must keep the way back to release 0.5 open.
+ * number, and 7 must keep the way back to release 0.5 open. Not for plugins.
  */
 export const storageFormat = { name: 'paxakos/storage', version: 8 } as const;
 
-/** The format of tickets, in entries and in messages. It has the versions 1 and 9, in which a ticket can name its predecessor. */
+/** The format of tickets, in entries and in messages. It has the versions 1 and 9, in which a ticket can name its predecessor. Not for plugins. */
 export const ticketFormat = { name: 'paxakos/tickets', version: 9 } as const;
 
 /** The delay before a question is repeated, in milliseconds. It doubles, because an old peer never answers. */
@@ -35,7 +38,7 @@ interface PeerFormats {
   isDue: boolean;
 }
 
-/** Returns the text that reports a version which this process cannot read. `what` names the data, such as "a frame". */
+/** Returns the text that reports a version which this process cannot read. `what` names the data, such as "a frame". Not for plugins. */
 export function unknownVersionText(what: string, version: number, own: number): string {
   const reads = own === 1 ? 'only version 1' : `versions 1 to ${own}`;
   return `${what} has format version ${version}, but this release reads ${reads}: upgrade paxakos in this process`;
@@ -43,7 +46,7 @@ export function unknownVersionText(what: string, version: number, own: number): 
 
 /**
  * Returns the version of a message whose version 1 has no header, and never begins with the byte 255. Later versions begin with this byte
- * and their number.
+ * and their number. Not for plugins.
  */
 export function markedVersionOf(bytes: Uint8Array): number | undefined {
   return bytes[0] === 0xff ? bytes[1] : 1;
@@ -51,7 +54,7 @@ export function markedVersionOf(bytes: Uint8Array): number | undefined {
 
 /**
  * Learns which versions of each format the peers read, and answers their questions. What a peer has said holds for at most one life of it, because
- * a restart can install another release. The exchange has no timer: a question is repeated when the peer sends something else.
+ * a restart can install another release. The exchange has no timer: a question is repeated when the peer sends something else. Not for plugins.
  */
 export class FormatExchange {
   readonly #clock: Clock;

@@ -3,6 +3,7 @@ import { InvalidError } from '../contracts/index.ts';
 
 /**
  * Rebuilds an entry that another process has sent. `payload` encodes everything except the id. Throws an `InvalidError` if it is malformed.
+ * Not for plugins.
  */
 export function forwardedEntry(entryId: string, payload: Uint8Array, codec: Codec): AnyLogEntry {
   let rest: unknown;

@@ -1,4 +1,4 @@
-/** The code that plugins share. */
+/** Helpers for plugins, and code that the packages of paxakos share. The doc comment of each export says if it is not for plugins. */
 
 export { type NativeBytes, useNativeBytes } from '../bytes/base64.ts';
 export { ByteReader, MalformedError } from '../bytes/byte-reader.ts';

@@ -1,7 +1,7 @@
 /** A larger state is never copied in one step, because the node would stand still meanwhile. */
 const bytesMax = 128 * 1024;
 
-/** Returns true if a frozen state encodes to less than about 128 KiB. Gives up at that limit. */
+/** Returns true if a frozen state encodes to less than about 128 KiB. Gives up at that limit. Not for plugins. */
 export function isSmallValue(frozen: unknown): boolean {
   let left = bytesMax;
   const fits = (value: unknown): boolean => {

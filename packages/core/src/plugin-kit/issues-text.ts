@@ -1,4 +1,4 @@
-/** A problem that a Standard Schema has found. */
+/** A problem that a Standard Schema has found. Not for plugins. */
 export interface SchemaIssue {
   readonly message: string;
   readonly path?: readonly unknown[] | undefined;
@@ -6,7 +6,7 @@ export interface SchemaIssue {
 
 const issuesMax = 5;
 
-/** Returns the first five issues for a message, each with the path of its field. */
+/** Returns the first five issues for a message, each with the path of its field. Not for plugins. */
 export function issuesText(issues: readonly SchemaIssue[]): string {
   const texts = issues.slice(0, issuesMax).map(({ message, path = [] }) => {
     const keys = Array.from(path, (step) => String(typeof step === 'object' ? Object(step).key : step));

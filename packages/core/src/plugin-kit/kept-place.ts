@@ -6,11 +6,11 @@ const placeKey: unique symbol = Symbol.for('paxakos.place') as never;
 
 type WithPlace = { readonly [placeKey]?: KeptPlace | 'none' };
 
-/** Returns the options of an append that neither waits for other appends, nor makes them wait, such as the renewal of a lock. */
+/** Returns the options of an append that neither waits for other appends, nor makes them wait, such as the renewal of a lock. Not for plugins. */
 export const outsideLine = (options: AppendOptions): AppendOptions =>
   isInLine(options) ? ({ ...options, [placeKey]: 'none' } as AppendOptions) : options;
 
-/** Returns true if an append with these options keeps its order with the other appends of its node. */
+/** Returns true if an append with these options keeps its order with the other appends of its node. Not for plugins. */
 export function isInLine(options: AppendOptions): boolean {
   if (typeof options !== 'object' || options === null) return false;
   const { ordered, round, session } = options;
@@ -19,7 +19,10 @@ export function isInLine(options: AppendOptions): boolean {
   );
 }
 
-/** Keeps the place of an append for a caller that repeats it, as during a reload. Later appends wait until it has succeeded, or `release`. */
+/**
+ * Keeps the place of an append for a caller that repeats it, as during a reload. Later appends wait until it has succeeded, or `release`.
+ * Not for plugins.
+ */
 export class KeptPlace {
   #kept: { readonly line: AppendLine; readonly place: LinePlace } | undefined;
   #hasSucceeded = false;

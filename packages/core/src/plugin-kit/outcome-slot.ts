@@ -1,13 +1,13 @@
 import type { Commit, RoundNum } from '../contracts/index.ts';
 
-/** Gets the outcome of a slot, or its error. */
+/** Gets the outcome of a slot, or its error. Not for plugins. */
 export interface OutcomeWatcher {
   onSettled(slot: OutcomeSlot, isFilled: boolean, result: unknown): void;
 }
 
 /**
  * The commit of an entry whose outcome is not known yet. The first call to `fill` or `fail` settles all promises that `applied`
- * returns. If `applied` is never called, an error causes no unhandled rejection.
+ * returns. If `applied` is never called, an error causes no unhandled rejection. Not for plugins.
  */
 export class OutcomeSlot implements Commit<unknown> {
   readonly round: RoundNum;

@@ -4,7 +4,7 @@ import { TimeLimit } from './time-limit.ts';
 /** A wait is reported once it has lasted for this many milliseconds. */
 const longWaitMs = 5_000;
 
-/** The append that has waited longest in a queue. */
+/** The append that has waited longest in a queue. Not for plugins. */
 export interface LongestWait {
   readonly since: number;
   /** A phrase for the thing that it waits for. */
@@ -13,7 +13,7 @@ export interface LongestWait {
 
 /**
  * Tells the log and `health()` what the appends in a queue wait for, once one of them has waited for 5 s. The log gets one warning until
- * the waits are short again. Call `start` if an append begins to wait, and `stop` if none waits any more.
+ * the waits are short again. Call `start` if an append begins to wait, and `stop` if none waits any more. Not for plugins.
  */
 export class QueueWatch {
   readonly #clock: Clock;

@@ -1,17 +1,17 @@
 // Zod's `validate` first makes a synchronous attempt, and drops the promise of an asynchronous check. If that rejects, the process ends.
 import { withHandledPromises, zodPromiseCount } from './zod-promises.ts';
 
-/** The result of a Standard Schema. */
+/** The result of a Standard Schema. Not for plugins. */
 export type Validation =
   | { readonly value: unknown; readonly issues?: undefined }
   | { readonly issues: readonly { readonly message: string }[] };
 
-/** The part of a Standard Schema that validates. */
+/** The part of a Standard Schema that validates. Not for plugins. */
 export interface Validator<Result = Validation> {
   readonly '~standard': { validate(value: unknown): Result | Promise<Result> };
 }
 
-/** What a run of Zod 4 works on. */
+/** What a run of Zod 4 works on. Not for plugins. */
 export interface ZodPayload {
   readonly value: unknown;
   readonly issues: readonly unknown[];
@@ -22,7 +22,7 @@ interface Parsed {
   readonly error?: Pick<Validation, 'issues'>;
 }
 
-/** The parts of a schema of Zod 3 or 4 that paxakos uses. */
+/** The parts of a schema of Zod 3 or 4 that paxakos uses. Not for plugins. */
 export interface ZodSchema {
   /** The interface of Zod 4 for libraries. It returns a promise only if a check does. */
   readonly _zod?: { run?: Run };
@@ -36,7 +36,7 @@ type Run = (payload: ZodPayload, context: object) => ZodPayload | Promise<ZodPay
 const resultOf = ({ data, error }: Parsed): Validation =>
   error?.issues === undefined ? { value: data } : { issues: error.issues };
 
-/** Returns the schema if it comes from Zod. */
+/** Returns the schema if it comes from Zod. Not for plugins. */
 export function zodOf(schema: Validator): ZodSchema | undefined {
   const standard = schema['~standard'];
   const isZod = Object(standard).vendor === 'zod' && 'safeParseAsync' in schema;
@@ -45,13 +45,13 @@ export function zodOf(schema: Validator): ZodSchema | undefined {
 
 const isMini = (zod: ZodSchema): boolean => !('refine' in zod);
 
-/** Returns a `run` that handles the promises of the schema. That of Zod Mini cannot await a transform. */
+/** Returns a `run` that handles the promises of the schema. That of Zod Mini cannot await a transform. Not for plugins. */
 export const zodRunOf = (zod: ZodSchema | undefined): Run | undefined =>
   zod === undefined || isMini(zod) ? undefined : withHandledPromises(zod)._zod?.run;
 
 /**
  * Like `validate` of the schema, but handles the promises that Zod drops, and never changes the schema. `isAsync` spares the synchronous attempt. With `isProbe`, the
- * caller only needs the result of Zod 3 if that is synchronous.
+ * caller only needs the result of Zod 3 if that is synchronous. Not for plugins.
  */
 export function runSchema(
   schema: Validator,
@@ -91,7 +91,7 @@ function attempt(
 
 const returnsPromises = new WeakSet<object>();
 
-/** Calls `runSchema` for a caller that keeps nothing about its schema. */
+/** Calls `runSchema` for a caller that keeps nothing about its schema. Not for plugins. */
 export function validateWith<Result>(schema: Validator<Result>, value: unknown): Result | Promise<Result> {
   const result = runSchema(schema as Validator, value, returnsPromises.has(schema));
   if ('then' in result) returnsPromises.add(schema);

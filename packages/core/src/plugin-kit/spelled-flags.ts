@@ -1,4 +1,4 @@
-/** Gives each flag the name of the decoration that it means: `TRACK_LEADERSHIP` and `track-leadership` are `trackLeadership`. */
+/** Gives each flag the name of the decoration that it means: `TRACK_LEADERSHIP` and `track-leadership` are `trackLeadership`. Not for plugins. */
 export function spelledFlags(
   flags: Readonly<Record<string, boolean>>,
   names: readonly string[],

@@ -1,7 +1,7 @@
 import { cleanSetting, InvalidError, showText } from '../contracts/index.ts';
 
 /**
- * Cleans an address, and splits it at its first colon. The scheme is in lower case.
+ * Cleans an address, and splits it at its first colon. The scheme is in lower case. Not for plugins.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if the value is neither a string nor a `URL`, or does not begin with a scheme.
  */
@@ -21,12 +21,12 @@ export function splitAddress(
   throw malformedAddress(text, { option, remedy });
 }
 
-/** Returns true for a `URL`, even if it comes from another realm, as under Jest. */
+/** Returns true for a `URL`, even if it comes from another realm, as under Jest. Not for plugins. */
 export function isUrl(value: unknown): value is URL {
   return Object.prototype.toString.call(value) === '[object URL]';
 }
 
-/** The error shows the address up to its first colon, and the rest only if it contains no place for a secret. */
+/** The error shows the address up to its first colon, and the rest only if it contains no place for a secret. Not for plugins. */
 export function malformedAddress(
   text: string,
   { option, remedy }: { readonly option: string; readonly remedy: string },

@@ -1,12 +1,12 @@
 // What a library that calls or wraps a state does with a promise: only `thaw` may return one.
 import { InvalidError } from '../contracts/index.ts';
 
-/** Returns true if a value is a promise or another thenable. */
+/** Returns true if a value is a promise or another thenable. Not for plugins. */
 export function isThenable(value: unknown): value is PromiseLike<unknown> {
   return typeof value === 'object' && value !== null && 'then' in value && typeof value.then === 'function';
 }
 
-/** Returns the result of a function of a state. Throws an `InvalidError` that names the function if that result is a promise. */
+/** Returns the result of a function of a state. Throws an `InvalidError` that names the function if that result is a promise. Not for plugins. */
 export function syncResult<Result>(name: 'create' | 'freeze' | 'thaw', result: Result): Result {
   if (!isThenable(result)) return result;
   // An unhandled rejection would end the process.
@@ -19,7 +19,7 @@ export function asyncStateError(name: 'create' | 'freeze' | 'thaw'): InvalidErro
   return new InvalidError(`state.${name}()`, undefined, remedy, 'returns a promise');
 }
 
-/** Passes the result of a `thaw` to `wrap`. If that result is a promise, so is this one, which the node awaits. */
+/** Passes the result of a `thaw` to `wrap`. If that result is a promise, so is this one, which the node awaits. Not for plugins. */
 export function afterThaw<State, Wrapped>(thawed: State, wrap: (state: State) => Wrapped): Wrapped {
   return isThenable(thawed) ? (thawed.then((state) => wrap(state as State)) as Wrapped) : wrap(thawed);
 }

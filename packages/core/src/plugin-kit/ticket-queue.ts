@@ -12,7 +12,7 @@ const waitMsMax = 30_000;
 /** A session is replaced after this much idle time, in milliseconds, because the nodes may have forgotten it. */
 const idleMsMax = 10_000;
 
-/** The limits of a queue, for a line of appends that must have the same ones. */
+/** The limits of a queue, for a line of appends that must have the same ones. Not for plugins. */
 export const ticketLimits: {
   readonly [Name in 'openMax' | 'waitingMax' | 'waitMsMax' | 'idleMsMax']: number;
 } & { overloaded(this: void): AppendError } = { openMax, waitingMax, waitMsMax, idleMsMax, overloaded };
@@ -33,7 +33,7 @@ interface Waiting {
   readonly refuse: (error: unknown) => void;
 }
 
-/** Provides appends with tickets, in order, and begins sessions as needed. If 1,024 tickets are open, the next appends wait. */
+/** Provides appends with tickets, in order, and begins sessions as needed. If 1,024 tickets are open, the next appends wait. Not for plugins. */
 export class TicketQueue {
   readonly #clock: Clock;
   readonly #waits: QueueClock;

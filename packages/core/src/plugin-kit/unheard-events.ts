@@ -6,7 +6,7 @@ const periodMs = 60_000;
 const hooksMax = 10;
 const framesMax = 10;
 
-/** Prints to the console what a node or a client would report to nobody. */
+/** Prints to the console what a node or a client would report to nobody. Not for plugins. */
 export class UnheardEvents {
   readonly #clock: Clock;
   readonly #id: string;

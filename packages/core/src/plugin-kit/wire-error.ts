@@ -32,7 +32,7 @@ import {
   UpgradeError,
 } from '../contracts/index.ts';
 
-/** An append error in its wire format. The codec encodes its data. */
+/** An append error in its wire format. The codec encodes its data. Not for plugins. */
 export interface WireError {
   readonly code: AppendErrorCode | 'PAXAKOS_INVALID';
   readonly effect: AppendEffect;
@@ -46,6 +46,7 @@ export interface WireError {
   readonly refusals?: readonly (readonly WireRefusal[])[];
 }
 
+/** Not for plugins. */
 export interface WireRefusal {
   readonly node: NodeId;
   readonly data: Uint8Array | undefined;
@@ -76,7 +77,7 @@ const restorers: Readonly<Record<WireError['code'], (wire: WireError, codec: Cod
   PAXAKOS_OUT_OF_TURN: ({ effect }) => new OutOfTurnError(effect),
 };
 
-/** The codes that a `WireError` can have. Each is encoded as its index, so new codes belong at the end. */
+/** The codes that a `WireError` can have. Each is encoded as its index, so new codes belong at the end. Not for plugins. */
 export const errorCodes: readonly (AppendErrorCode | 'PAXAKOS_INVALID')[] = Object.keys(
   restorers,
 ) as WireError['code'][];
@@ -123,24 +124,24 @@ const layout = record<WireError>({
   refusals: orElse(list(list(record<WireRefusal>({ node: codeUnits, data }), 2, refusalsReadMax), 1, 4), []),
 });
 
-/** Writes an error in the form that `readWireError` reads. */
+/** Writes an error in the form that `readWireError` reads. Not for plugins. */
 export function writeWireError(writer: ByteWriter, error: WireError): void {
   layout.write(writer, error);
 }
 
-/** Reads an error. Throws a `MalformedError` if the bytes are not a valid error. */
+/** Reads an error. Throws a `MalformedError` if the bytes are not a valid error. Not for plugins. */
 export function readWireError(reader: ByteReader): WireError {
   return layout.read(reader);
 }
 
-/** Writes the code units of a string, so that every string is preserved exactly. */
+/** Writes the code units of a string, so that every string is preserved exactly. Not for plugins. */
 export function writeCodeUnits(writer: ByteWriter, text: string): void {
   if (writer.shortAscii(text)) return;
   writer.varint(text.length);
   for (let at = 0; at < text.length; at += 1) writer.varint(text.charCodeAt(at));
 }
 
-/** Reads a string of up to 4,096 code units that `writeCodeUnits` wrote. */
+/** Reads a string of up to 4,096 code units that `writeCodeUnits` wrote. Not for plugins. */
 export function readCodeUnits(reader: ByteReader): string {
   const length = reader.varint();
   if (length > textMax || length > reader.remaining) throw new MalformedError('a string is too long');
@@ -162,7 +163,7 @@ const refusalsMax = 64;
 
 /**
  * Converts an error to its wire format. If the error has no `effect`, uses `'none'` for an `InvalidError` and `'unknown'` for anything
- * else.
+ * else. Not for plugins.
  */
 export function wireErrorOf(error: unknown, codec: Codec): WireError {
   const message =
@@ -198,12 +199,12 @@ export function isAppendError(error: unknown): error is AppendError {
   return isPaxakosError(error) && 'effect' in error;
 }
 
-/** Returns true if a node has refused an entry because of its form or its type, so that another entry may still succeed. */
+/** Returns true if a node has refused an entry because of its form or its type, so that another entry may still succeed. Not for plugins. */
 export function isEntryRefusal(error: unknown): boolean {
   return isPaxakosError(error) && ['PAXAKOS_INVALID', 'PAXAKOS_UNKNOWN_ENTRY', 'PAXAKOS_UPGRADE'].includes(error.code);
 }
 
-/** Restores the error that occurred on another node. The message names that node. */
+/** Restores the error that occurred on another node. The message names that node. Not for plugins. */
 export function errorOfWire(wire: WireError, node: string, codec: Codec): AppendError | InvalidError {
   const error = restorers[wire.code](wire, codec);
   error.message = `on node "${node}": ${wire.message}`;

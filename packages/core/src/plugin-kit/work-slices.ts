@@ -15,7 +15,7 @@ const busyPauseMs = 10;
 const budgetPerSliceMs = 6;
 const budgetMsMax = 500;
 
-/** Pauses a node's long-running work, so that other work can run. */
+/** Pauses a node's long-running work, so that other work can run. Not for plugins. */
 export class WorkPauses {
   readonly clock: Clock;
   readonly #running = new Set<() => void>();
@@ -50,7 +50,7 @@ export class WorkPauses {
  * work therefore usually takes at most half of the time.
  *
  * If a pause ends late, the work waits until the event loop is no longer busy. This adds at most 6 ms per slice on average, so the work
- * also finishes under lasting load.
+ * also finishes under lasting load. Not for plugins.
  */
 export class WorkSlices {
   readonly #pauses: WorkPauses;

@@ -20,7 +20,7 @@ function innerOf(part: Part, entersLazy: boolean): unknown[] {
 
 /**
  * Returns the schemas, checks and collections in a schema of Zod, and whether these are all. Only `entersLazy` calls the function of a
- * `lazy` of Zod 4.
+ * `lazy` of Zod 4. Not for plugins.
  */
 export function zodPartsOf(schema: object, entersLazy: boolean): { parts: Part[]; isWhole: boolean } {
   const depths = new Map<Part, number>([[schema, 0]]);
