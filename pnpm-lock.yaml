@@ -217,6 +217,9 @@ importers:
       '@paxakos/transport-zmq':
         specifier: workspace:^
         version: link:../packages/transport-zmq
+      cborg:
+        specifier: 7.0.0
+        version: 7.0.0
       express:
         specifier: 5.3.0
         version: 5.3.0(supports-color@8.1.1)
@@ -4530,6 +4533,10 @@ packages:
   cbor@10.0.12:
     resolution: {integrity: sha512-exQDevYd7ZQLP4moMQcZkKCVZsXLAtUSflObr3xTh4xzFIv/xBCdvCd6L259kQOUP2kcTC0jvC6PpZIf/WmRXA==}
     engines: {node: '>=20'}
+
+  cborg@7.0.0:
+    resolution: {integrity: sha512-YYXJ+ozY26INm46oz2P+iOww/LhrfgPz2CuHaskDcitt0rKyh6LlWhNCfMlxxcdD+k7m0TspkRvcPPXAGYzZ8w==}
+    hasBin: true
 
   ccount@2.0.1:
     resolution: {integrity: sha512-eyrF0jiFpY+3drT6383f1qhkbGsLSifNAjA61IUjZjmLCWjItY6LB9ft9YhoDgwfmclB2zhu51Lc7+95b8NRAg==}
@@ -9327,6 +9334,8 @@ snapshots:
   cbor@10.0.12:
     dependencies:
       nofilter: 3.1.0
+
+  cborg@7.0.0: {}
 
   ccount@2.0.1: {}
 

@@ -1,3 +1,4 @@
+import { catchUp } from '@paxakos/catch-up';
 import { applyWith, createNode, type LogEntry } from '@paxakos/core';
 import { connectTransport } from '@paxakos/core/connect';
 import { fsStorage } from '@paxakos/storage-fs';
@@ -16,7 +17,9 @@ const start = async (id: string) =>
     state: { create: () => sum(), thaw: sum },
     transport: await connectTransport(bus),
     storage: fsStorage({ directory: `sum-data/${id}` }),
-  }).start();
+  })
+    .with(catchUp())
+    .start();
 
 const nodes = await Promise.all([start('a'), start('b'), start('c')]);
 const commit = await nodes[0].append({ id: crypto.randomUUID(), type: 'add', value: 2 });

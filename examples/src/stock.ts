@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { start } from 'node:repl';
+import { catchUp } from '@paxakos/catch-up';
 import { applyWith, createNode, type LogEntry, type State } from '@paxakos/core';
 import { fsStorage } from '@paxakos/storage-fs';
 import { tcpTransport } from '@paxakos/transport-tcp';
@@ -47,7 +48,10 @@ const node = await createNode({
   state: { create: () => new Stock(), thaw: (counts) => new Stock(counts) },
   transport: tcpTransport({}),
   storage: fsStorage({ directory: `stock-data/${id}` }),
-}).start();
+})
+  // Sends a snapshot to a node that is new, or that has missed more than the others retain.
+  .with(catchUp())
+  .start();
 
 node.on('apply', ({ round, entry, outcome }) => entry && console.log(round, entry.type, outcome));
 

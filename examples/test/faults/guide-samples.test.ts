@@ -47,6 +47,21 @@ test('client sample: a client keeps its lock while its member stops', async (t) 
   await pressCtrlC(t, worker);
 });
 
+test('booking sample: three members agree, and keep their state for the next run', async (t) => {
+  const folder = await folderWith(t, 'booking');
+  t.deepEqual(await folder.run('booking'), ['booked on a: true, free on b: 40']);
+  t.deepEqual(await folder.run('booking'), ['booked on a: false, free on b: 40']);
+});
+
+test('production sample: each of three processes appends, and stops on SIGTERM', async (t) => {
+  const folder = await folderWith(t, 'production-node');
+  const bus = await folder.withFreePorts('tcp://a@127.0.0.1:7201,b@127.0.0.1:7202,c@127.0.0.1:7203');
+  const terminals = ['a', 'b', 'c'].map((id) => folder.start('production-node', id, bus));
+  const sums = await Promise.all(terminals.map(async (each) => (await each.prints(/has made the sum (\d)$/))[1]));
+  t.deepEqual(sums.sort(), ['1', '2', '3']);
+  for (const each of terminals) t.is(await each.end('SIGTERM'), 0);
+});
+
 test('seats sample: the first run books 60 seats, and a second one is refused', async (t) => {
   const folder = await folderWith(t, 'shop/seats', 'shop/book');
   t.deepEqual(await folder.run('book'), ['booked: true, free: 40']);

@@ -34,6 +34,10 @@ test('start-node sample: any node accepts appends, and knows the leader', async 
   t.regex((await run('start-node'))[0] ?? '', /^the sum is 7; [abc] leads$/);
 });
 
+test('codec sample: appends bytes through CBOR', async (t) => {
+  t.deepEqual(await run('cbor-codec'), ['images: 1']);
+});
+
 test('state-map sample: keeps its items in a map, and takes a snapshot', async (t) => {
   t.deepEqual(await run('state-map'), ['taken: true', 'left: 1', 'a snapshot of round 2']);
 });
