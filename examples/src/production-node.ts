@@ -37,8 +37,8 @@ const node = await createNode({
   .with(logging())
   .start();
 
-process.once('SIGTERM', () => void node.stop());
 // A new cluster takes entries once all its founders have started.
 while (node.participation.type !== 'active') await setTimeout(100);
+process.once('SIGTERM', () => void node.stop());
 const commit = await node.append({ id: crypto.randomUUID(), type: 'add', value: 1 });
 console.log(`${id} has made the sum ${await commit.applied()}`);

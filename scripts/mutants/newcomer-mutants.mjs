@@ -19,14 +19,20 @@ export const newcomerMutants = [
   ),
   ...mutantsOf(
     `${core}/node/operate/health-check.ts`,
-    [['a stranded node is healthy', 'if (stranded !== undefined) return stranded;\n    if (isMember', 'if (isMember']],
+    [
+      [
+        'P10 a stranded node is healthy',
+        'if (stranded !== undefined) return stranded;\n    if (isMember',
+        'if (isMember',
+      ],
+    ],
     missing,
   ),
   ...mutantsOf(
     `${core}/formats/frozen-state.ts`,
     [
       [
-        'a snapshot without the content of its maps replaces the log',
+        'H82 a snapshot without the content of its maps replaces the log',
         'if (whole !== undefined) checkMapsEncoded(',
         'if (whole?.length === -1) checkMapsEncoded(',
       ],

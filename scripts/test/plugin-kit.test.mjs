@@ -27,10 +27,14 @@ test('plugin kit: each export is either documented or marked, and no further one
 });
 
 test('contracts: each member on the page has the signature of the API', (t) => {
-  const squeeze = (text) => text.replace(/,\s*\)/g, ')').replace(/\s/g, '');
+  const squeeze = (text) =>
+    text
+      .replace(/,\s*\)/g, ')')
+      .replace(/;\s*\}/g, '}')
+      .replace(/\s/g, '');
   const api = squeeze(textOf('docs/api/core-contracts.api.md'));
   const blocks = textOf('docs/contracts.md').match(/(?<=^interface .*\n).*?(?=^\})/gms);
   const members = blocks.flatMap((block) => block.match(/^ {2}\w[^;]*;/gm) ?? []);
   t.true(members.length > 20);
-  for (const member of members) t.true(api.includes(squeeze(member)), member);
+  for (const member of members) t.true(api.includes(squeeze(member).slice(0, -1)), member);
 });

@@ -55,6 +55,8 @@ test('booking sample: three members agree, and keep their state for the next run
 
 test('production sample: each of three processes appends, and stops on SIGTERM', async (t) => {
   const folder = await folderWith(t, 'production-node');
+  // The workspace links its packages, so core does not find the transport by itself.
+  folder.edit('production-node.js', (text) => text.replace('(bus)', '(bus, { load: (name) => import(name) })'));
   const bus = await folder.withFreePorts('tcp://a@127.0.0.1:7201,b@127.0.0.1:7202,c@127.0.0.1:7203');
   const terminals = ['a', 'b', 'c'].map((id) => folder.start('production-node', id, bus));
   const sums = await Promise.all(terminals.map(async (each) => (await each.prints(/has made the sum (\d)$/))[1]));
