@@ -31,14 +31,14 @@ export class FrozenState {
   #failure: SnapshotError | undefined;
   #readers = 1;
 
-  /** Freezes a state. Throws a `SnapshotError` if that fails. */
-  constructor(state: AnyState, codec: Codec) {
+  /** Freezes a state. Throws a `SnapshotError` if that fails, or if `factory` could not restore the maps of the state. */
+  constructor(state: AnyState, codec: Codec, factory?: StateFactory<AnyState>) {
     this.#codec = codec;
     try {
       const value = syncResult('freeze', state.freeze());
       const whole =
         codec.encodeParts === undefined ? unshared(codec, codec.encode(value)) : onlyPart(this.#encode(value));
-      if (whole !== undefined) checkMapsEncoded(codec, value, whole);
+      if (whole && factory) checkMapsEncoded(codec, value, whole, (frozen) => factory.thaw(frozen));
       if (whole === undefined) this.#steps = this.#detach(value);
       else this.#encoded = [whole];
     } catch (cause) {

@@ -9,42 +9,75 @@ const depthMax = 6;
 const itemsMax = 64;
 const valuesMax = 1_024;
 
-/** The codecs that are known to encode the content of maps. */
+/** The codecs with which a state has kept the content of its maps. */
 const proven = new WeakSet<Codec>([jsonCodec]);
 
-/** Returns a value in which the maps are empty. Returns the same value if it has no map with content. */
-function withEmptyMaps(value: unknown, depth: number, budget: { left: number }): unknown {
-  budget.left -= 1;
-  if (value instanceof StateMap) return value.size === 0 ? value : new StateMap().freeze();
-  if (value instanceof BytesMap) return value.size === 0 ? value : new BytesMap().freeze();
-  if (typeof value !== 'object' || value === null || depth === depthMax || budget.left <= 0) return value;
-  if (Array.isArray(value) ? value.length > itemsMax : !isPlain(value)) return value;
-  const keys = Object.keys(value);
-  if (keys.length > itemsMax) return value;
-  const items = keys.map((key) => [key, withEmptyMaps(Reflect.get(value, key), depth + 1, budget)] as const);
-  if (items.every(([key, item]) => Object.is(item, Reflect.get(value, key)))) return value;
-  return Array.isArray(value) ? items.map(([, item]) => item) : Object.fromEntries(items);
+interface MapSearch {
+  /** The number of values that the search may still visit. */
+  left: number;
+  /** The number of entries in the maps that it has found. */
+  entries: number;
+}
+
+/** Returns a copy of the top of a value, in which the maps are empty. */
+function withEmptyMaps(value: unknown, search: MapSearch, depth = 0): unknown {
+  search.left -= 1;
+  if (value instanceof StateMap || value instanceof BytesMap) {
+    search.entries += value.size;
+    return (value instanceof StateMap ? new StateMap() : new BytesMap()).freeze();
+  }
+  if (typeof value !== 'object' || value === null || depth === depthMax || search.left <= 0) return value;
+  if (Array.isArray(value))
+    return value.length > itemsMax ? value : value.map((item) => withEmptyMaps(item, search, depth + 1));
+  if (!isPlain(value) || Object.keys(value).length > itemsMax) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, withEmptyMaps(item, search, depth + 1)]));
+}
+
+function searchMaps(value: unknown): { readonly emptied: unknown; readonly entries: number } {
+  const search = { left: valuesMax, entries: 0 };
+  return { emptied: withEmptyMaps(value, search), entries: search.entries };
 }
 
 function isEncodedAs(codec: Codec, value: unknown, encoded: Uint8Array): boolean {
   try {
-    const [first, ...rest] = codec.encodeParts?.(value) ?? [codec.encode(value)];
-    return rest.length === 0 && first?.length === encoded.length && first.every((byte, at) => byte === encoded[at]);
+    const bytes = codec.encode(value);
+    return bytes.length === encoded.length && bytes.every((byte, at) => byte === encoded[at]);
   } catch {
     // Only a codec that looks into the maps can refuse the empty ones.
     return false;
   }
 }
 
+/** Returns true if a state that is thawed from these bytes lacks entries of its maps, or if no state can be thawed. */
+function losesEntries(codec: Codec, encoded: Uint8Array, entries: number, thaw: (frozen: unknown) => unknown): boolean {
+  try {
+    const state = thaw(codec.decode(encoded.slice())) as { freeze(): unknown } | Promise<unknown>;
+    if ('freeze' in state) return searchMaps(state.freeze()).entries < entries;
+    // The caller cannot wait for the proof.
+    state.then(undefined, () => {});
+    return false;
+  } catch {
+    return true;
+  }
+}
+
 /**
- * Throws if a codec has left out the content of the `StateMap`s and `BytesMap`s in a frozen state. Most libraries encode an object of an
+ * Throws if a snapshot would lose the content of the `StateMap`s and `BytesMap`s in a frozen state. Most libraries encode an object of an
  * unknown class as `{}`, and such a snapshot would replace the only copy of the data.
+ *
+ * The check runs until a codec has passed it once. It calls `thaw` only if the bytes do not depend on the maps. That alone is no loss,
+ * because `thaw` may rebuild an index from other data.
  */
-export function checkMapsEncoded(codec: Codec, frozen: unknown, encoded: Uint8Array): void {
-  if (proven.has(codec)) return;
-  const emptied = withEmptyMaps(frozen, 0, { left: valuesMax });
-  if (emptied === frozen) return;
-  if (isEncodedAs(codec, emptied, encoded)) {
+export function checkMapsEncoded(
+  codec: Codec,
+  frozen: unknown,
+  encoded: Uint8Array,
+  thaw: (frozen: unknown) => unknown,
+): void {
+  if (proven.has(codec) || codec.encodeParts !== undefined) return;
+  const { emptied, entries } = searchMaps(frozen);
+  if (entries === 0) return;
+  if (isEncodedAs(codec, emptied, encoded) && losesEntries(codec, encoded, entries, thaw)) {
     const remedy = 'let freeze() return the entries as an array, such as [...map], or teach the codec these classes';
     throw new InvalidError('codec', undefined, remedy, 'leaves out the content of a StateMap or a BytesMap');
   }

@@ -91,18 +91,54 @@ test('H82: StateMap: a write after a freeze copies only a small part of the map,
   t.true(copied < 400, `${copied} entries were copied`);
 });
 
-for (const [kind, filled] of [
-  ['StateMap', () => new StateMap([['apple', 1]])],
-  ['BytesMap', () => new BytesMap([['apple', new Uint8Array(1)]])],
+const codecWith = (replacer?: (key: string, value: unknown) => unknown): Codec => ({
+  encode: (value) => new TextEncoder().encode(JSON.stringify(value, replacer)),
+  decode: (bytes) => JSON.parse(new TextDecoder().decode(bytes)),
+});
+
+function snapshotOf(freeze: () => unknown, thaw: (frozen: never) => unknown, codec = codecWith()): string {
+  const stateOf = (freezes: () => unknown) => ({ apply: () => {}, freeze: freezes });
+  const factory = {
+    create: () => stateOf(freeze),
+    thaw: (frozen: unknown) => {
+      const thawed = thaw(frozen as never);
+      return stateOf(() => thawed);
+    },
+  };
+  return new TextDecoder().decode([...new FrozenState(stateOf(freeze), codec, factory).parts()][0]);
+}
+
+for (const [kind, mapOf] of [
+  ['StateMap', (entries: Iterable<[string, Uint8Array]>) => new StateMap(entries).freeze()],
+  ['BytesMap', (entries: Iterable<[string, Uint8Array]>) => new BytesMap(entries).freeze()],
 ] as const)
-  test(`snapshot: is refused if the codec leaves out the content of a ${kind}, so that the log stays`, async (t) => {
-    const codecWith = (replacer?: (key: string, value: unknown) => unknown): Codec => ({
-      encode: (value) => new TextEncoder().encode(JSON.stringify(value, replacer)),
-      decode: (bytes) => JSON.parse(new TextDecoder().decode(bytes)),
-    });
-    const state = { apply: () => {}, freeze: () => ({ shop: [{ items: filled().freeze() }] }) };
-    const error = t.throws(() => new FrozenState(state, codecWith()), { code: 'PAXAKOS_SNAPSHOT' });
-    t.regex(String(error.cause), /codec leaves out the content.*\[\.\.\.map]/);
+  test(`snapshot: is refused if it would lose the content of a ${kind}, and only then`, (t) => {
+    const apples = mapOf([['apple', new Uint8Array(1)]]);
+    const freeze = () => ({ shop: [{ items: apples }] });
+    const thaws = [({ shop: [{ items }] }: { shop: [{ items: never }] }) => mapOf(items), () => mapOf([])];
+    for (const thaw of thaws) {
+      const error = t.throws(() => snapshotOf(freeze, thaw), { code: 'PAXAKOS_SNAPSHOT' });
+      t.regex(String(error.cause), /codec leaves out the content.*\[\.\.\.map]/);
+    }
+    const unneeded = () => t.fail('thaw is called');
     const knowing = codecWith((key, value) => (key === 'items' ? [...(value as Iterable<unknown>)] : value));
-    t.regex(new TextDecoder().decode([...new FrozenState(state, knowing).parts()][0]), /apple/);
+    t.regex(snapshotOf(freeze, unneeded, knowing), /apple/);
+    t.regex(
+      snapshotOf(
+        () => ({
+          get ids() {
+            return ['apple'];
+          },
+        }),
+        unneeded,
+      ),
+      /apple/,
+    );
+    t.regex(
+      snapshotOf(
+        () => ({ rows: ['apple'], index: apples }),
+        () => ({ index: apples }),
+      ),
+      /apple/,
+    );
   });

@@ -1,4 +1,12 @@
-import type { AnyLogEntry, AppendEffect, ApplyContext, Clock, Proposal, RoundNum } from '../../contracts/index.ts';
+import type {
+  AnyLogEntry,
+  AppendEffect,
+  ApplyContext,
+  Clock,
+  Proposal,
+  RoundNum,
+  StateFactory,
+} from '../../contracts/index.ts';
 import { DisorientedError, InvalidError, isPaxakosError, OutdatedError } from '../../contracts/index.ts';
 import { typeBytesOf, typeOf } from '../../formats/entry.ts';
 import type { EntryCodec } from '../../formats/entry-codec.ts';
@@ -26,6 +34,8 @@ const sliceMs = 4;
 export interface ApplierParts {
   readonly clock: Clock;
   readonly entryCodec: EntryCodec;
+  /** With it, a snapshot that would lose the maps of the state is refused. */
+  readonly factory?: StateFactory<AnyState>;
   readonly hub: EventHub<AnyLogEntry>;
   readonly sessions: SessionFilter;
   readonly versions: Pick<MemberVersions, 'applied' | 'restored' | 'used'>;
@@ -107,7 +117,7 @@ export class Applier {
   freeze(state: AnyState): FrozenState {
     // The state has not changed since then. With a copy for each caller, frequent calls could hold the entries back for ever.
     if (this.#frozen?.isDetached === false) return this.#frozen.share();
-    const frozen = new FrozenState(state, this.#parts.entryCodec.application);
+    const frozen = new FrozenState(state, this.#parts.entryCodec.application, this.#parts.factory);
     this.#frozen = frozen.isDetached ? undefined : frozen;
     return frozen;
   }
