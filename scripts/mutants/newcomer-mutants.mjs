@@ -9,6 +9,7 @@ export const newcomerMutants = [
     `${core}/protocol/identity/rejoining.ts`,
     [
       ['P10 a new member asks for its vote before it has joined', 'mustWait ? undefined : fact?.since', 'fact?.since'],
+      ['P10 the leader gives a vote to a new member that is stranded', 'lacked < this.#fetcher.retained', 'lacked < 0'],
       [
         'P10 a new member asks for its vote before it has caught up',
         'return window.applied >= this.#catchUpTo;',
@@ -33,8 +34,8 @@ export const newcomerMutants = [
     [
       [
         'H82 a snapshot without the content of its maps replaces the log',
-        'if (whole !== undefined) checkMapsEncoded(',
-        'if (whole?.length === -1) checkMapsEncoded(',
+        'if (whole && factory) checkMapsEncoded(',
+        'if (whole?.length === -1 && factory) checkMapsEncoded(',
       ],
     ],
     ['core', 'node/state-map'],

@@ -117,7 +117,7 @@ const changeRefusals: { readonly [Refusal in Exclude<ChangeRefusal, 'addressTake
   alreadyMember: 'the new node is already a member: remove the old member with node.members.remove()',
   lastVoter: 'no voter would remain: add another voter first',
   noMajority:
-    'no majority of the remaining voters has joined: add others, start the missing ones, or pass { force: true } if those are lost forever',
+    'no majority of the remaining voters has joined and caught up: add others, start the missing ones, or pass { force: true } if those are lost forever',
 };
 
 /** A membership change was refused and had no effect. `refusal` is the reason. Code: `PAXAKOS_MEMBERS`. */

@@ -145,6 +145,7 @@ export class NodeCore {
       versions: this.versions,
       sessions: new SessionFilter(codec),
       entryCodec: this.entryCodec,
+      factory: options.state,
       hub: this.hub,
       appends: () => this.appends,
       onApplied: (...applied) => this.#onApplied(...applied),
@@ -160,6 +161,7 @@ export class NodeCore {
       parts,
       (entry, given) => this.appends.appendSystemEntry(this.appends.outermost, entry, given),
       (ids) => this.health.awaitedSnapshot(ids),
+      (id) => this.contacts.isRunning(id) && !this.missing.staysStranded(id),
     );
     this.snapshots = this.#createSnapshots();
   }

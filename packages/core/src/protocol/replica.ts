@@ -93,6 +93,7 @@ export class Replica {
     this.#rejoining = new Rejoining(
       shared,
       this.#lives,
+      this.#fetcher,
       () => this.#election.leading,
       (rejoin, sparesLeader) => this.#admission.admitOwn(settings.entries.rejoin(rejoin), sparesLeader),
     );

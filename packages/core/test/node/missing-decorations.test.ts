@@ -68,20 +68,51 @@ for (const how of ['add', 'promote'] as const)
     await cluster.stopAll();
   });
 
-test('P10: a new member that was stopped before it got its vote, and has missed too much, gets none', async (t) => {
-  const cluster = await startedCluster({ ...trimming, ids: ['a'] }, small);
+for (const isRestarted of [true, false])
+  test(`P10: a new member that misses too much just before its vote gets none, ${isRestarted ? 'after' : 'without'} a restart`, async (t) => {
+    const cluster = await startedCluster({ ...trimming, ids: ['a'] }, small);
+    await cluster.clock.run(cluster.node('a').members.add({ id: 'b' }));
+    const b = await startNewcomer(cluster);
+    b.on('commit', () => cluster.network.cut('b'));
+    await cluster.clock.until(() => b.members.all.length === 2);
+    if (isRestarted) await cluster.stop('b');
+    await write(cluster);
+    cluster.network.heal();
+    if (isRestarted) await startNewcomer(cluster);
+    await cluster.clock.pass(20_000);
+    await write(cluster);
+    t.like(cluster.node('b'), { participation: { type: 'passive' }, members: { all: [{ id: 'a' }, { id: 'b' }] } });
+    await cluster.stopAll();
+  });
+
+test('P10: the cluster does not wait for a new member that is still fetching the log', async (t) => {
+  const cluster = await startedCluster({ window: 8, ids: ['a'] });
   await cluster.clock.run(cluster.node('a').members.add({ id: 'b' }));
-  const b = await startNewcomer(cluster);
-  b.on('commit', () => b.members.all.length === 2 || cluster.network.cut('b'));
-  await cluster.clock.until(() => b.members.all.length === 2);
-  await cluster.stop('b');
-  await write(cluster);
-  cluster.network.heal();
-  await startNewcomer(cluster);
+  for (let count = 0; count < 3; count += 1) await write(cluster);
+  const b = await cluster.start('b');
+  const stopListening = b.on('commit', () => cluster.network.link('a', 'b').set({ loss: 1 }));
   await cluster.clock.pass(20_000);
+  t.true(b.round > 0 && b.round < 300);
   await write(cluster);
-  t.like(cluster.node('b'), { participation: { type: 'passive' }, members: { all: [{ id: 'a' }, { id: 'b' }] } });
+  stopListening();
+  cluster.network.link('a', 'b').set({ loss: 0 });
+  await cluster.clock.until(() => b.participation.type === 'active');
   await cluster.stopAll();
+});
+
+test('members: a removal waits for a new member that is joining, but not for one that is absent or stranded', async (t) => {
+  for (const newcomer of ['joining', 'absent', 'stranded']) {
+    const cluster = await startedCluster({ ...trimming, ids: ['a'] }, small);
+    const a = cluster.node('a');
+    if (newcomer === 'stranded') await write(cluster);
+    await cluster.clock.run(a.members.add({ id: 'b' }));
+    if (newcomer !== 'absent') await startNewcomer(cluster);
+    await cluster.clock.pass(100);
+    const refusal = await cluster.clock.run(a.members.remove('a').catch((error) => error.refusal));
+    t.is(refusal, newcomer === 'joining' ? undefined : 'noMajority', newcomer);
+    t.is(await cluster.append(newcomer === 'joining' ? 'b' : 'a', add(0)), newcomer === 'stranded' ? 100 : 0);
+    await cluster.stopAll();
+  }
 });
 
 test('stranded: the health, the reads and the appends of a member that has missed too much name catchUp', async (t) => {

@@ -40,14 +40,19 @@ export class ClusterMembers implements Members {
   readonly #parts: NodeParts;
   readonly #append: Append;
   readonly #describeWait: DescribeWait;
+  readonly #canJoin: (node: NodeId) => boolean;
   /** The results of `members` entries that were applied while a call was in progress. */
   readonly #results = new Map<RoundNum, ChangeRefusal | undefined>();
   readonly #waiters = new Map<{ isMet(): boolean }, { resolve(): void; reject(error: unknown): void }>();
   #calls = 0;
   #refusal: AppendError | undefined;
 
-  /** `describeWait` returns a phrase for the reason why these nodes make no progress, if it is known. */
-  constructor(parts: NodeParts, append: Append, describeWait: DescribeWait) {
+  /**
+   * `describeWait` returns a phrase for the reason why these nodes make no progress, if it is known. `canJoin` returns true if a node runs,
+   * and may get the state.
+   */
+  constructor(parts: NodeParts, append: Append, describeWait: DescribeWait, canJoin: (node: NodeId) => boolean) {
+    this.#canJoin = canJoin;
     this.#describeWait = describeWait;
     this.#append = append;
     this.#parts = parts;
@@ -65,7 +70,8 @@ export class ClusterMembers implements Members {
   }
 
   async remove(node: NodeId, options: ForcibleChangeOptions = {}): Promise<void> {
-    await this.#change({ type: 'remove', ...this.#named(node, options) }, checkedOptions('members.remove', options));
+    const change = (): MemberChange => ({ type: 'remove', ...this.#named(node, options) });
+    await this.#changeAfterJoins(change, checkedOptions('members.remove', options));
   }
 
   async replace(node: NodeId, member: Member | NodeId, options: ForcibleChangeOptions = {}): Promise<void> {
@@ -74,9 +80,9 @@ export class ClusterMembers implements Members {
       const remedy = 'pass a node that is not a member; a member that lost its disk rejoins by itself when it starts';
       throw new InvalidError('member.id', added.id, remedy);
     }
-    const change = { type: 'replace', member: added, ...this.#named(node, options) } as const;
-    this.#checkAddress(added, checkedOptions('members.replace', options), change.node);
-    await this.#change(change, options);
+    const change = () => ({ type: 'replace', member: added, ...this.#named(node, options) }) as const;
+    this.#checkAddress(added, checkedOptions('members.replace', options), change().node);
+    await this.#changeAfterJoins(change, options);
   }
 
   async setAddress(node: NodeId, address: string | undefined, options: ForcibleChangeOptions = {}): Promise<void> {
@@ -92,7 +98,7 @@ export class ClusterMembers implements Members {
     const { node: id, force } = this.#named(node, options);
     if (!force) await this.#waitUntilCaughtUp(id, signal);
     // The log may have recorded a new incarnation for the learner during the wait, so `since` is read again.
-    await this.#change({ type: 'promote', ...this.#named(id, options) }, options);
+    await this.#changeAfterJoins(() => ({ type: 'promote', ...this.#named(id, options) }), options);
   }
 
   async setConcurrency(rounds: number, options: MemberChangeOptions = {}): Promise<void> {
@@ -146,6 +152,26 @@ export class ClusterMembers implements Members {
     if (fact === undefined || !this.#ids.includes(node))
       throw new MemberChangeError(typed, 'notMember', lookAlikeOf(node, this.#ids));
     return { node, since: fact.since, force };
+  }
+
+  /**
+   * Makes a change that needs a majority of the resulting voters. A new member counts only once it has caught up. So if the change is
+   * refused while new members are on their way, this method waits for them, and tries again.
+   */
+  async #changeAfterJoins(change: () => MemberChange, options: MemberChangeOptions): Promise<void> {
+    const { window } = this.#parts.view;
+    const unjoined = (): readonly NodeId[] => this.#ids.filter((id) => window.incarnationOf(id) === undefined);
+    const joining = (): readonly NodeId[] => unjoined().filter(this.#canJoin);
+    for (;;) {
+      const before = unjoined().length;
+      try {
+        return await this.#change(change(), options);
+      } catch (error) {
+        if (!(error instanceof MemberChangeError && error.refusal === 'noMajority')) throw error;
+        await this.#probeUntil(joining, () => unjoined().length < before || joining().length === 0, options.signal);
+        if (unjoined().length >= before) throw error;
+      }
+    }
   }
 
   async #change(change: MemberChange, { signal }: MemberChangeOptions): Promise<void> {

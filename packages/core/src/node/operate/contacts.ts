@@ -14,11 +14,16 @@ const noFounder: Obstacle = {
     'the peer asks to join a running cluster: add its own id to its members option, and leave its starting option out',
 };
 
+/** A member that is joining sends a message at least every 2 s. It counts as running for this many milliseconds after one. */
+const runningMs = 5_000;
+
 /** Records when this node last heard from the other members, and what keeps it from hearing them. Nothing in the protocol depends on these times. */
 export class Contacts {
   readonly #clock: Clock;
   readonly #replica: Replica;
   readonly #heardAt = new Map<NodeId, number>();
+  /** The last message of each member that has not joined the cluster yet. */
+  readonly #askedAt = new Map<NodeId, number>();
   /** By member. The key `undefined` stands for the bus. */
   readonly #obstacles = new Map<NodeId | undefined, Obstacle>();
   readonly #startedAt: number;
@@ -37,9 +42,11 @@ export class Contacts {
   /** Records a message after the protocol has handled it. */
   note({ id, cluster }: Sender, message: Message): void {
     const { audience, clusterId, leader } = this.#replica.view;
-    if (cluster !== clusterId || !audience.some((member) => member.id === id)) return;
+    if (!audience.some((member) => member.id === id)) return;
     const now = this.#clock.now();
-    if (this.#heardAt.size > 2 * audience.length) this.#forgetFormerMembers();
+    if (this.#heardAt.size + this.#askedAt.size > 4 * audience.length) this.#forgetFormerMembers();
+    if (cluster === undefined) this.#askedAt.set(id, now);
+    if (cluster !== clusterId) return;
     this.#heardAt.set(id, now);
     // Before the founding, the protocol may have refused this very message.
     if (clusterId !== undefined) this.#obstacles.delete(id);
@@ -72,9 +79,16 @@ export class Contacts {
 
   #forgetFormerMembers(): void {
     const { audience } = this.#replica.view;
-    for (const known of [this.#heardAt, this.#obstacles])
+    for (const known of [this.#heardAt, this.#askedAt, this.#obstacles])
       for (const id of known.keys())
         if (id !== undefined && !audience.some((member) => member.id === id)) known.delete(id);
+  }
+
+  /** Returns true for this node, and for a member that has recently sent a message, even before it has joined the cluster. */
+  isRunning(id: NodeId): boolean {
+    const since = this.#clock.now() - runningMs;
+    const isRecent = (at = Number.NEGATIVE_INFINITY): boolean => at > since;
+    return id === this.#replica.view.self.id || isRecent(this.#heardAt.get(id)) || isRecent(this.#askedAt.get(id));
   }
 
   /** Returns the time since the last message from any of these members, or since this node started, in milliseconds. */

@@ -68,6 +68,11 @@ export class MissingDecorations {
     if (advice !== undefined) this.#print(advice);
   }
 
+  /** Returns true if a node needs a snapshot, and this node has nothing to send or to fetch one. */
+  staysStranded(id: NodeId): boolean {
+    return !this.installed.has('catchUp') && this.stranded.roundOf(id) !== undefined;
+  }
+
   get snapshotRemedy(): string {
     return this.installed.has('catchUp') ? fetching : remedies.stranded;
   }

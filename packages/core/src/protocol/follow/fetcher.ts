@@ -71,11 +71,11 @@ export class Fetcher {
     return this.#stranded === this.#shared.learner.missing && this.behind;
   }
 
-  /** The last round that a peer is known to have committed. */
-  get committedByPeers(): RoundNum {
-    let committed = 0;
+  /** The last round that a peer is known to have committed; `undefined` if no peer has been heard. */
+  get committedByPeers(): RoundNum | undefined {
+    let committed: RoundNum | undefined;
     for (const peer of this.#shared.peers.all())
-      if (this.#mayServe(peer)) committed = Math.max(committed, peer.committed);
+      if (peer.heardAt !== undefined && this.#mayServe(peer)) committed = Math.max(committed ?? 0, peer.committed);
     return committed;
   }
 

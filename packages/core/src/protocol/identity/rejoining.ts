@@ -10,6 +10,7 @@ import type {
   RejoinMessage,
   RoundNum,
 } from '../../contracts/index.ts';
+import type { Fetcher } from '../follow/fetcher.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { IdentityConflict } from '../terms/invariant.ts';
 import { Resend } from '../terms/resend.ts';
@@ -56,6 +57,7 @@ type AppendRejoin = (rejoin: Rejoin, sparesLeader: boolean) => void;
 export class Rejoining {
   readonly #shared: SharedState;
   readonly #lives: Lives;
+  readonly #fetcher: Fetcher;
   readonly #isLeading: () => boolean;
   readonly #append: AppendRejoin;
   /** The log's record of this node, according to the last report of a peer. */
@@ -70,25 +72,26 @@ export class Rejoining {
   readonly #resend = new Resend();
   readonly #requests = new Map<NodeId, Request>();
 
-  constructor(shared: SharedState, lives: Lives, isLeading: () => boolean, append: AppendRejoin) {
+  constructor(shared: SharedState, lives: Lives, fetcher: Fetcher, isLeading: () => boolean, append: AppendRejoin) {
     this.#shared = shared;
     this.#lives = lives;
+    this.#fetcher = fetcher;
     this.#isLeading = isLeading;
     this.#append = append;
   }
 
   /**
    * Repeatedly asks the members to append a `rejoin` entry, until this node knows that the log contains its incarnation. `isLate`
-   * is true if a running cluster has answered. `committedByPeers` returns the end of the log, once a majority has been heard.
+   * is true if a running cluster has answered.
    */
-  ask(isLate: boolean, committedByPeers: () => RoundNum | undefined): void {
+  ask(isLate: boolean): void {
     const { founding, incarnation, effects, participation, self, settings, window, audience } = this.#shared;
     if (participation.type !== 'passive') return;
     const asks = founding === undefined ? settings.origin === 'newcomer' || isLate : this.#shared.isMember === true;
     if (!asks || window.incarnationOf(self.id) === incarnation) return;
     const fact = this.#ownFact ?? window.factOf(self.id);
     // A member that has lost its disk need not wait, because the majority counts it already.
-    const mustWait = fact?.incarnation === undefined && !this.#hasCaughtUp(committedByPeers);
+    const mustWait = fact?.incarnation === undefined && !this.#hasCaughtUp();
     if (this.#isCatchingUp && !mustWait && fact?.incarnation === undefined) {
       // The leader could grant none of the earlier requests, so they must not make another voter bid.
       this.#attempt = 0;
@@ -110,10 +113,10 @@ export class Rejoining {
    * enlarge the majority by a member that cannot vote yet, and that may never get the state. The target does not follow the end of the
    * log, because a new member would then never vote under load.
    */
-  #hasCaughtUp(committedByPeers: () => RoundNum | undefined): boolean {
+  #hasCaughtUp(): boolean {
     const { isMember, learner, window } = this.#shared;
     if (isMember !== true || learner.disoriented) return false;
-    this.#catchUpTo = Math.min(this.#catchUpTo, committedByPeers() ?? Number.POSITIVE_INFINITY);
+    this.#catchUpTo = Math.min(this.#catchUpTo, this.#fetcher.committedByPeers ?? Number.POSITIVE_INFINITY);
     return window.applied >= this.#catchUpTo;
   }
 
@@ -149,6 +152,9 @@ export class Rejoining {
     // Only members can rejoin, because anyone on the bus can invent ids (H81).
     if (participation.type !== 'active' || receiver === undefined) return;
     if (since === undefined || receiver.since !== since || receiver.incarnation === incarnation) return;
+    // A new member may have fallen behind since it caught up, and one of an older release asks before it has any state.
+    const lacked = (this.#shared.peers.get(sender.id)?.committed ?? 0) + 1;
+    if (receiver.incarnation === undefined && lacked < this.#fetcher.retained) return;
     const request = this.#requestOf(sender.id, incarnation);
     if (effects.now < request.grantedUntil) return;
     // Every voter checks whether the old incarnation still answers, so that it already has the result when its turn to append comes.

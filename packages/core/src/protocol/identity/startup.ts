@@ -29,10 +29,10 @@ export class Startup {
     const { audience, isMember, participation } = this.#shared;
     const isOutside = participation.type === 'passive' || isMember === false;
     if (!isOutside && this.#doneFor === audience) return;
-    const { fetcher, founder, joining, progress, rejoining } = this.#roles;
+    const { founder, joining, progress, rejoining } = this.#roles;
     joining.check();
     founder.sendFounding(false);
-    rejoining.ask(joining.isLate, () => (progress.hasContact ? fetcher.committedByPeers : undefined));
+    rejoining.ask(joining.isLate);
     progress.ask(isOutside);
     if (!progress.hasContact) return;
     if (!this.#hasComparedOptions) this.#compareOptions();
