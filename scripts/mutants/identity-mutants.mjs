@@ -87,7 +87,7 @@ export const identityMutants = [
     [
       'P3 a snapshot omits accepted proposals that are committed but not applied',
       `accepted: acceptor.accepted.filter((proposal) => proposal.round > round),
-      // Included, because the snapshot replaces the records of these entries, and the members that know them may be removed soon.
+      // The snapshot replaces the records of these committed entries, and the other members that know them may be removed soon.
       committed,`,
       `accepted: acceptor.accepted.filter((proposal) => proposal.round > learner.committed),
       committed: committed.filter((proposal) => proposal.round > learner.committed),`,

@@ -10,8 +10,8 @@ export const restartMutants = [
     ],
     [
       'P3 installing a snapshot forgets accepted proposals',
-      'learner.orient(image.round);\n    // All later entries',
-      'learner.orient(image.round);\n    acceptor.forgetThrough(0, Number.MAX_SAFE_INTEGER);\n    // All later entries',
+      'learner.orient(image.round);\n    // The learner will',
+      'learner.orient(image.round);\n    acceptor.forgetThrough(0, Number.MAX_SAFE_INTEGER);\n    // The learner will',
     ],
     [
       'P3 a snapshot is taken although the state lacks entries whose proposals were dropped',

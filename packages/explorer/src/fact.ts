@@ -2,8 +2,8 @@ import type { IncarnationId, LifeId, Message, NodeId, RoundNum, Sender } from '@
 import type { ConflictKind } from '@paxakos/core/protocol';
 
 /**
- * Something that has happened, and that stays true in all later states. A message that was sent may arrive any number of times,
- * or never.
+ * Something that has happened in a run, such as a sent message, and that stays true in all later states. A message that was sent may arrive any
+ * number of times, or never.
  */
 export type Fact =
   | { readonly type: 'sent'; readonly sender: Sender; readonly to: string; readonly message: Message }
@@ -28,7 +28,7 @@ export type Fact =
   | { readonly type: 'governs'; readonly from: RoundNum; readonly voters: string }
   | EphemeralFact;
 
-/** An event that makes no difference to later events. */
+/** A fact that only goals check. It is not stored in the state, because it cannot affect later events. */
 export type EphemeralFact =
   /** A life ended. `promised` is the greatest coordination number that it had durably promised. */
   | {

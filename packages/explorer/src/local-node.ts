@@ -241,7 +241,7 @@ export class LocalNode {
     this.#appendAll(texts);
   }
 
-  /** Appends entries in one turn. */
+  /** Appends entries in one step of the replica. */
   #appendAll(texts: readonly string[]): void {
     const requests = texts.map((text) => ({
       key: this.#keyOf(text),

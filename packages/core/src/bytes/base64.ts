@@ -20,8 +20,8 @@ export interface NativeBytes {
 let native: NativeBytes | undefined;
 
 /**
- * Lets the default codec convert long byte arrays with the platform's own code, which core cannot name. The results are the same, but a new
- * process is ten times as fast with megabytes. A storage for Node.js passes that class, to shorten the start. Not for plugins.
+ * Lets the default codec use Node.js's `Buffer` for the base64 of long byte arrays. Core cannot import that class, so a storage for Node.js
+ * passes it in, to speed up startup. The results are the same, but a new process converts megabytes ten times as fast. Not for plugins.
  */
 export function useNativeBytes(bytes: NativeBytes): void {
   native = bytes;
@@ -60,7 +60,7 @@ export function fromBase64(text: string): Uint8Array {
   const bytes = new Uint8Array((text.length / 4) * 3 - padded);
   const view = nativeViewOf(bytes);
   view?.write(text, 'base64');
-  // The platform tolerates malformed text. The loop below then refuses it.
+  // `Buffer` tolerates malformed base64, so check the result by encoding it again. If the text differs, the loop below throws.
   if (view?.toString('base64') === text) return bytes;
   let at = 0;
   for (let from = 0; from < text.length; from += 4) {

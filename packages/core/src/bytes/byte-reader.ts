@@ -8,7 +8,7 @@ import { ValueCache } from './value-cache.ts';
  * way. The message is one of a fixed set, so that the errors can be counted by message.
  */
 export class MalformedError extends Error {
-  /** The particulars of this occurrence, which the message leaves out. */
+  /** Details of this particular error, which the fixed message leaves out. */
   readonly detail: string | undefined;
 
   constructor(message?: string, detail?: string | ErrorOptions) {

@@ -143,7 +143,7 @@ export class ByteWriter {
     this.block(bytes);
   }
 
-  /** Writes the length and the characters of an ASCII string of up to 127. Returns false, and writes nothing, for any other string. */
+  /** Writes the length and the characters of an ASCII string with up to 127 characters. Returns false, and writes nothing, for any other string. */
   shortAscii(text: string): boolean {
     if (text.length >= 0x80) return false;
     const at = this.#reserve(text.length + 1);

@@ -1,21 +1,21 @@
 import type { Codec } from '../contracts/index.ts';
 
-/** A deeper value is left to the codec, which refuses it. */
+/** The size check stops at this depth, because the codec refuses a deeper value anyway. */
 const depthMax = 500;
-/** In the first bytes of a value, a number counts as one digit. Counting its digits takes as long as encoding it. */
+/** In the first this many bytes of a value, each number counts as one digit, because counting its digits takes as long as encoding it. */
 const roughBytes = 16 * 1024;
 
 /**
- * Marks the `encode` function of a codec whose bytes are never shorter than JSON. Another codec may compress, and so needs the whole value.
- * Not for plugins.
+ * Marks the `encode` function of a codec whose output is never shorter than JSON, so that `encodeWithin` can refuse a large value without
+ * encoding it. An unmarked codec may compress, so it must encode the whole value. Not for plugins.
  */
 export function writingJson(encode: Codec['encode']): Codec['encode'] {
   return Object.assign(encode, { writesJson: true });
 }
 
 /**
- * Encodes a value into bytes that the caller may keep. Returns `undefined` if they would be more than `bytesMax`. With the default codec,
- * the cost of that refusal depends on the limit, and not on the value. Errors of the codec propagate. Not for plugins.
+ * Encodes a value into bytes that the caller may keep. Returns `undefined` if the result would exceed `bytesMax`. With the default codec, the
+ * time to detect that depends on the limit, and not on the size of the value. Errors of the codec propagate. Not for plugins.
  */
 export function encodeWithin(codec: Codec, value: unknown, bytesMax: number): Uint8Array | undefined {
   if ('writesJson' in Reflect.get(codec, 'encode') && exceedsAsJson(value, bytesMax)) return undefined;
@@ -28,14 +28,14 @@ export function encodeWithin(codec: Codec, value: unknown, bytesMax: number): Ui
 export function exceedsAsJson(value: unknown, lengthMax: number): boolean {
   const meter = new JsonMeter(lengthMax);
   if (meter.add(value, 0)) return false;
-  // A circular value gets the error of the codec, which names the reference.
+  // Return false for a circular value, so that the codec throws its own error, which names the circular reference.
   return meter.length > lengthMax && new Set(meter.enclosing).size === meter.enclosing.length;
 }
 
-/** Sums up a lower bound of the length of JSON. */
+/** Computes a lower bound for the length of a value's JSON. Stops once the bound exceeds `lengthMax`, or the value is nested too deeply. */
 class JsonMeter {
   length = 0;
-  /** The objects around the place at which the meter has stopped. */
+  /** The objects and arrays that enclose the value at which counting stopped. */
   readonly enclosing: object[] = [];
   readonly #lengthMax: number;
 
@@ -43,7 +43,7 @@ class JsonMeter {
     this.#lengthMax = lengthMax;
   }
 
-  /** Returns false once the meter has stopped. */
+  /** Adds the length of a value. Returns false if counting has stopped at a limit. */
   add(value: unknown, depth: number): boolean {
     if (typeof value === 'string') return this.#count(value.length + 2);
     if (typeof value === 'number') return this.#count(this.length < roughBytes ? 1 : String(value).length);
@@ -74,7 +74,7 @@ class JsonMeter {
   }
 }
 
-/** A `StateMap` or a `BytesMap`. Plugins must not have to load these classes. */
+/** Returns true for a frozen `StateMap` or `BytesMap`. It avoids `instanceof`, so that plugins need not load these classes. */
 function isFrozenMap(value: object): value is Iterable<unknown> {
   return (value as { readonly isFrozen?: unknown }).isFrozen === true && Symbol.iterator in value;
 }

@@ -2,12 +2,12 @@ import type { CoordNum } from '../contracts/index.ts';
 import { type ByteReader, MalformedError } from './byte-reader.ts';
 import { ByteWriter, itemsMax } from './byte-writer.ts';
 
-/** The bytes of a value. One description serves both directions, so that a writer and its reader cannot drift apart. */
+/** The binary encoding of a value. One definition serves for writing and for reading, so that the two cannot diverge. */
 export interface Layout<Value> {
   readonly write: (writer: ByteWriter, value: Value) => void;
   /** Throws a `MalformedError` if the bytes are not a valid value. */
   readonly read: (reader: ByteReader) => Value;
-  /** If true, an object lacks this property instead of having it as `undefined`. */
+  /** If true, `record` leaves out this property when it reads `undefined`. */
   readonly isOmitted?: true;
 }
 
@@ -30,7 +30,7 @@ export function block(bytesMax?: number): Layout<Uint8Array> {
   return { write: (writer, value) => writer.block(value), read: (reader) => reader.block(bytesMax) };
 }
 
-/** One byte that says whether the value follows. */
+/** The layout of an optional value: one byte that says whether the value is present, and then the value. */
 export function optional<Value>({ write, read }: Layout<Value>): Layout<Value | undefined> {
   return {
     write(writer, value) {
@@ -45,7 +45,7 @@ export function omitted<Value>(layout: Layout<Value | undefined>): Layout<Value 
   return { ...layout, isOmitted: true };
 }
 
-/** The number of items, and the items. `itemBytesMin` and `countMax` keep a false number from taking memory. */
+/** The layout of a list: the number of items, and then the items. `itemBytesMin` and `countMax` keep a corrupt count from exhausting the memory. */
 export function list<Item>(
   { write, read }: Layout<Item>,
   itemBytesMin: number,
@@ -66,7 +66,7 @@ export function list<Item>(
   };
 }
 
-/** A value that is stored as another one. `fromStored` may throw a `MalformedError`. */
+/** The layout of a value that is converted to another type for storage. `fromStored` may throw a `MalformedError`. */
 export function storedAs<Value, Stored>(
   { write, read }: Layout<Stored>,
   toStored: (value: Value) => Stored,
@@ -77,7 +77,7 @@ export function storedAs<Value, Stored>(
 
 export function record<Value>(fields: Fields<NoInfer<Value>>): Layout<Value> {
   const layouts = Object.entries(fields) as [keyof Value, Layout<Value[keyof Value]>][];
-  // Objects of one shape, because every message passes through the loops below.
+  // Give all field descriptors the same shape, which V8 optimises. Every message passes through the loops below.
   const all = layouts.map(([name, { write, read, isOmitted }]) => ({ name, write, read, isOmitted }));
   return {
     write(writer, value) {
@@ -94,7 +94,7 @@ export function record<Value>(fields: Fields<NoInfer<Value>>): Layout<Value> {
   };
 }
 
-/** `check` throws a `MalformedError` for a value that must not be read. */
+/** Adds validation to a layout. `check` runs after each read, and throws a `MalformedError` if the value is invalid. */
 export function checked<Value>(layout: Layout<Value>, check: (value: NoInfer<Value>) => void): Layout<Value> {
   const passed = (value: Value): Value => {
     check(value);
@@ -108,7 +108,7 @@ type Cases<Value extends { readonly type: string }> = {
   readonly [Type in Value['type']]: readonly [number, Layout<Omit<Extract<Value, { readonly type: Type }>, 'type'>>];
 };
 
-/** One byte for the type, and then the other properties. */
+/** The layout of a tagged union: one byte for the type, and then the other properties. */
 export function union<Value extends { readonly type: string }>(
   unknownType: string,
   cases: Cases<Value>,
@@ -124,7 +124,7 @@ export function union<Value extends { readonly type: string }>(
     read(reader) {
       const known = byCode.get(reader.u8());
       if (known === undefined) throw new MalformedError(unknownType);
-      // A spread would cost more than all the reading.
+      // Set `type` in place, because a copy with a spread would cost more than all the reading.
       const value = known.layout.read(reader) as { type: string };
       value.type = known.type;
       return value as Value;

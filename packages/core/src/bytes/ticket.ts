@@ -2,7 +2,10 @@ import type { SessionTicket } from '../contracts/index.ts';
 import { type ByteReader, MalformedError } from './byte-reader.ts';
 import type { ByteWriter } from './byte-writer.ts';
 
-/** The flags in the last byte of a ticket. The second one needs version 9 of `paxakos/tickets`, and adds the distance to the predecessor. */
+/**
+ * The bits of a ticket's flags byte. With `followsFlag`, the distance to the preceding append follows. That flag needs version 9 of the format
+ * `paxakos/tickets`.
+ */
 const keepsOutcomeFlag = 1;
 const followsFlag = 2;
 
@@ -35,7 +38,7 @@ export function writeTicket(
   if (follows !== undefined) writer.varint(follows);
 }
 
-/** Returns the ticket that an older member reads. With it, an entry can overtake its predecessor. Not for plugins. */
+/** Returns the ticket without `follows`, so that an older member can read it. The entry can then overtake the preceding append. Not for plugins. */
 export function withoutPredecessor({ session, since, number, settled, keepsOutcome }: SessionTicket): SessionTicket {
   return { session, since, number, settled, keepsOutcome };
 }

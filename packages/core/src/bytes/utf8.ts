@@ -1,12 +1,12 @@
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** The longest strings for which a loop is faster than a call into the platform, in characters: with new bytes, into bytes, and from bytes. */
+/** The longest strings for which a loop is faster than the native functions, in characters: in `encodeUtf8`, `putUtf8` and `decodeAscii`. */
 const loopCharsMax = 64;
 const putCharsMax = 64;
 const decodedCharsMax = 48;
 
-/** An array of each length, for the codes of a short string. */
+/** Reusable arrays for the character codes of a short string, one for each length. */
 const codesOf: readonly number[][] = Array.from({ length: decodedCharsMax + 1 }, (_, length) =>
   Array.from({ length }, () => 0),
 );
@@ -21,7 +21,7 @@ export function putAscii(text: string, bytes: Uint8Array, at: number): boolean {
   return true;
 }
 
-/** Writes a string in UTF-8 at `at`, and returns the offset after it. There must be room for three bytes per character. */
+/** Writes a string in UTF-8 at `at`, and returns the offset after it. `bytes` must have space for three bytes per character. */
 export function putUtf8(text: string, bytes: Uint8Array, at: number): number {
   if (text.length <= putCharsMax && putAscii(text, bytes, at)) return at + text.length;
   return at + encoder.encodeInto(text, bytes.subarray(at)).written;

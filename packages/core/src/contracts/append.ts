@@ -24,7 +24,10 @@ export interface RetryContext {
   /** The time since `append` was called, in milliseconds. */
   readonly elapsedMs: number;
   readonly random: () => number;
-  /** Set if the attempt only takes long. A delay then resumes it, without a second copy of the entry. */
+  /**
+   * Set if the attempt has not failed, but is taking long. If the policy returns a delay, the same attempt resumes, without a second copy of the
+   * entry.
+   */
   readonly isStalled?: true;
 }
 

@@ -35,7 +35,7 @@ export interface CommunicatorTrouble extends Omit<TransportTrouble, 'type'> {
   readonly isHarmless?: boolean;
   /** What the application's code has thrown, such as the job of a schedule. */
   readonly error?: unknown;
-  /** True if a job has thrown `error`, so that a log should show its stack. */
+  /** True if a job has thrown `error`. A logger should then print the error's stack. */
   readonly isThrown?: boolean;
 }
 
@@ -70,9 +70,9 @@ export interface Communicator {
    */
   onTransfer(listener: (peer: NodeId) => void): void;
   /**
-   * Calls `callback` once each long message that has begun to arrive from `peer` is delivered or lost: at once if there is none. The node
-   * uses it to restore the order of appends that have overtaken a large entry. Without this method, the appends of a process wait for the
-   * result of its large entry.
+   * Calls `callback` once every long message that has begun to arrive from `peer` is delivered or lost. If there is no such message, calls it
+   * immediately. The node uses this to restore the order of appends that have overtaken a large entry. Without this method, the later appends of
+   * a process wait for the result of its large entry.
    */
   afterTransfers?(peer: NodeId, callback: () => void): void;
   close(): Promise<void>;

@@ -164,13 +164,13 @@ export interface MandateSeen {
 /** The node that is likely to lead. In contrast, `node.leader` is the node that last led. */
 export interface LikelyLeader {
   /**
-   * The other node that last bid for leadership, unless the last leader has acted since; otherwise that leader. `undefined` if this node
-   * knows of neither, or if its status is not `following`, `lagging` or `leading`.
+   * The other node that last bid for leadership, unless the last leader has sent a proposal, a commit or a heartbeat since then. In that case,
+   * it is that leader. `undefined` if this node knows of neither, or if its status is not `following`, `lagging` or `leading`.
    */
   readonly id: NodeId | undefined;
   /** The greatest coordination number that this node has seen since it started. It is the same object until there is a greater one. */
   readonly lastBid: CoordNum | undefined;
-  /** If this node reaches the leader only through other members: these members in turn, and then the leader, which is also `id`. */
+  /** The path to the leader, if this node reaches it only through other members: these members in order, and then the leader, which is also `id`. */
   readonly detour?: readonly NodeId[] | undefined;
   /** Calls `listener` after `id`, `lastBid` or `detour` has changed. */
   onChange(listener: () => void): void;
@@ -209,7 +209,7 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   /** The greatest coordination number that this node has promised; `undefined` if its present incarnation has never voted. */
   readonly promised: CoordNum | undefined;
   readonly likelyLeader: LikelyLeader;
-  /** The measured speed of the cluster. A default time limit should be a multiple of one of its figures, if that is longer. */
+  /** The measured latencies of the cluster. On a slow cluster, a decoration should raise its default timeouts to a multiple of these values. */
   readonly pace: Pace;
   /** The `cluster` option of the node. */
   readonly clusterName: string;
@@ -217,7 +217,7 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   readonly restoredRound: RoundNum | undefined;
   /** The `standbys` option of the node. The results of `format` already take it into account. */
   readonly standbys: Standbys;
-  /** Identifies this run's hold on the storage, and the one before it; `undefined` if the storage cannot do that. */
+  /** The ids of the current and the previous holder of the storage; `undefined` if the storage cannot identify its holders. */
   readonly storageHolders: StorageHolders | undefined;
   /**
    * `isCopy` becomes true when the node installs the snapshot of another node. A decoration that has confirmed the state sets it to false.
@@ -229,11 +229,11 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * can read the texts, so they must contain no data of the application.
    */
   readonly problems?: Set<() => DecorationProblem | undefined>;
-  /** The node's limits of waiting and of proposed entries, for a decoration that holds appends back before core can count them. */
+  /** The node's limits for the bytes of queued and of proposed entries. A decoration needs them if it buffers appends before core can count them. */
   readonly tuning?: { readonly queuedBytesMax: number; readonly openBytesMax: number };
   /** True if the log, as far as this node can tell, neither lists the node nor needs its vote: it was removed, or never added. */
   readonly isExiled?: boolean;
-  /** True if the program uses the deprecated `State.cluster` instead of the `members` option, and so expects the early release. */
+  /** True if the program uses the deprecated `State.cluster` instead of the `members` option, and so expects the behaviour of the early release. */
   readonly isEarly: boolean;
   /** The application's codec. It encodes frozen states, vote data, and entries (without their ids). */
   readonly codec: Codec;
@@ -264,16 +264,16 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    */
   aroundRoute(this: void, wrap: (next: Route) => Route): void;
   /**
-   * Makes the application's appends keep the order of their calls through any fault, with a ticket for each. `delegation` calls it. Call it
-   * before `aroundRoute`, and before `install` ends. While appends go to another node, `forwardedBytesMax` returns the limit of their
-   * entries, which then replaces `tuning.queuedBytesMax`.
+   * Makes the application's appends keep the order of their calls despite any fault, by giving each a session ticket. `delegation` calls this.
+   * Call it before `aroundRoute`, and before `install` ends. While appends are forwarded to another node, `forwardedBytesMax` returns the limit
+   * for their total size, which then replaces `tuning.queuedBytesMax`.
    */
   keepOrder(this: void, forwardedBytesMax?: () => number | undefined): void;
   /** See `Communicator.afterTransfers`. Calls `callback` at once if the communicator lacks that method. */
   afterTransfers(this: void, peer: NodeId, callback: () => void): void;
-  /** True if all members keep the order of appends that are sent while an earlier large entry is under way. */
+  /** True if an append may be sent while an earlier large entry is still in transit, because all members can restore the order. */
   readonly overlapsLargeEntries: boolean;
-  /** The application's appends that wait for earlier ones, so that no route has them at the moment. */
+  /** The number and size of the application's appends that are waiting for earlier ones, and have not been passed to a route yet. */
   readonly waitingAppends: { readonly count: number; readonly bytes: number };
   /**
    * Checks an append that another node has sent, so that a route can make an attempt with it.
@@ -281,7 +281,10 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * @throws `InvalidError` (`PAXAKOS_INVALID`) or `AppendError` if `node.append` would refuse the entry at once.
    */
   receiveAppend(this: void, append: TravellingAppend): RoutedAppend;
-  /** `node.append` for an entry that another process has encoded. `payload` must decode to it. Only `aroundAppend` encodes it again. */
+  /**
+   * Like `node.append`, for an entry that another process has already encoded. `payload` must decode to `entry`. The entry is encoded again only
+   * if it passes through an `aroundAppend` wrapper.
+   */
   appendEncoded(this: void, entry: E, payload: Uint8Array, options: AppendOptions): Promise<Commit<unknown>>;
   /** Returns the commit of a round in which another node has placed an entry of this node. */
   commitOf(this: void, round: RoundNum): Commit<unknown>;
@@ -322,8 +325,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   /** Returns true while this node has bid for leadership, and has neither won nor lost yet. */
   isBidding(this: void): boolean;
   /**
-   * Sets the guard that decides on the bids for reads, restarts, and appends whose route has set `sparesLeader`. Any other append bids at
-   * once. A node has one guard, which is the last one that was set. `ensureLeadership` sets one.
+   * Sets the guard that decides whether the node may bid for leadership: for reads, after a restart, and for appends whose route has set
+   * `sparesLeader`. Any other append bids at once. A later call replaces the guard. `ensureLeadership` sets one.
    */
   guardBids(this: void, guard: BidGuard): GuardedBids;
   /** Ends this node's leadership or its bid. Appends that have no round yet fail with a `LostError`. */
@@ -362,7 +365,10 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * @throws `SnapshotError` (`PAXAKOS_SNAPSHOT`) if the state cannot be frozen.
    */
   freezeState(this: void): (Iterable<Uint8Array> & { prepare?(): boolean; discard?(): void }) | undefined;
-  /** Undoes a change that a reader has made. Call it within that read, with a state that was frozen in it and thawed again. */
+  /**
+   * Replaces the state, to undo a change that a read function has made. Call it during that read, with a state that was frozen during the same
+   * read and thawed again.
+   */
   replaceState(this: void, state: object): void;
   /**
    * Opens a snapshot of this node that includes round `atLeast`, for example to send it to a peer. If the storage already has
@@ -372,11 +378,11 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * `node.takeSnapshot`.
    */
   openSnapshot(this: void, atLeast: RoundNum): Promise<StoredSnapshot>;
-  /** The node has dropped the entries before this round. It also lacks those that the snapshot of a peer has let it skip. */
+  /** The node has dropped the entries before this round. It may also lack later entries that it skipped by installing a peer's snapshot. */
   readonly retainedFrom: RoundNum;
   /**
-   * Resolves to consecutive committed entries from the first of these rounds on, up to roughly `bytesMax` bytes; to none if the node lacks
-   * the first. It needs neither a state nor a majority.
+   * Reads consecutive committed entries from the start of `rounds`, up to roughly `bytesMax` bytes. Resolves to an empty list if the node lacks
+   * the first entry. Works without a state, and without a majority.
    *
    * @throws `StorageError` if the log is damaged.
    */

@@ -21,8 +21,8 @@ export interface EarlySnapshot {
 }
 
 /**
- * The type of a deprecated, optional property. No other type suits both kinds of programs: early ones read the property without a check, and
- * later ones create the object without it, or use the name for something else.
+ * The type of a deprecated, optional property. Only `any` compiles in all programs: those for the early release read the property without a
+ * check, and later ones create the object without it, or use the name for something else.
  */
 // biome-ignore lint/suspicious/noExplicitAny: see above
 export type EarlyValue = any;

@@ -41,7 +41,10 @@ export class InvalidError extends PaxakosError {
   }
 }
 
-/** `stopOnSignals` leaves a text here once it stops the nodes of this process. Several copies of core may be installed. */
+/**
+ * Returns the hint that `stopOnSignals` sets once it stops the nodes of this process. The hint is global, because several copies of core may be
+ * installed.
+ */
 const stopAdvice = (): string => Reflect.get(globalThis, Symbol.for('paxakos.stopAdvice')) ?? '';
 
 /** The node is stopping or has stopped. Code: `PAXAKOS_STOPPED`. */
@@ -102,7 +105,7 @@ export class SnapshotError extends PaxakosError {
 
 /** The package for a bus could not be loaded, or the bus could not be opened. Code: `PAXAKOS_TRANSPORT`. */
 export class TransportError extends PaxakosError {
-  /** True if the login or the address to listen at was refused. False for an outage, and for all other causes. */
+  /** True if the bus refused the login, or if the address to listen on was refused. False for an outage, and for all other causes. */
   readonly isRefusal: boolean;
 
   constructor(message: string, options?: { readonly cause?: unknown; readonly isRefusal?: boolean }) {
@@ -154,7 +157,10 @@ export type StorageErrorCode =
 /** A storage failed. `code` is the reason: for example, the storage is locked, full or corrupt, or it belongs to another node. */
 export class StorageError extends PaxakosError {
   declare readonly code: StorageErrorCode;
-  /** Why a directory is locked: its holder runs (`'inUse'`), or nothing shows whether that holder has ended (`'mayBeInUse'`). */
+  /**
+   * Why a directory is locked: the process that holds it is running (`'inUse'`), or it is unknown whether that process has ended
+   * (`'mayBeInUse'`).
+   */
   declare readonly reason?: 'inUse' | 'mayBeInUse';
 
   constructor(

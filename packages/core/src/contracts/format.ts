@@ -2,8 +2,8 @@ import type { NodeId } from './numbers.ts';
 import type { UpgradeError } from './upgrade-error.ts';
 
 /**
- * A format of messages or entries that can change between releases. A process reads every version up to its own, and the processes tell
- * each other these versions. Write a version only if its readers understand it.
+ * A format of messages or entries that can change between releases. A process reads every version up to its own, and the processes exchange
+ * these version numbers. Write a version only if all its readers understand it.
  */
 export interface Format {
   /** The highest version that every member is known to read. A member that has never started does not count. */
@@ -19,19 +19,22 @@ export interface Format {
   accepts(sender: NodeId, version: number | undefined): boolean;
 }
 
-/** A process that could take the storage of a node over. */
+/** A process that could take over the storage of a node. */
 export interface Standby {
-  /** Names it in messages, such as `process 4711`. */
+  /** The name of the process in error messages, such as `process 4711`. */
   readonly name: string;
-  /** Returns the highest version that it reads of one of the state's `formats`, or of `paxakos/storage`. `'version'` asks for its option `version`. */
+  /**
+   * Returns the highest version of a format that the process reads. `format` is one of the state's `formats`, or `paxakos/storage`. For
+   * `'version'`, returns the `version` option of the process.
+   */
   reads(format: string): number;
-  /** Returns false if it is known to lack this type of the application's entries. */
+  /** Returns false if the process is known to have no handler for this entry type. */
   handles(type: string): boolean;
 }
 
-/** The standbys of a node. The node declares only what all of them read, so that each one can continue its log. */
+/** The standbys of a node. The node declares only the versions that all standbys read, so that each of them can continue its log. */
 export interface Standbys {
   readonly all: readonly Standby[];
-  /** Calls `listener` after each change of `all`. Returns a function that ends that. */
+  /** Calls `listener` after each change of `all`. Returns a function that removes the listener. */
   onChange(listener: () => void): () => void;
 }

@@ -2,8 +2,8 @@
 const known = new WeakSet<object>();
 
 /**
- * Declares that an object, and everything in it, never changes. A node then neither copies it for a snapshot, nor makes entries wait.
- * Takes the same time at any size. Nothing checks the claim: if the object does change, snapshots are wrong.
+ * Declares that an object, and everything in it, never changes. A node then does not copy it for a snapshot, so no entry waits for a copy. The
+ * call takes constant time. Nothing checks the declaration: if the object does change, snapshots are wrong.
  *
  * @returns The object itself.
  */

@@ -17,8 +17,8 @@ export type LogEntry<Type extends string = string, Fields extends object = objec
   WithOutcome<Outcome>;
 
 /**
- * The part of a `LogEntry` that carries its outcome. Without this name, the compiler could not write the declarations of a program that
- * exports a replica or a node, but not the type of its entries.
+ * The part of a `LogEntry` that carries its outcome type. The compiler needs this name to emit declarations for a program that exports a replica
+ * or a node, but not the type of its entries.
  */
 export type WithOutcome<Outcome> = { readonly [outcomeOf]?: (() => Outcome) | undefined };
 

@@ -2,7 +2,7 @@ import type { AnyLogEntry } from './log-entry.ts';
 import type { EntryKind } from './message.ts';
 import type { RoundNum } from './numbers.ts';
 
-/** A committed entry that a node still has. */
+/** A committed entry that was read from a node's log. */
 export interface LoggedEntry {
   readonly round: RoundNum;
   readonly kind: EntryKind;

@@ -4,8 +4,8 @@ import { cleanSetting } from './clean-setting.ts';
 const ownHosts = /^(localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\])$/;
 
 /**
- * Returns the same text for all spellings of a TCP or socket address. It resolves no names, so two names of one host count as different.
- * Any other address stays as it is.
+ * Normalises a TCP or Unix socket address, so that all its spellings compare as equal. Resolves no host names, so two names of one host count as
+ * different. Returns any other address without normalising it.
  */
 export function placeOf(address: string): string {
   const text = cleanSetting(address);
@@ -15,7 +15,7 @@ export function placeOf(address: string): string {
     if (path !== undefined)
       return new URL(`unix://${encodeURI(path).replace(/\/+/g, '/').replace(/[?#]/g, encodeURIComponent)}`).href;
     if (host === undefined) return text;
-    // The parser of HTTP knows the forms of IPv4 and IPv6 addresses.
+    // The URL parser normalises IPv4 and IPv6 addresses, but only for schemes such as `http`.
     const name = withoutMapping(new URL(`http://${host}`).hostname.replace(/\.$/, ''));
     return `tcp://${ownHosts.test(name) ? 'localhost' : name}:${Number(port)}`;
   } catch {

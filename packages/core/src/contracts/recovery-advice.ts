@@ -2,8 +2,8 @@ const restore = 'restore the latest backup with paxakos restore FILE --data DIRE
 const guide = 'follow the guide "Recover from lost disks"';
 
 /**
- * Says how to recover a node whose data is damaged or gone. No advice deletes anything, and each names its condition, because the count
- * comes from the options, which may be outdated. Without `voters`, the advice covers every size.
+ * Returns advice on how to recover a node whose data is damaged or gone. The advice never deletes data, and always states its condition, because
+ * `voters` comes from the options, which may be outdated. Without `voters`, the advice covers clusters of every size.
  */
 export function recoveryAdvice(voters?: number): string {
   if (voters === undefined)

@@ -5,7 +5,7 @@ import type { Entry } from './message.ts';
 import type { RoundRange } from './numbers.ts';
 import type { SessionTicket } from './session.ts';
 
-/** The parts of an append that travel to another process. */
+/** The fields of an append that are sent to another process. */
 export interface TravellingAppend {
   /** `'members'` for a change of the members or of the window. */
   readonly kind: 'application' | 'members';
@@ -25,7 +25,7 @@ export interface RoutedAppend extends TravellingAppend {
   readonly value: AnyLogEntry | undefined;
   /** The options that the caller has passed; `undefined` if the append comes from another node. */
   readonly options: AppendOptions | undefined;
-  /** Greater for each later append of this node. */
+  /** A sequence number, in the order of this node's appends. */
   readonly order: number;
   /** The time of the call, by the node's clock. An append from another node has none. */
   readonly startedAt?: number;
@@ -34,21 +34,21 @@ export interface RoutedAppend extends TravellingAppend {
   readonly lastError: AppendError | undefined;
   /** True if an earlier attempt may have taken effect, or may still do so. */
   readonly isInDoubt: boolean;
-  /** If true, the append bids only if the guard of the bids agrees. A route may set it before it passes an attempt on. */
+  /** If true, the append bids for leadership only if the `BidGuard` agrees. A route may set this before it passes an attempt to the next route. */
   sparesLeader?: boolean;
   /**
    * Must be called before the entry goes to another node. Gives the entry a ticket if it can have one, so that it may be sent again. From
    * now on, the append succeeds as soon as this node applies the entry.
    */
   prepareToLeave(): void;
-  /** Records that a copy of the entry may take effect, although the attempt goes on with another copy. The entry must have a ticket. */
+  /** Records that an earlier copy of the entry may still take effect, while the attempt continues with another copy. The entry must have a ticket. */
   doubt(error: AppendError): void;
 }
 
 /** Receives the result of an attempt: one call of `onCommit` or `onFailure`. */
 export interface AttemptListener {
   onCommit(commit: Commit<unknown>): void;
-  /** An error that is no `AppendError` ends the append. For any other error, the retry policy decides. */
+  /** If `error` is an `AppendError`, the retry policy decides whether to try again. Any other error ends the append. */
   onFailure(error: unknown): void;
   /**
    * Called if the attempt takes too long, but can go on without a second copy of the entry. Returns the delay in milliseconds after which
@@ -68,8 +68,11 @@ export interface Attempt {
   drop(): void;
 }
 
-/** A way to the log: through this node's own replica, or through another node. The append itself decides whether to try again. */
+/**
+ * Carries an append to the log, through this node's own replica or through another node. A route makes single attempts, and the append decides
+ * whether to retry.
+ */
 export interface Route {
-  /** Begins one attempt. Throws if it fails at once. Never calls the listener before it has returned. */
+  /** Begins one attempt. Throws if the attempt fails immediately. Never calls the listener synchronously. */
   begin(append: RoutedAppend, listener: AttemptListener): Attempt;
 }

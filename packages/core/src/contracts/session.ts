@@ -8,7 +8,7 @@ import type { RoundNum } from './numbers.ts';
 export interface SessionTicket {
   /** The id of the session: 32 hexadecimal digits. */
   readonly session: string;
-  /** A round that was committed before the session began. It lets the nodes tell a new session from an expired one. */
+  /** A round that was committed before the session began. With it, the nodes can distinguish a new session from an expired one. */
   readonly since: RoundNum;
   /** The number of the append within the session, from 1. */
   readonly number: number;
@@ -17,8 +17,8 @@ export interface SessionTicket {
   /** True if the nodes keep the outcome, so that a repeated append returns it again. */
   readonly keepsOutcome: boolean;
   /**
-   * If set, the entry takes effect only after the append whose number is this much lower, and only before all later ones of its session.
-   * `append` sets it for its own tickets, to keep the order of its calls.
+   * If set, the entry takes effect only after the append with the number `number - follows`, and only if no later append of its session has
+   * taken effect. `append` sets this in its own tickets, to keep the order of its calls.
    */
   readonly follows?: number;
 }
@@ -45,8 +45,8 @@ export class SessionExpiredError extends AppendError {
 }
 
 /**
- * The members have skipped an entry, because its ticket `follows` an append that had not taken effect. `append` then sends the entry again,
- * so only routes and the owners of other tickets see this error. Code: `PAXAKOS_OUT_OF_TURN`.
+ * The members have skipped an entry, because the append that its ticket `follows` had not taken effect yet. `append` then sends the entry again,
+ * so only routes and callers that pass their own tickets see this error. Code: `PAXAKOS_OUT_OF_TURN`.
  */
 export class OutOfTurnError extends AppendError {
   constructor(effect: AppendEffect) {

@@ -74,13 +74,13 @@ export interface StateFactory<S, Frozen = unknown> {
    * library's decorations get these formats from `host.format`.
    */
   readonly formats?: Readonly<Record<string, number>>;
-  /** For a state that a library observes: takes the place of each call of `state.apply`, also in the replay at a start. */
+  /** For a library that observes the state: the node calls this instead of `state.apply`, also during the replay at startup. */
   aroundApply?(this: void, state: unknown, entry: AnyLogEntry, context: ApplyContext<never>): unknown;
-  /** For a state that a library wraps: returns the object that reads and the options of decorations get. */
+  /** For a library that wraps the state: returns the object that the node passes to read functions and to the options of decorations. */
   viewOf?(this: void, state: unknown): unknown;
   /**
-   * For a state that a library migrates: returns the lowest `version` of a node that can thaw it, if any. Its snapshots carry that number. A
-   * node refuses them if its version is lower, or if its factory lacks this function.
+   * For a library that migrates the state: returns the lowest `version` that a node needs to thaw this state, if any. Snapshots contain that
+   * number. A node refuses such a snapshot if its own version is lower, or if its factory lacks this function.
    */
   versionOf?(this: void, state: unknown): number | undefined;
 }

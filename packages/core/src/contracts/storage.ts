@@ -41,9 +41,9 @@ export interface StorageHolders {
 }
 
 /**
- * Reports something that an operator should mend, although the storage still works.
+ * A problem that an operator should fix, although the storage still works.
  *
- * - `'full'`: the disk had no room for work that the storage can repeat later. `'failing'`: such work failed for another reason.
+ * - `'full'`: the disk had no space for work that the storage can repeat later. `'failing'`: such work failed for another reason.
  * - `'recovered'`: all work that had failed has now succeeded.
  * - `'misspelled'`: the storage uses a location whose name is probably a mistake, such as a directory whose name ends with `\r`.
  * - `'copied'`: the storage is a copy, and lacks whatever its original has stored since.
@@ -55,11 +55,11 @@ export interface StorageTrouble {
   readonly reason: string;
 }
 
-/** How far a storage has got with one step. */
+/** The progress of one long-running step of a storage, in bytes. */
 export interface StorageProgress {
   readonly step: 'checkLog' | 'readSnapshot' | 'readLog' | 'saveSnapshot';
   readonly bytes: number;
-  /** An estimate, if the storage has one. */
+  /** The estimated total, if the storage knows one. */
   readonly bytesTotal?: number;
 }
 
@@ -88,7 +88,10 @@ export interface StoredLog {
 export interface Storage {
   /** Identifies the storage in reports to an operator, for example by its directory. */
   readonly name?: string;
-  /** The longest recent wait of the storage for libuv's thread pool, in milliseconds. With it, `health()` tells a busy pool from a slow disk. */
+  /**
+   * The longest time that the storage has recently waited for libuv's thread pool, in milliseconds. `health()` uses it to distinguish a busy
+   * pool from a slow disk.
+   */
   readonly poolWaitMs?: number;
   /**
    * Called before `open` by a caller that may still refuse the content. The storage then postpones all repairs until the first call of
@@ -97,8 +100,8 @@ export interface Storage {
    */
   deferChanges?(): void;
   /**
-   * Called before `open` by a node with the default codec, with the highest version that it may use of each of its state's formats. A
-   * storage can keep them for a tool that changes the data while no node runs.
+   * Called before `open` if the node uses the default codec. `formats` has the highest version that the node may use for each format of its
+   * state. A storage can save these versions for a tool that changes the data while no node runs.
    */
   declareFormats?(formats: Readonly<Record<string, number>>): void;
   /**
@@ -141,19 +144,23 @@ export interface Storage {
    * listener immediately.
    */
   onTrouble?(listener: (trouble: StorageTrouble) => void): void;
-  /** Sets or removes the listener for the steps that can make a start long. It is first called once `open` no longer waits for another node. */
+  /**
+   * Sets or removes the listener for the progress of steps that can slow down startup. Its first call comes once `open` no longer waits for
+   * another node.
+   */
   onProgress?(listener: ((progress: StorageProgress) => void) | undefined): void;
   /**
-   * Replaces a note: a few bytes beside the log, which a power cut may lose or damage. A failure does not poison the storage. `name` consists of
-   * lower-case letters and hyphens. Without notes, a node that restarts forgets which formats the members read that are down,
-   * except for the format that keeps the order of appends.
+   * Stores a note under `name`, which consists of lower-case letters and hyphens. A note is a few bytes outside the log, which a power cut may
+   * lose or damage. A failure does not poison the storage. Without this method, a restarted node forgets which format versions the offline
+   * members read, except for the format that keeps the order of appends.
    */
   writeNote?(name: string, bytes: Uint8Array): Promise<void>;
   /** Resolves to the note that was written last under this name, or to `undefined`. */
   readNote?(name: string): Promise<Uint8Array | undefined>;
   /**
-   * Tells the storage the highest version of the format `paxakos/storage` that it may use, because the processes that may open it next read no other.
-   * The storage converts its data, upwards or back, also while it saves a snapshot. A failure poisons it, and reaches `onFailure`.
+   * Sets the highest version of the format `paxakos/storage` that the storage may use, because the processes that may open it next read no
+   * higher one. The storage upgrades or downgrades its data, even while it saves a snapshot. A failure poisons the storage, and is reported to
+   * `onFailure`.
    */
   useFormat?(versionMax: number): Promise<void>;
   /** Makes all appended records durable and releases the storage. Idempotent. */

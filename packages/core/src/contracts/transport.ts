@@ -11,9 +11,9 @@ export interface TransportTrouble {
   /** The cause and, if there is one, the remedy, in one line. */
   readonly reason?: string;
   /**
-   * True if the cause is a setting that someone must correct, such as a wrong key or address. Absent if a peer may merely be down or
-   * restarting. With `disconnected`, the refusal lasts until `reconnected` names the same peer. With `dropped`, the transport does not know
-   * whom it has refused, and reports no end.
+   * True if the cause is a setting that someone must correct, such as a wrong key or address. Absent if a peer may merely be down or restarting.
+   * With `disconnected`, the refusal lasts until a `reconnected` report for the same peer. With `dropped`, the transport does not know which
+   * peer it has refused, so no report announces the end.
    */
   readonly isRefusal?: boolean;
   /**
@@ -35,7 +35,7 @@ export interface Transport {
    * change later.
    */
   readonly frameBytesMax: number;
-  /** True if all nodes on this bus run in one process. A node without storage is then no problem in `health()`. */
+  /** True if all nodes on this bus run in one process. `health()` then does not report a missing storage as a problem. */
   readonly isInMemory?: boolean;
   /**
    * Starts receiving frames from the other nodes in the cluster. Resolves when frames from peers can arrive. `deliver` never throws. Before
@@ -60,13 +60,15 @@ export interface Transport {
    */
   checkedAddress?(node: NodeInfo): string | undefined;
   /**
-   * Returns each address at which these nodes are called, and those of all other nodes that the transport's own options list. A node may
-   * appear twice, or not at all. With it, `node.members` refuses an address that is taken. A transport that uses no addresses omits it.
+   * Returns every address that the transport would use for these nodes, and the addresses of all other nodes in the transport's own options. A
+   * node may appear twice, or not at all. `node.members` uses the result to refuse an address that is taken. A transport that uses no addresses
+   * omits this method.
    */
   addressesOf?(nodes: readonly NodeInfo[]): readonly NodeInfo[];
   /**
-   * Returns a transport with the same options that was never opened. A client whose `cluster` has white space or quotes needs it to try
-   * both spellings, and calls it only before `open`. A wrapper returns `undefined` if its inner transport cannot do this.
+   * Returns a new, unopened transport with the same options. If a client's `cluster` option contains white space or quotes, the client uses this
+   * to try the name with and without them. It is called only before `open`. A wrapper returns `undefined` if its inner transport lacks this
+   * method.
    */
   unopened?(): Transport | undefined;
   /** Sets the listener to which the transport reports trouble, and replaces any earlier one. */

@@ -27,7 +27,7 @@ export class EntryCodec {
     try {
       if (this.application === jsonCodec && exceedsAsJson(rest, this.#entryBytesMax))
         throw this.#tooLarge('has too many bytes');
-      // The text of the default codec goes straight into the entry, without bytes of its own.
+      // The default codec's JSON text is written directly into the entry, without an intermediate byte array.
       return this.application === jsonCodec ? jsonTextOf(rest) : checkedBytes(this.application.encode(rest));
     } catch (error) {
       if (typeof error === 'object' && error !== null) this.errors.add(error);

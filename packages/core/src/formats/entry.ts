@@ -5,8 +5,8 @@ import { decodeUtf8, encodeUtf8, putUtf8 } from '../bytes/utf8.ts';
 import type { Entry, EntryKind, SessionTicket } from '../contracts/index.ts';
 
 /**
- * The highest version of entries. Logs contain all earlier ones, which must remain readable. Only an entry whose ticket names a predecessor
- * has version 2, because an older node would skip it in silence.
+ * The highest version of the entry format. Logs contain all earlier versions, which must remain readable. Only an entry whose ticket names a
+ * predecessor has version 2, because an older node would silently skip such an entry.
  */
 export const entryVersion = 2;
 
@@ -21,7 +21,7 @@ const idAt = 4;
 const kinds: readonly EntryKind[] = ['application', 'noop', 'rejoin', 'members', 'application'];
 const ticketedCode = 4;
 
-/** Small entries share slabs of memory, because a buffer of their own would cost more than the rest of an append. */
+/** Small entries share slabs of memory, because allocating a buffer for each entry would cost more than the rest of an append. */
 const slabBytes = 16_384;
 const sharedBytesMax = 2_048;
 let slab = memoryOf(0);
@@ -72,7 +72,7 @@ export function withTicket(entry: Entry, ticket: SessionTicket): Entry {
   return applicationEntry(entry.id, typeBytesOf(entry), payloadOf(entry), ticket);
 }
 
-/** Returns the offset after the part. */
+/** Writes a part at `at`, and returns the offset after it. */
 function put(part: Part, bytes: Uint8Array, at: number): number {
   if (typeof part === 'string') return putUtf8(part, bytes, at);
   bytes.set(part, at);
@@ -84,13 +84,13 @@ function checkedLength(name: string, length: number, lengthMax: number): number 
   return length;
 }
 
-/** Keeps the buffer beside its bytes, because the getter `buffer` is slow. */
+/** Allocates a buffer, and returns it together with its view, because the getter `Uint8Array.buffer` is slow. */
 function memoryOf(length: number): { readonly buffer: ArrayBuffer; readonly bytes: Uint8Array } {
   const buffer = new ArrayBuffer(length);
   return { buffer, bytes: new Uint8Array(buffer) };
 }
 
-/** The result is valid until the next call. */
+/** Encodes a ticket. The result is valid until the next call. */
 function bytesOf(ticket: SessionTicket): Uint8Array {
   ticketWriter.reset();
   writeTicket(ticketWriter, ticket);
@@ -129,7 +129,7 @@ export function ticketBytesOf({ bytes }: Entry): Uint8Array | undefined {
   return bytes[1] === ticketedCode ? bytes.subarray(typeEnd(bytes) + 1, payloadStart(bytes)) : undefined;
 }
 
-/** Opens `reader` on the session ticket, which is faster than a view. Returns false if the entry has none. */
+/** Points `reader` at the entry's session ticket, which is faster than creating a view. Returns false if the entry has no ticket. */
 export function openTicket({ bytes }: Entry, reader: ByteReader): boolean {
   if (bytes[1] !== ticketedCode) return false;
   reader.open(bytes, typeEnd(bytes) + 1, payloadStart(bytes));

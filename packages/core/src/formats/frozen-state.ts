@@ -17,15 +17,16 @@ const stepValues = 16_384;
 const stepBytes = 131_072;
 
 /**
- * A state as it was at one moment, encoded in parts. A small state is encoded immediately. The parts of a large one are encoded each time
- * they are read, from a copy, because the result of `freeze` may share objects with the state. The state must not change until `detach` has
- * completed that copy (H82).
+ * A state as it was at one moment, encoded in parts. A small state is encoded immediately. A large one is first copied, because the result of
+ * `freeze` may share objects with the live state. Its parts are then encoded from the copy each time they are read.
+ *
+ * Call `detach` until it returns true, and then read `parts`. The state must not change until `detach` has completed the copy (H82).
  */
 export class FrozenState {
   readonly #codec: Codec;
   /** The remaining steps of `detach`. */
   #steps: Iterator<void> | undefined;
-  /** The copy, unless `#encoded` has all parts. */
+  /** The copy of the frozen value. Unused if `#encoded` has all parts. */
   #value: unknown;
   #encoded: readonly Uint8Array[] | undefined;
   #failure: SnapshotError | undefined;
@@ -62,13 +63,13 @@ export class FrozenState {
     return true;
   }
 
-  /** Adds a reader. */
+  /** Registers one more reader of the parts. */
   share(): this {
     this.#readers += 1;
     return this;
   }
 
-  /** Removes a reader that will not read. Entries must not wait for a copy that nobody needs. */
+  /** Unregisters a reader that will not read the parts. Without readers, the copy is cancelled, so that entries do not wait for it. */
   release(): void {
     this.#readers -= 1;
     if (this.#readers === 0) this.#steps = undefined;
@@ -92,12 +93,12 @@ export class FrozenState {
   *#detach(value: unknown): Generator<void> {
     const copy = new ValueCopy(value);
     while (!copy.advance(stepValues)) yield;
-    // The default codec refuses every object that cannot be copied, and names its place.
+    // The default codec can always use the copy: it refuses any object that could not be copied, and its error names the path.
     if (!copy.isShared || this.#codec === jsonCodec) {
       this.#value = copy.value;
       return;
     }
-    // Only the codec knows the content of such an object, so the encoded parts take the place of the copy.
+    // The value contains an object that cannot be copied, and that only the codec can read. So encode it now, and keep the parts instead of a copy.
     const parts: Uint8Array[] = [];
     let bytes = 0;
     for (const part of this.#encode(value)) {

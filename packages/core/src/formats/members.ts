@@ -22,7 +22,7 @@ import type {
   NodeInfo,
 } from '../contracts/index.ts';
 
-/** A list of pairs, each of a node and a value. */
+/** The layout of a list of pairs, each with a node id and a value. */
 export function byNode<Value>(
   { write, read }: Layout<Value>,
   pairBytesMin: number,

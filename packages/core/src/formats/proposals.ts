@@ -12,7 +12,7 @@ export function checkRun(from: number, count: number): void {
   if (!isRun) throw new MalformedError('a run is empty, or ends after the last possible round');
 }
 
-/** A value with a run of `countOf(value)` rounds, which is neither written nor read if it fails `checkRun`. */
+/** Wraps the layout of a value that covers `countOf(value)` consecutive rounds. Both writing and reading throw if these rounds fail `checkRun`. */
 export function run<Value extends { readonly from: number }>(
   layout: Layout<Value>,
   countOf: (value: NoInfer<Value>) => number,

@@ -126,7 +126,7 @@ export class SectionReader {
     return { type, length: view.getUint32(1, true), checksum: view.getUint32(5, true) };
   }
 
-  /** Removes the first `length` bytes and returns them. If they fill their buffer, it is new, so the state may keep it. */
+  /** Removes the first `length` bytes and returns them. A result that fills its whole buffer is newly allocated, so the state may keep it. */
   #take(length: number): Uint8Array {
     this.#available -= length;
     const [first] = this.#chunks;

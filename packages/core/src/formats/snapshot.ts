@@ -58,7 +58,7 @@ const head = record<Head>({
   greatest: optional(number),
 });
 
-/** Committed entries. One that is also an accepted proposal is stored as just its round. The others follow in full. */
+/** The committed entries in a snapshot. If an entry is also among the accepted proposals, only its round is stored. The others are stored in full. */
 interface Commits {
   readonly rounds: readonly RoundNum[];
   readonly others: readonly Proposal[];
@@ -77,7 +77,8 @@ export function encodeSnapshot(image: SnapshotImage, parts: Iterable<Uint8Array>
 function* sectionsOf(image: SnapshotImage, parts: Iterable<Uint8Array>): Generator<Section> {
   const { accepted, committed } = image;
   yield { type: 'image', bytes: bytesOf(head, { ...image, version: image.version ?? 1 }) };
-  // An empty group marks a copy. Earlier releases never write one, and ignore it, so they can still install and open the snapshot.
+  // An empty `accepted` section encodes `isCopy`. Earlier releases never write such a section, and ignore it, so they can still install and open
+  // the snapshot.
   if (image.isCopy === true) yield { type: 'accepted', bytes: bytesOf(proposals, []) };
   for (const group of groupsOf(accepted)) yield { type: 'accepted', bytes: bytesOf(proposals, group) };
   const numbers = new Map(accepted.map((proposal) => [proposal.round, proposal.number]));

@@ -41,7 +41,7 @@ const replaced = record<ReplacedEntry>({
   entryType: text(entryTypeBytesMax),
   rejectedBy: voters,
 });
-/** The same bytes, from an entry whose id and type need not be valid texts. */
+/** The same layout as `replaced`, but it writes the id and the type as raw bytes, which need not be valid UTF-8. */
 const replacement = record<{ id: Uint8Array; entryType: Uint8Array; rejectedBy: readonly NodeId[] }>({
   id: block(),
   entryType: block(),

@@ -5,7 +5,10 @@ import type { LinkFaults } from './link-faults.ts';
 
 /** The options of an in-memory network. */
 export interface MemoryNetworkOptions {
-  /** The source of time, required for delays. Its timers fire even if the nodes never stop sending, and so do the platform's without it. */
+  /**
+   * The source of time, required for delays. The network lets its timers fire even if the nodes never stop sending. Without this option, it does
+   * the same for the platform's timers.
+   */
   readonly clock?: Clock;
   /** The source of random numbers, required for loss, duplication and jitter. A seeded source makes runs reproducible. */
   readonly random?: Random;
@@ -58,7 +61,7 @@ interface Receiver {
   readonly id: NodeId;
   /** Receives the frames for the transport that was opened last; `undefined` while no transport is open. */
   deliver: Deliver | undefined;
-  /** The functions of the earlier transports that are still open. */
+  /** The `deliver` functions of earlier transports that are still open. */
   replaced: Deliver[];
   /** The number of frames on their way to the node, including those that are held back. */
   frames: number;
@@ -74,7 +77,7 @@ interface Delivery {
 /** Carries frames between the nodes. */
 export class MemoryHub {
   readonly parts: MemoryHubParts;
-  /** By id and cluster. */
+  /** The receivers, by node id and then by cluster name. */
   readonly #receivers = new Map<NodeId, Map<string, Receiver>>();
   readonly #paused = new Set<NodeId>();
   readonly #deliveries: Delivery[] = [];
@@ -92,7 +95,7 @@ export class MemoryHub {
     receiver.deliver = deliver;
   }
 
-  /** Stops calling `deliver`. The function that it has replaced receives the frames again, unless that one was closed too. */
+  /** Unregisters `deliver`. If an earlier transport of the node is still open, that transport receives the frames again. */
   close(cluster: string, id: NodeId, deliver: Deliver): void {
     const receiver = this.#receiverOf(cluster, id);
     receiver.replaced = receiver.replaced.filter((other) => other !== deliver);

@@ -54,7 +54,7 @@ export class MemoryTransport implements Transport {
     if (this.#deliver !== undefined) this.#hub.close(this.#cluster, this.#id, this.#deliver);
   }
 
-  /** Counts a dropped frame. For each receiver, all frames that are dropped in one turn are reported together. */
+  /** Counts a dropped frame. For each receiver, all frames that are dropped in one turn of the event loop are reported together. */
   #drop(receiver: NodeId): void {
     if (this.#dropped.size === 0) this.#hub.parts.defer(() => this.#reportDropped());
     this.#dropped.set(receiver, (this.#dropped.get(receiver) ?? 0) + 1);

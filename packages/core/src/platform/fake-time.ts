@@ -1,5 +1,5 @@
-// Lets a test skip hours of fake time in which the nodes would only exchange heartbeats. During such a leap, the monotonic clock and the
-// short timers follow only the real time, so no node takes the leap for a pause or an outage.
+// Lets a test skip hours of fake time in which the nodes would only exchange heartbeats. During such a *leap*, the monotonic clock and the short
+// timers follow only the real time, so no node mistakes the leap for a pause or an outage.
 import { fakeClock } from './real-time.ts';
 
 /** The clock behind the fake timers of Jest, Vitest and Sinon. Not for plugins. */
@@ -14,18 +14,18 @@ export interface FakeClock {
 export interface FakeTime {
   /** Returns the clock if both the timers and `Date` are fake. */
   clock(): FakeClock | undefined;
-  /** Calls `advance`, which advances the fake timers. Of the timers of `systemClock`, only those of over a minute follow. */
+  /** Performs a leap: calls `advance`, which advances the fake timers. Timers of `systemClock` are advanced only if their delay exceeds a minute. */
   leap(advance: () => Promise<unknown>): Promise<void>;
-  /** Returns the sum of all leaps, in milliseconds. `Date` has made them, and the monotonic clock has not. */
+  /** Returns the total duration of all leaps, in milliseconds. `Date` includes this time, but the monotonic clock does not. */
   leapedMs(): number;
   /** Returns the number of fake timers that do not belong to `systemClock`. */
   foreignTimers(): number;
 }
 
-/** A longer timer is a deadline of the application. The heartbeats and the time limits of requests are shorter. */
+/** A leap does not advance timers of up to this delay, such as heartbeats and request timeouts. Longer timers are deadlines of the application. */
 export const shortMsMax = 60_000;
 
-/** The fake timer that stands beside a real one. */
+/** A fake timer that runs in parallel with a real one. Whichever fires first calls the callback. */
 interface Twin {
   readonly isShort: boolean;
   readonly clock: object | undefined;
@@ -37,9 +37,9 @@ const twins = new Set<Twin>();
 let leapedMs = 0;
 let leap: { readonly clock: FakeClock; readonly from: number } | undefined;
 
-/** Calls back once the fake timers have advanced by `leftMs()`. Returns the cancellation. */
+/** Calls `callback` once the fake timers have advanced by `leftMs()`. Returns a function that cancels the timer. */
 export function startTwin(leftMs: () => number, isShort: boolean, callback: () => void): () => void {
-  // The test may switch to other timers before this one ends.
+  // Capture the current functions, because the test may install other timers before this one ends.
   const [setFake, clearFake] = [setTimeout, clearTimeout];
   let timer: ReturnType<typeof setTimeout> | undefined;
   const twin: Twin = {

@@ -6,7 +6,7 @@ type Runtime = { readonly process?: { getBuiltinModule?(id: 'zlib'): Zlib | unde
 
 let zlib: Zlib | undefined;
 
-/** Returns the CRC-32 of the platform. Browsers have none. */
+/** Returns the native CRC-32 function of Node.js; `undefined` in browsers. */
 export function nativeCrc(): Zlib['crc32'] {
   zlib ??= (globalThis as Runtime).process?.getBuiltinModule?.('zlib') ?? {};
   return zlib.crc32;

@@ -29,7 +29,7 @@ const platform = globalThis as unknown as Pick<RealTime, 'setImmediate'> & {
   readonly process: Pick<RealTime, 'nextTick'>;
 };
 
-/** A spy on `setTimeout` hides its clock, so a second function is asked. */
+/** Returns the clock that holds the original timer functions. A spy on `setTimeout` hides its `clock` property, so `clearInterval` is checked too. */
 const originals = (): Originals | undefined => (setTimeout as MaybeFake).clock ?? (clearInterval as MaybeFake).clock;
 
 /** Returns the clock of the fake timers, if there are any. */
@@ -42,7 +42,7 @@ export const hasFakeTimers = (): boolean => originals()?._setTimeout !== undefin
 export const realTime: RealTime = {
   now() {
     const real = originals()?._performance;
-    // Some versions also put a fake `now` on the original object.
+    // Some versions of the fake timers also replace `now` on the original `performance` object, so take the method from its prototype.
     return real === undefined ? performance.now() : (Object.getPrototypeOf(real) as RealTime).now.call(real);
   },
   setTimeout: (callback, delayMs) => (originals()?._setTimeout ?? setTimeout)(callback, delayMs),

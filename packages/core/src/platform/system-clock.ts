@@ -11,7 +11,10 @@ let skippedMs = 0;
 const now = (): number => realTime.now() + skippedMs;
 const nowWithLeaps = (): number => now() + fakeTime.leapedMs();
 
-/** Calls back after about `delayMs` of real time, or as soon as a test has advanced its fake timers that far. Returns the cancellation. */
+/**
+ * Calls `callback` after about `delayMs` of real time, or as soon as a test has advanced its fake timers that far. Returns a function that
+ * cancels the timer.
+ */
 function startTimer(delayMs: number, timeOf: () => number, callback: () => void): () => void {
   if (!hasFakeTimers()) {
     const timer = realTime.setTimeout(callback, delayMs);

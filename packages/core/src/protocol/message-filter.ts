@@ -85,8 +85,8 @@ export class MessageFilter {
   }
 
   /**
-   * Returns false for a stranger that must never be mistaken for a member of which this node has not learned yet. If the bus proves ids, a
-   * key is no licence to read or write the log, so only the `members` option can vouch for a stranger.
+   * Returns true if a stranger may be a new member that this node has not learned of yet. If the bus authenticates ids, a valid key alone must
+   * not give access to the log, so the stranger must be in the `members` option.
    */
   #mayBeMember(sender: Sender): boolean {
     return sender.isProven !== true || this.#isGiven(sender);
@@ -96,7 +96,7 @@ export class MessageFilter {
     return this.#shared.settings.initial.members.some(({ id }) => id === sender.id);
   }
 
-  /** Tells a stranger that the log does not name it. A former member still gets the rounds in which it was one. */
+  /** Refuses a stranger's request for entries, and answers that the log does not list it. A former member still gets the rounds of its membership. */
   #withholdLog(sender: Sender, request: FetchMessage): false {
     const last = this.#shared.departed.get(sender.id) ?? 0;
     if (request.from <= last) {
@@ -143,7 +143,7 @@ export class MessageFilter {
    * node is behind.
    */
   #isAnswerOrHint(sender: Sender, message: Message): boolean {
-    // If this node is the only voter, it may take a stranger to reveal that the local storage was rolled back (H9).
+    // If this node is the only voter, perhaps only a stranger can reveal that the local storage was rolled back (H9).
     if (this.#fetcher.decidesAlone && message.type === 'progress' && message.seen !== undefined)
       this.#shared.checkVote(sender.id, message.seen);
     if (this.#fetcher.hasAsked(sender.id)) {
@@ -152,7 +152,7 @@ export class MessageFilter {
     }
     const node = this.#shared.nodeOf(sender.id);
     if (this.#mayBeMember(sender)) this.#fetcher.noteStranger(node);
-    // A former member can tell from the answer that it is behind.
+    // Answer with this node's progress, so that a former member notices that it is behind.
     const wants = message.type === 'progress' ? message.reply : directives.has(message.type);
     if (wants) this.#fetcher.sendProgress([node], false);
     return false;

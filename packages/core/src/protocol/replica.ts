@@ -31,8 +31,13 @@ import type { ReplicaSettings } from './terms/settings.ts';
 import type { SnapshotImage } from './terms/snapshot-image.ts';
 
 /**
- * The protocol of one node as a pure state machine: the same inputs lead to the same effects. It has no clock, no randomness and
- * no I/O of its own.
+ * The protocol of one node as a pure state machine: the same inputs lead to the same effects. It has no clock, no randomness and no I/O of its
+ * own.
+ *
+ * The driver first loads the storage with `restore`, `replay` and `replayApplied`, and then calls `start`. After that, it passes each input to
+ * `step`, and carries out the returned effects in order. A message that must wait for the disk is nested in a `persist` effect (rule P1).
+ *
+ * The work is divided among roles, such as `Election`, `Proposer` and `AcceptorHandler`, which share one `SharedState`.
  */
 export class Replica {
   readonly #shared: SharedState;
@@ -412,7 +417,7 @@ export class Replica {
     const { mandate } = this.#election;
     if (mandate === undefined) return;
     if (this.#election.eligible() === false) return this.#stepDown(false);
-    // Another node has committed under a greater number. The voters that could refuse this one may all be out of reach.
+    // Another node has led under a greater number. Step down now, because the voters that would refuse this node's number may all be unreachable.
     if (mandate.established && this.#shared.leader !== this.#shared.self.id) return this.#stepDown(true);
     if (this.#election.hopeless()) return this.#giveUp();
     effects.wakeAt(writes.hangsAt);

@@ -9,17 +9,17 @@ const depthMax = 6;
 const itemsMax = 64;
 const valuesMax = 1_024;
 
-/** The codecs with which a state has kept the content of its maps. */
+/** The codecs that are known to preserve the content of a state's maps. */
 const proven = new WeakSet<Codec>([jsonCodec]);
 
 interface MapSearch {
   /** The number of values that the search may still visit. */
   left: number;
-  /** The number of entries in the maps that it has found. */
+  /** The total number of entries in the maps found so far. */
   entries: number;
 }
 
-/** Returns a copy of the top of a value, in which the maps are empty. */
+/** Returns a copy of the upper levels of a value, in which each `StateMap` and `BytesMap` is replaced by an empty one. */
 function withEmptyMaps(value: unknown, search: MapSearch, depth = 0): unknown {
   search.left -= 1;
   if (value instanceof StateMap || value instanceof BytesMap) {
@@ -43,7 +43,7 @@ function isEncodedAs(codec: Codec, value: unknown, encoded: Uint8Array): boolean
     const bytes = codec.encode(value);
     return bytes.length === encoded.length && bytes.every((byte, at) => byte === encoded[at]);
   } catch {
-    // Only a codec that looks into the maps can refuse the empty ones.
+    // If the codec throws for the emptied value, it must be reading the maps.
     return false;
   }
 }
@@ -53,7 +53,7 @@ function losesEntries(codec: Codec, encoded: Uint8Array, entries: number, thaw: 
   try {
     const state = thaw(codec.decode(encoded.slice())) as { freeze(): unknown } | Promise<unknown>;
     if ('freeze' in state) return searchMaps(state.freeze()).entries < entries;
-    // The caller cannot wait for the proof.
+    // `thaw` returned a promise, which this synchronous check cannot await. So the loss is not proven.
     state.then(undefined, () => {});
     return false;
   } catch {
@@ -65,8 +65,8 @@ function losesEntries(codec: Codec, encoded: Uint8Array, entries: number, thaw: 
  * Throws if a snapshot would lose the content of the `StateMap`s and `BytesMap`s in a frozen state. Most libraries encode an object of an
  * unknown class as `{}`, and such a snapshot would replace the only copy of the data.
  *
- * The check runs until a codec has passed it once. It calls `thaw` only if the bytes do not depend on the maps. That alone is no loss,
- * because `thaw` may rebuild an index from other data.
+ * The check runs until a codec has passed it once. It encodes the state again with empty maps. If the bytes are the same, it thaws them, and
+ * throws only if entries are then missing. Equal bytes alone prove no loss, because `thaw` may rebuild an index from other data.
  */
 export function checkMapsEncoded(
   codec: Codec,

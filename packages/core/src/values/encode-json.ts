@@ -17,13 +17,13 @@ const likeSpecialKey = /^\$+(bytes|map|bytesMap)$/;
 const likeEscapedKey = /^\$\$+(bytes|map|bytesMap)$/;
 
 /**
- * Stands for `-0` until the value is a text, because `JSON.stringify` drops the sign. The text of this object cannot occur otherwise: keys of
- * the application are escaped, and so are the quotes in strings.
+ * A placeholder for `-0`, whose sign `JSON.stringify` would drop. `textOf` replaces it in the finished text. Application data cannot produce the
+ * same text, because its special keys are escaped, and so are the quotes in its strings.
  */
 const negativeZero = { [bytesKey]: 0 };
 const negativeZeroText = JSON.stringify(negativeZero);
 
-/** Stands for long bytes in the same way. `JSON.stringify` would spend most of its time looking for escapes in their base64. */
+/** A similar placeholder for a long byte array. `JSON.stringify` would spend most of its time scanning the base64 for characters to escape. */
 const longBytes = { [bytesKey]: 1 };
 const longBytesText = JSON.stringify(longBytes);
 const longBytesMin = 512;
@@ -62,13 +62,13 @@ export function jsonTextOf(value: unknown): string {
   return textOf(escaped(value, []));
 }
 
-/** Encodes a value whose contents come from `escaped`. */
+/** Encodes a value that has already passed through `escaped`. */
 export function stringified(plain: unknown): Uint8Array {
   return encodeUtf8(textOf(plain));
 }
 
 function textOf(plain: unknown): string {
-  // A getter of the value may encode another value meanwhile, or throw.
+  // A getter in the value may call this function again, or throw. So each call uses and removes only its own items of `omitted`.
   const first = omitted.length;
   try {
     const text = JSON.stringify(plain);
@@ -134,7 +134,10 @@ export function escaped(value: unknown, path: Path): unknown {
 
 const classOf = (value: object): string => String(value.constructor?.name || 'instance of a class');
 
-/** Looks for a cycle only now, so that other values pay nothing. In a cycle, the last steps of the path lead back to the value. */
+/**
+ * Returns the error for a value that is nested too deeply. Cycles are detected only here, so that valid values need no such check. In a cycle,
+ * the last steps of the path lead back to the value.
+ */
 function tooDeep(value: object, path: Path): InvalidError {
   const problem = `nested deeper than ${depthMax} levels`;
   const follow = (from: unknown, step: string | number): unknown => (Object(from) as Record<string, unknown>)[step];
@@ -213,7 +216,7 @@ function restored(value: unknown, depth: number): unknown {
   if (Array.isArray(value)) return value.map((item: unknown) => restored(item, depth + 1));
   const keys = Object.keys(value);
   if (!keys.some(isSpecialKey)) {
-    // The value comes from `JSON.parse`, so nobody else has it.
+    // The value comes from `JSON.parse`, so it is safe to change it in place.
     const own = value as Record<string, unknown>;
     for (const key of keys) own[key] = restored(own[key], depth + 1);
     return own;

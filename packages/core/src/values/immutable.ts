@@ -1,8 +1,8 @@
 import { isMarkedImmutable, markImmutable } from '../contracts/immutable-mark.ts';
 
-/** A check remembers an object that contains more values than this. Otherwise, each new value that shares it would check it again. */
+/** An immutable object with at least this many values is marked, so that later checks of values that contain it can skip it. */
 const rememberedFrom = 64;
-/** A check gives up at this depth, which a circular value reaches too. */
+/** The check gives up at this depth, so it also ends for a circular value. */
 const depthMax = 500;
 
 /** Returns true for an object without a class, from any realm. */

@@ -23,8 +23,8 @@ export const jsonCodec: Required<Codec<unknown>> = {
 };
 
 /**
- * Returns bytes that pass to or from a codec as a copy, unless it is the default codec. Another codec may decode to views of its input,
- * which `apply` then changes. It may also return bytes of the state itself, or a buffer that it uses again.
+ * Copies bytes that are passed to or returned from a custom codec. The default codec needs no copy. A custom codec may decode to views of its
+ * input, which `apply` then changes. It may also return bytes of the state itself, or a buffer that it reuses.
  */
 export function unshared(codec: Codec, bytes: Uint8Array): Uint8Array {
   return codec === jsonCodec ? bytes : copyOfBytes(bytes);

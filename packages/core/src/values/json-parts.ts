@@ -10,7 +10,7 @@ import { StateMap } from './state-map.ts';
 /** The size above which a value is divided into several parts, in characters of JSON. The size is only estimated. */
 const partWeight = 32_768;
 
-/** The same for a list of bytes. It makes parts of just under 64 KiB. */
+/** The same limit for a list of byte arrays from `markBinary`. It yields parts of just under 64 KiB. */
 const listPartWeight = 86_000;
 
 /** A collection that can be divided. */
@@ -183,7 +183,8 @@ class ValueBuilder {
 
   takeBytes(part: Uint8Array): void {
     if (this.#open.at(-1)?.type !== 'array') return this.take(['+', itemsIn(part)]);
-    // The items of a list are views, because a copy of each would take as long as all other work. They keep no more than their part.
+    // The items of a list are views of their part, because copying each item would double the time. The part gets its own buffer, so that the views
+    // keep no other bytes in memory.
     const own = part.length === part.buffer.byteLength ? part : new Uint8Array(part);
     this.take(['+', itemsIn(own).map(([, bytes]) => bytes)]);
   }

@@ -4,7 +4,7 @@ const blockBytes = 32_768;
 /** A longer record gets a block of its own, so that little space is wasted at the end of a shared block. */
 const sharedBytesMax = blockBytes / 16;
 
-/** A block is sparse if fewer of its bytes are in use. */
+/** A block is sparse, and will be compacted, if fewer than this many of its bytes are in use. */
 const usedBytesMin = blockBytes * 0.8;
 
 /**
@@ -19,7 +19,7 @@ const recordBytesMin = 64;
 /** Until there are this many blocks, a shared block starts small and grows, so that a small map needs little memory. */
 const smallMapBlocks = 4;
 
-/** A long key is decoded in pieces, because a call takes only a limited number of arguments. */
+/** A long key is decoded in pieces of this many code units, because `String.fromCharCode` takes only a limited number of arguments. */
 const unitsPerCall = 1_024;
 
 /** The position of a record: the index of its block times `blockBytes`, plus its offset in the block. */
@@ -33,7 +33,7 @@ export class RecordBlocks {
   readonly #blocks: (Uint8Array | undefined)[] = [];
   /** For each block, the total size of the records that have not been released. */
   readonly #usedBytes: number[] = [];
-  /** The indexes that have no block. */
+  /** The free indexes in `#blocks`, for reuse. */
   readonly #vacant: number[] = [];
   /** The indexes of the blocks that `compact` will empty. */
   readonly #sparse = new Set<number>();

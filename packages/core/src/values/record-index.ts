@@ -28,7 +28,7 @@ export class RecordIndex {
   }
 
   get(key: string): RecordPosition | undefined {
-    // An empty array would otherwise equal the empty key.
+    // Without this check, an empty array would match the empty string as a key.
     if (typeof key !== 'string') return undefined;
     const hash = hashOf(key);
     const { slots } = this.#pages[pageOf(hash, this.#pages.length)] as Page;

@@ -7,7 +7,7 @@ interface Page<V> {
   /** Identifies the map that may change this page. Any other map must first copy the page. */
   readonly owner: object;
   readonly entries: Map<string, V>;
-  /** True if the page has had a value that cannot be made read-only, such as bytes. */
+  /** True if the page has ever held a value that cannot be made read-only, such as bytes. */
   isLoose: boolean;
 }
 
@@ -187,8 +187,8 @@ function* entriesOf<V>(pages: readonly Page<V>[]): IterableIterator<readonly [st
 }
 
 /**
- * Returns a frozen copy of a frozen map, in which each page with values that can still change is empty. `fill` gets the entries of each
- * such page, and must put copies of them into the empty one before the map is used.
+ * Returns a frozen copy of a frozen map, in which each page with mutable values is replaced by an empty one. `fill` is called for each such
+ * page, and must copy its entries into the empty page before the map is used.
  */
 export function withEmptyLoosePages<V>(
   map: StateMap<V>,

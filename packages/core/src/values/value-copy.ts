@@ -6,11 +6,11 @@ import { StateMap, withEmptyLoosePages } from './state-map.ts';
 
 /** Copying this many bytes counts as copying one value. */
 const bytesPerValue = 256;
-/** A value that is nested deeper may be circular. */
+/** A value that is nested deeper than this may be circular, so the copy restarts with cycle detection. */
 const plainDepthMax = 64;
 /** The greatest length of an array whose extra properties are copied. The search for them visits all items in one step. */
 const searchedItemsMax = 100_000;
-/** The most values that `copyForCaller` copies. It blocks the node for about 10 ms then. */
+/** The maximum number of values that `copyForCaller` copies. That many block the node for about 10 ms. */
 const callerValuesMax = 100_000;
 
 type Items = Record<string | number, unknown>;
@@ -26,8 +26,8 @@ interface Filling {
 }
 
 /**
- * Copies the data in a value, in steps: plain objects, arrays, bytes, `Map`s and `Set`s. The copy shares everything that cannot change, and
- * the objects that cannot be copied. The value must not change until the last step.
+ * Deep-copies a value in short steps: plain objects, arrays, bytes, `Map`s and `Set`s. The copy shares immutable objects, and objects that
+ * cannot be copied. Call `advance` until it returns true. The original must not change until then.
  */
 export class ValueCopy {
   /** The copy. It is complete once `advance` has returned true. */
@@ -37,7 +37,7 @@ export class ValueCopy {
   readonly #original: unknown;
   readonly #isForCaller: boolean;
   readonly #open: Filling[] = [];
-  /** The copy of each object. Only a value that may be circular gets this table, because it doubles the time. */
+  /** Maps each object to its copy, to handle cycles. The table doubles the time, so it is created only if the value may be circular. */
   #copies: Map<object, unknown> | undefined;
   #left = 0;
 
@@ -112,10 +112,11 @@ export class ValueCopy {
 
   #copyOfObject(source: object, prototype: object | null, depth: number): object {
     const keys = Object.keys(source);
-    // An object with methods, such as a whole state, is no data. Its methods would still work on the original.
+    // An object with methods, such as a whole state, is not copied, because the methods of the copy could still act on the original.
     if (this.#isForCaller && keys.some((key) => typeof (source as Items)[key] === 'function')) return source;
     const copy = prototype === Object.prototype ? {} : (Object.create(prototype) as object);
-    // The default codec must find a symbol key, to refuse it. Only a caller can see properties that are not enumerable.
+    // Also copy symbol keys, so that the default codec still refuses them. Copy non-enumerable properties only for a caller, because codecs ignore
+    // them.
     const all = this.#isForCaller ? Reflect.ownKeys(source) : Object.getOwnPropertySymbols(source);
     if (all.length > (this.#isForCaller ? keys.length : 0)) copyHidden(source, copy, all);
     return this.#fill(source, copy, keys, depth);
@@ -123,7 +124,7 @@ export class ValueCopy {
 
   #copyOfSet(source: ReadonlySet<unknown>): object {
     this.#left -= source.size;
-    // A copy of a member would be another member.
+    // Objects in a set are shared and not copied, because a set compares its members by identity.
     for (const member of source) this.isShared ||= isObject(member);
     return new Set(source);
   }
@@ -143,12 +144,15 @@ export class ValueCopy {
   }
 }
 
-/** The results that have exceeded `callerValuesMax`. A program that often reads its whole state must not pay for an attempt each time. */
+/**
+ * The results that have exceeded `callerValuesMax`. They are remembered, so that a program that often reads its whole state does not pay for a
+ * failed copy each time.
+ */
 const tooLarge = new WeakSet<object>();
 
 /**
- * Returns a copy of a value that passes between the state and the application's other code, so that neither sees the later changes of the
- * other. A value with more than 100,000 items is returned itself.
+ * Copies a value that passes between the state and the rest of the application, so that neither sees later changes by the other. A value with
+ * more than 100,000 items is returned without a copy.
  */
 export function copyForCaller<Value>(value: Value): Value {
   if (typeof value !== 'object' || value === null || tooLarge.has(value)) return value;

@@ -6,7 +6,7 @@ import { isSameMessage, type WaitingMessage } from './incoming-block.ts';
 const countMax = 16_384;
 const countOfPeerMax = 32;
 
-/** A message, and the block that it needs. */
+/** A message that has arrived, and the key of the large block that it still needs. */
 export interface Announcement extends MissingBlock {
   readonly message: WaitingMessage;
 }
@@ -14,7 +14,7 @@ export interface Announcement extends MissingBlock {
 /** The messages whose blocks cannot be fetched yet, because too many others are arriving (H113). */
 export class AnnouncementQueue {
   readonly #bytesMax: number;
-  /** The peers are in the order of their turns. */
+  /** One queue for each peer. The order of the map is the round-robin order of the peers. */
   readonly #lines = new Map<NodeId, Announcement[]>();
   #count = 0;
   #bytes = 0;
@@ -28,7 +28,7 @@ export class AnnouncementQueue {
     return this.#count === 0;
   }
 
-  /** Returns false if there is no room. */
+  /** Queues an announcement, unless it is already queued. Returns false if a limit is reached. */
   add(announcement: Announcement): boolean {
     const { sender, bytes } = announcement.message;
     const line = this.#lines.get(sender.id) ?? [];
@@ -53,7 +53,7 @@ export class AnnouncementQueue {
     return next === undefined ? undefined : this.#lines.get(next)?.[0];
   }
 
-  /** Removes the oldest announcement of a peer, whose next turn comes after those of all others. */
+  /** Removes the oldest announcement of a peer, and moves the peer to the end of the round robin. */
   shift(peer: NodeId): void {
     const [first, ...rest] = this.#lines.get(peer) ?? [];
     if (first === undefined) return;

@@ -97,7 +97,7 @@ export class BlockExchange {
       this.#sendPart(this.#peerOf(peer).info, key, block.subarray(0, end), offset);
       this.#report(peer);
     }
-    // One answer for each frame, so that invented keys cause no more traffic than they cost.
+    // Report at most one missing block for each frame, so that requests with invented keys cannot amplify traffic.
     if (lacking === undefined) return;
     this.#body.reset();
     this.#body.longId(lacking);

@@ -16,7 +16,7 @@ const silenceMsMax = 1_000;
 /** If no part of a block arrives for this many milliseconds, the block is abandoned. */
 const givenUpMs = 30_000;
 
-/** While a peer without any block waits, it is abandoned after this many milliseconds. */
+/** A silent block is abandoned after only this many milliseconds if its capacity is needed by a waiting peer that has no block in progress. */
 const displacedMs = 3_000;
 
 const incomplete = 'a large block of a message did not arrive completely';
@@ -44,6 +44,11 @@ export interface BlockFetcherParts {
 /**
  * Requests each message's large blocks from the peer that sent the message. The receiver decides how fast a block arrives, so that small
  * messages on the same link are hardly delayed. If a part is lost, only that part is requested again.
+ *
+ * `await` registers a message whose block is missing, and `take` handles each part that arrives. Once the block is complete and matches its
+ * hash, its messages are delivered. A timer repeats lost requests, and abandons blocks that have stopped arriving.
+ *
+ * The number and the total size of the blocks in progress are limited. Further messages wait in an `AnnouncementQueue`.
  */
 export class BlockFetcher {
   readonly barriers: TransferBarriers = new TransferBarriers((peer) => this.#arrivingFrom(peer));
@@ -83,8 +88,8 @@ export class BlockFetcher {
   }
 
   /**
-   * Stops asking for a block that its source lacks. A denial counts only from the process that has last named a block: on a broker,
-   * a second process with the same id gets each request too.
+   * Stops requesting a block if its source has answered that it lacks the block. The answer counts only from the process that last announced a
+   * block, because on a broker, a second process with the same id also receives each request.
    */
   #heedDenial(block: IncomingBlock): void {
     if (block.deniedBy !== block.sourceLife) return;
@@ -102,7 +107,7 @@ export class BlockFetcher {
     if (!this.#queue.add(announcement)) this.#parts.onGivenUp(announcement.message.sender.id, incomplete);
   }
 
-  /** Begins to fetch the blocks that wait, as far as there is room, or a block that must give way. */
+  /** Starts to fetch the queued blocks, for as long as there is capacity or another block can be evicted. */
   #admit(): void {
     while (!this.#queue.isEmpty) {
       const counts = new Map<NodeId, number>();
@@ -119,7 +124,10 @@ export class BlockFetcher {
     }
   }
 
-  /** Removes a block for a peer from which `count` are arriving. So neither dead nor slow peers can take all the room. */
+  /**
+   * Evicts a block in favour of a waiting peer that has `count` blocks in progress, so that dead or slow peers cannot use up the capacity.
+   * Returns false if no block may be evicted.
+   */
   #makeRoom(count: number, countOf: (peer: NodeId) => number): boolean {
     const blocks = [...this.#blocks.values()];
     const silentSince = this.#parts.clock.now() - displacedMs;
@@ -203,7 +211,7 @@ export class BlockFetcher {
     for (const message of block.messages) this.#parts.deliver(message);
   }
 
-  /** Requests as many parts from a peer as the link can carry now. The blocks from this peer take turns. */
+  /** Requests as many parts from a peer as the link can carry now. The requests are spread evenly over the blocks from this peer. */
   #requestFrom(peer: NodeId): void {
     const requests: PartRequest[] = [];
     const at = this.#parts.clock.now();

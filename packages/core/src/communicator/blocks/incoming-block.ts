@@ -9,7 +9,7 @@ const messagesMax = 16;
 export interface WaitingMessage {
   readonly sender: Sender;
   readonly bytes: Uint8Array;
-  /** Greater for each message that arrives later. */
+  /** A sequence number, in the order of arrival. */
   readonly serial: number;
 }
 
@@ -38,9 +38,9 @@ export class IncomingBlock {
   readonly #partBytes: number;
   /** The peer that is asked for the parts. */
   source: NodeId;
-  /** The process of the source that has last named any block. */
+  /** The life of the source that most recently announced any block. */
   sourceLife: LifeId;
-  /** The process of the source that has last said that it lacks this block. */
+  /** The life of the source that most recently answered that it lacks this block. */
   deniedBy: LifeId | undefined;
   /**
    * The time at which the most recent part arrived. Until the first part arrives, this is the time at which a message first mentioned the
@@ -52,7 +52,10 @@ export class IncomingBlock {
   readonly messages: WaitingMessage[] = [];
   /** True if a message was repeated, and no part has arrived since. */
   isStalled = false;
-  /** True if the source no longer has the block. Its requests would take the room of other blocks, until a message names it again. */
+  /**
+   * True if the source no longer has the block. No parts are requested until a message announces the block again, because the requests would
+   * displace those of other blocks.
+   */
   isLacking = false;
   /** The unanswered requests, by part number. */
   readonly requests: Map<number, PartRequest> = new Map();
@@ -119,7 +122,8 @@ export class IncomingBlock {
    */
   add(offset: number, bytes: Uint8Array): boolean {
     const part = Math.floor(offset / this.#partBytes);
-    // A late answer to an earlier attempt at this block. The request for a complete part would never be answered.
+    // Ignore a part that was not requested yet: it is a late answer to an earlier attempt to fetch this block. Otherwise, the part would be
+    // complete before its request, which would then never count as answered.
     if (part >= this.#next) return false;
     const arrived = this.#arrivedOf[part] ?? 0;
     const end = this.#endOf(part);

@@ -3,12 +3,15 @@ import { Fifo } from '../../plugin-kit/index.ts';
 import type { WaitingMessage } from './incoming-block.ts';
 
 interface Barrier {
-  /** The serial of the newest message that the barrier waits for. */
+  /** The `serial` of the newest message that the barrier waits for. */
   readonly serial: number;
   readonly callback: () => void;
 }
 
-/** Callbacks that wait until the messages that are now arriving from a peer are delivered or lost. Later messages do not delay them. */
+/**
+ * Implements `afterTransfers`: calls a callback once all messages that were arriving from a peer at the time of `add` are delivered or lost.
+ * Later messages do not delay the callback.
+ */
 export class TransferBarriers {
   readonly #arrivingFrom: (peer: NodeId) => readonly WaitingMessage[];
   readonly #barriers = new Map<NodeId, Fifo<Barrier>>();

@@ -49,7 +49,7 @@ export class Admission {
     );
   }
 
-  /** Accepts an append, or immediately fails it with a reason. `isHeld` is true if a majority has received the entry already. */
+  /** Accepts an append, or immediately fails it with a reason. `isHeld` is true if the entry was offered, and need not be offered again. */
   admit(request: AppendRequest, isHeld = false): void {
     const refusal = this.#refusal();
     const mustOffer = !isHeld && this.#shared.founding !== undefined && this.offers.mustWait(request);
@@ -96,7 +96,7 @@ export class Admission {
     return { code: 'lost', effect, leader: leader === self.id ? undefined : leader };
   }
 
-  /** Returns the failure of an attempt that took too long; `undefined` if the entry is still waiting its turn. */
+  /** Returns the failure of an attempt that has timed out. Returns `undefined` if the entry is only waiting behind other entries. */
   overdue(item: PendingAppend): AttemptFailure | undefined {
     if (this.#shared.founding === undefined)
       return { code: 'unfounded', effect: 'none', waitingFor: this.#waitingFor() };
@@ -108,7 +108,7 @@ export class Admission {
     if (placed === undefined) return noQuorum(this.#shared, mandate, undefined, blameless);
     const asked = [mandate, former].find((each) => each?.open.get(placed) !== undefined);
     if (asked !== undefined) return noQuorum(this.#shared, asked, placed);
-    // If no other node has led since, the reason is that this node's bids get no majority.
+    // If no other node has led since the proposal, the attempt failed because this node's bids get no majority.
     const isDeposed = this.#shared.leader !== this.#shared.self.id || this.#shared.outdated !== undefined;
     return isDeposed
       ? this.lost('unknown')

@@ -16,8 +16,8 @@ interface Inquiry extends QueuedItem {
 }
 
 /**
- * Handles the appends with `leadership: 'check'`, if this node does not lead. It asks the members whether the requested round is
- * committed, and then fails the append with the result.
+ * Handles appends with `leadership: 'check'` on a node that does not lead. Asks the members whether the requested round is committed, and then
+ * fails the append with an error that reports the answer.
  */
 export class Inquiries {
   readonly #shared: SharedState;

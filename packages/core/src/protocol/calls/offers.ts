@@ -15,13 +15,15 @@ interface Offer {
   readonly holders: Set<NodeId>;
   readonly startedAt: number;
   readonly resend: Resend;
-  /** The small appends of the same sequence that come between this offer and its next one, by their keys. */
+  /** Small appends of the same sequence that must wait for this offer, by append key. They come before the next offer of that sequence. */
   readonly followers: Map<number, AppendRequest>;
 }
 
 /**
- * Sends large entries to the members before the entries get a round. An entry gets its round once a majority has received it, so
- * the log does not wait for its bytes. The later appends of its sequence wait here too, and all others overtake it.
+ * Sends large entries to the members before the entries get a round. An entry gets its round once a majority has received it, so the log does
+ * not stall during the transfer. Later ordered appends of the same sequence wait here too. All other appends overtake the entry.
+ *
+ * Call `add` if `mustWait` is true, `received` for each answer, and `run` at the end of each step. `onHeld` then hands the append back.
  *
  * Offers do not affect correctness. If a member has dropped an entry by the time the entry is proposed, the bytes are sent again.
  */
@@ -52,7 +54,7 @@ export class Offers {
     return request.entry.bytes.length >= offeredBytesMin || this.#before(request) !== undefined;
   }
 
-  /** Returns the last offer that an append must not overtake. */
+  /** Returns the last earlier offer of the same sequence, which the append must not overtake; `undefined` if there is none. */
   #before(request: AppendRequest): Offer | undefined {
     if (request.keepsOrder !== true || this.#offers.size === 0) return undefined;
     let before: Offer | undefined;
@@ -159,7 +161,7 @@ export class Offers {
     for (const { key } of this.#remove(offer)) this.#shared.effects.fail(key, failure);
   }
 
-  /** Returns the append of the offer, and then its followers. */
+  /** Removes an offer. Returns its append, followed by the small appends that have waited for it. */
   #remove({ followers, request }: Offer): readonly AppendRequest[] {
     const requests = [request, ...followers.values()];
     this.#offers.delete(request.key);

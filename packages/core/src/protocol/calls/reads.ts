@@ -20,7 +20,7 @@ interface ReadGroup {
   readonly startedAt: number;
 }
 
-/** One question to all voters, which several reads share. */
+/** One `readQuery` to all voters, which several reads share. */
 interface Query {
   readonly id: number;
   readonly groups: Fifo<ReadGroup>;
@@ -34,7 +34,7 @@ interface Query {
   bidAt: number | undefined;
   /** The number of bids that this query has caused. */
   bids: number;
-  /** The round that a later linearizable read of another member has seen. It is as good as the answers of a majority. */
+  /** The round that another member saw in a linearizable read that began after this query. It can replace the answers of a majority. */
   seenElsewhere?: RoundNum;
 }
 
@@ -77,7 +77,7 @@ export class Reads {
     return Math.max(this.#shared.acceptor.last, this.#shared.learner.greatest);
   }
 
-  /** Answers another node. A life does not answer until it is allowed to vote, because its storage may be an old copy (rule P15). */
+  /** Answers the query of another node. This process does not answer until it may vote, because its storage may be an old copy (rule P15). */
   asked(sender: NodeInfo, { mustBid, query, through }: ReadQueryMessage): void {
     const { effects, incarnation, isConfirmed, learner } = this.#shared;
     if (through > learner.committed) this.#onNeeded(through, mustBid === true);
@@ -104,8 +104,8 @@ export class Reads {
   }
 
   /**
-   * Finishes the queries whose reads can be answered, and sends new ones. Must be called at the end of each step. `isWoken` is true if its
-   * input is `time`.
+   * Finishes the queries whose reads can be answered, and sends new ones. Must be called at the end of each step. `isWoken` is true if the timer
+   * caused the step.
    */
   run(isWoken: boolean): void {
     if (this.#waiting.size === 0 && this.#queries.length === 0) return;
@@ -235,12 +235,13 @@ export class Reads {
   }
 
   /**
-   * Fails the reads that have waited too long. Only the timer does that, because the answers may wait behind any other input. Their
-   * error does not blame the nodes that have answered `query`.
+   * Fails the reads that have timed out, but only in a step that the timer caused. In any other step, the answers may be queued behind the
+   * current input. The error does not list the nodes that have answered `query` as unreachable.
    */
   #expire(groups: Fifo<ReadGroup>, query: Query | undefined, isWoken: boolean): void {
     const { effects, founding, now, settings } = this.#shared;
-    // A read that outlasts the founding gets the full time, because the voters need a moment before they answer.
+    // Before the founding, a founder fails reads early. Once the cluster is founded, a waiting read gets the full timeout, because the voters need
+    // a moment before they answer.
     const waitMs = founding === undefined && settings.origin === 'founder' ? settings.tuning.attemptMs : readMsMax;
     for (let { first } = groups; first !== undefined; { first } = groups) {
       if (!isWoken || now < first.startedAt + waitMs) return effects.wakeAt(first.startedAt + waitMs);

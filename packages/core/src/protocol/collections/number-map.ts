@@ -11,8 +11,8 @@ interface Page<Value> {
 const emptyValues: readonly undefined[] = Array.from({ length: pageSize }, () => undefined);
 
 /**
- * A map for integer keys that mostly follow one another, such as rounds. A `Map` would hash each key, and rebuild its table again and
- * again while the keys move on. Iterates in the order of the keys.
+ * A map for mostly consecutive integer keys, such as rounds, stored in pages of 256. A `Map` would hash each key, and keep rebuilding its table
+ * as old keys are removed and new ones added. Iterates in key order.
  */
 export class NumberMap<Value> {
   readonly #pages = new Map<number, Page<Value>>();

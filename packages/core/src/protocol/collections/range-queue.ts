@@ -16,7 +16,7 @@ interface Tree<Item> {
   end: number;
 }
 
-/** An item of a queue. The queue keeps the item's position in it, so that it needs no table. */
+/** An item of a `RangeQueue`. The queue stores the position in the item itself, so it needs no lookup table. */
 export interface QueuedItem {
   readonly rounds: RoundRange | undefined;
   position: number;
@@ -53,7 +53,7 @@ export class RangeQueue<Item extends QueuedItem> {
     this.#set(item.position, item.rounds?.from ?? 1, item.rounds?.to ?? Number.POSITIVE_INFINITY);
   }
 
-  /** Makes room for at least twice the current number of items, so that rebuilds are rare. */
+  /** Rebuilds the tree with capacity for at least twice the current number of items, so that rebuilds are rare. */
   #rebuild(): void {
     const items = this.#items;
     let size = positionsMin;

@@ -81,7 +81,8 @@ export class AcceptorHandler {
     const { acceptor, effects, writes } = this.#shared;
     this.#shared.hasVoted = true;
     const record = acceptor.promise(reply.number);
-    // Support reports no entries, so it need not wait for their writes. A slow disk must not look like a lost link.
+    // The answer to a heartbeat (`support`) reports no entries, so it need not wait until entries are written. Otherwise, a slow disk would look
+    // like a lost link.
     if (reply.type === 'support' && sameCoordNum(writes.promised, reply.number)) effects.send([sender], reply);
     else if (record === undefined) effects.sendDurably(sender, reply);
     else effects.persist([record], [{ type: 'send', to: [sender], message: reply }]);
@@ -115,7 +116,10 @@ export class AcceptorHandler {
     this.#vote(sender, message);
   }
 
-  /** Votes on the proposals that were too far ahead, and no longer are. To the protocol, they are messages that arrive late (rule P11). */
+  /**
+   * Votes on buffered proposals that were too far ahead when they arrived, and are now within the limits. The protocol treats them as delayed
+   * messages (rule P11).
+   */
   resume(): void {
     for (const message of this.#early.takeDue()) this.#vote(this.#shared.nodeOf(message.number.node), message);
   }
@@ -149,7 +153,7 @@ export class AcceptorHandler {
     const { acceptor, learner, settings, effects, incarnation } = this.#shared;
     if (!this.#shared.mayVote(round)) return false;
     const { acceptAheadMax, openBytesMax } = settings.tuning;
-    // The message that closes a gap counts as a whole. Otherwise, each of its rounds would wait for another resend.
+    // If a message fills the next gap, all its rounds are exempt from the byte limit. Otherwise, each round would wait for another resend.
     const isNeeded = messageFrom <= learner.committed + 1 || acceptor.acceptedIn(round) !== undefined;
     const isFull = acceptor.bytes > openBytesMax * 2 && !isNeeded;
     if (isFull || round > learner.committed + acceptAheadMax) {
@@ -166,7 +170,7 @@ export class AcceptorHandler {
     return true;
   }
 
-  /** The data that the voter hook has returned with its yeas on the current message, by round. */
+  /** The data that the voter hook has returned with its yes votes on the current message, by round. */
   readonly #data = new Map<RoundNum, Uint8Array>();
 
   #accept(sender: NodeInfo, number: CoordNum, fresh: readonly Run[]): void {
@@ -270,7 +274,7 @@ export class AcceptorHandler {
         break;
       }
       if (!learner.learn(round, number, entry)) continue;
-      // An unneeded entry must not raise this node's counter (H77).
+      // Only the number of a newly learned entry is observed. An unneeded entry must not raise this node's counter (H77).
       acceptor.observe(number);
       this.#shared.noteLeader(number);
       news.push(proposal);

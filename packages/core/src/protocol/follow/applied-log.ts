@@ -108,9 +108,9 @@ export class AppliedLog {
       participation,
       promised: acceptor.promised,
       greatest: acceptor.greatest,
-      // Includes entries that are committed but not applied yet. Promises must report them until the state contains them.
+      // Includes entries that are committed but not applied yet. This node must report them in its promises until its state contains them.
       accepted: acceptor.accepted.filter((proposal) => proposal.round > round),
-      // Included, because the snapshot replaces the records of these entries, and the members that know them may be removed soon.
+      // The snapshot replaces the records of these committed entries, and the other members that know them may be removed soon.
       committed,
     };
     return { image, effects: effects.end() };
@@ -144,13 +144,14 @@ export class AppliedLog {
     for (const round of this.#pending.keys())
       if (round <= through && !changes.has(round)) changes.set(round, undefined);
     for (const round of [...changes.keys()].sort((a, b) => a - b)) {
-      // The facts of this round take effect before the window extends past it (rule P9).
+      // The membership changes of this round take effect before the window extends past it (rule P9).
       if (round - 1 > window.applied) window.advance(round - 1);
       this.#change(round, changes.get(round));
       window.advance(round);
     }
     if (through > window.applied) window.advance(through);
-    // Otherwise, former members keep hearing from this node until the next change, which helps them to catch up (H91).
+    // Unless the bus proves ids, the audience is refreshed only at a change. Former members keep getting this node's messages until the next one,
+    // which helps them to catch up (H91).
     if (changes.size > 0 || (this.#shared.areIdsProven && window.epochs[0] !== governing))
       this.#shared.refreshAudience();
     this.#storeFounding();
@@ -227,7 +228,7 @@ export class AppliedLog {
     this.#storeFounding();
     this.#shared.outdated = undefined;
     learner.orient(image.round);
-    // All later entries will be passed on again.
+    // The learner will pass all later entries to `flush` again, which refills both collections.
     this.#pending.clear();
     this.#shared.named.clear();
     this.#shared.refreshAudience();

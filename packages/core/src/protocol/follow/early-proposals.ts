@@ -7,8 +7,8 @@ const messagesMax = 256;
 const none: readonly ProposeMessage[] = [];
 
 /**
- * Keeps the proposals that are too far ahead, in rounds or in bytes, until this voter has learned the commits before them. If the leader
- * needs this vote, each of them would otherwise wait for a resend.
+ * Buffers proposals that exceed this voter's limit of rounds or bytes, until the voter has learned the earlier commits. Without the buffer, a
+ * leader that needs this vote would have to resend each of these proposals.
  */
 export class EarlyProposals {
   readonly #shared: SharedState;
@@ -39,7 +39,7 @@ export class EarlyProposals {
     this.#kept.push({ message, bytes });
   }
 
-  /** Removes the proposals that have come into reach, and returns those that still need a vote. */
+  /** Removes the buffered proposals that are now within the limit, and returns those that still need a vote. */
   takeDue(): readonly ProposeMessage[] {
     if (this.#kept.length === 0) return none;
     const due = this.#kept.map(({ message }) => message).filter(({ from }) => from <= this.#limit);

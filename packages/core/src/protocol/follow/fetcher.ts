@@ -18,13 +18,19 @@ const roundsPerFetch = 128;
 /** The maximum number of unresponsive peers to remember. */
 const skippedMax = 256;
 
-/** Fetches missing committed entries from other nodes, with one request at a time. Also answers the requests of other nodes. */
+/**
+ * Fetches missing committed entries from other nodes, and answers their requests for entries.
+ *
+ * Other roles report signs that this node is behind with `noteMissing` and `noteGap`. `requestMissing` runs at the end of each step, and keeps
+ * at most one request in flight. After a timeout, it tries another peer. It asks a stranger only if no majority of the known members answers
+ * (rule P14). If no peer that answers retains the next entry, it emits `stranded`, and the node needs a snapshot.
+ */
 export class Fetcher {
   readonly #shared: SharedState;
   readonly #stored: () => RoundNum;
   readonly #offered: () => RoundNum;
   #asked: { readonly peer: NodeId; readonly from: RoundNum } | undefined;
-  /** The time limit of a request. It grows each time that no peer has answered, because an answer takes longer on a slow link. */
+  /** The timeout of a request. It grows each time that no peer has answered, because an answer takes longer on a slow link. */
   readonly #resend = new Resend();
   #skipped = new Set<NodeId>();
   #stranded: RoundNum | undefined;
@@ -45,7 +51,7 @@ export class Fetcher {
   /** The time at which this node last asked all members for an answer, to find out which ones are reachable. */
   #probedAt = Number.NEGATIVE_INFINITY;
 
-  /** `stored` returns the first round whose entry the storage still has, and `offered` the first that a peer may get. */
+  /** `stored` returns the first round whose entry the storage still has. `offered` returns the first round that this node may send to peers. */
   constructor(shared: SharedState, stored: () => RoundNum, offered: () => RoundNum) {
     this.#offered = offered;
     this.#shared = shared;
@@ -71,7 +77,7 @@ export class Fetcher {
     return this.#stranded === this.#shared.learner.missing && this.behind;
   }
 
-  /** The last round that a peer is known to have committed; `undefined` if no peer has been heard. */
+  /** The last round that a peer is known to have committed; `undefined` if no peer has sent a message yet. */
   get committedByPeers(): RoundNum | undefined {
     let committed: RoundNum | undefined;
     for (const peer of this.#shared.peers.all())
@@ -79,7 +85,7 @@ export class Fetcher {
     return committed;
   }
 
-  /** True if this node is not a member, and no entry that it has yet to fetch or to apply can make it one. */
+  /** True if this node is not a member, and has no entries left to fetch or apply that could add it. */
   get isExiled(): boolean {
     const { isMember, learner, window } = this.#shared;
     return isMember === false && !this.behind && window.applied >= learner.committed;
@@ -137,7 +143,7 @@ export class Fetcher {
     let peer = this.#source(missing);
     let isUnanswered = false;
     if (peer === undefined || this.#skipped.has(peer.info.id)) {
-      // The known peers lack the entry or do not answer. They may be gone for good.
+      // The known peers lack the entry or do not answer. They may be permanently down.
       const stranger = this.#strangerToAsk(missing);
       if (stranger === undefined && peer !== undefined) {
         this.#skipped.clear();
@@ -170,7 +176,7 @@ export class Fetcher {
       else if (this.#skipped.has(peer.info.id)) second ??= peer;
       else return peer;
     }
-    // A peer that has left three requests in a row unanswered may be gone for good.
+    // A peer that has left three requests in a row unanswered may be permanently down.
     const { retransmitMs, retransmitMsMax } = this.#shared.settings.tuning;
     const isGone = second === undefined || this.#resend.ms >= Math.min(retransmitMs * 4, retransmitMsMax);
     const isLacking = isGone && retained !== Number.POSITIVE_INFINITY && this.#stranded !== round;
@@ -264,7 +270,7 @@ export class Fetcher {
     if (!decidesAlone || node.id !== this.#reported) effects.emit({ type: 'difference', reason });
     if (decidesAlone) this.#reported = node.id;
     this.#stranger = undefined;
-    // The only voter learns no entries from the answer, but may discover that its own storage was rolled back.
+    // If this node is the only voter, it learns no entries from the answer. But the answer may reveal that its own storage was rolled back.
     return { ...peers.blank(node, now), committed: round };
   }
 
@@ -287,7 +293,7 @@ export class Fetcher {
     this.#skipped.delete(sender.id);
   }
 
-  /** Records that a peer withholds entries, because its log does not name this node. The link is not slow, so the wait must not grow. */
+  /** Records that a peer has refused a request, because the peer's log does not list this node. The link is not slow, so the timeout is reset. */
   refused(sender: NodeInfo): void {
     if (this.#asked?.peer === sender.id) this.#resend.ms = this.#shared.settings.tuning.retransmitMs;
   }
@@ -298,7 +304,7 @@ export class Fetcher {
     peer.retained = retained;
     if (!reply && !partial) peer.stored = committed;
     if (reply) this.sendProgress([sender], false);
-    // A peer that lacks the round sends no other answer. Without this, all further requests would wait for the time limit.
+    // A peer that lacks the requested round answers only with `progress`. End the request now, so that the next one need not wait for the timeout.
     const asked = this.#asked;
     if (asked?.peer === sender.id && (retained > asked.from || committed < asked.from)) this.#asked = undefined;
   }
@@ -329,8 +335,8 @@ export class Fetcher {
   }
 
   /**
-   * Tells a life that has not voted yet of the last vote of an earlier one (H9). This goes ahead of the message that lets it vote, because
-   * an answer to its own question may be lost, or wait for the disk.
+   * Sends a restarted peer the last vote of its previous life, so that the peer can detect a rolled-back storage (H9). This message precedes the
+   * one that lets the peer vote. Waiting for the peer's own progress request is not enough: the answer may be lost, or wait for the disk.
    */
   remind(node: NodeInfo, life: LifeId): void {
     const seen = this.#shared.peers.get(node.id)?.seen;

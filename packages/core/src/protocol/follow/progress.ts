@@ -15,7 +15,10 @@ export class Progress {
     this.#fetcher = fetcher;
   }
 
-  /** True if a majority of the voters has been heard from since startup. The only voter also needs a peer, which may know of lost votes (H9). */
+  /**
+   * True if a majority of the voters has sent a message since startup. A sole voter with peers must also hear from one of them, because a peer
+   * may know of votes that the storage has lost (H9).
+   */
   get hasContact(): boolean {
     const { audience, peers, self, window } = this.#shared;
     const isHeard = (id: NodeId): boolean => id === self.id || peers.get(id)?.heardAt !== undefined;
@@ -23,7 +26,10 @@ export class Progress {
     return hasPeer && hasAnswers(window.latest?.members ?? [self, ...audience], isHeard);
   }
 
-  /** Asks the other nodes for their progress until a majority has answered, and for as long as this node does not take part. */
+  /**
+   * Asks the other nodes for their progress until a majority has answered. Keeps asking while `isOutside` is true: this node is passive, or no
+   * member.
+   */
   ask(isOutside: boolean): void {
     const { audience } = this.#shared;
     if (audience.length === 0 || (!isOutside && this.#question.ms > 0 && this.hasContact)) return;

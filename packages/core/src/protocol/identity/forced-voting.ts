@@ -16,10 +16,10 @@ export function forceActive(shared: SharedState): void {
 }
 
 /**
- * Returns to the incarnation that this storage created, if the log has replaced the forced one with it. Returns true in that case.
+ * Switches back to the incarnation that this storage created, if the log has replaced the forced incarnation with it. Returns true in that case.
  *
- * The node has asked to rejoin before it was forced, and the entry can still take effect. Without this node's votes in the rounds after the
- * change, the log would stop for good. The return is safe, because the storage has recorded every vote of its own incarnation.
+ * The node may have asked to rejoin before `forceActive`, and that `rejoin` entry can still take effect. Without this node's votes in the rounds
+ * after the change, the log would stop permanently. Switching back is safe, because the storage has recorded every vote of its own incarnation.
  */
 export function endForcedVoting(shared: SharedState): boolean {
   const incarnation = nextIncarnation(shared) ?? shared.incarnation;
@@ -30,7 +30,7 @@ export function endForcedVoting(shared: SharedState): boolean {
   return true;
 }
 
-/** Returns this node's incarnation in the first round that has one and is not committed yet. */
+/** Returns this node's incarnation in the first uncommitted round in which the log lists it as a voter. */
 function nextIncarnation({ learner, self, window: { epochs } }: SharedState): IncarnationId | undefined {
   for (let index = 0; index < epochs.length; index += 1) {
     const isOpen = (epochs[index + 1]?.from ?? Number.POSITIVE_INFINITY) > learner.committed + 1;

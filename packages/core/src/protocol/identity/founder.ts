@@ -4,7 +4,7 @@ import { clusterIdOf, isSameProposal } from '../terms/cluster-id.ts';
 import { Resend } from '../terms/resend.ts';
 import { concurrencyDefault } from '../terms/settings.ts';
 
-/** An earlier incarnation of a founder. */
+/** The previous incarnation seen under a founder's id. If it sends messages again, two processes may be running under that id. */
 interface Rival {
   readonly incarnation: IncarnationId;
   readonly heardAt: number;
@@ -18,10 +18,11 @@ const turnsMin = 4;
 /**
  * Founds a cluster at most once, after all its founders have met (rule P10).
  *
- * Once all other founders propose the same founding as this node, this node binds itself to that founding. The bond is durable, and ends
- * only if the node loses its storage. If this node first learns of another founder's bond, it adopts that bond, even if the bond contains a
- * former incarnation of this node. The cluster is founded once all founders are bound to the same founding. Two foundings are possible only
- * if every founder loses its storage in between.
+ * The founders exchange `meet` messages. Once all other founders propose the same founding as this node, this node stores a *bond*: its durable
+ * decision to take part in this founding and no other. If this node first learns of another founder's bond, it adopts that bond, even if the
+ * bond contains a former incarnation of this node. The cluster is founded once all founders are bound to the same founding.
+ *
+ * A bond ends only if its node loses its storage. So two foundings are possible only if every founder loses its storage in between.
  */
 export class Founder {
   readonly #shared: SharedState;
@@ -44,7 +45,7 @@ export class Founder {
   #isBondSent = false;
   readonly #resend = new Resend();
   #waitingForBefore = '';
-  /** True once the id of the cluster has been reported. There is nothing more to report after that. */
+  /** True once a `founding` event has reported the cluster id. No further event follows. */
   #isReported = false;
 
   constructor(

@@ -68,8 +68,8 @@ export class Joining {
       return this.#refuse(sender, `the peer belongs to the cluster ${cluster}, but the clusterId option is ${wanted}`);
     const isNamed = founding.incarnations.some(([id, named]) => id === self.id && named === incarnation);
     if (isNamed || wanted === cluster) {
-      // If the id has an owner, the members need a moment to find out whether it still runs. The node joins all the same, because another
-      // cluster would grant a request that names no cluster.
+      // If the log lists another incarnation under this node's id, the members need a moment to check whether that one still runs, so this node is
+      // held back. It still joins now, because another cluster would grant a request that names no cluster.
       const isOwned = !isNamed && receiver?.incarnation !== undefined && this.#shared.clusterId === undefined;
       if (isOwned) this.#shared.heldBackUntil = now + Math.min(contradictionMs, settings.tuning.challengeMs);
       this.#onFounded(founding);

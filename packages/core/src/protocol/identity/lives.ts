@@ -25,13 +25,13 @@ const answeredMax = 32;
 interface Challenge {
   readonly nonce: number;
   readonly createdAt: number;
-  /** The lives that were known when the challenge was created. Only their answers prove anything. */
+  /** The lives that were known when the challenge was created. Only answers from these lives can prove that two of them overlap. */
   readonly known: ReadonlySet<LifeId>;
   /** The lives that have answered. The value is true if the life has voted. */
   readonly answers: Map<LifeId, boolean>;
 }
 
-/** One incarnation of another node. */
+/** The recent lives of one incarnation of another node, and the last challenge sent to it. */
 interface Tracked {
   readonly node: NodeId;
   readonly incarnation: IncarnationId;
@@ -41,10 +41,14 @@ interface Tracked {
 }
 
 /**
- * Ensures that each incarnation has only one life at a time (rule P15).
+ * Detects two processes that run on copies of one storage: an incarnation must have only one life at a time (rule P15).
  *
- * Merely hearing from two lives proves nothing, because late frames of a former life look the same. Two lives are provably running at the
- * same time if both answer a challenge that was created after both were known.
+ * A restarted node sends `announce`. Each member replies with a `challenge`, which every running life of the incarnation answers. The member
+ * acknowledges the first life that answers. The node votes only after a majority has acknowledged it. If two lives answer, the member sends
+ * `overlap`, and at least one of them stops.
+ *
+ * Merely hearing from two lives proves nothing, because late frames of a former life look the same. Two lives are provably running at the same
+ * time if both answer a challenge that was created after both were known.
  */
 export class Lives {
   readonly #shared: SharedState;
@@ -69,7 +73,7 @@ export class Lives {
   announce(): void {
     const { audience, incarnation, now, effects, settings, window } = this.#shared;
     const announcing = this.#shared.isConfirmed ? undefined : incarnation;
-    // A forced node that returns to its own incarnation announces itself again, and earlier answers do not count.
+    // After `forceActive`, a node may switch back to its own incarnation. It then announces itself again, and earlier answers do not count.
     if (announcing !== this.#announcing) {
       this.#announcing = announcing;
       this.#resend.reset();
@@ -93,7 +97,8 @@ export class Lives {
 
   /** Handles a member's answer to the announcement of this life. */
   announced(sender: Sender, { life }: AnnouncedMessage): void {
-    // A late answer may follow a challenge to the forced incarnation, and proves nothing about the current one.
+    // An acknowledgement counts only if this node has answered the sender's challenge under its current incarnation. A late one may concern the
+    // incarnation that `forceActive` had set.
     if (life !== this.#shared.settings.life || ![...this.#answered.values()].includes(sender.id)) return;
     this.#knownBy.add(sender.id);
   }

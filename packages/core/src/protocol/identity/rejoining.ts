@@ -17,15 +17,15 @@ import { Resend } from '../terms/resend.ts';
 import type { Lives } from './lives.ts';
 
 /**
- * After this many unsuccessful requests, a node that does not lead appends its `rejoin` entry itself, and bids for leadership to do so. The
+ * After this many unsuccessful requests from a node, voters that do not lead append its `rejoin` entry, and bid for leadership to do so. The
  * number is greater if the entry replaces an incarnation, because the leader must first challenge that incarnation.
  */
 const requestsMin = 3;
 const requestsMinToReplace = 10;
 
 /**
- * A voter deposes a working leader only with one in this many of its appends for a request. On slow disks, the leader is still at work when
- * the voters have their turns. But it may also not hear the sender, which would then never vote.
+ * Only one in this many of a voter's `rejoin` appends may depose a working leader. On slow disks, the leader may still be handling the request
+ * when the voters step in. But the leader may also not hear the requester, which would then never get its vote.
  */
 const grantsPerDeposal = 5;
 
@@ -50,10 +50,16 @@ interface Request {
   grants: number;
 }
 
-/** Appends the entry. With `sparesLeader`, the guard of the bids decides whether the append may start one. */
+/** Appends a `rejoin` entry. If `sparesLeader` is true, the append bids for leadership only if the `BidGuard` agrees. */
 type AppendRejoin = (rejoin: Rejoin, sparesLeader: boolean) => void;
 
-/** Records a new incarnation in the log, for this node or for a peer (rule P10). */
+/**
+ * Records a new incarnation in the log, for this node or for a peer, so that the node may vote (rule P10).
+ *
+ * A new member, or one that has lost its disk, repeats a `rejoin` request (`ask`). The receivers (`asked`) first check that the old incarnation,
+ * if any, no longer answers. Then the leader appends the entry. If the requests continue, the other voters append it in round robin. A new
+ * member asks only once it has caught up, so that the majority never depends on a node that cannot vote yet.
+ */
 export class Rejoining {
   readonly #shared: SharedState;
   readonly #lives: Lives;
@@ -67,7 +73,7 @@ export class Rejoining {
   /** The round that a new member must apply before it asks for its vote. */
   #catchUpTo: RoundNum = Number.POSITIVE_INFINITY;
   #isCatchingUp = false;
-  /** The beginning of the time for which this node has been displaced. */
+  /** The time at which a member first reported that another process is running under this node's id. */
   #displacedAt = 0;
   readonly #resend = new Resend();
   readonly #requests = new Map<NodeId, Request>();
@@ -90,10 +96,10 @@ export class Rejoining {
     const asks = founding === undefined ? settings.origin === 'newcomer' || isLate : this.#shared.isMember === true;
     if (!asks || window.incarnationOf(self.id) === incarnation) return;
     const fact = this.#ownFact ?? window.factOf(self.id);
-    // A member that has lost its disk need not wait, because the majority counts it already.
+    // Only a new member must catch up first. A member that has lost its disk already counts towards the size of the majority.
     const mustWait = fact?.incarnation === undefined && !this.#hasCaughtUp();
     if (this.#isCatchingUp && !mustWait && fact?.incarnation === undefined) {
-      // The leader could grant none of the earlier requests, so they must not make another voter bid.
+      // Restart the count of requests. The leader could grant none of the earlier ones, so they must not make another voter bid.
       this.#attempt = 0;
       this.#resend.reset();
     }
@@ -109,9 +115,9 @@ export class Rejoining {
   }
 
   /**
-   * Returns true once this node has the state that the cluster had when this node learned that it is a member. An earlier vote would
-   * enlarge the majority by a member that cannot vote yet, and that may never get the state. The target does not follow the end of the
-   * log, because a new member would then never vote under load.
+   * Returns true once this node has applied everything that its peers had committed when it learned that it is a member. If it became a voter
+   * earlier, majorities would depend on a node that cannot vote yet, and may never get the state. The target round stays fixed, because under
+   * load a new member would never reach the end of the log.
    */
   #hasCaughtUp(): boolean {
     const { isMember, learner, window } = this.#shared;
@@ -133,7 +139,7 @@ export class Rejoining {
     this.#resend.reset();
   }
 
-  /** Reports that a peer which is ahead no longer lists this node. The peer may not send the entries from which this node would learn it. */
+  /** Reports that the log of a peer which is ahead no longer lists this node. The peer may refuse to send the entries that contain the removal. */
   noteRemoval({ id }: NodeInfo, { committed, receiver }: FoundedMessage): void {
     const { effects, isMember, learner } = this.#shared;
     if (receiver !== undefined || isMember !== true || committed <= learner.committed) return;
@@ -152,12 +158,13 @@ export class Rejoining {
     // Only members can rejoin, because anyone on the bus can invent ids (H81).
     if (participation.type !== 'active' || receiver === undefined) return;
     if (since === undefined || receiver.since !== since || receiver.incarnation === incarnation) return;
-    // A new member may have fallen behind since it caught up, and one of an older release asks before it has any state.
+    // Do not give a vote to a new member that lacks entries which this node no longer retains. It may have fallen behind since it caught up. A
+    // member that runs an older release even asks before it has any state.
     const lacked = (this.#shared.peers.get(sender.id)?.committed ?? 0) + 1;
     if (receiver.incarnation === undefined && lacked < this.#fetcher.retained) return;
     const request = this.#requestOf(sender.id, incarnation);
     if (effects.now < request.grantedUntil) return;
-    // Every voter checks whether the old incarnation still answers, so that it already has the result when its turn to append comes.
+    // Every voter checks whether the old incarnation still answers, so that it already has the result if it must append the entry.
     const replaced = receiver.incarnation;
     const isFree = replaced === undefined || this.#isSilent(sender, replaced, request, attempt);
     const turn = attempt - (replaced === undefined ? requestsMin : requestsMinToReplace);
@@ -167,7 +174,7 @@ export class Rejoining {
     this.#append({ node: sender.id, incarnation, since }, request.grants % grantsPerDeposal !== 0);
   }
 
-  /** Returns whether it is this node's turn to append the `rejoin` entry. Without a leader, the voters take turns. */
+  /** Returns true if this node must append the `rejoin` entry for this request. Without a leader, the voters do so in round robin. */
   #isTurn(asker: NodeId, turn: number): boolean {
     const { self, window } = this.#shared;
     const voters = (window.latest?.members ?? [])
@@ -210,7 +217,7 @@ export class Rejoining {
     effects.send([sender], { type: 'occupied', incarnation: replaced });
     request.refusedAttempt ??= attempt;
     const reason = `two processes with different storage are running under the id "${sender.id}": give each process its own id`;
-    // Late requests from a former life prove nothing. A running process goes on asking.
+    // Late requests from a former life prove nothing. Report the conflict only if the requests continue, because then the sender is running.
     if (attempt > request.refusedAttempt + 1) this.#shared.distrust(sender.id, reason);
     return false;
   }
@@ -225,7 +232,7 @@ export class Rejoining {
     if (incarnation === this.#shared.incarnation || participation.type !== 'passive') return;
     if (!isDisplaced) {
       this.#displacedAt = now;
-      // The members report this process once it has asked again.
+      // Ask again immediately, because the members report the conflict only after further requests.
       this.#resend.reset();
       const problem = `another process is running under the id "${self.id}", so this node gets no state and cannot append`;
       effects.emit({ type: 'difference', reason: `${problem}: stop one of them, or give each its own id` });

@@ -3,7 +3,10 @@ import type { Roles } from '../message-router.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import type { DurableRecord } from '../terms/durable-record.ts';
 
-/** Runs the protocol's startup roles. Once the node takes part in its cluster, these roles are no longer needed and cost nothing. */
+/**
+ * Drives the roles that a node needs at startup: founding, joining, rejoining and the first exchange of progress. Once the node takes part in
+ * its cluster, these roles are skipped.
+ */
 export class Startup {
   readonly #shared: SharedState;
   readonly #roles: Roles;

@@ -17,7 +17,15 @@ import { bidEnd } from './no-quorum.ts';
 
 type PromisedRounds = Pick<PromiseMessage, 'incarnation' | 'from' | 'through' | 'accepted'>;
 
-/** Bids for leadership. After a membership change, also collects the promises that the mandate lacks (rule P5). */
+/**
+ * Bids for leadership (Paxos phase 1). After a membership change, also collects the promises that the mandate lacks (rule P5).
+ *
+ * `start` creates a `Mandate` under a new coordination number, and `requestPromises` sends and repeats `prepare`. The answers arrive in
+ * `promised` and `abstained`. The node usually stores its own promise last, and `persisted` counts it. Once a majority covers the next round,
+ * the node leads, and `onProgress` fires. `end` drops the mandate, and can delay the next bid by a random back-off.
+ *
+ * Invariant: in every uncommitted round up to `mandate.horizon`, a majority of that round's voters has promised the number.
+ */
 export class Election {
   readonly #shared: SharedState;
   /** Called when the mandate covers more rounds than before. */
@@ -91,8 +99,8 @@ export class Election {
   }
 
   /**
-   * Bids again under a greater number, because the log cannot continue under the current one. Returns false if the bid must wait.
-   * Until another node leads, this node still counts as the leader, so that its appends keep their places in the queue.
+   * Bids again under a greater number, because the log cannot continue under the current one. Returns false if the bid must wait. Until another
+   * node leads, this node still counts as the leader, so that its appends stay in the queue.
    */
   renew(): boolean {
     this.end(false);
@@ -112,7 +120,7 @@ export class Election {
   end(delayed: boolean): void {
     if ((this.mandate?.open.rejecters.size ?? 0) > 0) this.former = this.mandate;
     const { now, settings } = this.#shared;
-    // If calls without a bid extended the back-off, this node might never bid again.
+    // A call without a bid in progress must not extend a running back-off. Otherwise, this node might never bid again.
     const isWaiting = this.mandate === undefined && now < this.#notBefore;
     this.mandate = undefined;
     if (!delayed || isWaiting) return;
@@ -123,9 +131,9 @@ export class Election {
   }
 
   /**
-   * Delays the next bid, because this node has voted for another candidate. The candidate gets at least half of the back-off to commit an
-   * entry. Otherwise, two busy nodes with slow messages would depose each other forever (H18). A running delay is not extended, because
-   * then a node might never lead while several others take turns.
+   * Delays the next bid, because this node has voted for another candidate. The candidate gets at least half of the back-off to commit an entry.
+   * Otherwise, two busy nodes with slow messages would depose each other forever (H18). A running delay is not extended, because then a node
+   * might never lead while several others keep bidding.
    */
   yieldTo(number: CoordNum): void {
     if (sameCoordNum(number, this.#yieldedTo)) return;
@@ -226,8 +234,9 @@ export class Election {
   }
 
   /**
-   * Adds this node's own promise, but only when it completes a majority. A bid that never gets that far therefore does not make the node
-   * refuse a healthy leader (H56). If there is no such leader, the node writes while the others do, which saves one sync.
+   * Adds this node's own promise, but only when it completes a majority. A bid that never gets that far therefore does not make the node refuse
+   * a healthy leader (H56). If a majority has already lost the leader, the node writes its promise in parallel with the others, which saves one
+   * sync.
    */
   #askSelf(mandate: Mandate, epoch: Epoch, round: RoundNum): void {
     const { acceptor, effects, self } = this.#shared;

@@ -28,7 +28,7 @@ export class Heartbeat {
   send(to: readonly NodeInfo[] | undefined): void {
     const { mandate } = this.#election;
     const { audience, effects, learner, now, settings, writes } = this.#shared;
-    // Heartbeats would keep the others from replacing a leader that can propose nothing (H47).
+    // A leader whose disk is stuck can propose nothing. Its heartbeats would keep the other nodes from replacing it (H47).
     if (mandate?.established !== true || writes.isStuck(now)) return;
     const { number, support } = mandate;
     if (settings.voter.contemplateProposal(learner.committed + 1, number, settings.entries.noop, true).vote === 'nay')

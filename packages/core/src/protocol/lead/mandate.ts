@@ -21,7 +21,10 @@ interface Support {
   readonly answers: Map<NodeId, ValuedVote>;
 }
 
-/** A bid for leadership under one coordination number. `Election` writes the bid, `Proposer` the rounds, and `Heartbeat` the support. */
+/**
+ * The state of one bid for leadership under one coordination number, and of the leadership if the bid wins. `Election` updates the promises,
+ * `Proposer` the open rounds, and `Heartbeat` the heartbeat answers.
+ */
 export class Mandate {
   readonly number: CoordNum;
   /** The first round of the bid. */
@@ -39,7 +42,7 @@ export class Mandate {
   ownPromise: { readonly ticket: number; readonly from: RoundNum } | undefined;
   /** The node that last led before this bid, as far as this node knows. */
   leaderBefore: NodeId | undefined;
-  /** True if a majority had lost the leader when the bid began. */
+  /** True if a majority had reported the leader as unreachable when the bid began. */
   isUnopposed = false;
   /** True once this node has promised its own number. */
   ownPromised = false;

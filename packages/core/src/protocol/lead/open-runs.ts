@@ -26,7 +26,10 @@ export interface ProposedRun {
   isRepeated: boolean | undefined;
 }
 
-/** Rounds in which this node has proposed entries, that are not known to be committed yet, and that have all had the same answers. */
+/**
+ * Consecutive rounds in which this node has proposed entries that are not known to be committed yet. All rounds of a run have received the same
+ * votes.
+ */
 export interface OpenRun extends ProposedRun {
   /** The members that have accepted the entries and whose votes count, each once (rule P6). */
   readonly votes: NodeId[];
@@ -68,7 +71,13 @@ export function joined(runs: readonly OpenRun[], bytesMax: number): (ProposedRun
   return messages;
 }
 
-/** The open rounds of a mandate. A run is split when something happens to only a part of it. */
+/**
+ * The rounds in which a leader has proposed entries that are not committed yet, grouped into runs. If a vote or a commit covers only a part of a
+ * run, the run is split. So the runs never overlap, and all rounds of a run have the same votes.
+ *
+ * Call `begin` and `extend` to propose, `within` to count votes, and `noteCommit` and then `close` after a commit. The class also limits the
+ * bytes in flight, according to how fast the entries commit (`isCongested`).
+ */
 export class OpenRuns {
   /** The total size of the entries, in bytes. */
   bytes = 0;
@@ -156,7 +165,8 @@ export class OpenRuns {
     this.#accepted.set(node, { through: Math.max(to, this.#accepted.get(node)?.through ?? 0), at: now });
     const open = this.get(to);
     if (open === undefined) return;
-    // An overtaken proposal was lost, not slow. If its wait counted, each loss would delay the next resend further.
+    // If a later round was accepted first, this proposal was lost, not slow. If its delay were measured, each loss would delay the next resend
+    // further.
     const isOvertaken = [...this.#accepted.values()].some(({ through }) => through > to);
     if (!isOvertaken) this.#acceptedInMs = now - open.openedAt;
   }

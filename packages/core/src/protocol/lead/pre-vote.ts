@@ -4,7 +4,7 @@ import type { SharedState } from '../state/shared-state.ts';
 import { hasAnswers } from '../terms/quorum.ts';
 import { Resend } from '../terms/resend.ts';
 
-/** Holds a bid back until its guard allows it (Ongaro, Consensus: Bridging Theory and Practice, section 9.6). */
+/** The pre-vote: delays a bid for leadership until the `BidGuard` allows it (Ongaro, Consensus: Bridging Theory and Practice, section 9.6). */
 export class PreVote {
   readonly #shared: SharedState;
   readonly #fetcher: Fetcher;
@@ -15,38 +15,42 @@ export class PreVote {
     this.#fetcher = fetcher;
   }
 
-  /** The members that have recently answered the waiting bid. */
+  /** The members that have sent a message recently, while the bid was waiting. */
   get #answered(): readonly NodeId[] {
     const { audience, now, peers, settings } = this.#shared;
     const since = Math.max(this.#wait?.since ?? Number.POSITIVE_INFINITY, now - settings.tuning.attemptMs);
     return audience.map(({ id }) => id).filter((id) => (peers.get(id)?.heardAt ?? Number.NEGATIVE_INFINITY) >= since);
   }
 
-  /** The members that an error must not name as missing. If a majority answers, and still allows no bid, their votes are missing too. */
+  /**
+   * The members that a `NoQuorumError` must not list as unreachable. Empty if a majority answers but still allows no bid, because then the votes
+   * of these members are missing too.
+   */
   get blameless(): readonly NodeId[] {
     const { self, window } = this.#shared;
     const answered = this.#answered;
     return hasAnswers(window.latest?.members ?? [], (id) => id === self.id || answered.includes(id)) ? [] : answered;
   }
 
-  /** Asks the guard. `needed` returns the last round that the bid would have settled. */
+  /** Asks the `BidGuard` whether this node may bid. `needed` returns the last round that this node needs to be committed. */
   verdict(needed: () => RoundNum): BidVerdict {
     const { audience, effects, learner, now, settings } = this.#shared;
     const verdict = settings.bidGuard?.(this.#wait?.since ?? now, (id) => this.#answered.includes(id)) ?? 'free';
     if (verdict === 'unknown') {
       this.#wait ??= { since: now, resend: new Resend() };
-      // Like a `prepare`, this shows both sides who is behind, and reaches nodes that do not know this one yet.
+      // Exchange progress while the bid waits. Like a `prepare`, this reveals which node is behind, and reaches nodes that do not know this one
+      // yet.
       if (this.#wait.resend.take(this.#shared, false)) this.#fetcher.sendProgress(audience, true);
     } else if (verdict === 'led') {
       this.end();
-      // An idle leader would leave these rounds open. It fills them for a read.
+      // An idle leader would leave these rounds open. A `readQuery` makes it fill them.
       const through = needed();
       if (through > learner.committed) effects.send(audience, { type: 'readQuery', query: 0, through });
     }
     return verdict;
   }
 
-  /** Called while no bid waits. */
+  /** Ends the wait. Called in each step in which no bid is waiting. */
   end(): void {
     this.#wait = undefined;
   }

@@ -38,13 +38,20 @@ export interface PendingAppend extends QueuedItem {
   rejection: NoQuorum | undefined;
 }
 
-/** Appends that are no longer waiting for a round, because their attempts must fail. */
+/** A former queue whose appends must all fail. They fail over several steps (`failuresPerStep`). */
 interface EndedQueue {
   readonly items: RangeQueue<PendingAppend>;
   readonly failure: (item: PendingAppend) => AttemptFailure;
 }
 
-/** The appends of this node that are in progress. Each one is waiting for a round, or has been placed in one. */
+/**
+ * The appends of this node that are in progress. Each one is waiting for a round, or has been placed in one.
+ *
+ * `add` queues an append, `takeFor` assigns it a round, and `learned` settles it once that round is committed. An attempt that times out after
+ * the entry was placed fails with the effect `'unknown'`. The append then stays tracked, and `retry` starts another attempt.
+ *
+ * Invariant: an append is placed in at most one round, so a retry never commits an entry twice.
+ */
 export class ProposalQueue {
   readonly #shared: SharedState;
   readonly #items = new NumberMap<PendingAppend>();
@@ -196,7 +203,7 @@ export class ProposalQueue {
     if (this.#queue.delete(item)) this.#queuedBytes -= bytesOf(item);
   }
 
-  /** Keeps the reasons why voters reject an entry. If the append of this entry fails, its error contains them. */
+  /** Records why voters have rejected the entry of a round. If the append of this entry fails, its error contains these reasons. */
   explain(round: RoundNum, entry: Entry, rejection: NoQuorum): void {
     const item = this.#placed.get(round);
     if (item !== undefined && sameBytes(item.entry.bytes, entry.bytes)) item.rejection = rejection;
@@ -254,7 +261,7 @@ export class ProposalQueue {
     this.#failSome();
   }
 
-  /** Fails the appends of ended queues, and returns how many other attempts may fail in this step. */
+  /** Fails some appends of the queues in `#ended`. Returns how many more attempts may fail in this step. */
   #failSome(): number {
     let left = failuresPerStep;
     for (let { first } = this.#ended; first !== undefined && left > 0; { first } = this.#ended) {

@@ -14,7 +14,15 @@ import { continues, joined, type OpenRun, type ProposedRun } from './open-runs.t
 import type { ProposalQueue } from './proposal-queue.ts';
 import { Rejections } from './rejections.ts';
 
-/** Proposes entries under a mandate, counts the votes, and commits (Paxos Made Simple, sections 2.2 and 3). */
+/**
+ * Proposes entries under a mandate, counts the votes, and commits (Paxos phase 2; Paxos Made Simple, sections 2.2 and 3).
+ *
+ * `place` first proposes the entries that promises have reported, then the waiting appends, and then any no-ops that a membership change needs.
+ * `count` adds the acceptances of other nodes, and `persisted` adds the leader's own once they are durable (rule P7). A majority commits the
+ * round. `retransmit` repeats unanswered proposals.
+ *
+ * Invariant: one coordination number is never used for two entries in one round (rule P4).
+ */
 export class Proposer {
   readonly #shared: SharedState;
   readonly #queue: ProposalQueue;
@@ -156,7 +164,7 @@ export class Proposer {
     }
   }
 
-  /** Opens a round. It joins the last of the runs in `opened`, unless this node rejects the entry. */
+  /** Opens a round with this entry. The round extends the last run in `opened` if possible. An entry that this node rejects gets its own run. */
   #open(
     mandate: Mandate,
     round: RoundNum,

@@ -9,7 +9,10 @@ export class Recovery {
   readonly #fetcher: Fetcher;
   #at = Number.POSITIVE_INFINITY;
   #greatest: CoordNum | undefined;
-  /** The last round that was open at the restart. Under load, some later round is always open, although the leader is healthy. */
+  /**
+   * The last round in which this node had accepted an entry at the restart. Later rounds do not count: under load, some round is always open,
+   * although the leader is healthy.
+   */
   #through: RoundNum | undefined;
   #wasUnconfirmed = false;
   /** The last committed round, and the time since which it has not changed. */
@@ -66,7 +69,10 @@ export class Recovery {
     return true;
   }
 
-  /** Reaches the first round in which this node votes, if the leader has given up before it has filled the earlier rounds with no-ops. */
+  /**
+   * Returns true if this node must bid in order to reach the first round in which it votes. That is necessary if the leader gave up before it
+   * had filled the earlier rounds with no-ops.
+   */
   #isDueForActivation(): boolean {
     const { effects, isConfirmed, learner, now, outdated, participation, settings, transferredAt } = this.#shared;
     const mayBid = isConfirmed && outdated === undefined && !learner.disoriented;

@@ -1,7 +1,7 @@
 import type { LifeId, NodeId, NodeInfo, Sender } from '../../contracts/index.ts';
 import { hashId } from '../terms/cluster-id.ts';
 
-/** The interval between two probes of a member in each phase of the search, in milliseconds. */
+/** The interval between two probes of a member's address, for each `Contact.phase`, in milliseconds. */
 const probeMs = { first: 250, searching: 1_000, found: 2_000 } as const;
 
 /** The search begins again if a member has not answered for this many milliseconds. It may have moved without this node noticing. */
@@ -20,23 +20,23 @@ interface Contact {
   readonly option: NodeInfo;
   readonly life: LifeId | undefined;
   current: NodeInfo;
-  /** `first`: the node tries the address in the log. `searching`: it tries both in turn. `found`: the member answers at `current`. */
+  /** `first`: the node tries the address in the log. `searching`: it alternates between both addresses. `found`: the member answers at `current`. */
   phase: keyof typeof probeMs;
   /** The time at which the node gives up `current`; `undefined` before the first probe. */
   switchAt: number | undefined;
   probeAt: number;
 }
 
-/** A question to a member. The answer repeats the nonce, and so shows which address has reached the member. */
+/** A challenge sent to one address of a member. The answer repeats the nonce, and so shows which address has reached the member. */
 export interface AddressProbe {
   readonly node: NodeInfo;
   readonly nonce: number;
 }
 
 /**
- * Chooses the address for messages to each member. If the log and the options name different addresses, the node tries both in turn,
- * beginning with the one in the log. It keeps an address for as long as the member answers there. If all nodes have
- * moved at the same time, only the options are correct.
+ * Chooses the address for messages to each member. If the log and the options name different addresses, the node alternates between them,
+ * beginning with the one in the log. It keeps an address for as long as the member answers there. The options matter if all nodes have moved at
+ * the same time, because the log then has only outdated addresses.
  */
 export class Addresses {
   readonly #options: Map<NodeId, NodeInfo>;

@@ -139,7 +139,7 @@ export class Learner {
       this.#next += proposals.length;
       if (proposals.length > 0 && !isOutdated) effects.apply(proposals);
     }
-    // The entries that still have to be applied stay as they are.
+    // Entries that still have to be applied are neither dropped nor packed.
     const done =
       this.#next === undefined ? this.committed : Math.min(this.#next - 1, isOutdated ? this.committed : applied);
     this.#recent.shrink(this.#recentBytesMax, done);

@@ -22,7 +22,7 @@ export interface Peer {
   progressedAt: number;
   /** The time at which the peer fell behind this leader; `undefined` if it is not behind. */
   behindSince: number | undefined;
-  /** Times this leader's reports of its own progress to the peer. */
+  /** Schedules the progress messages that this leader sends to the peer while the peer is behind. */
   readonly report: Resend;
   /** The latest vote that this node has received from the current incarnation of the peer. */
   seen: SeenVote | undefined;
@@ -93,9 +93,7 @@ export class Peers {
     return peer;
   }
 
-  /**
-   * Removes the oldest stranger to make room for a new one. The table is limited, because anyone on the bus can invent ids (H81).
-   */
+  /** Evicts the oldest stranger. The table is limited, because anyone on the bus can invent ids (H81). */
   #forgetStranger(): void {
     for (const id of this.#peers.keys()) {
       if (this.#isMember(id)) continue;

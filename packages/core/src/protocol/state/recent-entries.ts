@@ -6,11 +6,11 @@ import { sameCoordNum } from '../terms/coord-num.ts';
 /** The estimated overhead of a proposal in memory, in bytes. */
 export const proposalBytes = 64;
 
-/** The limits of a pack: its entries, and their total size in bytes. A larger entry is a pack of its own. */
+/** The maximum number of entries in a pack, and their maximum total size in bytes. A larger entry gets its own pack. */
 const packEntriesMax = 256;
 const packBytesMax = 64 * 1_024;
 
-/** The bytes of the entries of consecutive rounds. */
+/** The entries of consecutive rounds, concatenated in one byte array. */
 interface Pack {
   readonly from: RoundNum;
   readonly number: CoordNum;
@@ -20,8 +20,8 @@ interface Pack {
 }
 
 /**
- * The committed entries in memory, in the order in which they came. Applied entries are packed. Otherwise, each would leave four objects
- * that live long enough for the garbage collector to copy them twice, and then to visit them in each full collection.
+ * The committed entries in memory, in the order in which they were added. Applied entries are packed into shared byte arrays. Otherwise, each
+ * entry would keep four objects alive, which the garbage collector would copy twice, and then visit in each full collection.
  */
 export class RecentEntries {
   /** The memory that the entries take. */
@@ -38,7 +38,7 @@ export class RecentEntries {
     this.#read = read;
   }
 
-  /** The round of the entry that came first. */
+  /** The round of the oldest entry. */
   get first(): RoundNum | undefined {
     return this.#packs[0]?.from ?? this.#loose.first?.round;
   }

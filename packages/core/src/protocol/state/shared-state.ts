@@ -50,9 +50,9 @@ export class SharedState {
   lastAtStart: RoundNum = 0;
   /** Incarnations whose votes no longer count, because two of their lives have voted (rule P15). */
   readonly finished: Set<IncarnationId> = new Set();
-  /** Until this time, the owner of this node's id may be running, so this node must neither get state nor append. */
+  /** Until this time, another process may be running under this node's id, so this node must neither receive state nor append. */
   heldBackUntil: number = Number.NEGATIVE_INFINITY;
-  /** True if a member has reported that the owner answers. */
+  /** True if a member has reported that another process answers under this node's id. */
   isOwnerReported = false;
   participation: Participation = { type: 'passive' };
   /** The entry at which this node has stopped applying entries, because its code does not handle the type. */
@@ -73,9 +73,9 @@ export class SharedState {
   stored: RoundNum = 0;
   /** Once this write is durable, the storage has every entry up to `committed`. */
   #storing: { readonly ticket: number; readonly committed: RoundNum } | undefined;
-  /** True once the bus has proven the id of a sender. From then on, only nodes that the log names get entries (rule P14). */
+  /** True once the bus has authenticated the id of a sender. From then on, only nodes that the log lists get entries (rule P14). */
   areIdsProven = false;
-  /** The last round that each former member needs in order to see that it no longer governs. */
+  /** For each former member, the last round that it may still fetch. It needs that round to learn that it is no longer a voter. */
   readonly departed: Map<NodeId, RoundNum> = new Map();
   /** The new members in entries that are committed but not applied yet (rule P14). */
   readonly named: Set<NodeId> = new Set();
@@ -159,13 +159,13 @@ export class SharedState {
    */
   checkVote(peer: NodeId, { accepted = 0, incarnation, life, number }: SeenVote): void {
     const { promised } = this.acceptor;
-    // A forced node may return to the incarnation that its storage created, so the votes of that incarnation matter, too.
+    // After `forceActive`, a node may switch back to the incarnation that its storage created, so the votes of that incarnation matter, too.
     if (incarnation !== this.incarnation && !this.settings.createdIncarnation(incarnation)) return;
     // An accepted proposal is kept until its round is known to be committed, or until a proposal with a greater number replaces it.
     const held = this.acceptor.acceptedIn(accepted);
     const holds = this.learner.knows(accepted) || (held !== undefined && compareCoordNums(held.number, number) >= 0);
     const isKept = holds && promised !== undefined && compareCoordNums(promised, number) >= 0;
-    // Entries that this life has fetched must not hide the loss while its first vote can still be prevented.
+    // Until this life has voted, the vote must have been in the storage at startup. Entries fetched since then must not hide a rollback.
     if (isKept && (this.hasVoted || accepted <= this.lastAtStart)) return;
     if (life === this.settings.life || !this.settings.createdLife(life)) {
       if (!isKept) this.distrust(peer, `the peer reports a vote that this node never cast, in life ${life}`);

@@ -23,7 +23,7 @@ interface Write {
   readonly ticket: number;
   readonly bytes: number;
   readonly at: number;
-  /** The number that the last vote among the records promises. */
+  /** The coordination number of the last `promise` or `accept` record in this write. */
   readonly promised: CoordNum | undefined;
 }
 
@@ -107,7 +107,7 @@ export class WriteQueue {
     return this.#overdueAt(this.#tuning.hangMs ?? this.#tuning.persistMsMax);
   }
 
-  /** Returns true if the queue keeps a leader from proposing, and the storage has confirmed nothing for `stuckMs`. */
+  /** Returns true if the pending writes keep a leader from proposing, and the storage has confirmed no write for `stuckMs`. */
   isStuck(now: number): boolean {
     return this.isBusy && now >= this.#overdueAt(this.#tuning.stuckMs ?? this.#tuning.persistMsMax / 2);
   }
@@ -123,7 +123,7 @@ export class WriteQueue {
     const { first } = this.#writes;
     const waitingMs = first === undefined ? 0 : now - first.at;
     const wasSlow = this.#slowSince !== undefined;
-    // The sum is that of `reportAt`. A difference could round the other way, and the timer would fire again at once.
+    // This uses the same sum as `reportAt`. A subtraction could round differently, and the timer would then fire again immediately.
     if (first !== undefined && now >= first.at + this.#tuning.persistMsMax) {
       this.#lateAt = now;
       this.#slowSince ??= now - waitingMs;

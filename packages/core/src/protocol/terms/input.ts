@@ -17,9 +17,12 @@ export interface AppendRequest {
   readonly entry: Entry;
   readonly rounds: RoundRange | undefined;
   readonly leadership: AppendLeadership;
-  /** True if the guard of the bids decides whether this append may start one. */
+  /** If true, this append bids for leadership only if the `BidGuard` agrees. */
   readonly sparesLeader?: boolean;
-  /** Names the appends of one caller. With `keepsOrder`, this one does not overtake an earlier one whose entry is offered first. */
+  /**
+   * Identifies the appends of one caller. With `keepsOrder`, this append does not overtake an earlier large entry of the same sequence that is
+   * still being offered.
+   */
   readonly sequence?: string | undefined;
   readonly keepsOrder?: boolean;
 }
@@ -67,7 +70,7 @@ export type Input =
   | { readonly type: 'transfer'; readonly node: NodeId }
   /** Asks another node for its progress, and for proof that it is running under its incarnation in the log. */
   | { readonly type: 'probe'; readonly node: NodeId }
-  /** A member has proven that it names this address as its own. */
+  /** A member has reported a new address for itself, and the report is authenticated. */
   | { readonly type: 'moved'; readonly node: NodeInfo }
   /** Sends a heartbeat to these nodes, or to all members, if this node leads. */
   | { readonly type: 'lead'; readonly to: readonly NodeInfo[] | undefined }

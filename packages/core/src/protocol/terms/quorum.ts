@@ -1,5 +1,5 @@
-// The only place that counts a majority. A *vote* rests on what its voter remembers, so it counts only under the incarnation that the log
-// names (rules P6, P10). An *answer* shows only that a node is there or has something, so its id is enough.
+// All majorities of the protocol are counted here. A *vote* depends on what its voter remembers, so it counts only under the incarnation that the
+// log lists (rules P6, P10). An *answer* shows only that a node is running or has some data, so the node's id is enough.
 import type { IncarnationId, NodeId, NodeInfo } from '../../contracts/index.ts';
 import type { Epoch } from './snapshot-image.ts';
 
@@ -35,12 +35,15 @@ export function countVotes({ incarnations }: Epoch, hasVoted: HasVoted): number 
   return votes;
 }
 
-/** Returns the number of votes beyond those of the smallest majority. It is negative if there is no majority. */
+/** Returns how many votes there are beyond the smallest majority. The result is negative if there is no majority. */
 export function spareVotes(epoch: Epoch, hasVoted: HasVoted): number {
   return countVotes(epoch, hasVoted) - majorityOf(epoch.members.length);
 }
 
-/** Returns the value that the votes of a majority do not exceed, or for `'greatest'` all reach; `undefined` without a majority. */
+/**
+ * Returns the best value that a majority supports; `undefined` without a majority. For `'least'`, that is the lowest value that the votes of a
+ * majority do not exceed. For `'greatest'`, it is the highest value that they all reach.
+ */
 export function valueOfMajority(
   epoch: Epoch,
   best: 'least' | 'greatest',

@@ -1,22 +1,25 @@
 import type { Tuning } from './settings.ts';
 
-/** The step in which a message is sent. */
+/** The parts of the replica's state that `Resend` uses. */
 interface Step {
   readonly settings: { readonly tuning: Tuning };
   readonly effects: { readonly now: number; wakeAt(at: number): void };
 }
 
-/** The interval after the longest one is this share of it. With a steady interval, a link that flaps in step would lose every resend. */
+/**
+ * After the longest interval, the next one is shortened by this factor. With a constant interval, a link that fails at the same rhythm would
+ * lose every resend.
+ */
 const offBeat = 0.7;
 
-/** Times a message that is repeated until it is answered. The interval doubles from `retransmitMs` to `retransmitMsMax`. */
+/** The retransmission timer of a message that is repeated until it is answered. The interval doubles from `retransmitMs` to `retransmitMsMax`. */
 export class Resend {
   /** The time at which the message must be sent next. */
   dueAt: number = Number.NEGATIVE_INFINITY;
   /** The current interval in milliseconds; 0 before the first message. */
   ms = 0;
 
-  /** Returns true if the message is due, and then counts it as sent. In any case, the replica wakes up when it is due next. */
+  /** Returns true if the message is due, and then counts it as sent. In any case, schedules a wake-up for the next due time. */
   take(step: Step, grows = true): boolean {
     const isDue = step.effects.now >= this.dueAt;
     if (isDue) this.sent(step, grows);
@@ -24,7 +27,7 @@ export class Resend {
     return isDue;
   }
 
-  /** Begins the next interval. Unless `grows` is true, it is as long as the last one. The message waits for `factor` intervals. */
+  /** Records a send, and starts the next interval. The interval grows only if `grows` is true. The next send is due after `factor` intervals. */
   sent({ effects, settings: { tuning } }: Step, grows = true, factor = 1): this {
     const next = this.ms < tuning.retransmitMsMax ? this.ms * 2 : Math.round(this.ms * offBeat);
     this.ms = Math.min(Math.max(grows ? next : this.ms, tuning.retransmitMs), tuning.retransmitMsMax);

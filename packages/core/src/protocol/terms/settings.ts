@@ -26,7 +26,7 @@ export type EncodedProposalVote = { readonly vote: 'yea' | 'nay'; readonly data:
 /** The application's voter. The driver wraps it, so that these functions never throw. */
 export interface VoterHooks {
   contemplateCandidate(candidacy: Candidacy): EncodedCandidateVote;
-  /** If `mayReject` is false, a nay counts as a yea. */
+  /** If `mayReject` is false, a rejection (`nay`) counts as an acceptance (`yea`). */
   contemplateProposal(round: RoundNum, number: CoordNum, entry: Entry, mayReject: boolean): EncodedProposalVote;
   observeCommit(round: RoundNum, number: CoordNum): void;
 }
@@ -74,10 +74,10 @@ export interface Tuning {
    */
   readonly backoffMsMax: number;
   /**
-   * The time after which a write counts as late, in milliseconds. If a write is late, the node reports that its storage is slow. The node
-   * gives up leadership if no write completes within this time plus 1 ms per KB of the oldest pending write (H47).
-   * If its writes fill `openBytesMax`, it ends its heartbeats after half of this time or four usual writes, whichever is longer.
-   * Unless this option is set, a disk that is always slow gets the time of four usual writes, up to 20 s.
+   * The time after which a write counts as late, in milliseconds. If a write is late, the node reports that its storage is slow. The node gives
+   * up leadership if no write completes within this time plus 1 ms per KB of the oldest pending write (H47). If its pending writes reach
+   * `openBytesMax`, it stops sending heartbeats after half of this time, or after four times its usual write time if that is longer. Unless this
+   * option is set, the limit grows on a disk that is always slow: to four times the usual write time, up to 20 s.
    * @defaultValue 5,000
    */
   readonly persistMsMax: number;
@@ -177,12 +177,12 @@ export interface ReplicaSettings {
   };
   readonly random: () => number;
   readonly voter: VoterHooks;
-  /** Must not throw. Without it, the node bids whenever it needs a leader. */
+  /** Decides whether the node may bid for leadership. Must not throw. Without a guard, the node bids whenever it needs a leader. */
   readonly bidGuard?: BidGuard;
   readonly entries: SystemEntries;
   /**
-   * The driver may change the delays between two steps. `hangMs` replaces `persistMsMax` as the time until a disk counts as hung, and
-   * `stuckMs` replaces half of it as the time until a leader with a full queue ends its heartbeats.
+   * The driver may change the delays between two steps. `hangMs` is the time until a disk counts as hung (default: `persistMsMax`). `stuckMs` is
+   * the time until a leader with a full write queue stops sending heartbeats (default: half of `persistMsMax`).
    */
   readonly tuning: Tuning & { readonly hangMs?: number; readonly stuckMs?: number };
   /** Returns true if the replica must emit `vote` events. */
