@@ -33,7 +33,7 @@ export const livenessMutants = [
   ),
   ...mutantsOf(
     `${core}/protocol/terms/resend.ts`,
-    [['P11 resends keep step with a flapping link', 'const offBeat = 0.7;', 'const offBeat = 1;']],
+    [['P11 resends keep step with a flapping link', 'const shrinkFactor = 0.7;', 'const shrinkFactor = 1;']],
     ['core', 'protocol/rules-proposer'],
   ),
   ...mutantsOf(

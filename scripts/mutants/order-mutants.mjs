@@ -83,10 +83,14 @@ export const orderMutants = [
   ...mutantsOf(
     `${core}/protocol/calls/offers.ts`,
     [
-      ['H123 a small entry overtakes an offer of its sequence', ' || this.#before(request) !== undefined;', ';'],
+      [
+        'H123 a small entry overtakes an offer of its sequence',
+        ' || this.#precedingOffer(request) !== undefined;',
+        ';',
+      ],
       [
         'H123 an offer overtakes an earlier one of its sequence',
-        'if (this.#before(offer.request) !== undefined) continue;',
+        'if (this.#precedingOffer(offer.request) !== undefined) continue;',
         '',
       ],
       [

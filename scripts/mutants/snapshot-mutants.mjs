@@ -38,7 +38,7 @@ export const snapshotMutants = [
     [
       [
         'H102 a snapshot shares the bytes in a StateMap',
-        'if (!makeReadOnly(value)) page.isLoose = true;',
+        'if (!makeReadOnly(value)) page.hasMutableValues = true;',
         'makeReadOnly(value);',
       ],
     ],

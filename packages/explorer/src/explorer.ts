@@ -224,8 +224,8 @@ export class Explorer {
     const known = ((answers[fact] as number) >> shift) & 3;
     if (known > 0) return known === 2;
     const { fact: said } = this.#registry.at(fact);
-    const tells = !this.#world.lost.includes('entries');
-    const isNeverNeeded = said.type === 'sent' && isObsolete(said.message, progress, { crash, loss }, tells);
+    const sendsEntries = !this.#world.lost.includes('entries');
+    const isNeverNeeded = said.type === 'sent' && isObsolete(said.message, progress, { crash, loss }, sendsEntries);
     answers[fact] = (answers[fact] as number) | ((isNeverNeeded ? 2 : 1) << shift);
     return isNeverNeeded;
   }

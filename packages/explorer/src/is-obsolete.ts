@@ -23,7 +23,7 @@ export interface PossibleFaults {
 
 /**
  * Returns true if a message can never again affect a node that has progressed this far, whatever else happens. States that differ only in
- * such messages are equivalent. `faults` says whether the node may still crash or lose its data, either of which would set it back. `tells`
+ * such messages are equivalent. `faults` says whether the node may still crash or lose its data, either of which would set it back. `sendsEntries`
  * is true if nodes send each other missed entries.
  *
  * A promise or an acceptance counts only for the bid that it answers, and each bid has its own number. If nodes send each other missed
@@ -31,11 +31,16 @@ export interface PossibleFaults {
  * promised one is refused. No node votes on committed rounds. This reasoning holds only if refusals are always lost, so the function is not
  * called for other worlds.
  */
-export function isObsolete(message: Message, progress: Progress, faults: PossibleFaults, tells: boolean): boolean {
+export function isObsolete(
+  message: Message,
+  progress: Progress,
+  faults: PossibleFaults,
+  sendsEntries: boolean,
+): boolean {
   switch (message.type) {
     case 'promise':
     case 'acceptance': {
-      const makesFetch = tells && (faults.crash || faults.loss || message.committed > progress.committed);
+      const makesFetch = sendsEntries && (faults.crash || faults.loss || message.committed > progress.committed);
       return !makesFetch && !isSame(message.number, progress.bid) && isObserved(message.number, progress);
     }
     case 'prepare':
@@ -43,12 +48,16 @@ export function isObsolete(message: Message, progress: Progress, faults: Possibl
       if (faults.loss) return false;
       if (isBelow(message.number, faults.crash ? progress.durablyPromised : progress.promised)) return true;
       const last = message.type === 'prepare' ? message.from : message.from + message.entries.length - 1;
-      return !tells && !faults.crash && last <= progress.committed && isObserved(message.number, progress);
+      return !sendsEntries && !faults.crash && last <= progress.committed && isObserved(message.number, progress);
     }
     case 'commit': {
       const last = message.from + message.ids.length - 1;
       return (
-        !tells && !faults.crash && !faults.loss && last <= progress.committed && isObserved(message.number, progress)
+        !sendsEntries &&
+        !faults.crash &&
+        !faults.loss &&
+        last <= progress.committed &&
+        isObserved(message.number, progress)
       );
     }
     default:

@@ -2,7 +2,7 @@ import type { ClusterId, CoordNum, LifeId, NodeId, NodeInfo, Sender } from '../c
 import { decodeUtf8 } from './utf8.ts';
 
 /** The number of slots in each table, a power of two. A new value replaces an old one, so the tables cannot grow. */
-const places = 64;
+const slotCount = 64;
 
 /** The longest string that is cached, in characters. */
 const keptCharsMax = 64;
@@ -10,19 +10,19 @@ const keptCharsMax = 64;
 const hexDigits: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
 /** Each table begins as a copy of this array. It is filled, because engines access a filled array faster than a sparse one. */
-const emptyPlaces: readonly undefined[] = Array.from({ length: places }, () => undefined);
+const emptySlots: readonly undefined[] = Array.from({ length: slotCount }, () => undefined);
 
 /**
  * Caches recently decoded values. Messages contain the same ids and coordination numbers again and again. The cache avoids creating
  * a new string or object each time.
  */
 export class ValueCache {
-  readonly #texts: (string | undefined)[] = emptyPlaces.slice();
-  readonly #longIds: (string | undefined)[] = emptyPlaces.slice();
-  readonly #longIdBytes: Uint8Array = new Uint8Array(places * 16);
-  readonly #numbers: (CoordNum | undefined)[] = emptyPlaces.slice();
-  readonly #nodes: (NodeInfo | undefined)[] = emptyPlaces.slice();
-  readonly #senders: (Sender | undefined)[] = emptyPlaces.slice();
+  readonly #texts: (string | undefined)[] = emptySlots.slice();
+  readonly #longIds: (string | undefined)[] = emptySlots.slice();
+  readonly #longIdBytes: Uint8Array = new Uint8Array(slotCount * 16);
+  readonly #numbers: (CoordNum | undefined)[] = emptySlots.slice();
+  readonly #nodes: (NodeInfo | undefined)[] = emptySlots.slice();
+  readonly #senders: (Sender | undefined)[] = emptySlots.slice();
 
   /** Returns the string that a part of `bytes` encodes. Throws a `TypeError` if the part is not valid UTF-8. */
   text(bytes: Uint8Array, from: number, to: number): string {
@@ -30,19 +30,19 @@ export class ValueCache {
     if (length === 0 || length > keptCharsMax) return decodeUtf8(bytes, from, to);
     let hash = length;
     for (let at = from; at < to; at++) hash = (Math.imul(hash, 31) + (bytes[at] as number)) | 0;
-    const place = hash & (places - 1);
-    const kept = this.#texts[place];
+    const slot = hash & (slotCount - 1);
+    const kept = this.#texts[slot];
     if (kept !== undefined && isAscii(kept, bytes, from, length)) return kept;
     const text = decodeUtf8(bytes, from, to);
-    this.#texts[place] = text;
+    this.#texts[slot] = text;
     return text;
   }
 
   /** Returns the id of 32 hexadecimal digits that the 16 bytes at `from` encode. */
   longId(bytes: Uint8Array, from: number): string {
-    const place = ((bytes[from] as number) ^ (bytes[from + 1] as number)) & (places - 1);
-    const kept = this.#longIds[place];
-    const keptFrom = place * 16;
+    const slot = ((bytes[from] as number) ^ (bytes[from + 1] as number)) & (slotCount - 1);
+    const kept = this.#longIds[slot];
+    const keptFrom = slot * 16;
     if (kept !== undefined && this.#isLongId(keptFrom, bytes, from)) return kept;
     let id = '';
     for (let index = 0; index < 16; index++) {
@@ -50,35 +50,35 @@ export class ValueCache {
       id += hexDigits[byte] as string;
       this.#longIdBytes[keptFrom + index] = byte;
     }
-    this.#longIds[place] = id;
+    this.#longIds[slot] = id;
     return id;
   }
 
   number(counter: number, node: string, life: LifeId): CoordNum {
-    const place = (counter + node.charCodeAt(0)) % places;
-    const kept = this.#numbers[place];
+    const slot = (counter + node.charCodeAt(0)) % slotCount;
+    const kept = this.#numbers[slot];
     if (kept !== undefined && kept.counter === counter && kept.node === node && kept.life === life) return kept;
     const number = { counter, node, life };
-    this.#numbers[place] = number;
+    this.#numbers[slot] = number;
     return number;
   }
 
   node(id: string, address: string | undefined): NodeInfo {
-    const place = (id.length + id.charCodeAt(id.length - 1)) % places;
-    const kept = this.#nodes[place];
+    const slot = (id.length + id.charCodeAt(id.length - 1)) % slotCount;
+    const kept = this.#nodes[slot];
     if (kept !== undefined && kept.id === id && kept.address === address) return kept;
     const node = address === undefined ? { id } : { id, address };
-    this.#nodes[place] = node;
+    this.#nodes[slot] = node;
     return node;
   }
 
   /** Returns a sender with these values. Does not compare the version, because it never changes within a life. */
   sender(id: NodeId, life: LifeId, cluster: ClusterId | undefined, version: number): Sender {
-    const place = (id.length + life.charCodeAt(31) + life.charCodeAt(30)) % places;
-    const kept = this.#senders[place];
+    const slot = (id.length + life.charCodeAt(31) + life.charCodeAt(30)) % slotCount;
+    const kept = this.#senders[slot];
     if (kept !== undefined && kept.id === id && kept.life === life && kept.cluster === cluster) return kept;
     const sender = { id, life, cluster, version };
-    this.#senders[place] = sender;
+    this.#senders[slot] = sender;
     return sender;
   }
 

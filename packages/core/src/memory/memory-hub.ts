@@ -113,12 +113,12 @@ export class MemoryHub {
     const { loss, duplication, delayMs, jitterMs, bytesPerSecond } = link.faults;
     if (loss > 0 && random() < loss) return true;
     const copies = duplication > 0 && random() < duplication ? 2 : 1;
-    let hasRoom = true;
+    let isQueued = true;
     for (let copy = 0; copy < copies; copy++) {
       const linkMs = bytesPerSecond < Number.POSITIVE_INFINITY ? this.#pass(link, frame) : 0;
-      hasRoom &&= this.#send({ receiver, frame }, linkMs + delayMs + (jitterMs > 0 ? jitterMs * random() : 0));
+      isQueued &&= this.#send({ receiver, frame }, linkMs + delayMs + (jitterMs > 0 ? jitterMs * random() : 0));
     }
-    return hasRoom;
+    return isQueued;
   }
 
   /** Returns how many milliseconds a frame takes to cross a slow link, including the wait for earlier frames. */

@@ -26,23 +26,23 @@ export interface FakeTime {
 export const shortMsMax = 60_000;
 
 /** A fake timer that runs in parallel with a real one. Whichever fires first calls the callback. */
-interface Twin {
+interface FakeTimer {
   readonly isShort: boolean;
   readonly clock: object | undefined;
   arm(): void;
   disarm(): void;
 }
 
-const twins = new Set<Twin>();
+const fakeTimers = new Set<FakeTimer>();
 let leapedMs = 0;
 let leap: { readonly clock: FakeClock; readonly from: number } | undefined;
 
 /** Calls `callback` once the fake timers have advanced by `leftMs()`. Returns a function that cancels the timer. */
-export function startTwin(leftMs: () => number, isShort: boolean, callback: () => void): () => void {
+export function startFakeTimer(leftMs: () => number, isShort: boolean, callback: () => void): () => void {
   // Capture the current functions, because the test may install other timers before this one ends.
   const [setFake, clearFake] = [setTimeout, clearTimeout];
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const twin: Twin = {
+  const fake: FakeTimer = {
     isShort,
     clock: fakeClock(),
     arm: () => {
@@ -50,15 +50,15 @@ export function startTwin(leftMs: () => number, isShort: boolean, callback: () =
     },
     disarm: () => clearFake(timer),
   };
-  twins.add(twin);
-  if (leap === undefined || !isShort) twin.arm();
+  fakeTimers.add(fake);
+  if (leap === undefined || !isShort) fake.arm();
   return () => {
-    twins.delete(twin);
-    twin.disarm();
+    fakeTimers.delete(fake);
+    fake.disarm();
   };
 }
 
-const twinsOf = (clock: object | undefined): Twin[] => [...twins].filter((twin) => twin.clock === clock);
+const fakeTimersOf = (clock: object | undefined): FakeTimer[] => [...fakeTimers].filter((fake) => fake.clock === clock);
 
 /** Not for plugins. */
 export const fakeTime: FakeTime = {
@@ -68,16 +68,16 @@ export const fakeTime: FakeTime = {
   },
   async leap(advance) {
     const clock = fakeClock() as FakeClock;
-    for (const twin of twinsOf(clock)) if (twin.isShort) twin.disarm();
+    for (const fake of fakeTimersOf(clock)) if (fake.isShort) fake.disarm();
     leap = { clock, from: clock.now };
     try {
       await advance();
     } finally {
       leapedMs = fakeTime.leapedMs();
       leap = undefined;
-      for (const twin of twinsOf(clock)) if (twin.isShort) twin.arm();
+      for (const fake of fakeTimersOf(clock)) if (fake.isShort) fake.arm();
     }
   },
   leapedMs: () => (leap === undefined ? leapedMs : leapedMs + Math.max(0, leap.clock.now - leap.from)),
-  foreignTimers: () => (fakeTime.clock()?.countTimers() ?? 0) - twinsOf(fakeClock()).length,
+  foreignTimers: () => (fakeTime.clock()?.countTimers() ?? 0) - fakeTimersOf(fakeClock()).length,
 };

@@ -1,5 +1,5 @@
 import type { Clock } from '../contracts/index.ts';
-import { fakeTime, shortMsMax, startTwin } from './fake-time.ts';
+import { fakeTime, shortMsMax, startFakeTimer } from './fake-time.ts';
 import { hasFakeTimers, realTime } from './real-time.ts';
 
 /** The longest delay of a timer, in milliseconds. With a longer delay, the platform would fire the timer immediately. */
@@ -30,7 +30,7 @@ function startTimer(delayMs: number, timeOf: () => number, callback: () => void)
     cancel();
     callback();
   }, delayMs);
-  const cancelFake = startTwin(leftMs, timeOf === now, () => {
+  const cancelFake = startFakeTimer(leftMs, timeOf === now, () => {
     skippedMs += Math.max(0, leftMs());
     cancel();
     callback();

@@ -429,7 +429,7 @@ export class Replica {
   #bid(): void {
     const needed = (): RoundNum => Math.max(this.#proposer.bidThrough, this.#queue.placedThrough);
     const isGuarded = this.#queue.deposing === 0 && this.#election.eligible() === true;
-    const verdict = isGuarded ? this.#admission.preVote.verdict(needed) : 'free';
+    const verdict = isGuarded ? this.#admission.preVote.askGuard(needed) : 'free';
     if (verdict === 'led') this.#stepDown(false);
     else if (verdict !== 'unknown') this.#election.start(verdict === 'vacant');
     if (this.#election.mandate !== undefined) this.#mustBid = false;

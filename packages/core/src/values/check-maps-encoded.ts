@@ -15,7 +15,7 @@ const proven = new WeakSet<Codec>([jsonCodec]);
 interface MapSearch {
   /** The number of values that the search may still visit. */
   left: number;
-  /** The total number of entries in the maps found so far. */
+  /** The total number of entries in the maps that were found so far. */
   entries: number;
 }
 

@@ -254,6 +254,6 @@ export function refused(
   remedy: string,
   problem?: string,
 ): InvalidError {
-  const place = path.map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`)).join('');
-  return new InvalidError(`value${place}`, value, remedy, problem);
+  const location = path.map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`)).join('');
+  return new InvalidError(`value${location}`, value, remedy, problem);
 }

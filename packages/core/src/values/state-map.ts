@@ -8,10 +8,10 @@ interface Page<V> {
   readonly owner: object;
   readonly entries: Map<string, V>;
   /** True if the page has ever held a value that cannot be made read-only, such as bytes. */
-  isLoose: boolean;
+  hasMutableValues: boolean;
 }
 
-/** Gives `withEmptyLoosePages` the private list of a map's pages. */
+/** Gives `withEmptyMutablePages` the private list of a map's pages. */
 let pagesOf: <V>(map: StateMap<V>) => Page<V>[];
 
 /**
@@ -55,7 +55,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
       entries.#owner = {};
       return;
     }
-    this.#pages = [{ owner: this.#owner, entries: new Map(), isLoose: false }];
+    this.#pages = [{ owner: this.#owner, entries: new Map(), hasMutableValues: false }];
     for (const [key, value] of entries) this.set(key, value);
   }
 
@@ -87,7 +87,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
     const page = this.#writable(this.#pageOf(key));
     const { entries } = page;
     const before = entries.size;
-    if (!makeReadOnly(value)) page.isLoose = true;
+    if (!makeReadOnly(value)) page.hasMutableValues = true;
     entries.set(key, value);
     this.#size += entries.size - before;
     if (pagesFor(this.#size) > this.#pages.length) this.#split();
@@ -153,7 +153,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
     if (this.#isFrozen) throw new InvalidError('map', this, 'copy it with new StateMap(map)', 'is frozen');
     const page = this.#pages[index] as Page<V>;
     if (page.owner === this.#owner) return page;
-    const copy = { owner: this.#owner, entries: new Map(page.entries), isLoose: page.isLoose };
+    const copy = { owner: this.#owner, entries: new Map(page.entries), hasMutableValues: page.hasMutableValues };
     this.#pages[index] = copy;
     return copy;
   }
@@ -161,23 +161,23 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
   /** Adds a page, and moves over the entries that now belong on it. */
   #split(): void {
     const added = this.#pages.length;
-    const { entries: source, isLoose } = this.#writable(pageOf(added, added));
+    const { entries: source, hasMutableValues } = this.#writable(pageOf(added, added));
     const entries = new Map<string, V>();
     for (const [key, value] of source) {
       if (pageOf(hashOf(key), added + 1) !== added) continue;
       entries.set(key, value);
       source.delete(key);
     }
-    this.#pages.push({ owner: this.#owner, entries, isLoose });
+    this.#pages.push({ owner: this.#owner, entries, hasMutableValues });
   }
 
   /** Removes the last page, and moves its entries back. */
   #merge(): void {
     const removed = this.#pages.length - 1;
     const target = this.#writable(pageOf(removed, removed));
-    const { entries, isLoose } = this.#pages.pop() as Page<V>;
+    const { entries, hasMutableValues } = this.#pages.pop() as Page<V>;
     for (const [key, value] of entries) target.entries.set(key, value);
-    target.isLoose ||= isLoose;
+    target.hasMutableValues ||= hasMutableValues;
   }
 }
 
@@ -190,15 +190,15 @@ function* entriesOf<V>(pages: readonly Page<V>[]): IterableIterator<readonly [st
  * Returns a frozen copy of a frozen map, in which each page with mutable values is replaced by an empty one. `fill` is called for each such
  * page, and must copy its entries into the empty page before the map is used.
  */
-export function withEmptyLoosePages<V>(
+export function withEmptyMutablePages<V>(
   map: StateMap<V>,
   fill: (page: ReadonlyMap<string, V>, empty: Map<string, V>) => void,
 ): StateMap<V> {
-  if (!pagesOf(map).some(({ isLoose }) => isLoose)) return map;
+  if (!pagesOf(map).some(({ hasMutableValues }) => hasMutableValues)) return map;
   const copy = new StateMap(map).freeze();
   const pages = pagesOf(copy);
   for (const [index, page] of pages.entries()) {
-    if (!page.isLoose) continue;
+    if (!page.hasMutableValues) continue;
     const entries = new Map<string, V>();
     pages[index] = { ...page, entries };
     fill(page.entries, entries);

@@ -2,7 +2,7 @@ import { copyOfBytes, isBytes } from '../bytes/is-bytes.ts';
 import { isMarkedImmutable } from '../contracts/immutable-mark.ts';
 import { BytesMap } from './bytes-map.ts';
 import { isImmutable, isPlain } from './immutable.ts';
-import { StateMap, withEmptyLoosePages } from './state-map.ts';
+import { StateMap, withEmptyMutablePages } from './state-map.ts';
 
 /** Copying this many bytes counts as copying one value. */
 const bytesPerValue = 256;
@@ -107,7 +107,7 @@ export class ValueCopy {
     if (prototype === Set.prototype) return this.#copyOfSet(source as Set<unknown>);
     if (source instanceof BytesMap && source.isFrozen) return source;
     if (!(source instanceof StateMap && source.isFrozen) || this.#isForCaller) return this.#share(source);
-    return withEmptyLoosePages(source, (page, empty) => this.#fillMap(page, empty, depth));
+    return withEmptyMutablePages(source, (page, empty) => this.#fillMap(page, empty, depth));
   }
 
   #copyOfObject(source: object, prototype: object | null, depth: number): object {

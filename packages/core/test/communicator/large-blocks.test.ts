@@ -265,7 +265,7 @@ test('PartFlow: limits how many parts it requests at once, so that other message
     let carriedAt = 0;
     let waitMs = 0;
     for (let count = 0; count < 1_000; count += 1) {
-      for (; flow.hasRoom; ) {
+      for (; flow.hasCapacity; ) {
         const request = { at: now, isRepeated: false } as const;
         flow.add(request);
         carriedAt = Math.max(carriedAt, now) + partMs;

@@ -15,7 +15,7 @@ export interface Announcement extends MissingBlock {
 export class AnnouncementQueue {
   readonly #bytesMax: number;
   /** One queue for each peer. The order of the map is the round-robin order of the peers. */
-  readonly #lines = new Map<NodeId, Announcement[]>();
+  readonly #queues = new Map<NodeId, Announcement[]>();
   #count = 0;
   #bytes = 0;
 
@@ -31,35 +31,35 @@ export class AnnouncementQueue {
   /** Queues an announcement, unless it is already queued. Returns false if a limit is reached. */
   add(announcement: Announcement): boolean {
     const { sender, bytes } = announcement.message;
-    const line = this.#lines.get(sender.id) ?? [];
-    if (line.some(({ message }) => isSameMessage(message, announcement.message))) return true;
+    const queue = this.#queues.get(sender.id) ?? [];
+    if (queue.some(({ message }) => isSameMessage(message, announcement.message))) return true;
     const isFull = this.#count >= countMax || this.#bytes + bytes.length > this.#bytesMax;
-    if (!this.isEmpty && (isFull || line.length >= countOfPeerMax)) return false;
-    this.#lines.set(sender.id, [...line, announcement]);
+    if (!this.isEmpty && (isFull || queue.length >= countOfPeerMax)) return false;
+    this.#queues.set(sender.id, [...queue, announcement]);
     this.#count += 1;
     this.#bytes += bytes.length;
     return true;
   }
 
   messagesOf(peer: NodeId): readonly WaitingMessage[] {
-    return this.#lines.get(peer)?.map(({ message }) => message) ?? [];
+    return this.#queues.get(peer)?.map(({ message }) => message) ?? [];
   }
 
   /** Returns the oldest announcement of the peer from which the fewest blocks are arriving. */
   next(arrivingFrom: (peer: NodeId) => number): Announcement | undefined {
     let next: NodeId | undefined;
-    for (const peer of this.#lines.keys())
+    for (const peer of this.#queues.keys())
       if (next === undefined || arrivingFrom(peer) < arrivingFrom(next)) next = peer;
-    return next === undefined ? undefined : this.#lines.get(next)?.[0];
+    return next === undefined ? undefined : this.#queues.get(next)?.[0];
   }
 
   /** Removes the oldest announcement of a peer, and moves the peer to the end of the round robin. */
   shift(peer: NodeId): void {
-    const [first, ...rest] = this.#lines.get(peer) ?? [];
+    const [first, ...rest] = this.#queues.get(peer) ?? [];
     if (first === undefined) return;
     this.#count -= 1;
     this.#bytes -= first.message.bytes.length;
-    this.#lines.delete(peer);
-    if (rest.length > 0) this.#lines.set(peer, rest);
+    this.#queues.delete(peer);
+    if (rest.length > 0) this.#queues.set(peer, rest);
   }
 }

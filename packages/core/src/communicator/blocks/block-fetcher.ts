@@ -73,11 +73,11 @@ export class BlockFetcher {
     for (const block of this.#blocks.values()) {
       if (block.source !== sender.id) continue;
       block.sourceLife = sender.life;
-      this.#heedDenial(block);
+      this.#stopIfSourceLacks(block);
     }
     this.#serial += 1;
     const announcement = { key, length, message: { sender, bytes, serial: this.#serial } };
-    if (this.#blocks.has(key) || (this.#queue.isEmpty && this.#hasRoomFor(announcement))) this.#fetch(announcement);
+    if (this.#blocks.has(key) || (this.#queue.isEmpty && this.#hasCapacityFor(announcement))) this.#fetch(announcement);
     else this.#postpone(announcement);
     this.#admit();
   }
@@ -91,13 +91,13 @@ export class BlockFetcher {
    * Stops requesting a block if its source has answered that it lacks the block. The answer counts only from the process that last announced a
    * block, because on a broker, a second process with the same id also receives each request.
    */
-  #heedDenial(block: IncomingBlock): void {
+  #stopIfSourceLacks(block: IncomingBlock): void {
     if (block.deniedBy !== block.sourceLife) return;
     block.isLacking = true;
     this.#release(block);
   }
 
-  #hasRoomFor({ length, message }: Announcement): boolean {
+  #hasCapacityFor({ length, message }: Announcement): boolean {
     if (this.#blocks.size >= blocksMax) return false;
     const bytes = sumOf([...this.#blocks.values()]) + length + message.bytes.length;
     return this.#blocks.size === 0 || bytes <= this.#parts.incomingBytesMax;
@@ -116,11 +116,11 @@ export class BlockFetcher {
       const next = this.#queue.next(countOf) as Announcement;
       const peer = next.message.sender.id;
       const hasArrived = this.#parts.store.get(next.key) !== undefined;
-      if (hasArrived || this.#blocks.has(next.key) || this.#hasRoomFor(next)) {
+      if (hasArrived || this.#blocks.has(next.key) || this.#hasCapacityFor(next)) {
         this.#queue.shift(peer);
         if (hasArrived) this.#parts.deliver(next.message);
         else this.#fetch(next);
-      } else if (!this.#makeRoom(countOf(peer), countOf)) return;
+      } else if (!this.#evictFor(countOf(peer), countOf)) return;
     }
   }
 
@@ -128,18 +128,18 @@ export class BlockFetcher {
    * Evicts a block in favour of a waiting peer that has `count` blocks in progress, so that dead or slow peers cannot use up the capacity.
    * Returns false if no block may be evicted.
    */
-  #makeRoom(count: number, countOf: (peer: NodeId) => number): boolean {
+  #evictFor(count: number, countOf: (peer: NodeId) => number): boolean {
     const blocks = [...this.#blocks.values()];
     const silentSince = this.#parts.clock.now() - displacedMs;
     const dead = blocks.find(({ isLacking, heardAt }) => isLacking || (count === 0 && heardAt <= silentSince));
     const most = Math.max(count + 2, ...blocks.map(({ source }) => countOf(source)));
-    const plenty = blocks.filter(({ source }) => countOf(source) === most);
-    if (plenty.length > 0 && dead?.isLacking !== true) {
-      const block = leastOf(plenty);
+    const ofBusiestPeers = blocks.filter(({ source }) => countOf(source) === most);
+    if (ofBusiestPeers.length > 0 && dead?.isLacking !== true) {
+      const block = leastCompleteOf(ofBusiestPeers);
       this.#remove(block);
       for (const message of block.messages) this.#postpone({ key: block.key, length: block.length, message });
     } else if (dead !== undefined) this.#giveUp(dead);
-    return plenty.length > 0 || dead !== undefined;
+    return ofBusiestPeers.length > 0 || dead !== undefined;
   }
 
   #fetch({ key, length, message }: Announcement): void {
@@ -176,7 +176,7 @@ export class BlockFetcher {
     const block = this.#blocks.get(key);
     if (block?.source === peer && bytes.length === 0) {
       block.deniedBy = life;
-      this.#heedDenial(block);
+      this.#stopIfSourceLacks(block);
       this.#requestFrom(peer);
     }
     if (block?.source !== peer || !block.add(offset, bytes)) return false;
@@ -221,7 +221,7 @@ export class BlockFetcher {
         flow = new PartFlow();
         this.#flows.set(peer, flow);
       }
-      if (!flow.hasRoom) break;
+      if (!flow.hasCapacity) break;
       const request = block.request(at);
       flow.add(request);
       requests.push(request);
@@ -233,7 +233,7 @@ export class BlockFetcher {
   #nextOf(peer: NodeId): IncomingBlock | undefined {
     let next: IncomingBlock | undefined;
     for (const block of this.#blocks.values()) {
-      if (block.source !== peer || !block.isWanting) continue;
+      if (block.source !== peer || !block.hasPartsToRequest) continue;
       if (next === undefined || block.requests.size < next.requests.size) next = block;
     }
     return next;
@@ -287,7 +287,7 @@ export class BlockFetcher {
   #giveUpLeast(blocks: readonly IncomingBlock[]): void {
     const lacking = blocks.find(({ isLacking }) => isLacking);
     if (lacking !== undefined) return this.#giveUp(lacking);
-    this.#giveUp(leastOf(blocks));
+    this.#giveUp(leastCompleteOf(blocks));
   }
 
   #giveUp(block: IncomingBlock): void {
@@ -310,7 +310,7 @@ export class BlockFetcher {
   }
 }
 
-function leastOf(blocks: readonly IncomingBlock[]): IncomingBlock {
+function leastCompleteOf(blocks: readonly IncomingBlock[]): IncomingBlock {
   return blocks.reduce((least, block) => (block.arrived < least.arrived ? block : least));
 }
 

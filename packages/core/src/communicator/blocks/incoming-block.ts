@@ -81,7 +81,7 @@ export class IncomingBlock {
   }
 
   /** True if there are parts to request. */
-  get isWanting(): boolean {
+  get hasPartsToRequest(): boolean {
     if (this.isLacking) return false;
     return this.#lost.length > 0 || this.#next * this.#partBytes < this.length;
   }
@@ -97,7 +97,7 @@ export class IncomingBlock {
     return true;
   }
 
-  /** Chooses the next part to request. Must only be called if `isWanting` is true. */
+  /** Chooses the next part to request. Must only be called if `hasPartsToRequest` is true. */
   request(at: number): PartRequest {
     const again = this.#lost.shift();
     const part = again ?? this.#next++;

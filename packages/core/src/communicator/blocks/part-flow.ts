@@ -8,8 +8,8 @@ const windowMax = 128;
 const overtakenMsMax = 5;
 
 /** The minimum and the maximum time to wait for an answer before a request counts as lost, in milliseconds. */
-const patienceMsMin = 200;
-const patienceMsMax = 5_000;
+const timeoutMsMin = 200;
+const timeoutMsMax = 5_000;
 
 /** A request for one part of a block. */
 export interface SentRequest {
@@ -30,9 +30,9 @@ export class PartFlow<Request extends SentRequest> {
   #fastestMs = Number.POSITIVE_INFINITY;
   /** The time that the last answer took. */
   #answerMs = 0;
-  #patienceMs = 1_000;
+  #timeoutMs = 1_000;
 
-  get hasRoom(): boolean {
+  get hasCapacity(): boolean {
     return this.#requests.size < Math.floor(this.#window);
   }
 
@@ -62,16 +62,16 @@ export class PartFlow<Request extends SentRequest> {
     // Avoids a division by zero.
     const change = answerMs === 0 ? 1 : (this.#fastestMs + delayMsMax) / answerMs - 1;
     this.#window = Math.min(Math.max(this.#window + Math.min(Math.max(change, -0.5), 1), 1), windowMax);
-    this.#patienceMs = Math.min(Math.max(answerMs * 3, patienceMsMin), patienceMsMax);
+    this.#timeoutMs = Math.min(Math.max(answerMs * 3, timeoutMsMin), timeoutMsMax);
   }
 
   /** Removes and returns the requests that were not answered in time. */
   takeOverdue(now: number): readonly Request[] {
-    const overdue = this.#takeSentUntil(now - this.#patienceMs);
+    const overdue = this.#takeSentUntil(now - this.#timeoutMs);
     // If every request is overdue, nothing is getting through. The peer may be gone, or the link may have become slower.
     if (overdue.length > 0 && this.#requests.size === 0) {
       this.#window = Math.max(this.#window / 2, 1);
-      this.#patienceMs = Math.min(this.#patienceMs * 2, patienceMsMax);
+      this.#timeoutMs = Math.min(this.#timeoutMs * 2, timeoutMsMax);
     }
     return overdue;
   }

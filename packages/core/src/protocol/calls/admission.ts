@@ -103,23 +103,23 @@ export class Admission {
     const { former, mandate } = this.#election;
     const { placed, rejection } = item;
     if (rejection !== undefined) return rejection;
-    if (mandate !== undefined && this.#waitsItsTurn(item, mandate)) return undefined;
-    const { blameless } = this.preVote;
-    if (placed === undefined) return noQuorum(this.#shared, mandate, undefined, blameless);
+    if (mandate !== undefined && this.#isOnlyQueued(item, mandate)) return undefined;
+    const { responsiveMembers } = this.preVote;
+    if (placed === undefined) return noQuorum(this.#shared, mandate, undefined, responsiveMembers);
     const asked = [mandate, former].find((each) => each?.open.get(placed) !== undefined);
     if (asked !== undefined) return noQuorum(this.#shared, asked, placed);
     // If no other node has led since the proposal, the attempt failed because this node's bids get no majority.
     const isDeposed = this.#shared.leader !== this.#shared.self.id || this.#shared.outdated !== undefined;
     return isDeposed
       ? this.lost('unknown')
-      : { ...noQuorum(this.#shared, mandate, undefined, blameless), effect: 'unknown' };
+      : { ...noQuorum(this.#shared, mandate, undefined, responsiveMembers), effect: 'unknown' };
   }
 
   /**
    * Returns true if the cluster is committing this leader's entries, and simply has not reached this append yet because the window is
    * full, or disks or links are slow. If the leader's disk hangs, the leader soon steps down (H47).
    */
-  #waitsItsTurn({ placed, rounds }: PendingAppend, mandate: Mandate): boolean {
+  #isOnlyQueued({ placed, rounds }: PendingAppend, mandate: Mandate): boolean {
     const { now, settings, writes } = this.#shared;
     const isMoving = now < mandate.open.committedAt + settings.tuning.attemptMs;
     if (placed !== undefined) {

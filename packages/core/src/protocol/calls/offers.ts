@@ -37,7 +37,7 @@ export class Offers {
   readonly #offers = new Map<number, Offer>();
   #bytes = 0;
   /** The last time that this node's slow disk delayed an entry that a majority had already received. */
-  #heldUpAt = Number.NEGATIVE_INFINITY;
+  #diskDelayedAt = Number.NEGATIVE_INFINITY;
 
   constructor(
     shared: SharedState,
@@ -51,11 +51,11 @@ export class Offers {
 
   /** Returns true if an append must be offered first, or must wait behind an offer. */
   mustWait(request: AppendRequest): boolean {
-    return request.entry.bytes.length >= offeredBytesMin || this.#before(request) !== undefined;
+    return request.entry.bytes.length >= offeredBytesMin || this.#precedingOffer(request) !== undefined;
   }
 
   /** Returns the last earlier offer of the same sequence, which the append must not overtake; `undefined` if there is none. */
-  #before(request: AppendRequest): Offer | undefined {
+  #precedingOffer(request: AppendRequest): Offer | undefined {
     if (request.keepsOrder !== true || this.#offers.size === 0) return undefined;
     let before: Offer | undefined;
     for (const offer of this.#offers.values()) {
@@ -70,7 +70,7 @@ export class Offers {
     const { length } = request.entry.bytes;
     if (this.#offers.size > 0 && this.#bytes + length > settings.tuning.queuedBytesMax)
       return effects.fail(request.key, { code: 'overloaded', effect: 'none', isDiskBusy: writes.isBusy });
-    if (length < offeredBytesMin) return this.#follow(this.#before(request) as Offer, request);
+    if (length < offeredBytesMin) return this.#follow(this.#precedingOffer(request) as Offer, request);
     this.#bytes += length;
     this.#offers.set(request.key, {
       request,
@@ -97,7 +97,7 @@ export class Offers {
       this.#bytes -= follower.entry.bytes.length;
       return true;
     }
-    const before = this.#before(offer.request);
+    const before = this.#precedingOffer(offer.request);
     const followers = this.#remove(offer).slice(1);
     for (const request of followers) {
       if (before === undefined) this.#onHeld(request);
@@ -123,15 +123,15 @@ export class Offers {
     let bytes = 0;
     for (const offer of this.#offers.values()) {
       // A larger entry gets more time, because the timeout restarts whenever a part of any entry arrives.
-      const deadline = Math.max(offer.startedAt, this.#shared.transferredAt, this.#heldUpAt) + attemptMs;
+      const deadline = Math.max(offer.startedAt, this.#shared.transferredAt, this.#diskDelayedAt) + attemptMs;
       bytes += offer.request.entry.bytes.length;
       // Sending several entries at the same time would only delay the first one.
-      const isTurn = bytes <= entryBytesMax || bytes === offer.request.entry.bytes.length;
-      if (isTurn && this.#isHeld(offer)) {
-        if (this.#before(offer.request) !== undefined) continue;
+      const maySend = bytes <= entryBytesMax || bytes === offer.request.entry.bytes.length;
+      if (maySend && this.#isHeld(offer)) {
+        if (this.#precedingOffer(offer.request) !== undefined) continue;
         // The other nodes keep the entry only for a while, so it must not wait in the queue until a slow disk has caught up (H87).
         if (writes.isBusy && this.#fits(offer.request)) {
-          this.#heldUpAt = now;
+          this.#diskDelayedAt = now;
           return;
         }
         for (const request of this.#remove(offer)) this.#onHeld(request);
@@ -139,7 +139,7 @@ export class Offers {
         this.#fail(offer, noQuorum(this.#shared, undefined, undefined, offer.holders));
       } else {
         effects.wakeAt(deadline);
-        if (isTurn) this.#send(offer);
+        if (maySend) this.#send(offer);
       }
     }
   }
@@ -170,6 +170,6 @@ export class Offers {
   }
 
   privateFields(): object {
-    return { '#offers': this.#offers, '#bytes': this.#bytes, '#heldUpAt': this.#heldUpAt };
+    return { '#offers': this.#offers, '#bytes': this.#bytes, '#diskDelayedAt': this.#diskDelayedAt };
   }
 }

@@ -245,12 +245,12 @@ export class Reads {
     const waitMs = founding === undefined && settings.origin === 'founder' ? settings.tuning.attemptMs : readMsMax;
     for (let { first } = groups; first !== undefined; { first } = groups) {
       if (!isWoken || now < first.startedAt + waitMs) return effects.wakeAt(first.startedAt + waitMs);
-      effects.readable(first.key, this.#lateness(query?.answers.keys() ?? []));
+      effects.readable(first.key, this.#timeoutFailure(query?.answers.keys() ?? []));
       groups.shift();
     }
   }
 
-  #lateness(heard: Iterable<NodeId>): AttemptFailure {
+  #timeoutFailure(heard: Iterable<NodeId>): AttemptFailure {
     const { founding, settings } = this.#shared;
     const effect = 'none';
     if (founding !== undefined) return noQuorum(this.#shared, undefined, undefined, heard);

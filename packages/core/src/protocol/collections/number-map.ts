@@ -74,7 +74,7 @@ export class NumberMap<Value> {
     const last = this.#page;
     if (last !== undefined && key >= last.from && key < last.from + pageSize) return last;
     const page = this.#pages.get(Math.floor(key / pageSize));
-    if (page !== undefined) this.#turnTo(page);
+    if (page !== undefined) this.#selectPage(page);
     return page;
   }
 
@@ -82,11 +82,11 @@ export class NumberMap<Value> {
     const index = Math.floor(key / pageSize);
     const page: Page<Value> = { from: index * pageSize, values: emptyValues.slice(), size: 0 };
     this.#pages.set(index, page);
-    this.#turnTo(page);
+    this.#selectPage(page);
     return page;
   }
 
-  #turnTo(page: Page<Value>): void {
+  #selectPage(page: Page<Value>): void {
     if (this.#page?.size === 0) this.#pages.delete(this.#page.from / pageSize);
     this.#page = page;
   }

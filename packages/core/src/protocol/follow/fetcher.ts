@@ -38,7 +38,7 @@ export class Fetcher {
    * The most recent round that no known peer could supply, and the time at which this node asked all members for their progress as a
    * result.
    */
-  #sought: { readonly round: RoundNum; readonly at: number } | undefined;
+  #progressPoll: { readonly round: RoundNum; readonly at: number } | undefined;
   /** The greatest round in the window that a peer reported as committed while this node lacked its entry. */
   #wanted: RoundNum = 0;
   /** The missing round for which `noteGap` last asked a sender, and the time of the request. */
@@ -180,7 +180,7 @@ export class Fetcher {
     const { retransmitMs, retransmitMsMax } = this.#shared.settings.tuning;
     const isGone = second === undefined || this.#resend.ms >= Math.min(retransmitMs * 4, retransmitMsMax);
     const isLacking = isGone && retained !== Number.POSITIVE_INFINITY && this.#stranded !== round;
-    if (isLacking && this.#hasSought(round)) {
+    if (isLacking && this.#hasPolledMembers(round)) {
       this.#stranded = round;
       this.#shared.effects.emit({ type: 'stranded', round, retained });
     }
@@ -191,13 +191,13 @@ export class Fetcher {
    * Asks all members for their progress, in case one of them has the round without this node knowing. Returns true once they have had time
    * to answer.
    */
-  #hasSought(round: RoundNum): boolean {
+  #hasPolledMembers(round: RoundNum): boolean {
     const { audience, effects, now, settings } = this.#shared;
-    if (this.#sought?.round !== round) {
-      this.#sought = { round, at: now };
+    if (this.#progressPoll?.round !== round) {
+      this.#progressPoll = { round, at: now };
       this.sendProgress(audience, true);
     }
-    const until = this.#sought.at + settings.tuning.retransmitMs;
+    const until = this.#progressPoll.at + settings.tuning.retransmitMs;
     if (now < until) effects.wakeAt(until);
     return now >= until;
   }
@@ -356,7 +356,7 @@ export class Fetcher {
 
   privateFields(): object {
     return [
-      [this.#asked, this.#resend, this.#skipped, this.#stranded, this.#sought, this.#wanted, this.#gap],
+      [this.#asked, this.#resend, this.#skipped, this.#stranded, this.#progressPoll, this.#wanted, this.#gap],
       [this.#gapAskedAt, this.#stranger, this.#reported, this.#probedAt],
     ];
   }

@@ -9,11 +9,11 @@ interface Rival {
   readonly incarnation: IncarnationId;
   readonly heardAt: number;
   /** The number of times in a row that the messages of the two incarnations have alternated. */
-  readonly turns: number;
+  readonly alternations: number;
 }
 
 /** After this many alternations, two processes must be running. A few late frames from a former life would not cause that many. */
-const turnsMin = 4;
+const alternationsMin = 4;
 
 /**
  * Founds a cluster at most once, after all its founders have met (rule P10).
@@ -196,9 +196,9 @@ export class Founder {
     const { now, effects, settings } = this.#shared;
     const rival = this.#rivals.get(sender.id);
     const isBack = rival?.incarnation === incarnation && now < rival.heardAt + settings.tuning.retransmitMsMax * 2;
-    const turns = isBack ? rival.turns + 1 : 0;
-    this.#rivals.set(sender.id, { incarnation: before, heardAt: now, turns });
-    if (turns < turnsMin) return;
+    const alternations = isBack ? rival.alternations + 1 : 0;
+    this.#rivals.set(sender.id, { incarnation: before, heardAt: now, alternations });
+    if (alternations < alternationsMin) return;
     effects.send([sender], { type: 'occupied', incarnation: before < incarnation ? before : incarnation });
     const reason = `the founder "${sender.id}" seems to be running in two processes: give each process its own id`;
     effects.emit({ type: 'difference', reason });

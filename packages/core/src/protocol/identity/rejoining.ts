@@ -167,21 +167,21 @@ export class Rejoining {
     // Every voter checks whether the old incarnation still answers, so that it already has the result if it must append the entry.
     const replaced = receiver.incarnation;
     const isFree = replaced === undefined || this.#isSilent(sender, replaced, request, attempt);
-    const turn = attempt - (replaced === undefined ? requestsMin : requestsMinToReplace);
-    if (!isFree || !(this.#isLeading() || this.#isTurn(sender.id, turn))) return;
+    const rotation = attempt - (replaced === undefined ? requestsMin : requestsMinToReplace);
+    if (!isFree || !(this.#isLeading() || this.#isAppender(sender.id, rotation))) return;
     request.grantedUntil = effects.now + settings.tuning.attemptMs * 2;
     request.grants += 1;
     this.#append({ node: sender.id, incarnation, since }, request.grants % grantsPerDeposal !== 0);
   }
 
   /** Returns true if this node must append the `rejoin` entry for this request. Without a leader, the voters do so in round robin. */
-  #isTurn(asker: NodeId, turn: number): boolean {
+  #isAppender(asker: NodeId, rotation: number): boolean {
     const { self, window } = this.#shared;
     const voters = (window.latest?.members ?? [])
       .map((member) => member.id)
       .filter((id) => id !== asker)
       .sort();
-    return turn > 0 && voters[turn % voters.length] === self.id;
+    return rotation > 0 && voters[rotation % voters.length] === self.id;
   }
 
   #requestOf(node: NodeId, incarnation: IncarnationId): Request {

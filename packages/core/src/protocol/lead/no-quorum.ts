@@ -18,15 +18,15 @@ export function bidEnd({ settings, transferredAt }: SharedState, { startedAt }: 
 export function isUnanswered(shared: SharedState, mandate: Mandate, isWaiting: boolean): boolean {
   const { now, settings, transferredAt, window } = shared;
   if (!mandate.established) return now >= bidEnd(shared, mandate);
-  const patienceMs = settings.tuning.attemptMs * 2;
+  const timeoutMs = settings.tuning.attemptMs * 2;
   // After a membership change, the promises of the new voters may never arrive. The leader then has no open round whose age would reveal
   // the stall.
   const isHalted = isWaiting && mandate.next > mandate.horizon && mandate.horizon < window.reach;
   mandate.haltedSince = isHalted ? (mandate.haltedSince ?? now) : undefined;
   const [oldest] = mandate.open.all;
-  const isOverdue = oldest !== undefined && now >= oldest.openedAt + patienceMs;
-  const isSilent = now >= Math.max(mandate.heardAt, transferredAt) + patienceMs;
-  return (isOverdue && isSilent) || now >= (mandate.haltedSince ?? now) + patienceMs;
+  const isOverdue = oldest !== undefined && now >= oldest.openedAt + timeoutMs;
+  const isSilent = now >= Math.max(mandate.heardAt, transferredAt) + timeoutMs;
+  return (isOverdue && isSilent) || now >= (mandate.haltedSince ?? now) + timeoutMs;
 }
 
 /**

@@ -26,14 +26,14 @@ export class PreVote {
    * The members that a `NoQuorumError` must not list as unreachable. Empty if a majority answers but still allows no bid, because then the votes
    * of these members are missing too.
    */
-  get blameless(): readonly NodeId[] {
+  get responsiveMembers(): readonly NodeId[] {
     const { self, window } = this.#shared;
     const answered = this.#answered;
     return hasAnswers(window.latest?.members ?? [], (id) => id === self.id || answered.includes(id)) ? [] : answered;
   }
 
   /** Asks the `BidGuard` whether this node may bid. `needed` returns the last round that this node needs to be committed. */
-  verdict(needed: () => RoundNum): BidVerdict {
+  askGuard(needed: () => RoundNum): BidVerdict {
     const { audience, effects, learner, now, settings } = this.#shared;
     const verdict = settings.bidGuard?.(this.#wait?.since ?? now, (id) => this.#answered.includes(id)) ?? 'free';
     if (verdict === 'unknown') {

@@ -188,11 +188,11 @@ export class ProposalQueue {
       if (item === undefined) return undefined;
       this.#removeQueued(item);
       const to = item.rounds?.to ?? through;
-      const place = taken.firstMissing(Math.max(round, item.rounds?.from ?? round));
-      if (place <= Math.min(to, through)) {
-        item.placed = place;
+      const freeRound = taken.firstMissing(Math.max(round, item.rounds?.from ?? round));
+      if (freeRound <= Math.min(to, through)) {
+        item.placed = freeRound;
         item.under = number;
-        this.#placed.set(place, item);
+        this.#placed.set(freeRound, item);
         return item;
       }
       this.fail(item, { code: 'converged', effect: 'none', caughtUp: to <= this.#shared.learner.committed });

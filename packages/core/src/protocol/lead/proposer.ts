@@ -138,9 +138,9 @@ export class Proposer {
     if (mandate.next <= mandate.reportedUpTo(this.#through(mandate))) return;
     const { voter } = this.#shared.settings;
     const openBytesMax = this.#openBytesMax(mandate);
-    const place = { number: mandate.number, through: this.#through(mandate) };
+    const bounds = { number: mandate.number, through: this.#through(mandate) };
     while (this.#queue.waiting > 0 && mandate.open.bytes < openBytesMax && !mandate.open.isCongested) {
-      const item = this.#queue.takeFor(this.#skip(mandate), place, mandate.taken);
+      const item = this.#queue.takeFor(this.#skip(mandate), bounds, mandate.taken);
       if (item === undefined) return;
       const round = item.placed as RoundNum;
       const vote = voteOn(voter, { round, number: mandate.number, entry: item.entry }, false);

@@ -19,7 +19,7 @@ export function hashId(text: string): string {
     d = a ^ Math.imul(d ^ unit, 0xa1e38b93);
   }
   // Mixes the lanes, so that each of them affects every digit of the result.
-  for (let turn = 0; turn < 2; turn += 1) {
+  for (let pass = 0; pass < 2; pass += 1) {
     a = mixed(a, d, text.length);
     b = mixed(b, a, text.length);
     c = mixed(c, b, text.length);

@@ -10,7 +10,7 @@ interface Step {
  * After the longest interval, the next one is shortened by this factor. With a constant interval, a link that fails at the same rhythm would
  * lose every resend.
  */
-const offBeat = 0.7;
+const shrinkFactor = 0.7;
 
 /** The retransmission timer of a message that is repeated until it is answered. The interval doubles from `retransmitMs` to `retransmitMsMax`. */
 export class Resend {
@@ -29,7 +29,7 @@ export class Resend {
 
   /** Records a send, and starts the next interval. The interval grows only if `grows` is true. The next send is due after `factor` intervals. */
   sent({ effects, settings: { tuning } }: Step, grows = true, factor = 1): this {
-    const next = this.ms < tuning.retransmitMsMax ? this.ms * 2 : Math.round(this.ms * offBeat);
+    const next = this.ms < tuning.retransmitMsMax ? this.ms * 2 : Math.round(this.ms * shrinkFactor);
     this.ms = Math.min(Math.max(grows ? next : this.ms, tuning.retransmitMs), tuning.retransmitMsMax);
     this.dueAt = effects.now + this.ms * factor;
     return this;
