@@ -323,9 +323,10 @@ class TransportCommunicator implements Communicator {
    * has handled this one (H67).
    */
   #deliverFrom(sender: Sender, bytes: Uint8Array, from = 0, to: number = bytes.length): void {
+    if (to - from > this.#messageBytesMax)
+      return this.#refuse(new MalformedError('it is too long'), sender.id, 'message');
     let message: Message;
     try {
-      if (to - from > this.#messageBytesMax) throw new MalformedError('it is too long');
       this.#messageReader.open(bytes, from, to);
       message = decodeMessage(this.#messageReader);
     } catch (error) {
