@@ -10,6 +10,7 @@ const unpromised = new Set([
   '@paxakos/core/formats',
   '@paxakos/coordination/jobs',
   '@paxakos/link/wire',
+  '@paxakos/settings/certificates',
   '@paxakos/simulator/browser',
 ]);
 

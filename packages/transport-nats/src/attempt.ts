@@ -1,7 +1,17 @@
 import type { Socket } from 'node:net';
 import type { NodeConnectionOptions } from '@nats-io/transport-node';
+import { CertificateCheck, type TlsCertificates } from '@paxakos/settings/certificates';
 import { tlsFor } from './tls-settings.ts';
 import { withSocketCleanup } from './with-socket-cleanup.ts';
+
+/** The certificates of each attempt that has failed, by its error. The files may have changed by the time the error is explained. */
+const usedCertificates = new WeakMap<object, TlsCertificates>();
+
+/** Returns what is wrong with the certificates that this node has used in a failed attempt, or `undefined`. */
+export function certificateProblemOf(error: unknown): string | undefined {
+  const used = usedCertificates.get(error as object);
+  return used && new CertificateCheck(used).problem();
+}
 
 /**
  * Makes one attempt to connect to one server, whose certificate must contain one of `names`. `work` receives the TLS options for the
@@ -26,7 +36,10 @@ export function attempt<Connection extends { close(): Promise<void> }>(
     // Without `handshakeFirst`, the sockets must not receive the signal. The client may remove the `error` listener of a socket before the
     // socket has closed. An `error` event would then end the process.
     if (tls.handshakeFirst) Object.defineProperty(settings, 'signal', { enumerable: true, get: current });
-    return work({ tls: settings });
+    return work({ tls: settings }).catch((error: unknown) => {
+      if (error instanceof Error) usedCertificates.set(error, settings);
+      throw error;
+    });
   };
   return withSocketCleanup(connect, signal, name);
 }

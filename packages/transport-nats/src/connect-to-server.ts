@@ -7,7 +7,7 @@ import {
 } from '@nats-io/transport-node';
 import { TransportError } from '@paxakos/core/contracts';
 import { escapeText, plusRemedy, readHost, secretSpellings } from '@paxakos/settings';
-import { attempt } from './attempt.ts';
+import { attempt, certificateProblemOf } from './attempt.ts';
 import type { BusConnection } from './bus-connection.ts';
 import { guardReconnections } from './guard-reconnections.ts';
 import { ignoreClockSteps } from './ignore-clock-steps.ts';
@@ -45,7 +45,9 @@ export async function connectToServer(
       const connection = await connectToAny(client, limit.leftMs, signal);
       guardReconnections(connection, client, signal, (cause, server) => {
         // The connection itself reports refused credentials.
-        const reason = isRefusedLogin(cause) ? undefined : finalReason(cause, client, server);
+        const reason = isRefusedLogin(cause)
+          ? undefined
+          : (finalReason(cause, client, server) ?? certificateReason(cause, server));
         if (reason !== undefined) onRefusal(reason);
       });
       ignoreClockSteps(connection);
@@ -147,6 +149,10 @@ function finalReason(cause: unknown, client: NodeConnectionOptions, at = address
     return `the NATS server at ${at} has a certificate for another name: ${remedy} (${firstLine(text)})`;
   }
   if (tlsCodes.test(text)) {
+    const own = certificateReason(cause, at);
+    if (own !== undefined) return own;
+    if (/CERT_(HAS_EXPIRED|NOT_YET)/.test(text))
+      return `the NATS server at ${at} has a certificate that is not valid now: renew it, and check the clocks (${firstLine(text)})`;
     const remedy =
       'set tls.ca or tls.caFile to its certificate authority, or leave out tls if the server does not offer it';
     return `no trusted TLS connection to the NATS server at ${at}: ${remedy}${/ERR_SSL\w*_ALERT_/.test(text) ? certificateRemedy(client) : ''} (${firstLine(text)})`;
@@ -156,12 +162,27 @@ function finalReason(cause: unknown, client: NodeConnectionOptions, at = address
   return undefined;
 }
 
+/** Matches the errors that come before the server has seen the certificate of this node, or that concern only its own certificate. */
+const beforeOwnCertificate = /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|UNREACH|UNABLE_TO_|SELF_SIGNED|does not support 'tls'/;
+
+/**
+ * Returns the reason for a failed attempt if this node's certificates are unusable. The server just closes such a connection. This alone
+ * does not end the attempts, because a server that asks for no certificate may only be restarting.
+ */
+function certificateReason(cause: unknown, at: string): string | undefined {
+  const text = describeCauses(cause);
+  const problem = beforeOwnCertificate.test(text) ? undefined : certificateProblemOf(cause);
+  return problem && `no TLS connection to the NATS server at ${at}: ${problem} (${firstLine(text)})`;
+}
+
 function certificateRemedy({ tls }: NodeConnectionOptions): string {
   const lacksCertificate = tls && tls.cert === undefined && tls.certFile === undefined;
   return lacksCertificate ? ', or set tls.certFile and tls.keyFile if it requires a certificate' : '';
 }
 
 function unreachable(client: NodeConnectionOptions, timeMsMax: number, cause: unknown): TransportError {
+  const own = certificateReason(cause, addressOf(client));
+  if (own !== undefined) return new TransportError(own, { cause });
   const why = firstLine(describeCauses(cause));
   // If a server requires a client certificate and gets none, it closes the connection without saying why.
   const isEnded = !/ENOTFOUND|EAI_AGAIN|ECONNREFUSED/.test(why);

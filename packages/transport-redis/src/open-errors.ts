@@ -1,10 +1,13 @@
 import { TransportError } from '@paxakos/core/contracts';
+import { CertificateCheck, type TlsCertificates } from '@paxakos/settings/certificates';
 import { redactArguments } from './redact-arguments.ts';
 
 /** Details for an error message. */
 export interface OpenErrorContext {
   /** The host and the port. */
-  readonly server: string;
+  server: string;
+  /** The certificates that this node has used in its last attempt. */
+  certificates?: TlsCertificates | undefined;
   readonly isTls: boolean;
   readonly isSharded: boolean;
   /** The pattern that matches the channels of the cluster. */
@@ -63,6 +66,10 @@ const permanentErrors: readonly Explanation[] = [
       `${server} refused the TLS handshake: use the name by which it is routed, and set tls.cert and tls.key if it requires a certificate`,
   ],
   [
+    /^CERT_(HAS_EXPIRED|NOT_YET)/,
+    ({ server }) => `${server} has a certificate that is not valid now: renew it, and check the clocks`,
+  ],
+  [
     /CERT|SELF_SIGNED|UNABLE_TO_|ERR_TLS_CERT/,
     ({ server }) =>
       `${server} has an untrusted certificate: set tls.ca to its certificate authority, or add ?ca=/path to the bus address`,
@@ -79,11 +86,31 @@ export function permanentOpenError(error: unknown, context: OpenErrorContext): T
   if (error instanceof TransportError) return error;
   const sign = signOf(error);
   const text = permanentErrors.find(([pattern]) => pattern.test(sign))?.[1](context);
-  return text === undefined ? undefined : openError(text, error);
+  return text === undefined ? undefined : (certificateError(error, context) ?? openError(text, error));
+}
+
+/** Returns the error to report if a setting keeps an open transport from reconnecting. */
+export function refusalOf(error: unknown, context: OpenErrorContext): TransportError | undefined {
+  return permanentOpenError(error, context) ?? certificateError(error, context);
+}
+
+/** Matches the errors that unusable certificates of this node can cause. A server may also just close such a connection. */
+const certificateSigns = /^(ERR_OSSL|ERR_SSL_\S*ALERT|CERT_(HAS_EXPIRED|NOT_YET)|CLOSED|ECONNRESET|EPIPE)/;
+
+function certificateError(error: unknown, { server, certificates }: OpenErrorContext): TransportError | undefined {
+  if (!certificates || !certificateSigns.test(signOf(error))) return undefined;
+  const problem = new CertificateCheck(certificates).problem();
+  if (problem === undefined) return undefined;
+  // The text of OpenSSL has an address in memory, and would make each attempt look like new trouble.
+  const [code] = signOf(error).split(':', 1);
+  const message = `no TLS connection to the Redis server at ${server}: ${problem} (${code})`;
+  return new TransportError(message, { cause: new Error(signOf(error)) });
 }
 
 /** Returns the error with which `open` rejects after `openMsMax`. */
 export function openTimeoutError(error: unknown, context: OpenErrorContext): TransportError {
+  const own = certificateError(error, context);
+  if (own !== undefined) return own;
   const { server, isTls, openMsMax } = context;
   const sign = signOf(error);
   const late = `within ${openMsMax} ms (openMsMax)`;

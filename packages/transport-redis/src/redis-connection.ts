@@ -19,8 +19,8 @@ export interface ConnectionCallbacks {
   graceSeconds?(): number;
   /** Called when the connection becomes usable or unusable. */
   onChange(): void;
-  /** In a cluster, `server` is the one with which the error has occurred. */
-  onError(error: unknown, server?: Endpoint): void;
+  /** In a cluster, `server` is the one with which the error has occurred. `tls` has the certificates of that attempt. */
+  onError(error: unknown, server?: Endpoint, tls?: RedisOptions['tls']): void;
 }
 
 const probeMs = 1_000;
@@ -165,7 +165,8 @@ export class RedisConnection {
     this.#failure = error instanceof Error && error.message !== '' ? redactArguments(error.message) : undefined;
     if (error instanceof Error && 'code' in error && error.code === 'ETIMEDOUT') this.#extendConnectTimeout();
     // An open connection can fail for other reasons than its settings.
-    if (this.#wasReady || !this.#settings.learn(error)) this.#callbacks.onError(error, this.#server);
+    if (this.#wasReady || !this.#settings.learn(error))
+      this.#callbacks.onError(error, this.#server, this.redis.options.tls);
     this.followRedirect(error);
   }
 
@@ -200,7 +201,7 @@ export class RedisConnection {
   #onLost(): void {
     if (this.#failure === undefined && !this.#wasReady) {
       const error = new Error('the server closed the connection immediately');
-      this.#callbacks.onError(Object.assign(error, { code: 'CLOSED' }), this.#server);
+      this.#callbacks.onError(Object.assign(error, { code: 'CLOSED' }), this.#server, this.redis.options.tls);
     }
     const detail = this.#failure === undefined ? '' : `: ${this.#failure}`;
     this.#down(`no connection to the Redis server${detail}`);

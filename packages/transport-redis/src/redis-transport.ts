@@ -7,13 +7,14 @@ import {
   type TransportTrouble,
 } from '@paxakos/core/contracts';
 import { ReceiverGroups, TroubleReporter } from '@paxakos/core/plugin-kit';
+import type { TlsCertificates } from '@paxakos/settings/certificates';
 import type { Endpoint } from './address.ts';
 import { Channels } from './channels.ts';
 import { type ConnectionTarget, connectionTargetOf, textOf } from './connection-target.ts';
 import { EchoCheck, echoMessage } from './echo-check.ts';
 import { FlowControl } from './flow-control.ts';
 import { OpenAttempt } from './open-attempt.ts';
-import { permanentOpenError } from './open-errors.ts';
+import { type OpenErrorContext, refusalOf } from './open-errors.ts';
 import { Publisher } from './publisher.ts';
 import { type RedisTransportOptions, type ResolvedRedisOptions, resolveOptions } from './redis-transport-options.ts';
 import { Subscriber } from './subscriber.ts';
@@ -124,19 +125,21 @@ export class OverRedis implements RedisTransport {
     this.#self = self;
     this.#server = server;
     const isTls = options.tls !== undefined && options.tls !== null;
-    const context = { server, isTls, isSharded: selector !== undefined, channels: channels.pattern, openMsMax };
+    const isSharded = selector !== undefined;
+    const context: OpenErrorContext = { server, isTls, isSharded, channels: channels.pattern, openMsMax };
     const callbacks = {
       onChange: () => {
         attempt.check();
         this.#onChange();
       },
-      onError: (error: unknown, at?: Endpoint) => {
+      onError: (error: unknown, at?: Endpoint, tls?: TlsCertificates) => {
         // A redirect is no fault. It must not hide the error of the server that it names.
         if (error instanceof Error && error.message.startsWith('MOVED ') && context.server !== server) return;
         if (at !== undefined)
           context.server = `${textOf(at)}${selector?.isFollowed(at) ? ', to which the cluster redirects,' : ''}`;
+        context.certificates = tls;
         attempt.fail(error);
-        const refusal = this.#isUp === false ? permanentOpenError(error, context) : undefined;
+        const refusal = this.#isUp === false ? refusalOf(error, context) : undefined;
         if (refusal !== undefined) this.#trouble.disconnected(undefined, refusal.message, { isRefusal: true });
       },
     };

@@ -192,8 +192,11 @@ export class Dialer {
     if (this.#attemptMs >= this.#context.options.silenceMs) this.#attemptMs = attemptMsMin;
     const isConfirmed = suspicion !== undefined && suspicion === this.#suspicion && failure.isRefusal !== true;
     this.#suspicion = suspicion;
+    // A peer that refuses the certificate of this node does not say why.
+    const own = hasConnected ? this.#context.credentials?.problem() : undefined;
+    const cause = own ?? (isConfirmed ? suspicion : undefined);
     // The former address of a peer that has moved is no trouble.
-    if (!this.#peer.isReached()) this.#report(isConfirmed ? refusal(suspicion) : failure, hasConnected);
+    if (!this.#peer.isReached()) this.#report(cause === undefined ? failure : refusal(cause), hasConnected);
   }
 
   #report({ reason, remedy, isRefusal = false }: Failure, hasConnected: boolean): void {

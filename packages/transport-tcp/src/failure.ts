@@ -24,6 +24,9 @@ const outages: readonly (readonly [code: RegExp, reason: string])[] = [
   [/^(E(HOST|NET)UNREACH|ETIMEDOUT)$/, 'the host cannot be reached'],
 ];
 
+/** Matches the code for a certificate that has expired, or is not valid yet. */
+export const outdatedCode: RegExp = /^CERT_(HAS_EXPIRED|NOT_YET)/;
+
 /** The errors that only a setting causes. */
 const refusals: readonly (readonly [code: RegExp, reason: string])[] = [
   [/^EACCES$/, 'this process may not connect there (CODE): check its permissions'],
@@ -31,7 +34,7 @@ const refusals: readonly (readonly [code: RegExp, reason: string])[] = [
     /^ERR_SSL_(WRONG_VERSION_NUMBER|PACKET_LENGTH)/,
     'the other side does not use TLS: set tls on all nodes, or correct the address',
   ],
-  [/^CERT_(HAS_EXPIRED|NOT_YET)/, 'its certificate is not valid now (MESSAGE): renew it, and check the clocks'],
+  [outdatedCode, 'its certificate is not valid now (MESSAGE): renew it, and check the clocks'],
   [
     /CERT|^UNABLE_TO_|^INVALID_(CA|PURPOSE)/,
     'its certificate is not trusted (MESSAGE): issue it for servers and clients, by an authority in tls.ca',

@@ -2,6 +2,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, type TLSSocket, type Server as TlsServer } from 'node:tls';
 import type { NodeId } from '@paxakos/core/contracts';
 import { showText } from '@paxakos/settings';
+import { outdatedCode } from './failure.ts';
 import type { Terms } from './greeting-frames.ts';
 import { listenAt } from './listen-at.ts';
 import type { Endpoint } from './parse-endpoint.ts';
@@ -51,9 +52,7 @@ export class TcpListener {
     this.#server.on('connection', (socket: Socket) => this.#beginHandshake(socket));
     this.#server.on('tlsClientError', (_: Error, socket: TLSSocket) => {
       // Other failures are not reported, because any port scan causes them.
-      const remedy = 'issue it for servers and clients, by an authority in tls.ca';
-      if (socket.authorizationError)
-        this.#refusedStranger(`the certificate is not trusted (${String(socket.authorizationError)}): ${remedy}`);
+      if (socket.authorizationError) this.#refusedStranger(this.#distrustOf(String(socket.authorizationError)));
       socket.destroy();
     });
   }
@@ -141,6 +140,15 @@ export class TcpListener {
     this.#count -= 1;
     if (others.length > 0) this.#callers.set(id, others);
     else this.#callers.delete(id);
+  }
+
+  /** Explains the code with which OpenSSL has refused the certificate of a caller. */
+  #distrustOf(code: string): string {
+    if (!outdatedCode.test(code))
+      return `the certificate is not trusted (${code}): issue it for servers and clients, by an authority in tls.ca`;
+    // The same code stands for an expired authority of this node.
+    const remedy = "renew it, and check the clocks. The caller's log has the date";
+    return this.#context.credentials?.problem() ?? `the certificate is not valid now (${code}): ${remedy}`;
   }
 
   #refusedStranger(reason: string): void {

@@ -79,6 +79,8 @@ class Tcp implements TcpTransport {
   #listener: TcpListener | undefined;
   #ticker: NodeJS.Timeout | undefined;
   #renewal: NodeJS.Timeout | undefined;
+  /** The problem of this node's certificates that was reported last, while it lasts. */
+  #certificateProblem: string | undefined;
   #opening: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
 
@@ -245,7 +247,17 @@ class Tcp implements TcpTransport {
         this.#renewLater(context, true);
       }
     };
-    if (this.#isOpen) this.#renewal = realTime.setTimeout(() => void renew(), certificatesMs).unref();
+    if (!this.#isOpen) return;
+    this.#renewal = realTime.setTimeout(() => void renew(), certificatesMs).unref();
+    this.#reportCertificates(context);
+  }
+
+  /** Open connections survive the expiry of a certificate, so without this report the node would fail only at its next connection. */
+  #reportCertificates({ credentials }: TcpContext): void {
+    const reason = credentials?.problem();
+    if (reason !== undefined && reason !== this.#certificateProblem)
+      this.#trouble.report({ type: 'dropped', count: 0, isRefusal: true, reason });
+    this.#certificateProblem = reason;
   }
 
   close(): Promise<void> {

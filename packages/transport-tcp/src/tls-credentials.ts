@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext, type SecureContextOptions, type TLSSocket } from 'node:tls';
 import type { NodeId } from '@paxakos/core/contracts';
+import { CertificateCheck } from '@paxakos/settings/certificates';
 import { hasName } from './certificate-names.ts';
 
 /** PEM text, or a function that returns the current text. The transport calls the function once a second. */
@@ -28,6 +29,7 @@ export class TlsCredentials {
   #text = '';
   /** The authorities that the last call of `refresh` has read. */
   #lastCa = '';
+  #check: CertificateCheck | undefined;
   current: SecureContextOptions = {};
 
   constructor(options: TlsOptions) {
@@ -52,11 +54,23 @@ export class TlsCredentials {
       if (!isSteady && !String(ca).includes(String(this.current.ca).trim())) return false;
     }
     const next = { ca, cert, key, minVersion: 'TLSv1.3' } as const;
-    // This throws if the files are being replaced, and the key does not match the certificate yet.
-    createSecureContext(next);
+    const check = new CertificateCheck(next);
+    try {
+      // This throws if the files are being replaced, and the key does not match the certificate yet.
+      createSecureContext(next);
+    } catch (cause) {
+      const problem = check.problem();
+      throw problem === undefined ? cause : new Error(problem, { cause });
+    }
+    this.#check = check;
     this.current = next;
     this.#text = texts.join();
     return true;
+  }
+
+  /** Returns the reason why other nodes must refuse the current certificates, such as their expiry, or `undefined`. */
+  problem(): string | undefined {
+    return this.#check?.problem();
   }
 
   /** Returns true if a trusted authority has issued the certificate at the other end to this node. */

@@ -1,4 +1,4 @@
-export { type CertificateAuthority, certificateAuthority } from './certificate-authority.ts';
+export { type CertificateAuthority, certificateAuthority, type Validity } from './certificate-authority.ts';
 export { type Certificates, certificates } from './certificates.ts';
 export { freePort } from './free-port.ts';
 export { missingServer } from './missing-server.ts';
@@ -9,3 +9,4 @@ export { type RedisServer, type RedisServerOptions, redisServer } from './redis-
 export { ServerProcess, type ServerProgram } from './server-process.ts';
 export { TcpProxy } from './tcp-proxy.ts';
 export { TestResolver } from './test-resolver.ts';
+export { unusableCertificates } from './unusable-certificates.ts';

@@ -2,9 +2,11 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:tls';
-import { certificateAuthority } from '@paxakos/servers';
+import { certificateAuthority, unusableCertificates } from '@paxakos/servers';
 import test from 'ava';
-import { openPeer, reach, refused, until } from '../open-peer.ts';
+import { openPeer, reach, refusalOf, refused, until } from '../open-peer.ts';
+
+const unusable = await unusableCertificates();
 
 test('tls: sends the host name of a peer, but never an IP address', async (t) => {
   const tls = await (await certificateAuthority()).issue('a');
@@ -80,3 +82,43 @@ for (const [where, cut] of [
     );
   });
 }
+
+for (const [kind, { own, other, problem }] of Object.entries(unusable))
+  test(`tls: a node says what is wrong with its own certificates (${kind})`, async (t) => {
+    if (kind.endsWith('Key')) return void (await t.throwsAsync(openPeer(t, 'a', { tls: own }), { message: problem }));
+    const [a, b] = [await openPeer(t, 'a', { tls: own }), await openPeer(t, '127.0.0.1', { tls: other })];
+    t.regex(await refusalOf(a, undefined), problem);
+    const call = (): void => a.transport.send([b.info], Uint8Array.of(1));
+    t.regex(await refusalOf(a, b.info.id, call), problem);
+    if (kind !== 'root') t.regex(await refusalOf(b, undefined, call), /is not valid now .*: renew it/);
+  });
+
+test('tls: reports once that the certificate of a running node has expired, and works after its renewal', async (t) => {
+  const authority = await certificateAuthority();
+  let tls = await authority.issue('a', { notAfterDate: new Date(Date.now() + 2_000) });
+  let reads = 0;
+  const cert = (): string => {
+    reads += 1;
+    return tls.cert;
+  };
+  const a = await openPeer(t, 'a', { tls: { ca: tls.ca, cert, key: () => tls.key } });
+  t.regex(await refusalOf(a, undefined), /of this node .* expired at/);
+  const seen = reads;
+  await until(() => reads > seen + 1);
+  t.is(a.troubles.length, 1);
+  tls = await authority.issue('a');
+  await reach(a, await openPeer(t, 'b', { tls: await authority.issue('b') }), 'renewed');
+});
+
+test('tls: an expired authority is no trouble if tls.ca also has its renewed certificate, or if it signed nothing', async (t) => {
+  const past = { notBeforeDate: new Date('2020-01-01'), notAfterDate: new Date('2021-01-01') };
+  const [authority, retired] = [await certificateAuthority(), await certificateAuthority()];
+  const own = await (await authority.intermediate()).issue('a');
+  const ca = [await retired.reissued(past), await authority.reissued(past), own.ca].join('\n');
+  const a = await openPeer(t, 'a', { tls: { ...own, ca } });
+  await reach(a, await openPeer(t, 'b', { tls: await authority.issue('b') }), 'trusted');
+  t.deepEqual(
+    a.troubles.filter(({ isRefusal }) => isRefusal),
+    [],
+  );
+});
