@@ -81,7 +81,13 @@ async function importPackage(name: string): Promise<object | undefined> {
     return (await import(name)) as object;
   } catch (cause) {
     const reason = String((cause as Error | undefined)?.message ?? cause);
-    if (/ find (?:package|module) '([^']+)/.exec(reason)?.[1] === name) return undefined;
-    throw new TransportError(`${name} is installed, but does not load (${reason}): reinstall it`, { cause });
+    const [, missing = ''] = / find (?:package|module) '([^']+)/.exec(reason) ?? [];
+    if (missing === name) return undefined;
+    const [needed] = /^@paxakos\/[\w-]+/.exec(missing) ?? [];
+    const advice =
+      needed === undefined
+        ? 'reinstall it with its peers, and check that it supports this version of @paxakos/core'
+        : `install ${needed} from the same source as the other packages of paxakos (see docs/packages.md)`;
+    throw new TransportError(`${name} is installed, but does not load (${reason}): ${advice}`, { cause });
   }
 }

@@ -124,8 +124,15 @@ const bundleRemedy = `bundle with --banner:js="import { createRequire as require
 
 function doesNotLoad(name: string, cause: unknown): TransportError {
   const reason = reasonOf(cause);
-  const remedy = reason.startsWith('Dynamic require') ? bundleRemedy : 'reinstall it';
-  return new TransportError(`${name} is installed, but does not load (${reason}): ${remedy}`, { cause });
+  return new TransportError(`${name} is installed, but does not load (${reason}): ${remedyFor(reason)}`, { cause });
+}
+
+function remedyFor(reason: string): string {
+  if (reason.startsWith('Dynamic require')) return bundleRemedy;
+  // A plugin imports core by its name, so it cannot find the copy inside `paxakos`.
+  const [needed] = /^@paxakos\/[\w-]+/.exec(missingPackage.exec(reason)?.[1] ?? '') ?? [];
+  if (needed !== undefined) return installRemedy(needed);
+  return 'reinstall it with its peers, and check that it supports this version of paxakos';
 }
 
 function reasonOf(error: unknown): string {
