@@ -205,22 +205,30 @@ async function publish(flags) {
   return flags.includes('--no-git-tag') || flags.includes('--dry-run') ? 0 : run(binPath('changeset'), ['tag']);
 }
 
-/** Runs changesets. If it raises versions, also raises the tarballs that carry these packages, and updates the manifests. */
-async function changeset(args) {
-  const built = ['version', 'publish'].includes(args[0]) ? await build('./packages/**') : 0;
-  if (built !== 0) return built;
-  if (args[0] === 'publish') return publish(args.slice(1));
+/** Applies the changesets. Also raises each other package whose tarball changes, and updates the manifests. */
+async function version(args) {
   const { raisePeerRanges } = await import('./peer-ranges.mjs');
-  const { addCarriersChangeset, versionsOfPackages, writeRelease } = await import('./versions.mjs');
-  const before = versionsOfPackages();
-  // A raised carrier may be carried too.
-  for (let isOpen = args[0] === 'version'; isOpen; ) isOpen = addCarriersChangeset(plannedReleases());
-  const code = await run(binPath('changeset'), args);
-  if (code !== 0 || args[0] !== 'version') return code;
-  raisePeerRanges(before);
+  const { addCarriersChangeset, addContentsChangeset, versionsOfPackages, writeRelease } = await import(
+    './versions.mjs'
+  );
+  // A tarball names the versions of some other packages, so a new version can change further tarballs.
+  do {
+    const before = versionsOfPackages();
+    // A raised carrier may be carried too.
+    while (addCarriersChangeset(plannedReleases()));
+    const code = await run(binPath('changeset'), args);
+    if (code !== 0) return code;
+    raisePeerRanges(before);
+  } while (await addContentsChangeset());
   writeRelease();
   updateRootManifest();
   return 0;
+}
+
+async function changeset(args) {
+  if (args[0] === 'version') return (await build('./packages/**')) || version(args);
+  if (args[0] === 'publish') return (await build('./packages/**')) || publish(args.slice(1));
+  return run(binPath('changeset'), args);
 }
 
 const commands = {

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { binPath, publicPackagesOf, root } from './bootstrap.mjs';
+import { upgradedWith } from './pack/contents.mjs';
 import { releasesWith, unpackArchive } from './releases/releases.mjs';
 
 const compareVersions = (one, other) => one.localeCompare(other, 'en', { numeric: true });
@@ -11,14 +12,27 @@ const compareVersions = (one, other) => one.localeCompare(other, 'en', { numeric
 const pathsOf = (each, copy) =>
   Object.keys(each.manifest.exports).map((path) => [
     each.manifest.name + path.slice(1),
-    [join(copy.folder, copy.manifest.exports[path]?.types ?? 'absent.d.ts')],
+    [join(copy.folder, copy.manifest?.exports[path]?.types ?? 'absent.d.ts')],
   ]);
 
-/** Returns true if the sources of `own` compile with an older copy of one of the built `packages`. */
+/** Returns `{ folder, manifest }` for a package in an unpacked release. It has no manifest if the release lacks it. */
+function copyIn(release, name) {
+  const [folder, path] = [join(release, name), join(release, name, 'package.json')];
+  return { release, folder, manifest: existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : undefined };
+}
+
+/**
+ * Returns true if the sources of `own` compile with an older copy of one of the built `packages`. The tarball of core also has the code of
+ * `requests` and others, so these come from the same release.
+ */
 function compilesWith(own, older, packages, scratch) {
-  // For a file that is missing, the compiler would fall back to the current package.
-  writeFileSync(join(older.folder, 'absent.d.ts'), 'export {};\n');
-  const paths = packages.flatMap((each) => pathsOf(each, each.manifest.name === older.manifest.name ? older : each));
+  const copies = new Map(upgradedWith(older.manifest.name).map((name) => [name, copyIn(older.release, name)]));
+  for (const { folder } of copies.values()) {
+    // For a file that is missing, the compiler would fall back to the current package.
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, 'absent.d.ts'), 'export {};\n');
+  }
+  const paths = packages.flatMap((each) => pathsOf(each, copies.get(each.manifest.name) ?? each));
   const compilerOptions = { noEmit: true, composite: false, incremental: false, skipLibCheck: true };
   const config = {
     extends: join(own.folder, 'tsconfig.json'),
@@ -31,10 +45,8 @@ function compilesWith(own, older, packages, scratch) {
 /** Returns the recorded copies of a package from the version `from` on, the oldest first. */
 const copiesOf = (name, from, releases) =>
   releases
-    .map((release) => join(release, name))
-    .filter(existsSync)
-    .map((folder) => ({ folder, manifest: JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) }))
-    .filter(({ manifest }) => compareVersions(manifest.version, from) >= 0)
+    .map((release) => copyIn(release, name))
+    .filter(({ manifest }) => manifest !== undefined && compareVersions(manifest.version, from) >= 0)
     .sort((one, other) => compareVersions(one.manifest.version, other.manifest.version));
 
 /**

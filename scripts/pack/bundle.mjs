@@ -1,9 +1,19 @@
 // Writes the files of a tarball into a folder. The packages must be built.
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from '../bootstrap.mjs';
-import { replacedModulesOf } from './carried.mjs';
+import { carriedVersionsOf, replacedModulesOf } from './carried.mjs';
 import {
   bundleManifest,
   contentsOf,
@@ -16,7 +26,7 @@ import { declarationsOf } from './declarations.mjs';
 import { inlinedFiles, inlinedIn, inlinedPathOf } from './inlined.mjs';
 import { commonJsLinkOf, linkFiles, linkNameOf } from './links.mjs';
 import { commonJsCopies, mergedModules, minified } from './scripts-of.mjs';
-import { replaceSpecifiers, specifiersOf, usesImportMeta } from './specifiers.mjs';
+import { allNames, importedNamesOf, replaceSpecifiers, specifiersOf, usesImportMeta } from './specifiers.mjs';
 
 const shortNameOf = ({ name }) => name.replace('@paxakos/', '');
 
@@ -123,15 +133,27 @@ function writeInnerFiles(each, home) {
   }
 }
 
-/** Writes the link from the tarball `from` to an entry point of a shared package. */
-async function writeLink(from, { each, specifier, file }, packages, target) {
+/**
+ * Writes the link from the tarball `from` to an entry point of a shared package. The link lists only the names that are `imported`, so
+ * that a new export of that package does not change this tarball.
+ */
+async function writeLink(from, { each, specifier, file }, { packages, imported }, target) {
   const needed = each.manifest.name;
   const isCarried = contentsOf(from, packages).carried.includes(each);
-  const names = isCarried ? [] : Object.keys(await import(pathToFileURL(join(each.folder, file)).href));
+  const used = imported.filter((entry) => entry.specifier === linkNameOf(specifier)).map((entry) => entry.name);
+  const needsAll = !isCarried && used.includes(allNames);
+  const listed = needsAll ? Object.keys(await import(pathToFileURL(join(each.folder, file)).href)) : used;
+  const names = [...new Set(listed)].sort();
   const holders = holdersBefore(from, needed, packages);
   const link = { name: linkNameOf(specifier), needed, holders, folder: sharedFolderOf(each, file), isCarried, names };
   for (const [path, text] of linkFiles(from, link)) write(join(target, path), text);
 }
+
+/** Returns `{ specifier, name }` for each name that the modules of a tarball import. */
+const importsIn = (target) =>
+  pathsIn(target, '.')
+    .filter((path) => path.endsWith('.js'))
+    .flatMap((path) => importedNamesOf(path, readFileSync(join(target, path), 'utf8')));
 
 async function writeCommonJs(target) {
   const modules = pathsIn(target, 'dist').filter(isModule).sort();
@@ -139,6 +161,31 @@ async function writeCommonJs(target) {
     const required = (_call, name) => `require("${relativeSpecifier(file, commonJsLinkOf(name))}")`;
     write(join(target, file), text.replace(/\brequire\(["`](_[\w.-]+)["`]\)/g, required));
   }
+}
+
+/** Lets CommonJS require the entry points of a package that cannot have a copy. Node.js can do so, but Jest cannot. */
+function writeCommonJsForwards(own, target) {
+  for (const { file } of entryPointsOf(own))
+    write(join(target, file.replace(/js$/, 'cjs')), `module.exports = require('./${posix.basename(file)}');\n`);
+}
+
+/**
+ * Writes the declarations for CommonJS. They forward to those of the ES module, because a class with private fields does not fit a copy
+ * of its own declaration. Under `node16`, the compiler follows such an import but reports it, although Node.js 20.19 can require the module.
+ */
+function writeCommonJsTypes(own, target) {
+  const shared = pathsIn(target, 'dist').filter((path) => /^dist\/bundled\/.*\/index\.d\.ts$/.test(path));
+  for (const file of [...entryPointsOf(own).map((each) => each.file), ...shared]) {
+    const stem = file.replace(/\.(js|d\.ts)$/, '');
+    write(join(target, `${stem}.d.cts`), `// @ts-ignore\nexport * from './${posix.basename(stem)}.js';\n`);
+  }
+}
+
+/** Lets the main entry point export the `createNode` that warns of unused packages. */
+function writeCreateNode(target, locate) {
+  const text = readFileSync(join(root, 'scripts/pack/create-node.mjs'), 'utf8');
+  writeLocated(join(target, 'dist/create-node.js'), text, locate);
+  appendFileSync(join(target, 'dist/index.js'), "export { createNode } from './create-node.js';\n");
 }
 
 /** Writes the code of the tarball of a package into `target`. The manifest must be there already. */
@@ -172,6 +219,8 @@ export async function writeCode(own, packages, target) {
     await copyPackage(each, homeOf(each), locate, replacedModulesOf(each, packages));
     if (homeOf(each) !== target) writeInnerFiles(each, homeOf(each));
   }
+  if (name === 'paxakos' || name === '@paxakos/core') writeCreateNode(target, locate);
+  if (name === 'paxakos') write(join(target, 'dist/carried.json'), `${JSON.stringify(carriedVersionsOf(packages))}\n`);
 
   const fixed = carried.find((each) => !isMovable(each));
   if (fixed !== undefined && name === 'paxakos')
@@ -179,19 +228,21 @@ export async function writeCode(own, packages, target) {
   const { libraries, programs } = await inlinedFiles(inlined);
   for (const [file, text] of libraries) writeLocated(join(target, file), text, locate);
   if (fixed === undefined) await writeCommonJs(target);
+  else writeCommonJsForwards(own, target);
+  writeCommonJsTypes(own, target);
   for (const [file, text] of programs) {
     const path = join(target, file);
     writeLocated(path, text, locate);
     // No application steps through the command line, so its copy saves room.
     if (isModule(file)) write(path, minified(path, readFileSync(path, 'utf8')));
   }
-  for (const entryPoint of linked) await writeLink(name, entryPoint, packages, target);
+  const imported = linked.size === 0 ? [] : importsIn(target);
+  for (const entryPoint of linked) await writeLink(name, entryPoint, { packages, imported }, target);
 }
 
 /** Writes all files of the tarball of a package into `target`. */
 export async function writeBundle(own, packages, target, { isForRegistry = false } = {}) {
-  const hasCommonJs = contentsOf(own.manifest.name, packages).carried.every(isMovable);
-  const manifest = (isForRegistry ? registryManifest : bundleManifest)(own, packages, hasCommonJs);
+  const manifest = (isForRegistry ? registryManifest : bundleManifest)(own, packages);
   write(join(target, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
   await writeCode(own, packages, target);
   cpSync(join(own.folder, 'README.md'), join(target, 'README.md'));

@@ -19,6 +19,9 @@ const core = '@paxakos/core';
 /** Most plugins need these small packages, so the tarball of core carries them. */
 const besideCore = [core, '@paxakos/errors', '@paxakos/requests', '@paxakos/settings'];
 
+/** Returns the names of the packages that a user can upgrade only together with this one. */
+export const upgradedWith = (name) => (name === core ? besideCore : [name]);
+
 /** The driver of each transport that `paxakos` inlines, and the names that the transport imports from it. */
 export const drivers = {
   '@paxakos/transport-nats': {
@@ -100,7 +103,14 @@ const unlessEmpty = (object) => (Object.keys(object).length === 0 ? undefined : 
 function withCommonJs(target) {
   const { types, default: file } = target;
   if (!file?.endsWith('.js')) return target;
-  return { types, 'module-sync': file, module: file, bun: file, require: file.replace(/js$/, 'cjs'), default: file };
+  return {
+    types: { require: file.replace(/js$/, 'd.cts'), default: types },
+    'module-sync': file,
+    module: file,
+    bun: file,
+    require: file.replace(/js$/, 'cjs'),
+    default: file,
+  };
 }
 
 /** Returns the `typesVersions` for a compiler that ignores `exports`, as it does under ts-jest. */
@@ -121,7 +131,7 @@ function needsOf({ dependencies, peerDependencies }, packages) {
 }
 
 /** Returns the manifest in the tarball of a package. */
-export function bundleManifest({ manifest }, packages, hasCommonJs = true) {
+export function bundleManifest({ manifest }, packages) {
   const { scripts: _scripts, devDependencies: _tools, publishConfig: _publishing, ...kept } = manifest;
   const { carried, shared } = contentsOf(manifest.name, packages);
   const isIn = (list, name) => list.some((each) => each.manifest.name === name);
@@ -136,11 +146,12 @@ export function bundleManifest({ manifest }, packages, hasCommonJs = true) {
   const unasked = [...holders, ...ownPeers];
   if (manifest.name === 'paxakos') unasked.push(...Object.values(drivers).map(({ driver }) => driver));
   const exports = { ...manifest.exports, ...(isHolder && bundledExports) };
-  const offered = Object.entries(exports).map(([path, target]) => [path, hasCommonJs ? withCommonJs(target) : target]);
+  const offered = Object.entries(exports).map(([path, target]) => [path, withCommonJs(target)]);
+  const forwarding = isIn(shared, manifest.name) ? { forwards: true } : undefined;
   return {
     ...kept,
     private: true,
-    paxakos: isReplaceable(manifest.name) ? { needs: needsOf(manifest, packages) } : undefined,
+    paxakos: isReplaceable(manifest.name) ? { needs: needsOf(manifest, packages) } : forwarding,
     exports: Object.fromEntries(offered),
     types: exports['.']?.types,
     typesVersions: typesVersionsOf(exports),
@@ -155,8 +166,8 @@ export function bundleManifest({ manifest }, packages, hasCommonJs = true) {
 }
 
 /** Returns the manifest for a registry. It has our names, so peers get their ranges, and a package that needs `paxakos` brings it along. */
-export function registryManifest(own, packages, hasCommonJs) {
-  const { private: _, ...manifest } = bundleManifest(own, packages, hasCommonJs);
+export function registryManifest(own, packages) {
+  const { private: _, ...manifest } = bundleManifest(own, packages);
   const optional = { ...manifest.peerDependenciesMeta };
   const ranges = Object.entries(needsOf(own.manifest, packages)).filter(([name]) => name in optional);
   if (ranges.some(([name]) => name === 'paxakos')) delete optional.paxakos;

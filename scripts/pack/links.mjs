@@ -16,14 +16,18 @@ function commonJsText({ holders, folder, isCarried, needed }) {
     (holder) =>
       `  try { return require('${holder}/${folder}'); } catch (error) { if (error.code !== 'MODULE_NOT_FOUND') throw error; }\n`,
   );
-  const problem = `${needed} is not installed: install it from the same source as this package (see docs/packages.md)`;
+  // The tarballs of the small packages beside core have no code of their own.
+  const lack = holders.includes(needed)
+    ? 'is not installed: install it'
+    : `is missing or too old: install ${holders.at(-1)}`;
+  const problem = `${needed} ${lack} from the same source as this package (see docs/packages.md)`;
   const last = isCarried ? `return require('../${folder}/index.cjs')` : `throw new Error('${problem}')`;
   return `module.exports = (() => {\n${attempts.join('')}  ${last};\n})();\n`;
 }
 
 /**
  * Yields `[path, text]` for each file of a link in the tarball `from`. The link `name` stands for an entry point of the package `needed`,
- * which lies in `dist/${folder}` of each of the `holders`, and of `from` itself if `isCarried`. `names` are its exports.
+ * which lies in `dist/${folder}` of each of the `holders`, and of `from` itself if `isCarried`. `names` are the exports that `from` uses.
  */
 export function* linkFiles(from, link) {
   const { name, holders, folder, isCarried, names } = link;

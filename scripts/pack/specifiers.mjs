@@ -9,15 +9,30 @@ const importers = [
   'TSImportType',
 ];
 
-/** Returns `{ value, start, end }` for each specifier in `text`. */
-export function specifiersOf(path, text) {
+/** Returns the nodes of the syntax tree that import a module by a literal. */
+function importNodesOf(path, text) {
   const { program, errors } = parseSync(path, text);
   if (errors.length > 0) throw new Error(`${path}: ${errors[0].message}`);
-  const literals = [];
-  const note = ({ source }) => typeof source?.value === 'string' && literals.push(source);
+  const nodes = [];
+  const note = (node) => typeof node.source?.value === 'string' && nodes.push(node);
   new Visitor(Object.fromEntries(importers.map((type) => [type, note]))).visit(program);
-  return literals;
+  return nodes;
 }
+
+/** Returns `{ value, start, end }` for each specifier in `text`. */
+export const specifiersOf = (path, text) => importNodesOf(path, text).map(({ source }) => source);
+
+/** Stands for all exports of a module, which `import *`, `export *` and `import()` take. */
+export const allNames = '*';
+
+/** Returns `{ specifier, name }` for each name that a script imports. */
+export const importedNamesOf = (path, text) =>
+  importNodesOf(path, text).flatMap(({ source, specifiers = [{}] }) =>
+    specifiers.map(({ type, imported, local }) => ({
+      specifier: source.value,
+      name: (type === 'ExportSpecifier' ? local : imported)?.name ?? allNames,
+    })),
+  );
 
 /** Returns `text`, with `replace(specifier)` in the place of each specifier. */
 export const replaceSpecifiers = (path, text, replace) =>

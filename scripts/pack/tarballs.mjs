@@ -7,19 +7,24 @@ import { publicPackagesOf, root } from '../bootstrap.mjs';
 import { writeBundle } from './bundle.mjs';
 import { tarballNameOf } from './contents.mjs';
 
+function ignoreUmask({ stat }) {
+  stat.mode = (stat.mode & ~0o777) | (stat.mode & 0o100 ? 0o755 : 0o644);
+}
+
 /** Archives the files of a folder. Equal files give equal bytes, so the checksum in the lock file of a user stays valid. */
 export function writeArchive(file, folder, options) {
   const paths = readdirSync(folder, { recursive: true }).filter((path) => statSync(join(folder, path)).isFile());
   paths.sort((a, b) => (a < b ? -1 : 1));
   // To tar, a path that begins with @ is another archive.
   const escaped = paths.map((path) => path.replace(/^@/, './@'));
-  void create({ file, cwd: folder, sync: true, portable: true, mtime: new Date('2000-01-01'), ...options }, escaped);
+  const settings = { sync: true, portable: true, mtime: new Date('2000-01-01'), onWriteEntry: ignoreUmask };
+  void create({ file, cwd: folder, ...settings, ...options }, escaped);
 }
 
 /** Writes the tarball of each public package into `destination`, or only those of `names`. Resolves to their paths. */
-export async function writeTarballs(destination, names = [], options = {}) {
+export async function writeTarballs(destination, names = [], { workspace = root, ...options } = {}) {
   mkdirSync(destination, { recursive: true });
-  const packages = publicPackagesOf(root);
+  const packages = publicPackagesOf(workspace);
   const wanted = packages.filter(({ manifest }) => names.length === 0 || names.includes(manifest.name));
   const written = wanted.map(async (each) => {
     const file = join(destination, tarballNameOf(each.manifest));

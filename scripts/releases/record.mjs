@@ -9,6 +9,7 @@ import { archivePackages, buildCommit } from './build-commit.mjs';
 import { controlsOf } from './controls.mjs';
 import { goldenSamplesOf } from './format-breaks.mjs';
 import { installRelease, latestRelease, releasesFolder, unpackArchive } from './releases.mjs';
+import { digestsIn } from './tarball-digests.mjs';
 
 /** Lets the release in `consumer` write its data, and proves that the release itself can read the archived copy. */
 function recordData(workspace, consumer, record) {
@@ -55,6 +56,8 @@ try {
   mkdirSync(record);
   const workspace = buildCommit(commit, scratch);
   archivePackages(workspace, join(record, 'packages.tar.br'));
+  mustRun(process.execPath, ['scripts/dev.mjs', 'pack', join(scratch, 'tarballs')], workspace);
+  writeFileSync(join(record, 'tarballs.json'), `${JSON.stringify(digestsIn(join(scratch, 'tarballs')), null, 2)}\n`);
   writeFileSync(join(record, 'formats.json'), `${JSON.stringify(goldenSamplesOf(workspace), null, 2)}\n`);
   writeFileSync(join(record, 'controls.json'), `${JSON.stringify(await controlsOf(workspace), null, 2)}\n`);
   recordPrograms(workspace, record);

@@ -1,6 +1,6 @@
 // Goal: the tarballs of `npm run pack` name no package of this project as a dependency, and share one copy of the code. Method: bundle a
 // small artificial workspace. `faults/installed.test.mjs` installs the real tarballs.
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import test from 'ava';
@@ -9,13 +9,16 @@ import { writeBundle } from '../../pack/bundle.mjs';
 import { bundleManifest, drivers } from '../../pack/contents.mjs';
 import { inlinedIn } from '../../pack/inlined.mjs';
 import { rootManifestText, wantedRootManifestText } from '../../pack/root-manifest.mjs';
-import { writeArchive } from '../../pack/tarballs.mjs';
+import { writeArchive, writeTarballs } from '../../pack/tarballs.mjs';
 import { raisePeerRanges } from '../../peer-ranges.mjs';
-import { addCarriersChangeset, versionsOfPackages } from '../../versions.mjs';
+import { digestsIn } from '../../releases/tarball-digests.mjs';
+import { addCarriersChangeset, addContentsChangeset, versionsOfPackages } from '../../versions.mjs';
 import { publicPackages } from '../workspace.mjs';
 
 const range = 'workspace:>=0.1.0 <1.0.0';
 const importsCore = "import '@paxakos/core';\n";
+const coreCode = 'function createNode() {}\nexport { createNode };\n';
+const createsNodes = "export { createNode } from './create-node.js';\n";
 const findsFiles = "new URL('./worker.js', import.meta.url);\n";
 
 /** Creates a workspace in which `paxakos` and `tool` each have a dependency of their own. */
@@ -25,7 +28,7 @@ function workspaceOf(t) {
   const add = (name, fields, code, types = '') => {
     const exports = { '.': { types: './dist/index.d.ts', default: './dist/index.js' } };
     const files = {
-      'package.json': JSON.stringify({ name, version: '0.1.0', files: ['dist'], exports, ...fields }),
+      'package.json': JSON.stringify({ name, version: '0.1.0', type: 'module', files: ['dist'], exports, ...fields }),
       'README.md': '',
       'dist/index.js': code,
       'dist/index.d.ts': types,
@@ -38,7 +41,7 @@ function workspaceOf(t) {
     }
   };
   const peerDependencies = { '@paxakos/core': range };
-  add('@paxakos/core', {}, '');
+  add('@paxakos/core', {}, coreCode);
   const code =
     "// é: import '@paxakos/core'\nexport const load = () => import('@paxakos/core');\nlog('@paxakos/core');\n";
   add('paxakos', { dependencies: { '@paxakos/core': range } }, code, 'export type A = import("@paxakos/core").A;');
@@ -61,16 +64,19 @@ async function bundled(t, name) {
 test('writeBundle: paxakos imports its packages by path, and keeps other strings', async (t) => {
   const read = await bundled(t, 'paxakos');
   const path = './bundled/core/dist/index.js';
-  t.is(read('dist/index.js'), `const load = () => import("${path}");\nlog("@paxakos/core");\nexport { load };\n`);
+  t.is(
+    read('dist/index.js'),
+    `const load = () => import("${path}");\nlog("@paxakos/core");\nexport { load };\n${createsNodes}`,
+  );
   t.regex(read('dist/index.cjs'), /require\("\.\/bundled\/core\/dist\/index\.cjs"\)/);
   t.is(read('dist/index.d.ts'), `export type A = import("${path}").A;`);
-  t.is(read('dist/bundled/core/dist/index.js'), 'export {};\n');
+  t.is(read('dist/bundled/core/dist/index.js'), coreCode);
   t.is(read('dist/unused.d.ts'), undefined);
 });
 
 test('writeBundle: a package that paxakos contains prefers that copy to its own', async (t) => {
   const read = await bundled(t, '@paxakos/core');
-  t.is(read('dist/index.js'), "export * from '_core';\n");
+  t.is(read('dist/index.js'), `export * from '_core';\n${createsNodes}`);
   const { main } = JSON.parse(read('dist/node_modules/_core/package.json'));
   t.is(main, '../../../../../paxakos/dist/bundled/core/dist/index.js');
   t.is(read('dist/node_modules/_core/index.js'), "export * from '../../bundled/core/dist/index.js';\n");
@@ -84,10 +90,35 @@ test('writeBundle: another package carries what paxakos lacks, and inherits its 
   t.deepEqual([dependencies, peerDependencies], [{ croner: '1' }, undefined]);
 });
 
-test('writeBundle: a package that finds files by import.meta keeps its modules, and offers no CommonJS', async (t) => {
+test('writeBundle: a package that finds files by import.meta keeps its modules, and has no CommonJS copy', async (t) => {
   const read = await bundled(t, '@paxakos/program');
   t.is(read('dist/index.js'), findsFiles);
-  t.is(JSON.parse(read('package.json')).exports['.'].require, undefined);
+  t.is(read('dist/index.cjs'), "module.exports = require('./index.js');\n");
+});
+
+test('addContentsChangeset: raises each tarball that differs from its release, and no plugin for a new export of core', async (t) => {
+  const workspace = workspaceOf(t);
+  const change = (path, text) => writeFileSync(join(workspace, 'packages', path), text);
+  const names = ['core', 'cron', 'tool', 'program'].map((name) => `@paxakos/${name}`);
+  change('cron/dist/index.js', "export { createNode as create } from '@paxakos/core';\n");
+  await writeTarballs(join(workspace, 'released'), names, { workspace });
+  const released = digestsIn(join(workspace, 'released'));
+  mkdirSync(join(workspace, '.changeset'));
+  const raised = async () =>
+    (await addContentsChangeset(workspace, released))
+      ? readFileSync(join(workspace, '.changeset/contents.md'), 'utf8').match(/(?<=^'@paxakos.).*(?=': patch)/gm)
+      : [];
+  chmodSync(join(workspace, 'packages/program/README.md'), 0o600);
+  t.deepEqual(await raised(), []);
+  change('core/dist/index.js', `${coreCode}export const added = 1;\n`);
+  t.deepEqual(await raised(), ['core']);
+  change('program/README.md', 'more');
+  t.deepEqual(await raised(), ['core', 'program']);
+  change(
+    'core/package.json',
+    readFileSync(join(workspace, 'packages/core/package.json'), 'utf8').replace('0.1.0', '0.2.0'),
+  );
+  t.deepEqual(await raised(), ['program']);
 });
 
 test('bundleManifest: no tarball makes a package manager ask for a name of this project', (t) => {
@@ -135,6 +166,29 @@ test('raisePeerRanges: a range rises only to the first version that has what the
     t.deepEqual(read('cron').peerDependencies, { '@paxakos/core': `workspace:>=${from} <1.0.0` });
   }
   t.deepEqual(read('tool').peerDependencies, { '@paxakos/core': range });
+});
+
+test('raisePeerRanges: a package needs the new core if it uses a new export of a package in the tarball of core', (t) => {
+  const workspace = workspaceOf(t);
+  const pathOf = (name, file = 'package.json') => join(workspace, 'packages', name, file);
+  const read = (name) => JSON.parse(readFileSync(pathOf(name), 'utf8'));
+  const change = (name, fields) => writeFileSync(pathOf(name), JSON.stringify({ ...read(name), ...fields }));
+  cpSync(pathOf('core', '.'), pathOf('requests', '.'), { recursive: true });
+  change('requests', { name: '@paxakos/requests' });
+  for (const name of ['core', 'requests'])
+    cpSync(pathOf(name, '.'), join(workspace, 'release/@paxakos', name), { recursive: true });
+  const path = join(workspace, 'release.tar');
+  writeArchive(path, join(workspace, 'release'));
+  const before = versionsOfPackages(workspace);
+  for (const name of ['core', 'cron']) change(name, { version: '0.2.0' });
+  writeFileSync(pathOf('requests', 'dist/index.d.ts'), 'export declare const added: 1;');
+  writeFileSync(
+    pathOf('cron', 'tsconfig.json'),
+    '{"compilerOptions":{"rootDir":".","lib":["es5"]},"files":["cron.ts"]}',
+  );
+  writeFileSync(pathOf('cron', 'cron.ts'), "export { added } from '@paxakos/requests';");
+  raisePeerRanges(before, workspace, [{ path }]);
+  t.deepEqual(read('cron').peerDependencies, { '@paxakos/core': 'workspace:>=0.2.0 <1.0.0' });
 });
 
 test('addCarriersChangeset: a tarball gets a new version with each package that it carries', (t) => {

@@ -46,7 +46,7 @@ const installs = cases(
   ],
   [
     ['npm', 'git', installFromGit],
-    ['pnpm', 'git', ...readmeCommands('pnpm add')],
+    ['pnpm', 'git', ...readmeCommands('pnpm add', packagesPage)],
   ],
 );
 const packer = projectOf('npm', 'pack');

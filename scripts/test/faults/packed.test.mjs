@@ -1,15 +1,20 @@
-// Goal: the published packages work, and only their entry points can be imported. Method: pack every public package, and check its tarball.
-// Then install all packages in an empty folder, and import each entry point there.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+// Goal: the published packages work, and only their entry points can be imported. Method: check the tarballs of `npm run pack`. Also pack
+// each package without the code that it carries, install all in an empty folder, and import each entry point there.
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkPackage, createPackageFromTarballData } from '@arethetypeswrong/core';
+import { cases, isVerifying, skipUnless } from '@paxakos/testing';
 import test from 'ava';
 import pLimit from 'p-limit';
 import { publint } from 'publint';
 import { list } from 'tar';
-import { binPath } from '../../bootstrap.mjs';
+import { binPath, root } from '../../bootstrap.mjs';
+import { tarballNameOf } from '../../pack/contents.mjs';
+import { changedTarballs } from '../../releases/tarball-digests.mjs';
 import { packPackages } from '../pack-packages.mjs';
+import { vendorFolder } from '../packed-once.mjs';
+import { installWorkingTree } from '../upgrade/install-working-tree.mjs';
 import { publicPackages, run, succeeds as succeedsAtOnce } from '../workspace.mjs';
 
 // AVA starts all tests of a file at the same time. Each tool needs a lot of processor time, so only one runs at a time.
@@ -22,14 +27,16 @@ const entryPointsOf = (manifest) =>
   Object.keys(manifest.exports)
     .filter((entryPoint) => entryPoint !== './package.json')
     .map((entryPoint) => manifest.name + entryPoint.slice(1));
-/** Old ways of resolving a package. They do not support ES modules, and the packages contain only ES modules. */
-const unsupported = new Set(['node10', 'node16-cjs']);
+/** One tarball of each shape: the preset, core, a link to core, a plugin that carries other packages, and one without a CommonJS copy. */
+const shapes = ['paxakos', '@paxakos/core', '@paxakos/errors', '@paxakos/admin', '@paxakos/cli'];
 const entryPoints = publicPackages.flatMap(({ manifest }) => entryPointsOf(manifest));
 
 const tarballs = new Map();
+let vendor;
 
 test.before('every public package can be packed', async (t) => {
   await packPackages(t, { consumer, tarballs });
+  vendor = await vendorFolder();
 });
 
 test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));
@@ -54,19 +61,56 @@ for (const { manifest } of publicPackages) {
     t.notRegex(packed, /workspace:/);
   });
 
+  const bytesOf = () => readFileSync(join(vendor, tarballNameOf(manifest)));
+
   test(`${name}: publint finds no problems`, async (t) => {
-    const tarball = new Uint8Array(readFileSync(tarballs.get(name))).buffer;
+    const tarball = new Uint8Array(bytesOf()).buffer;
     t.deepEqual((await publint({ pack: { tarball }, strict: true })).messages, []);
   });
 
-  test(`${name}: the types of each entry point resolve`, async (t) => {
-    const { problems } = await checkPackage(createPackageFromTarballData(readFileSync(tarballs.get(name))));
-    t.deepEqual(
-      problems.filter(({ resolutionKind }) => !unsupported.has(resolutionKind)),
-      [],
-    );
-  });
+  if (isVerifying || shapes.includes(name))
+    test(`${name}: arethetypeswrong finds no problems`, async (t) => {
+      t.deepEqual((await checkPackage(createPackageFromTarballData(bytesOf()))).problems, []);
+    });
 }
+
+const isReleasable = readdirSync(join(root, '.changeset')).every((file) => !file.endsWith('.md'));
+skipUnless(
+  isReleasable,
+  'all changesets applied',
+  test,
+)('each released version still has the content of its release', (t) => {
+  t.deepEqual(changedTarballs(vendor), [], 'Add a changeset, or run `npm run changeset -- version`');
+});
+
+const compilers = cases([['7', binPath('tsc')]], [['5.4', join(root, 'scripts/node_modules/typescript-5.4/bin/tsc')]]);
+for (const [version, compiler] of compilers)
+  test(`TypeScript ${version}: a CommonJS project with the module node16 imports every entry point`, async (t) => {
+    const cwd = join(scratch, `node16-${version}`);
+    await installWorkingTree(cwd);
+    const files = {
+      'package.json': '{}',
+      'all.ts': entryPoints.map((path, at) => `export * as entry${at} from '${path}';`).join('\n'),
+      'start.ts': `import { startNode } from 'paxakos';
+        import { ByteWriter } from '@paxakos/core/plugin-kit';
+        export const writer = new ByteWriter();
+        export const starting = startNode({ id: 'a', members: ['a'], transport: 'memory:', locks: true, logger: false });
+        export const stop = async () => (await starting).stop();`,
+      // A class with private fields fits only its own declaration, so both kinds of modules must get the same one.
+      'main.mts': `import { ByteWriter } from '@paxakos/core/plugin-kit';
+        import './all.js';
+        import { stop, writer } from './start.js';
+        console.log((writer satisfies ByteWriter) instanceof ByteWriter);
+        await stop();`,
+    };
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
+    const options =
+      '--strict --declaration --module node16 --target es2022 --types node --lib es2023,esnext.disposable';
+    // The declarations of other projects need a newer compiler than 5.4.
+    const lenience = version === '5.4' ? ['--skipLibCheck'] : [];
+    await succeeds(t, compiler, [...options.split(' '), ...lenience, 'main.mts'], { cwd });
+    t.is(await succeeds(t, process.execPath, ['main.mjs'], { cwd }), 'true\n');
+  });
 
 test('every entry point can be imported and required from an empty folder', async (t) => {
   const text = `

@@ -3,7 +3,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { freePort, natsServer, redisServer } from '@paxakos/servers';
+import { certificateAuthority, freePort, natsServer, redisServer } from '@paxakos/servers';
 import { cases, casesOf, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { build } from 'esbuild';
@@ -18,6 +18,7 @@ const scratch = mkdtempSync(join(tmpdir(), 'paxakos-alone-'));
 const registry = await localRegistry();
 const env = userEnvironment(scratch, registry);
 const textOf = (path) => readFileSync(join(root, path), 'utf8');
+const pluginGuide = 'docs/guides/publish-a-plugin.md';
 const install = (...names) => `npm install ${names.map((name) => `./vendor/paxakos-${name}-0.*.tgz`).join(' ')}`;
 const compile = `"${binPath('tsc')}" --strict --declaration --module nodenext --target esnext --types node --typeRoots "${root}/node_modules/@types"`;
 
@@ -44,6 +45,29 @@ function outputOf(t, project, program) {
   return project.run(t, 'node program.js');
 }
 
+/** Changes a file of an installed package. */
+function edit(project, name, file, change) {
+  const path = join('node_modules/@paxakos', name, file);
+  const text = change(readFileSync(join(project.folder, path), 'utf8'));
+  // With pnpm, the file is a hard link into the store.
+  rmSync(join(project.folder, path));
+  project.write(path, text);
+}
+
+const editManifest = (project, name, fields) =>
+  edit(project, name, 'package.json', (text) => JSON.stringify({ ...JSON.parse(text), ...fields }));
+
+/** Packs the transport of "Publish a plugin" in the folder of a project. */
+async function packUdpTransport(t, project) {
+  await project.run(t, 'mkdir package');
+  project.write('package/package.json', /```json\n(.*?)```/s.exec(textOf(pluginGuide))[1]);
+  project.write('udp-transport.ts', textOf('examples/src/udp-transport.ts'));
+  await project.run(
+    t,
+    `${compile} --noCheck --outDir package udp-transport.ts && tar czf paxakos-transport-udp-1.0.0.tgz package`,
+  );
+}
+
 if (isVerifying)
   test.serial('docs/packages.md: one program with core, storage and transports runs over each bus', async (t) => {
     const project = await projectWith(t, 'npm', ...readmeCommands('paxakos-storage-fs', 'docs/packages.md'));
@@ -64,16 +88,9 @@ if (isVerifying)
 
 for (const manager of cases(['npm'], ['pnpm']))
   test.serial(`${manager}: a third party's plugin shares one core, before and after paxakos is added`, async (t) => {
-    const guide = 'docs/guides/publish-a-plugin.md';
-    const project = await projectWith(t, manager, 'mkdir package');
-    project.write('package/package.json', /```json\n(.*?)```/s.exec(textOf(guide))[1]);
-    project.write('udp-transport.ts', textOf('examples/src/udp-transport.ts'));
-    await project.run(
-      t,
-      `${compile} --noCheck --outDir package udp-transport.ts && tar czf paxakos-transport-udp-1.0.0.tgz package`,
-      ...readmeCommands('npm install', guide),
-      install('coordination', 'client', 'leaser'),
-    );
+    const project = await projectWith(t, manager);
+    await packUdpTransport(t, project);
+    await project.run(t, ...readmeCommands('npm install', pluginGuide), install('coordination', 'client', 'leaser'));
     for (const from of ['@paxakos/core/connect', 'paxakos']) {
       if (from === 'paxakos') await project.run(t, readmeCommands('run pack', 'docs/packages.md').at(-1));
       const names = JSON.stringify([
@@ -117,15 +134,14 @@ if (isVerifying)
         sources.filter((path) => /acme.queue|['"]queues\b|queue_/.test(textOf(path))),
         [],
       );
-      const guide = 'docs/guides/publish-a-plugin.md';
       const project = await projectWith(t, 'npm', 'mkdir package');
-      project.write('package/package.json', /## A recipe.*?```json\n(.*?)```/s.exec(textOf(guide))[1]);
+      project.write('package/package.json', /## A recipe.*?```json\n(.*?)```/s.exec(textOf(pluginGuide))[1]);
       project.write('queues.ts', textOf('examples/src/queues.ts'));
       project.write('use.ts', textOf('examples/src/use-queues.ts').replace('./queues.ts', 'acme-queues'));
       await project.run(
         t,
         `${compile} --noCheck --outDir package queues.ts && tar czf acme-queues-1.0.0.tgz package`,
-        ...readmeCommands('acme-queues', guide),
+        ...readmeCommands('acme-queues', pluginGuide),
         install('admin', 'cli'),
         `${compile} --noEmit use.ts queues.ts`,
       );
@@ -155,13 +171,6 @@ for (const manager of cases(['npm'], ['pnpm']))
       manager,
       `${install('heartbeats', 'autofill', 'verify', 'leaser')} ./vendor/paxakos-0.*.tgz`,
     );
-    function edit(name, file, change) {
-      const path = join('node_modules/@paxakos', name, file);
-      const text = change(readFileSync(join(project.folder, path), 'utf8'));
-      // With pnpm, the file is a hard link into the store.
-      rmSync(join(project.folder, path));
-      project.write(path, text);
-    }
     const version = '0.100.0';
     const needy = { version, paxakos: { needs: { '@paxakos/core': '>=0.99.0 <1.0.0' } } };
     for (const [name, fields] of Object.entries({
@@ -170,8 +179,8 @@ for (const manager of cases(['npm'], ['pnpm']))
       verify: {},
       leaser: { version },
     })) {
-      edit(name, 'package.json', (text) => JSON.stringify({ ...JSON.parse(text), ...fields }));
-      edit(name, `dist/bundled/${name}/dist/index.js`, (text) => `${text}console.log('own ${name}');`);
+      editManifest(project, name, fields);
+      edit(project, name, `dist/bundled/${name}/dist/index.js`, (text) => `${text}console.log('own ${name}');`);
     }
     for (const start of [
       "startNode({ id: 'a', members: ['a'], transport: 'memory:', locks: true })",
@@ -193,6 +202,80 @@ for (const manager of cases(['npm'], ['pnpm']))
     await build({ ...files, bundle: true, platform: 'node', format: 'esm' });
     t.regex(await project.run(t, 'node bundle.js'), /heartbeats 0.100.0 .* a second core/);
   });
+
+for (const manager of cases(['npm'], ['pnpm']))
+  test.serial(`H104 ${manager}: createNode warns of each newer package whose copy in paxakos runs`, async (t) => {
+    const project = await projectWith(
+      t,
+      manager,
+      `${install('core', 'storage-fs', 'heartbeats')} ./vendor/paxakos-0.*.tgz`,
+    );
+    const body = `for (const id of ['a', 'b'])
+      createNode({ id, members: [id], state: { create: () => ({ apply() {}, freeze() {} }), thaw() {} }, transport: memoryNetwork().transport(id) });`;
+    const from = (name) => `import { createNode } from '${name}';import { memoryNetwork } from '@paxakos/core/memory';`;
+    project.write('core.js', from('@paxakos/core') + body);
+    project.write('preset.js', from('paxakos') + body);
+    project.write(
+      'core.cjs',
+      from('@paxakos/core').replace(/import (.*?) from (.*?);/g, 'const $1 = require($2);') + body,
+    );
+    async function assertWarnings(expected, cause = /^/) {
+      for (const program of ['core.js', 'preset.js', '--no-experimental-require-module core.cjs']) {
+        const lines = (await project.run(t, `node ${program}`)).split('\n').slice(0, -1);
+        t.deepEqual(
+          lines.map((line) => /@paxakos\/(\S+) \S+ is installed/.exec(line)?.[1]),
+          expected,
+          program,
+        );
+        for (const line of lines) t.regex(line, cause);
+      }
+    }
+    await assertWarnings([]);
+    for (const name of ['core', 'heartbeats']) editManifest(project, name, { version: '0.100.0' });
+    editManifest(project, 'storage-fs', { version: '0.0.1' });
+    await assertWarnings(
+      ['core'],
+      /0\.100\.0 is installed, but paxakos uses its own copy, 0\.\d+\.\d+, .*Upgrade paxakos$/,
+    );
+    // Up to 0.7.3, paxakos has no list of its packages.
+    rmSync(join(project.folder, 'node_modules/paxakos/dist/carried.json'));
+    await assertWarnings(['core', 'storage-fs'], /uses its own copy, which is older, .*Upgrade paxakos$/);
+  });
+
+for (const manager of cases(['npm'], ['pnpm']))
+  test.serial(`${manager}: beside paxakos alone, a third party's transport says to install core`, async (t) => {
+    const project = await projectWith(t, manager);
+    await packUdpTransport(t, project);
+    await project.run(t, 'npm install ./vendor/paxakos-0.*.tgz ./paxakos-transport-udp-1.0.0.tgz');
+    const program = `import { connect, connectTransport, startNode, startReplica } from 'paxakos';
+      const options = { id: 'a', members: ['a'], transport: 'udp:' };
+      for (const start of [
+        () => connectTransport('udp:'),
+        () => startNode({ ...options, locks: true }),
+        () => startReplica({ ...options, storage: 'data' }),
+        () => connect({ members: ['a'], transport: 'udp:' }),
+      ]) await start().catch(({ code, message }) => console.log(code, message));`;
+    const remedy =
+      /^PAXAKOS_TRANSPORT .*-udp is installed, .*: install @paxakos\/core from the same source as paxakos/gm;
+    const output = await outputOf(t, project, program);
+    t.is(output.match(remedy)?.length, 4, output);
+    await project.run(t, install('core'));
+    t.is(await outputOf(t, project, "await (await import('paxakos')).connectTransport('udp:');"), '');
+  });
+
+test.serial('a member whose certificate has expired logs the date', async (t) => {
+  const project = await projectWith(t, 'npm', 'npm install ./vendor/paxakos-0.*.tgz');
+  const authority = await certificateAuthority();
+  const dates = { notBeforeDate: new Date('2020-01-01'), notAfterDate: new Date('2021-02-03T04:05:06Z') };
+  for (const [name, text] of Object.entries(await authority.issue('a', dates))) project.write(name, text);
+  const transport = `tcp://a@127.0.0.1:${await freePort()}?tlsCa=ca&tlsCert=cert&tlsKey=key`;
+  const options = JSON.stringify({ id: 'a', members: ['a'], transport });
+  for (const start of [`startNode({ ...${options}, locks: true })`, `startReplica({ ...${options}, storage: 'data' })`])
+    t.regex(
+      await outputOf(t, project, `import * as paxakos from 'paxakos';\nawait (await paxakos.${start}).stop();`),
+      /warn .*the certificate of this node .*expired at 2021-02-03T04:05:06/,
+    );
+});
 
 test.serial('a plugin without core names the tarball that it needs', async (t) => {
   const project = await projectWith(t, 'npm', install('heartbeats'));
