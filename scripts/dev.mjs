@@ -211,11 +211,13 @@ async function version(args) {
   const { addCarriersChangeset, addContentsChangeset, versionsOfPackages, writeRelease } = await import(
     './versions.mjs'
   );
+  const first = versionsOfPackages();
   // A tarball names the versions of some other packages, so a new version can change further tarballs.
   do {
     const before = versionsOfPackages();
-    // A raised carrier may be carried too.
-    while (addCarriersChangeset(plannedReleases()));
+    const raised = [...before.keys()].filter((name) => before.get(name) !== first.get(name));
+    // A raised carrier may be carried too. One that an earlier round has raised needs no second version.
+    while (addCarriersChangeset([...raised, ...plannedReleases()]));
     const code = await run(binPath('changeset'), args);
     if (code !== 0) return code;
     raisePeerRanges(before);

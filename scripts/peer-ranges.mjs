@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { binPath, publicPackagesOf, root } from './bootstrap.mjs';
-import { upgradedWith } from './pack/contents.mjs';
+import { contentsOf, upgradedWith } from './pack/contents.mjs';
 import { releasesWith, unpackArchive } from './releases/releases.mjs';
 
 const compareVersions = (one, other) => one.localeCompare(other, 'en', { numeric: true });
@@ -49,6 +49,16 @@ const copiesOf = (name, from, releases) =>
     .filter(({ manifest }) => manifest !== undefined && compareVersions(manifest.version, from) >= 0)
     .sort((one, other) => compareVersions(one.manifest.version, other.manifest.version));
 
+const startOf = (range) => />=(\S+)/.exec(range)[1];
+
+/** A tarball also needs what the packages inside it need, so raises its ranges to theirs. */
+function includeCarried({ manifest: { name, peerDependencies: ranges = {} } }, packages) {
+  for (const { manifest } of contentsOf(name, packages).carried)
+    for (const [peer, range] of Object.entries(manifest.peerDependencies ?? {}))
+      if (ranges[peer]?.startsWith('workspace:') && compareVersions(startOf(range), startOf(ranges[peer])) > 0)
+        ranges[peer] = range;
+}
+
 /**
  * Checks each package whose version differs from the one in `before`. If it no longer compiles with the oldest recorded release in the
  * range of a peer, the range begins at the first version with which it does. `archives` are the packages of the releases.
@@ -61,10 +71,11 @@ export function raisePeerRanges(before, workspace = root, archives = releasesWit
     const releases = archives.map((_, at) => join(scratch, `${at}`));
     for (const [at, { path }] of archives.entries()) unpackArchive(path, releases[at]);
     const packages = publicPackagesOf(workspace);
-    for (const own of packages.filter(({ manifest }) => manifest.version !== before.get(manifest.name))) {
+    const raised = packages.filter(({ manifest }) => manifest.version !== before.get(manifest.name));
+    for (const own of raised) {
       const { name, peerDependencies: ranges = {} } = own.manifest;
       for (const { manifest: peer } of packages.filter(({ manifest }) => manifest.name in ranges)) {
-        const [, from] = />=(\S+)/.exec(ranges[peer.name]);
+        const from = startOf(ranges[peer.name]);
         if (from === peer.version) continue;
         const copies = copiesOf(peer.name, from, releases);
         if (copies.length === 0) console.error(`${peer.name} ${from} has no record: check that ${name} works with it`);
@@ -73,6 +84,9 @@ export function raisePeerRanges(before, workspace = root, archives = releasesWit
         const { version } = fit?.manifest ?? peer;
         ranges[peer.name] = `workspace:>=${version} <${Number.parseInt(peer.version, 10) + 1}.0.0`;
       }
+    }
+    for (const own of raised) {
+      includeCarried(own, packages);
       writeFileSync(join(own.folder, 'package.json'), `${JSON.stringify(own.manifest, null, 2)}\n`);
     }
   } finally {

@@ -180,15 +180,19 @@ test('raisePeerRanges: a package needs the new core if it uses a new export of a
   const path = join(workspace, 'release.tar');
   writeArchive(path, join(workspace, 'release'));
   const before = versionsOfPackages(workspace);
-  for (const name of ['core', 'cron']) change(name, { version: '0.2.0' });
+  for (const name of ['core', 'cron', 'tool']) change(name, { version: '0.2.0' });
   writeFileSync(pathOf('requests', 'dist/index.d.ts'), 'export declare const added: 1;');
   writeFileSync(
     pathOf('cron', 'tsconfig.json'),
     '{"compilerOptions":{"rootDir":".","lib":["es5"]},"files":["cron.ts"]}',
   );
+  cpSync(pathOf('cron', 'tsconfig.json'), pathOf('tool', 'tsconfig.json'));
+  writeFileSync(pathOf('tool', 'cron.ts'), 'export {};');
   writeFileSync(pathOf('cron', 'cron.ts'), "export { added } from '@paxakos/requests';");
   raisePeerRanges(before, workspace, [{ path }]);
-  t.deepEqual(read('cron').peerDependencies, { '@paxakos/core': 'workspace:>=0.2.0 <1.0.0' });
+  // The tarball of `tool` carries `cron`.
+  for (const name of ['cron', 'tool'])
+    t.deepEqual(read(name).peerDependencies, { '@paxakos/core': 'workspace:>=0.2.0 <1.0.0' });
 });
 
 test('addCarriersChangeset: a tarball gets a new version with each package that it carries', (t) => {
