@@ -143,7 +143,7 @@ async function writeLink(from, { each, specifier, file }, { packages, imported }
   const used = imported.filter((entry) => entry.specifier === linkNameOf(specifier)).map((entry) => entry.name);
   const needsAll = !isCarried && used.includes(allNames);
   const listed = needsAll ? Object.keys(await import(pathToFileURL(join(each.folder, file)).href)) : used;
-  const names = [...new Set(listed)].sort();
+  const names = [...new Set(listed)].sort((a, b) => (a < b ? -1 : 1));
   const holders = holdersBefore(from, needed, packages);
   const link = { name: linkNameOf(specifier), needed, holders, folder: sharedFolderOf(each, file), isCarried, names };
   for (const [path, text] of linkFiles(from, link)) write(join(target, path), text);

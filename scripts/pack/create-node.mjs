@@ -41,11 +41,11 @@ function* unusedPackageWarnings() {
 
 /** Returns the file that contains this code, which may be a bundle. */
 function ownFile() {
-  const { prepareStackTrace, stackTraceLimit } = Error;
+  const before = { prepareStackTrace: Reflect.get(Error, 'prepareStackTrace'), stackTraceLimit: Error.stackTraceLimit };
   try {
     Object.assign(Error, { stackTraceLimit: 1, prepareStackTrace: (_error, sites) => sites });
     return new Error('here').stack[0].getFileName();
   } finally {
-    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+    Object.assign(Error, before);
   }
 }
