@@ -179,6 +179,24 @@ test('H121: a job joins its group at its date, also if no process runs then, and
   t.true(cluster.seconds >= 15 && cluster.seconds < 15.2);
 });
 
+test('H121: a plan that commits late lets no job overtake one whose date has passed', async (t) => {
+  const cluster = await jobCluster('members');
+  const { clock, network } = cluster;
+  await plan(cluster, 'a-dated', 3);
+  network.cut('a');
+  const slow = cluster.worker('a').schedules.plan('mail', 'a-slow', { group: 'a', at: dateAt(2) });
+  await cluster.passTo(4);
+  await plan(cluster, 'a-plain');
+  network.heal();
+  await clock.run(slow);
+  await plan(cluster, 'a-last');
+  const all = ['a-dated', 'a-plain', 'a-slow', 'a-last'];
+  for (const [at, after] of ['', ...all].entries()) t.is(await listOf(cluster, { after }), all.slice(at).join(' '));
+  cluster.handleAll();
+  await cluster.started(4);
+  t.is(keysOf(cluster.runs), all.join(' '));
+});
+
 test('H121: wrong clocks neither change the order of commits, nor hold a group until a far date', async (t) => {
   const cluster = await jobCluster('clients');
   await plan(cluster, 'a9', 900);
