@@ -119,6 +119,7 @@ const withoutSchedules = (refuse: () => Promise<never>): ClientRecipe => ({
     cancel: refuse,
     handle: refuse,
     retry: refuse,
+    runNow: refuse,
     job: refuse,
     jobs: refuse,
     jobKinds: refuse,

@@ -1,6 +1,6 @@
 // What `@paxakos/schedules` needs for jobs, beyond that which any recipe can use. These exports may change in any release.
 
-export { LeaseLostError, UnrecoverableError } from '@paxakos/errors';
+export { LeaseLostError, RetryAfterError, UnrecoverableError } from '@paxakos/errors';
 export type { RunCalls, RunRecord } from './maps/calls/run-calls.ts';
 export { checkWithMaps } from './maps/member/room-watch.ts';
 export { jobsBeside } from './maps/plugin-map.ts';

@@ -11,6 +11,7 @@ export { MapCompactedError, MapConflictError, MapFullError } from './map-errors.
 export { LeaseError, type LeaseRefusal } from './master-lease-error.ts';
 export { NoAnswerError } from './no-answer-error.ts';
 export { QueryError, type QueryFailure } from './query-error.ts';
+export { RetryAfterError } from './retry-after-error.ts';
 export { StateEditedError } from './state-edited-error.ts';
 export { TransferError } from './transfer-error.ts';
 export { UnrecoverableError } from './unrecoverable-error.ts';

@@ -1,4 +1,4 @@
-export { UnrecoverableError } from '@paxakos/coordination/jobs';
+export { RetryAfterError, UnrecoverableError } from '@paxakos/coordination/jobs';
 export type {
   CancelJobOptions,
   HandleOptions,
@@ -8,6 +8,7 @@ export type {
   JobRun,
   JobStatus,
   ListJobsOptions,
+  RunNowCalls,
   SchedulesWithJobs,
 } from './jobs-api.ts';
 export type {

@@ -14,7 +14,7 @@ export interface JobRun<Data = unknown> extends Omit<ScheduledRun, 'name' | 'isT
 
 /** The options of `handle`. All processes should pass the same ones, apart from `concurrency`. */
 export interface HandleOptions<Data = unknown>
-  extends Pick<ScheduleOptions, 'backoffMs' | 'timeoutMs' | 'graceMs' | 'durationMs' | 'signal'> {
+  extends Pick<ScheduleOptions, 'backoffMs' | 'jitter' | 'timeoutMs' | 'graceMs' | 'durationMs' | 'signal'> {
   /**
    * The number of jobs of this kind that this process runs at once, from 1 to 1,000.
    * @defaultValue 16
@@ -62,6 +62,8 @@ export interface JobStatus {
   readonly last: RunResult | null;
   /** The reason why the job has failed for good, or `null`. */
   readonly error: string | null;
+  /** The number of jobs that wait behind this one in its group. Absent if there are none, or if this job has not started yet. */
+  readonly blocked?: number;
 }
 
 /** The number of jobs of one kind in each state. */
@@ -202,5 +204,22 @@ export interface JobKindCalls {
   resumeKind(kind: string, options?: SignalOptions): Promise<void>;
 }
 
+/** The call that ends the wait of a job. It rejects like the changes of `JobCalls`. */
+export interface RunNowCalls {
+  /**
+   * Makes a waiting job due. A job that waits for its retry keeps its count of attempts, and its position in its group. A delayed job loses
+   * its date, and so joins the end of its group. Resolves to false if the job is due already, is running, has failed, or does not exist.
+   *
+   * @example
+   * ```ts
+   * await replica.schedules.runNow('mail', 'order-1');
+   * ```
+   */
+  runNow(kind: string, key: string, options?: SignalOptions): Promise<boolean>;
+}
+
 /** The API of this decoration: `node.schedules`. A test double may leave out the calls for jobs. */
-export type SchedulesWithJobs = ManagedSchedules & Omissible<JobCalls> & Omissible<JobKindCalls>;
+export type SchedulesWithJobs = ManagedSchedules &
+  Omissible<JobCalls> &
+  Omissible<JobKindCalls> &
+  Omissible<RunNowCalls>;

@@ -12,7 +12,7 @@ import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contra
 import { endWithin, pause } from '@paxakos/core/plugin-kit';
 import { HandlerTurns } from './jobs/handler-turns.ts';
 import { jobCalls } from './jobs/job-calls.ts';
-import type { JobCalls, JobKindCalls } from './jobs-api.ts';
+import type { JobCalls, JobKindCalls, RunNowCalls } from './jobs-api.ts';
 import { historyOf } from './record/schedule-history.ts';
 import { type ClaimedRun, dateOf, type ScheduleRecord } from './record/schedule-record.ts';
 import { lockOf, ScheduleStore } from './record/schedule-store.ts';
@@ -80,7 +80,7 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
   }
 
   /** Adds the calls for jobs, which share the time, the reports and the probe with the schedules. */
-  withJobs(): this & JobCalls & JobKindCalls {
+  withJobs(): this & JobCalls & JobKindCalls & RunNowCalls {
     const parts = this.#parts;
     const { map: jobs, runs } = jobsBeside(parts.data);
     const turns = new HandlerTurns(parts.clock, parts.stopping);

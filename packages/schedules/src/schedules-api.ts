@@ -63,6 +63,12 @@ export interface ScheduleOptions {
    */
   readonly backoffMs?: number;
   /**
+   * For `failed: 'retry'`: spreads the retries of jobs that have failed together. Each backoff is shorter by a random share of up to
+   * `jitter`, from 0 to 1. The wait of a `RetryAfterError` is longer by that share instead.
+   * @defaultValue 0
+   */
+  readonly jitter?: number;
+  /**
    * Aborts the signal of a run with a `TimeoutError` after this many milliseconds. Unless the job returns within `graceMs`, the run has
    * failed, and the schedule goes on without it.
    * @defaultValue no limit

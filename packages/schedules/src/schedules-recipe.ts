@@ -20,7 +20,7 @@ import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { JobIndex } from './jobs/job-index.ts';
 import { jobServices } from './jobs/job-services.ts';
-import type { JobCalls, JobKindCalls, JobKindStatus, SchedulesWithJobs } from './jobs-api.ts';
+import type { JobCalls, JobKindCalls, JobKindStatus, RunNowCalls, SchedulesWithJobs } from './jobs-api.ts';
 import { areJobsNearLimit, areSchedulesNearLimit } from './record/error-quota.ts';
 import { ScheduleStore } from './record/schedule-store.ts';
 import { JobProblems } from './reports/job-problems.ts';
@@ -43,6 +43,8 @@ export interface SchedulesOptions {
 
 /** Schedules use locks and maps, so both must be added first. */
 export type SchedulesNeeds = ClientsNeeds & { readonly locks: Need<Locks, false>; readonly maps: Need<object, false> };
+
+type AllCalls = ManagedSchedules & JobCalls & JobKindCalls & RunNowCalls;
 
 /** The index of each member. */
 const indexes = new WeakMap<RecipeData, JobIndex>();
@@ -81,7 +83,7 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', S
   if (wallClock !== undefined && typeof wallClock !== 'function')
     throw new InvalidError('schedules.wallClock', wallClock, 'pass a function such as Date.now');
   const nowOf = ({ clock }: MemberContext): number => wallClock?.() ?? clock.wallNow?.() ?? Date.now();
-  return defineRecipe<'schedules', ManagedSchedules & JobCalls & JobKindCalls, RecipeLocks, RecipeMapName>({
+  return defineRecipe<'schedules', AllCalls, RecipeLocks, RecipeMapName>({
     name: 'schedules',
     ...reservedNames.schedules,
     create: (context) =>

@@ -26,6 +26,8 @@ const invalid: readonly (readonly [keyof typeof valid, readonly unknown[], RegEx
   ['options', [0, -1, '5', null, Number.NaN].map((timeoutMs) => ({ timeoutMs })), /run.timeoutMs/],
   ['options', [0, '5', Number.POSITIVE_INFINITY].map((durationMs) => ({ durationMs })), /run.durationMs/],
   ['options', [{ failed: 'retry', backoffMs: -1 }], /run.backoffMs/],
+  ['options', [{ jitter: 0.5 }], /run.jitter.*only with failed: 'retry'/],
+  ['options', [-0.1, 1.1, 500, '0.5', true, null].map((jitter) => ({ failed: 'retry', jitter })), /run.jitter.*0 to 1/],
   ['options', [{ signal: {} }], /AbortSignal/],
 ];
 

@@ -25,7 +25,7 @@ const operationsOf: Readonly<Record<string, Readonly<Record<string, readonly Ope
     'list overview listSchedules': ['listSchedules'],
     // Whoever may run a schedule may read its record.
     history: ['listSchedules', 'schedule'],
-    'plan cancel retry': ['plan'],
+    'plan cancel retry runNow': ['plan'],
     'handle pauseKind resumeKind': ['handle'],
     'job jobs jobKinds listJobs': ['listJobs'],
   },
@@ -42,6 +42,7 @@ const needsOf: Readonly<Record<string, readonly Operation[]>> = {
   'schedules.pauseKind': ['plan'],
   'schedules.resumeKind': ['plan'],
   'schedules.retry': ['listJobs'],
+  'schedules.runNow': ['listJobs'],
 };
 const apis = Object.keys(operationsOf).filter((api) => api !== '');
 

@@ -81,6 +81,10 @@ const calls: Record<string, Call> = {
     while ((await own.schedules.job('broken', 'k')).state !== 'failed');
     await schedules.retry('broken', 'k');
   },
+  async 'schedules.runNow'({ schedules }, own) {
+    await own.schedules.plan('mail', 'later', { at: new Date('8000-01-01') });
+    await schedules.runNow('mail', 'later');
+  },
   'schedules.job': ({ schedules }) => schedules.job('mail', 'k'),
   'schedules.jobs': ({ schedules }) => schedules.jobs('mail'),
   'schedules.pauseKind': ({ schedules }) => schedules.pauseKind('mail'),

@@ -8,6 +8,8 @@ export interface EnclosingRun {
   readonly token: number;
   /** `'over'` once the run itself has ended its job, by a `cancel` or a success. `'cancelled'` once it knows that others have. */
   state: 'planned' | 'over' | 'cancelled';
+  /** True once the run has planned its own key again. */
+  hasReplanned?: boolean;
 }
 
 /** A lock whose function has not ended yet, as the calls that this function makes see it. */

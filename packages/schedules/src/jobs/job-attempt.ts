@@ -176,6 +176,7 @@ export class JobAttempt {
     const end = await call.outcome;
     this.call = undefined;
     this.#ended = call;
+    if (own.hasReplanned && record.group !== undefined) void this.#warnIfOvertaken(record.group);
     owner.onRunEnd(this, end.durationMs ?? 0);
     if (end.outcome === 'succeeded') return owner.persist(() => this.#succeed(hold, version));
     const { isAwaited } = call;
@@ -196,6 +197,7 @@ export class JobAttempt {
   ): Promise<void> {
     const { jobs } = this.#parts;
     const number = ++known.plans;
+    own.hasReplanned = true;
     // The last of several plans counts.
     for (let version: number | undefined = known.version; version !== undefined && number === known.plans; ) {
       if (own.state === 'cancelled') return;
@@ -205,6 +207,18 @@ export class JobAttempt {
       if (set !== undefined) known.version = set.version;
       version = set === undefined ? (await jobs.get(this.#id, options))?.version : undefined;
     }
+  }
+
+  /** The query leaves before the end of the run is recorded, so the other jobs of the group are still there. */
+  async #warnIfOvertaken(group: string): Promise<void> {
+    const { link, reports } = this.#parts;
+    const { ending: signal, handling } = this.#owner;
+    const { key } = this.#offer;
+    const answer = await link
+      .query<string | null>('schedules/front', { kind: handling.name, group }, { mode: 'linearizable', signal })
+      // A member of 0.7.3 lacks this service, and the job does not depend on the warning.
+      .catch(() => undefined);
+    if ((answer?.value ?? key) !== key) reports.overtaken(handling, key, group);
   }
 
   #start(run: ClaimedRun, lock: Lock, own: OwnRun): JobCall {

@@ -10,21 +10,23 @@ import {
 } from '@paxakos/coordination/jobs';
 import { AppendError, InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
-import type { JobCalls, JobKindCalls, JobStatus, ListJobsOptions } from '../jobs-api.ts';
+import type { JobCalls, JobKindCalls, JobStatus, ListJobsOptions, RunNowCalls } from '../jobs-api.ts';
 import { checkedHandling, type Handling } from './handle-arguments.ts';
 import { HandleLoop } from './handle-loop.ts';
 import type { JobParts, OwnRun } from './job-attempt.ts';
 import { holding, jobStatusOf, recordIn, type StoredJob, unreadable } from './job-record.ts';
 import { answerJobsMax, type JobRange } from './job-view.ts';
 import { unlessChanged } from './run-hold.ts';
+import { RunNowWriter } from './run-now.ts';
 
 /** The limit for the sum of `concurrency` in one process. Beside a member of 0.5, each run holds a lock, and each kind has an open query. */
 const placesMax = 8_192;
 
 /** Returns the calls for the jobs of a member or a client. */
-export function jobCalls(parts: JobParts): JobCalls & JobKindCalls {
+export function jobCalls(parts: JobParts): JobCalls & JobKindCalls & RunNowCalls {
   const { jobs } = parts;
   const loops = new Map<string, HandleLoop>();
+  const runNowWriter = new RunNowWriter(jobs);
   const find = (call: string, kind: string, key: string, options: SignalOptions): Promise<StoredJob | null> => {
     warnInTransaction('schedules', call);
     jobIdOf(call, kind, key);
@@ -78,6 +80,10 @@ export function jobCalls(parts: JobParts): JobCalls & JobKindCalls {
         (await unlessChanged(jobs.set(jobIdOf('retry', kind, key), plan, { if: job.version, ...options }))) !==
         undefined
       );
+    },
+    async runNow(kind, key, options = {}) {
+      const reading = Promise.all([find('runNow', kind, key, options), parts.clusterClock.read()]);
+      return runNowWriter.write(jobIdOf('runNow', kind, key), reading, options);
     },
     async job(kind, key, options = {}) {
       const job = await find('job', kind, key, options);

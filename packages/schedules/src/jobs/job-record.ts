@@ -28,6 +28,8 @@ export interface JobRecord extends JobPlan {
 /** A job as a member sends it. */
 export interface StoredJob extends Omit<StoredKey, 'map'> {
   readonly state: JobStatus['state'];
+  /** Members up to 0.7.3 omit it. */
+  readonly blocked?: number;
 }
 
 /** Stands for a value that this release cannot read. It is never run or overwritten. */
@@ -99,7 +101,7 @@ export function longErrorBytesOf({ error = '', last }: JobRecord): number {
 }
 
 export function jobStatusOf(kind: string, job: StoredJob): JobStatus {
-  const { key, state } = job;
+  const { key, state, blocked } = job;
   const record = recordIn(job);
   const { data, group, run, last, error = null } = record;
   const at = dueAtOf(record);
@@ -114,5 +116,6 @@ export function jobStatusOf(kind: string, job: StoredJob): JobStatus {
     running: run !== undefined && state === 'running' ? runStatusOf(run) : null,
     last: last === undefined ? null : resultOf({ ...last, error: last.error && (error ?? last.error) }),
     error,
+    ...(blocked !== undefined && { blocked }),
   };
 }

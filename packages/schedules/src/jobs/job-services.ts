@@ -48,6 +48,12 @@ export function jobServices(index: JobIndex, format: Format): Record<string, Cli
     offers: service(handling, isDemand, (view, demand) => view.offer(demand, format.readByAll >= runsVersion)),
     // It offers nothing, so a process can withdraw it at any time.
     news: service<Demand & Outlook>(handling, isDemand, (view, known) => view.hasNews(known) || undefined),
+    // A worker may lack the right to list jobs.
+    front: service<{ kind: string; group: string }>(
+      handling,
+      ({ group }) => typeof group === 'string',
+      (view, { kind, group }) => view.frontOf(kind, group),
+    ),
     job: service<{ kind: string; key: string }>(
       listing,
       ({ key }) => typeof key === 'string',

@@ -139,6 +139,11 @@ export class JobView {
     return job === undefined ? null : this.#stored(kind, job);
   }
 
+  /** Returns the key of the next job of a group, or `null` if the group has none. */
+  frontOf(kind: string, group: string): string | null {
+    return this.#lines.get(kind)?.groups.get(group)?.front?.key ?? null;
+  }
+
   page(range: JobRange): readonly StoredJob[] {
     const { kind, state, count } = range;
     const page: StoredJob[] = [];
@@ -239,6 +244,8 @@ export class JobView {
   #stored(kind: string, job: LinedJob): StoredJob {
     const { version, value } = mapsIn(this.#state).get(jobsMap, `${kind}\n${job.key}`) as Required<StoredKey>;
     // A copy of a view would contain its whole page.
-    return { key: job.key, version, value: value.slice(), state: this.#stateOf(kind, job) };
+    const stored = { key: job.key, version, value: value.slice(), state: this.#stateOf(kind, job) };
+    const size = job.place?.part === 'holder' ? (this.#lines.get(kind)?.groups.get(job.place.group)?.size ?? 0) : 0;
+    return size > 1 ? { ...stored, blocked: size - 1 } : stored;
   }
 }

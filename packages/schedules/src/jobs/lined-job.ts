@@ -51,7 +51,7 @@ export function linedJob(key: string, version: number, record: JobRecord, now: n
   };
 }
 
-function placeOf(version: number, record: JobRecord, now: number): GroupPlace | undefined {
+export function placeOf(version: number, record: JobRecord, now: number): GroupPlace | undefined {
   const { group, holdsGroup, at = 0 } = record;
   if (group === undefined) return undefined;
   // The handler of a member module has no clock.

@@ -45,12 +45,14 @@ export function nextAttemptOf(
   const { scheduledAt, attempt, isTriggered, firstStartedAt } = run;
   const same = { scheduledAt, attempt, isTriggered, firstStartedAt };
   if (end === 'unstarted') return same;
-  if (end.outcome === 'succeeded' || schedule[end.outcome] !== 'retry') return undefined;
+  const { retryAt } = end;
+  if (end.outcome === 'succeeded' || (schedule[end.outcome] !== 'retry' && retryAt === undefined)) return undefined;
   if (attempt >= schedule.attemptsMax || end.isUnrecoverable) return undefined;
   const next = { ...same, attempt: attempt + 1 };
   if (end.outcome === 'interrupted') return next;
   // Only after a failure: an outage may follow an interruption, and `missed` decides about its ticks.
   if (schedule.overlap === 'skip') next.firstStartedAt ??= run.startedAt;
+  if (retryAt !== undefined) return { ...next, notBefore: retryAt, waitMs: retryAt - run.startedAt };
   return { ...next, notBefore: run.startedAt + (end.durationMs ?? 0) + backoffMsOf(schedule, attempt) };
 }
 

@@ -8,6 +8,8 @@ export interface WaitingRun {
   readonly isTriggered: boolean;
   /** The end of the backoff after a failure. */
   readonly notBefore?: number;
+  /** The time from the start of the failed attempt until `notBefore`, if that attempt had a `retryAt`. Releases up to 0.7.3 ignore it. */
+  readonly waitMs?: number;
   /** For `overlap: 'skip'`: the start of the first attempt that has failed. */
   readonly firstStartedAt?: number | undefined;
 }
@@ -26,6 +28,8 @@ export interface ClaimedRun extends WaitingRun {
 export interface RunEnd extends Pick<RunResult, 'outcome' | 'durationMs' | 'error'> {
   readonly stack?: string | undefined;
   readonly isUnrecoverable?: true;
+  /** The time of the next attempt, if a `RetryAfterError` or `jitter` has set it. The run is then retried whatever `failed` says. */
+  readonly retryAt?: number;
   /** True if a stop or a withdrawal has interrupted the run. */
   readonly isStopped?: true;
 }

@@ -219,5 +219,5 @@ export function waitMsOf(run: WaitingRun, record: ScheduleRecord, schedule: Sche
   if (isPaused(record) && !run.isTriggered) return Number.POSITIVE_INFINITY;
   const leftMs = (run.notBefore ?? time.reached) - time.reached;
   // A longer wait means that the clocks have gone back.
-  return leftMs > backoffMsOf(schedule, run.attempt) + stepMs ? 0 : Math.max(0, leftMs);
+  return leftMs > (run.waitMs ?? backoffMsOf(schedule, run.attempt)) + stepMs ? 0 : Math.max(0, leftMs);
 }

@@ -96,6 +96,13 @@ export class ScheduleReports {
     this.#warn(policy, `holds back the job ${showText(key)}, ${cause}`);
   }
 
+  /** Reports a job whose own plan has moved it behind other jobs of its group, once for each kind. */
+  overtaken({ name }: RunPolicy, key: string, group: string): void {
+    const problem = `has planned its own job ${showText(key)} again, so other jobs of the group ${showText(group)} overtake it`;
+    const remedy = 'To wait and keep the order, throw new RetryAfterError(ms) instead';
+    this.warnOnce(`${name}\novertaken`, `the handler of the jobs ${JSON.stringify(name)} ${problem}. ${remedy}`);
+  }
+
   /** Called for each run that has thrown or timed out. */
   adviseRetries(policy: RunPolicy): void {
     if (!policy.expectsRetries || this.#advised.has(policy.origin)) return;
@@ -109,14 +116,12 @@ export class ScheduleReports {
     policy: RunPolicy,
     key: string,
     { attempt }: ClaimedRun,
-    { outcome, isUnrecoverable }: RunEnd,
+    { outcome, isUnrecoverable, retryAt }: RunEnd,
     error: string,
   ): void {
     const option = outcome === 'failed' ? 'failed' : 'interrupted';
-    const hint =
-      policy[option] === 'skip' && !isUnrecoverable
-        ? `. For further attempts, pass ${option}: 'retry' to handle()`
-        : '';
+    const advice = retryAt === undefined ? `pass ${option}: 'retry' to handle()` : 'raise attemptsMax';
+    const hint = policy[option] === 'skip' && !isUnrecoverable ? `. For further attempts, ${advice}` : '';
     const remedy = `It stays in schedules.jobs() until you retry or cancel it${hint}`;
     this.#warn(
       policy,
@@ -158,7 +163,8 @@ export class ScheduleReports {
     // A job such as `() => fetch(url)` leaves no frame of its own.
     const place = frameOf(error) ?? frameOf(policy.origin)?.replace(/^at/, 'scheduled at');
     const text = [textOf(error, briefBytes), place].filter(Boolean).join(', ');
-    const sequel = policy.failed === 'retry' ? 'is retried, unless that was its last attempt' : 'is not retried';
+    const isRetried = policy.failed === 'retry' || isPaxakosError(error, 'PAXAKOS_RETRY_AFTER');
+    const sequel = isRetried ? 'is retried, unless that was its last attempt' : 'is not retried';
     const problem =
       policy.call === 'run'
         ? `continues, although its job has failed (${text})`

@@ -1,5 +1,5 @@
 import { type Lock, MapFullError } from '@paxakos/coordination';
-import { InvalidError, isPaxakosError, type NodeId, type Random } from '@paxakos/core/contracts';
+import { InvalidError, isPaxakosError, type NodeId } from '@paxakos/core/contracts';
 import { endWithin } from '@paxakos/core/plugin-kit';
 import { dated, isOver, withStoredDate } from '../record/date-transitions.ts';
 import { claimed } from '../record/run-transitions.ts';
@@ -28,7 +28,6 @@ import { WorkLoop, type WorkParts } from './work-loop.ts';
 /** The parts of a member or a client that its schedules use. */
 export interface LoopParts extends RunParts, WorkParts {
   readonly id: NodeId;
-  readonly random: Random;
 }
 
 type Write = (name: string, change: (stored: Stored) => Change) => Promise<Changed>;

@@ -29,6 +29,8 @@ export class ClusterClock {
   /** The time of the cluster minus that of the process's monotonic clock, and its range since the followers were last told. */
   #offset = 0;
   #offsets = { min: Number.POSITIVE_INFINITY, max: Number.NEGATIVE_INFINITY };
+  /** The offset if the member has read its clock as soon as the last question was asked. */
+  #offsetMax = 0;
   #cancelPoll: (() => void) | undefined;
 
   constructor(clock: Clock, ask: () => Promise<ClusterTime>) {
@@ -49,6 +51,11 @@ export class ClusterClock {
     const last = this.#last as ClusterTime;
     const reached = Math.floor(this.#clock.now() + this.#offset);
     return { ...last, reached, ceiling: reached + last.ceiling - last.reached };
+  }
+
+  /** Returns the latest time that the cluster may have reached. `estimate` lags behind by the delay of an answer. */
+  latest(): number {
+    return Math.ceil(this.#clock.now() + this.#offsetMax);
   }
 
   /** Resolves to a time that the members had after the call. */
@@ -82,6 +89,7 @@ export class ClusterClock {
       ? { min: offset, max: offset }
       : { min: Math.min(min, offset), max: Math.max(max, offset) };
     this.#offset = offset;
+    this.#offsetMax = time.reached - askedAt;
     this.#last = time;
     if (hasStepped) for (const onStep of this.#followers) onStep();
     return time;

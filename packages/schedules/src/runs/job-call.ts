@@ -1,15 +1,18 @@
 import type { Lock, Probe, RecipeContext } from '@paxakos/coordination';
 import { LeaseLostError, runPlannedJob } from '@paxakos/coordination/jobs';
-import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
+import { type Clock, isPaxakosError, type Random } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClaimedRun, RunEnd } from '../record/schedule-record.ts';
 import type { ScheduleReports } from '../reports/schedule-reports.ts';
+import type { ClusterClock } from './cluster-clock.ts';
 import { errorBytesMax, stackOf, textOf } from './error-text.ts';
-import type { Task } from './run-arguments.ts';
+import { ownWaitMsOf, type Task } from './run-arguments.ts';
 
 /** The parts of a member or a client that the call of a job uses. */
 export interface CallParts extends Pick<RecipeContext, 'record'> {
   readonly clock: Clock;
+  readonly clusterClock: ClusterClock;
+  readonly random: Random;
   readonly reports: ScheduleReports;
   readonly probe: Probe;
 }
@@ -117,6 +120,7 @@ export class JobCall {
       const thrown = { error: textOf(error), stack: isExpected ? undefined : stackOf(error) };
       if (isPaxakosError(error, 'PAXAKOS_UNRECOVERABLE'))
         return this.#conclude('failed', { ...thrown, isUnrecoverable: true });
+      if (isPaxakosError(error, 'PAXAKOS_RETRY_AFTER')) return this.#conclude('failed', thrown, error.delayMs);
       if (this.#timeout !== undefined) return this.#conclude('failed', { error: textOf(this.#timeout) });
       if (!this.#isStopped) return this.#conclude(isHeld && !signal.aborted ? 'failed' : 'interrupted', thrown);
       const text = `a stop has interrupted the job, which threw within graceMs: ${textOf(error, errorBytesMax - 100)}`;
@@ -124,9 +128,10 @@ export class JobCall {
     }
   }
 
-  #conclude(outcome: RunEnd['outcome'], details: Omit<RunEnd, 'outcome' | 'durationMs'>): RunEnd {
+  #conclude(outcome: RunEnd['outcome'], details: Omit<RunEnd, 'outcome' | 'durationMs'>, namedMs?: number): RunEnd {
     const { record, reports } = this.#parts;
-    const end = { outcome, durationMs: Math.round(this.#elapsedMs), ...details };
+    const retry = outcome === 'failed' ? this.#retryAfter(namedMs) : undefined;
+    const end: RunEnd = { outcome, durationMs: Math.round(this.#elapsedMs), ...details, ...retry };
     const settle = this.#settle;
     if (settle === undefined) return end;
     this.#settle = undefined;
@@ -134,11 +139,19 @@ export class JobCall {
     if (this.#timers.has('beat')) this.#measureBlock();
     if (reasonOf(this.#lock.signal.reason) === 'lost' && this.#blockedMs >= 2 * beatMs)
       reports.blocked(this.#task, this.#run, this.#blockedMs);
-    if (outcome === 'failed' && !end.isUnrecoverable) reports.adviseRetries(this.#task);
+    if (outcome === 'failed' && !end.isUnrecoverable && namedMs === undefined) reports.adviseRetries(this.#task);
     record('schedule_run_duration_seconds', this.#elapsedMs);
     record('schedule_runs_total', 1, outcome);
     settle(end);
     return end;
+  }
+
+  #retryAfter(namedMs: number | undefined): Pick<RunEnd, 'retryAt'> | undefined {
+    const { clusterClock, random } = this.#parts;
+    const waitMs = ownWaitMsOf(this.#task, this.#run.attempt, namedMs, random);
+    if (waitMs === undefined) return undefined;
+    // `startedAt` is from before the commit of the claim, so adding the duration to it would end the wait early.
+    return { retryAt: Math.max(clusterClock.latest(), this.#run.startedAt) + waitMs };
   }
 
   #after(timer: 'beat' | 'timeout' | 'grace', ms: number, callback: () => void): void {

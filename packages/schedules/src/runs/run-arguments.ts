@@ -1,6 +1,6 @@
 import { checkedSignal } from '@paxakos/coordination';
 import type { EnclosingRun } from '@paxakos/coordination/jobs';
-import { InvalidError } from '@paxakos/core/contracts';
+import { InvalidError, type Random } from '@paxakos/core/contracts';
 import { checkedInteger, checkedMs, longMsMax } from '@paxakos/core/plugin-kit';
 import type { ScheduledJob, ScheduleOptions } from '../schedules-api.ts';
 import type { Timetable } from '../ticks.ts';
@@ -9,7 +9,7 @@ import { timetableOf } from '../timetable/timetable.ts';
 /** The arguments that `run` and `handle` share, with all defaults filled in. */
 export interface RunPolicy
   extends Required<
-    Pick<ScheduleOptions, 'interrupted' | 'failed' | 'attemptsMax' | 'backoffMs' | 'timeoutMs' | 'graceMs'>
+    Pick<ScheduleOptions, 'interrupted' | 'failed' | 'attemptsMax' | 'backoffMs' | 'jitter' | 'timeoutMs' | 'graceMs'>
   > {
   readonly call: 'run' | 'handle';
   readonly name: string;
@@ -40,6 +40,7 @@ export const policyNames: readonly string[] = [
   'failed',
   'attemptsMax',
   'backoffMs',
+  'jitter',
   'timeoutMs',
   'graceMs',
   'durationMs',
@@ -82,12 +83,15 @@ export function checkedPolicy(
   defaults: Pick<RunPolicy, 'interrupted' | 'attemptsMax'>,
 ): RunPolicy {
   const { attemptsMax = defaults.attemptsMax, graceMs = 2_000, signal } = options;
-  const { backoffMs = 1_000, timeoutMs = Number.POSITIVE_INFINITY, durationMs } = options;
+  const { backoffMs = 1_000, jitter = 0, timeoutMs = Number.POSITIVE_INFINITY, durationMs } = options;
   const { choice, needs } = checksOf(call, options);
   const interrupted = options.interrupted === undefined ? defaults.interrupted : choice('interrupted', 'skip', 'retry');
   const failed = choice('failed', 'skip', 'retry');
   needs('attemptsMax', interrupted === 'retry' || failed === 'retry', "interrupted: 'retry' or failed: 'retry'");
   needs('backoffMs', failed === 'retry', "failed: 'retry'");
+  needs('jitter', failed === 'retry', "failed: 'retry'");
+  if (!(typeof jitter === 'number' && jitter >= 0 && jitter <= 1))
+    throw new InvalidError(`${call}.jitter`, jitter, 'pass a share of the backoff from 0 to 1, such as 0.5');
   return {
     call,
     name,
@@ -97,6 +101,7 @@ export function checkedPolicy(
     interrupted,
     failed,
     backoffMs: checkedMs(`${call}.backoffMs`, backoffMs, 0, dayMs),
+    jitter,
     timeoutMs:
       timeoutMs === Number.POSITIVE_INFINITY ? timeoutMs : checkedMs(`${call}.timeoutMs`, timeoutMs, 1, longMsMax),
     durationMs: durationMs === undefined ? undefined : checkedMs(`${call}.durationMs`, durationMs),
@@ -127,6 +132,18 @@ const checksOf = (call: string, options: ScheduleOptions): OptionChecks => ({
 /** Returns the time between the failure of this attempt and the next attempt. */
 export function backoffMsOf({ backoffMs }: RunPolicy, attempt: number): number {
   return Math.ceil(backoffMs * 2 ** Math.min(attempt - 1, 6));
+}
+
+/** Returns the wait after a failure if it is not the plain backoff. `namedMs` is the delay of a `RetryAfterError`, which is a minimum. */
+export function ownWaitMsOf(
+  policy: RunPolicy,
+  attempt: number,
+  namedMs: number | undefined,
+  random: Random,
+): number | undefined {
+  if (policy.jitter === 0) return namedMs;
+  const share = policy.jitter * random();
+  return Math.ceil(namedMs === undefined ? backoffMsOf(policy, attempt) * (1 - share) : namedMs * (1 + share));
 }
 
 export function checkName(call: string, name: unknown): asserts name is string {

@@ -1,14 +1,13 @@
 import type { TakeLockOptions } from '@paxakos/coordination';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { pause, whenAborted } from '@paxakos/core/plugin-kit';
-import type { ClusterClock, ClusterTime } from './cluster-clock.ts';
+import type { ClusterTime } from './cluster-clock.ts';
 import { followFakeTime, type Sleeper } from './fake-advance.ts';
 import type { CallParts, JobCall } from './job-call.ts';
 import type { RunPolicy } from './run-arguments.ts';
 import { Alarm, abortable } from './waiting.ts';
 
 export interface WorkParts extends CallParts {
-  readonly clusterClock: ClusterClock;
   /** Aborted when the process begins to stop. */
   readonly stopping: AbortSignal;
 }

@@ -34,6 +34,7 @@ export function runWithJobs<Result>(
       // A plan from a run that was cancelled has no effect, even if the run has not heard of that yet (H120).
       if (operation.value !== undefined && run?.state === 'cancelled') return;
       const isOwn = run?.state === 'planned';
+      if (isOwn && operation.value !== undefined) run.hasReplanned = true;
       if (write(operation, isOwn) && isOwn && operation.value === undefined) ended.push(run);
     };
     return fn(maps, jobPlanner(hasSchedules ? change : refuseJob, { warn, clock, tokenOf: (id) => runOf(id)?.token }));
