@@ -182,15 +182,15 @@ export interface JobAnswer {
 }
 
 export interface JobChangeAnswer {
-  /** False if the job did not exist, or if `retry` has found one that has not failed. */
+  /** False if the job did not exist, if `retry` has found one that has not failed, or `run-now` one that waits for no date or backoff. */
   readonly isChanged: boolean;
 }
 
-/** The answer of `/api/jobs/retry-all` and `/api/jobs/cancel-all`, which take up to 500 jobs. */
+/** The answer of `/api/jobs/retry-all`, `/api/jobs/cancel-all` and `/api/jobs/run-now-all`, which take up to 1,000 jobs. */
 export interface JobBatchAnswer {
   /** The number of jobs that have changed. */
   readonly count: number;
-  /** The `after` for the next request, or `null` if no further job is in that state. */
+  /** The `after` for the next request, or `null` if no further job is in that state. It stays the same while a long group is changed. */
   readonly after: string | null;
   /** Exist if jobs cannot be retried, such as those with an invalid plan: their number, and the reason for one of them. */
   readonly refusedCount?: number;

@@ -99,7 +99,7 @@ export interface MapLimitsRequest {
   readonly bytesMax?: number;
 }
 
-/** The body of `/api/jobs/cancel` and `/api/jobs/retry`. */
+/** The body of `/api/jobs/cancel`, `/api/jobs/retry` and `/api/jobs/run-now`. */
 export interface JobChangeRequest {
   readonly kind: string;
   readonly key: string;
@@ -107,11 +107,13 @@ export interface JobChangeRequest {
   readonly state?: 'waiting' | 'running' | 'failed';
 }
 
-/** The body of `/api/jobs/retry-all` and `/api/jobs/cancel-all`. */
+/** The body of `/api/jobs/retry-all`, `/api/jobs/cancel-all` and `/api/jobs/run-now-all`. */
 export interface JobBatchRequest {
   readonly kind: string;
   /** For `/api/jobs/cancel-all`: the state of the jobs, by default `'failed'`. */
   readonly state?: 'waiting' | 'running' | 'failed';
+  /** Selects the jobs of this group. */
+  readonly group?: string;
   /** The `after` of the previous answer. */
   readonly after?: string;
 }

@@ -9,7 +9,7 @@ import type { Route } from './route.ts';
 /** Programs hold locks as part of their work, with a request each second. */
 const routinePaths: readonly string[] = ['/api/locks/hold', '/api/locks/renew', '/api/locks/release'];
 /** Only these fields reach the log, so no value does. */
-const loggedFields = ['kind', 'map', 'name', 'id', 'to', 'key', 'prefix', 'state', 'if', 'force'];
+const loggedFields = ['kind', 'map', 'name', 'id', 'to', 'key', 'group', 'prefix', 'state', 'if', 'force'];
 const loggedResults = ['isChanged', 'isRemoved', 'count', 'refusedCount', 'version'];
 
 export type ActionEnd = { readonly answer: unknown } | { readonly error: ErrorAnswer };

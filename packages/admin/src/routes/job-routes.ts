@@ -63,15 +63,16 @@ async function getJob(call: Call): Promise<JobAnswer> {
   return { job: (await (await schedulesOf(call)).job(kind, key, { signal })) ?? null };
 }
 
-const changeRoute = (change: 'cancel' | 'retry'): Route => ({
+const changeRoute = (change: 'cancel' | 'retry' | 'runNow', verb: string = change): Route => ({
   method: 'POST',
-  path: `/api/jobs/${change}`,
+  path: `/api/jobs/${verb}`,
   access: 'token',
   fields: change === 'cancel' ? ['kind', 'key', 'state'] : ['kind', 'key'],
   async answer(call): Promise<JobChangeAnswer> {
     const { fields, signal } = call;
     const [kind, key] = [fields.text('kind'), fields.text('key')];
-    return { isChanged: await (await schedulesOf(call))[change](kind, key, { ...fields.some('state'), signal }) };
+    const schedules = await schedulesOf(call, change);
+    return { isChanged: await schedules[change](kind, key, { ...fields.some('state'), signal }) };
   },
 });
 
@@ -99,6 +100,7 @@ export const jobRoutes: readonly Route[] = [
   { method: 'GET', path: '/api/jobs/get', access: 'token', fields: ['kind', 'key'], answer: getJob },
   changeRoute('cancel'),
   changeRoute('retry'),
+  changeRoute('runNow', 'run-now'),
   pauseRoute('pause'),
   pauseRoute('resume'),
 ];

@@ -37,6 +37,59 @@ test('jobs: retry-all takes each failed job once, in batches, and passes one tha
   t.like((await ask(node, '/api/jobs')).json.kinds, [{ failed: 502, waiting: 0 }]);
 });
 
+/** Repeats a request for all jobs until it is done. Resolves to the count of each batch. */
+async function changeAll(node: Awaited<ReturnType<typeof startAlone>>, verb: string, more: object): Promise<number[]> {
+  const counts: number[] = [];
+  for (let after = ''; after !== null; ) {
+    const { json } = await ask(node, `/api/jobs/${verb}-all`, { kind: 'mail', ...more, after });
+    if (json.count === undefined) throw new Error(json.message);
+    counts.push(json.count);
+    ({ after } = json);
+  }
+  return counts;
+}
+
+const sumOf = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
+/** The order of these keys is not their alphabetical one. */
+const shuffled = (count: number): string[] => Array.from({ length: count }, (_, at) => `${(at * 37) % count}`);
+
+for (const selection of [{}, { group: 'ada' }]) {
+  test(`H121 jobs: cancel-all starts none of the waiting jobs that it cancels, with ${JSON.stringify(selection)}`, async (t) => {
+    const node = await startAlone(t);
+    const runs: string[] = [];
+    const options = { failed: 'retry', backoffMs: 3_600_000, durationMs: 600_000 } as const;
+    void node.schedules.handle('mail', ({ key }) => Promise.reject(new Error(`run ${runs.push(key)}`)), options);
+    await Promise.all(shuffled(600).map((key) => node.schedules.plan('mail', key, { group: 'ada' })));
+    await node.schedules.plan('mail', 'other', { group: 'bob', at: new Date('8000-01-01') });
+    await answerWith(node, '/api/jobs/get?kind=mail&key=0', ({ job }) => job.last !== null && job.blocked === 599);
+    const counts = await changeAll(node, 'cancel', { ...selection, state: 'waiting' });
+    const left = 'group' in selection ? 1 : 0;
+    t.deepEqual([sumOf(counts), (await node.schedules.jobs('mail')).length, runs], [601 - left, left, ['0']]);
+    t.true(counts.length > 1);
+  });
+
+  test(`H121 jobs: run-now-all keeps the order of the delayed jobs of a group, with ${JSON.stringify(selection)}`, async (t) => {
+    const node = await startAlone(t);
+    const keys = shuffled(520);
+    const plan = (key: string, at: number, group?: string) =>
+      node.schedules.plan('mail', key, { group, at: new Date(Date.parse('8000-01-01') + at) });
+    // The later commits have the earlier dates, and each two jobs share one.
+    const pairs = keys.map((key, at) => [key, at >> 1] as const).sort((one, other) => other[1] - one[1]);
+    await Promise.all(pairs.map(([key, at]) => plan(key, at, 'ada')));
+    await Promise.all([plan('loose', 0), ...shuffled(60).map((group) => plan(`of ${group}`, 0, group))]);
+    const counts = await changeAll(node, 'run-now', selection);
+    t.deepEqual([sumOf(counts), counts.length > 1], ['group' in selection ? 520 : 581, true]);
+    t.deepEqual(
+      (await node.schedules.jobs('mail', { group: 'ada', limit: 1_000 })).map(({ key, at }) => [key, at]),
+      keys.map((key) => [key, null]),
+    );
+    const one = async (key: string) => (await ask(node, '/api/jobs/run-now', { kind: 'mail', key })).json.isChanged;
+    t.deepEqual([await one('loose'), await one('absent')], ['group' in selection, false]);
+    for (const group of ['', 5, null])
+      t.is((await ask(node, '/api/jobs/run-now-all', { kind: 'mail', group })).status, 400);
+  });
+}
+
 test('actions: each change is one line in the log of the node, as a warning if the page has made it', async (t) => {
   const lines: string[] = [];
   const method = (level: string) => (fields: object, message: string) =>

@@ -11,6 +11,8 @@ const fieldsByPath: Readonly<Record<string, string>> = {
   '/api/jobs/resume': 'isPaused',
   '/api/jobs/retry': 'isChanged',
   '/api/jobs/retry-all': 'after',
+  '/api/jobs/run-now': 'isChanged',
+  '/api/jobs/run-now-all': 'after',
   '/api/leader/transfer': 'leader',
   '/api/locks': 'locks',
   '/api/locks/revoke': 'revoked',

@@ -1,17 +1,29 @@
-// `paxakos jobs retry --all` and `cancel --all`.
-import type { JobBatchAnswer, JobChangeAnswer, JobsAnswer } from '@paxakos/admin';
-import { CommandError } from '../command-error.ts';
+// `paxakos jobs retry`, `cancel` and `run-now` with `--all` or `--group`.
+import type { ErrorAnswer, JobBatchAnswer, JobChangeAnswer, JobsAnswer } from '@paxakos/admin';
+import { CommandError, exitCodes } from '../command-error.ts';
 import type { AdminClient } from './admin-client.ts';
 import { pagesOf } from './pages.ts';
 
-type Change = 'cancel' | 'retry';
-type Selection = { readonly kind: string; readonly state?: string };
+type Change = 'cancel' | 'retry' | 'run-now';
+export type Selection = { readonly kind: string; readonly state?: string; readonly group?: string | undefined };
 type Total = Omit<JobBatchAnswer, 'after'>;
 
 /** An older member gets this many requests at once, so that they share entries. */
 const requestsMax = 16;
 
-/** Changes the jobs of a kind that are in a state, by default the failed ones. It takes each key once, even if its job fails again. */
+/** Rethrows the error of a request, or says that the member is too old for `what`. */
+export async function refuseOldMember(client: AdminClient, what: string, error: unknown): Promise<never> {
+  const { code, option } = Object(error instanceof CommandError && error.cause) as Partial<ErrorAnswer>;
+  if (code !== 'PAXAKOS_ADMIN_NOT_FOUND' && option !== 'request.group') throw error;
+  // A wrong URL and a member without schedules have the same code as an unknown route. This request then rejects.
+  await client.get('/api/jobs');
+  throw new CommandError(`nothing was changed, because the member is too old for ${what}: upgrade paxakos there`, {
+    code: 'PAXAKOS_UPGRADE',
+    exitCode: exitCodes.refused,
+  });
+}
+
+/** Changes the selected jobs. It takes each key once, even if its job fails again. */
 export async function changeAll(client: AdminClient, change: Change, selection: Selection): Promise<Total> {
   let total: Total = { count: 0 };
   try {
@@ -23,6 +35,8 @@ export async function changeAll(client: AdminClient, change: Change, selection: 
     }
     return total;
   } catch (error) {
+    if (change === 'run-now') return refuseOldMember(client, 'jobs run-now', error);
+    if (selection.group !== undefined) return refuseOldMember(client, `jobs ${change} --group`, error);
     if (!(error instanceof CommandError && error.code === 'PAXAKOS_ADMIN_NOT_FOUND')) throw error;
     return { count: total.count + (await changeEach(client, change, selection)) };
   }

@@ -1,19 +1,18 @@
-import type { JobAnswer, JobChangeAnswer, JobKindsAnswer, JobPauseAnswer, JobsAnswer } from '@paxakos/admin';
+import type { JobAnswer, JobKindsAnswer, JobPauseAnswer, JobsAnswer } from '@paxakos/admin';
 import { showText } from '@paxakos/settings';
 import type { Command } from 'commander';
-import { addName, addSwitch, addText } from '../cli/options.ts';
+import { addName, addText } from '../cli/options.ts';
 import { integerOf } from '../cli/settings.ts';
-import { CommandError, exitCodes, UsageError } from '../command-error.ts';
+import { UsageError } from '../command-error.ts';
 import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
 import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
-import { changeAll } from './job-batches.ts';
+import { addJobChanges, unknownJob } from './job-changes.ts';
 
 interface JobArguments extends ConnectionArguments {
   readonly state?: string;
   readonly group?: string;
   readonly after?: string;
   readonly limit?: string;
-  readonly all?: boolean;
 }
 
 type Job = JobsAnswer['jobs'][number];
@@ -32,22 +31,9 @@ export function addJobCommands(program: Command): void {
   addName(list, '--after <KEY>', 'Begin after this key');
   addText(list, '--limit <100>', 'List at most this many jobs');
   addClusterCommand(jobs, 'get <KIND> <KEY>', 'Prints a job with its data').action(printJob);
-  const again = addClusterCommand(jobs, 'retry <KIND> [KEY]', 'Runs a failed job again').action(retry);
-  addSwitch(again, '--all', 'Retry all failed jobs of the kind');
-  const remove = addClusterCommand(jobs, 'cancel <KIND> [KEY]', 'Removes a job, also while it runs').action(cancel);
-  addSwitch(remove, '--all', 'Remove all failed jobs of the kind');
-  addText(
-    remove,
-    '--state <STATE>',
-    'Only if it is waiting, running or failed; with --all, those instead of the failed ones',
-  );
+  addJobChanges(jobs);
   addClusterCommand(jobs, 'pause <KIND>', 'Lets no further job of a kind start').action(pause);
   addClusterCommand(jobs, 'resume <KIND>', 'Lets the jobs of a paused kind start again').action(resume);
-}
-
-function unknown(what: string, kind: string, key: string): CommandError {
-  const message = `no ${what} of the kind ${showText(kind)} has the key ${showText(key)}: see paxakos jobs list`;
-  return new CommandError(message, { exitCode: exitCodes.notFound });
 }
 
 async function printKinds(given: JobArguments): Promise<void> {
@@ -98,41 +84,9 @@ async function printJobs(kind: string, given: JobArguments): Promise<void> {
 
 async function printJob(kind: string, key: string, given: JobArguments): Promise<void> {
   const { job } = await (await connect(given)).get<JobAnswer>('/api/jobs/get', { kind, key });
-  if (job === null) throw unknown('job', kind, key);
+  if (job === null) throw unknownJob('job', kind, key);
   const frames = job.last?.stack?.split('\n').map((frame) => `    ${frame}`) ?? [];
   print(given, job, [...linesOf([job]), ...frames, ...(job.data === undefined ? [] : ['', jsonOf(job.data)])]);
-}
-
-function checkChoice(key: string | undefined, { all }: JobArguments): void {
-  if ((key === undefined) !== (all === true)) throw new UsageError('pass either the key of a job, or --all');
-}
-
-async function retry(kind: string, key: string | undefined, given: JobArguments): Promise<void> {
-  checkChoice(key, given);
-  const client = await connect(given);
-  if (key !== undefined && !(await client.post<JobChangeAnswer>('/api/jobs/retry', { kind, key })).isChanged)
-    throw unknown('failed job', kind, key);
-  const { count, refusal, refusedCount } =
-    key === undefined ? await changeAll(client, 'retry', { kind }) : { count: 1 };
-  print(given, { count }, [`${count} failed ${count === 1 ? 'job' : 'jobs'} will run again`]);
-  if (refusal !== undefined)
-    throw new CommandError(`${refusedCount} of the failed jobs cannot be retried. The first: ${refusal}`, {
-      code: 'PAXAKOS_INVALID',
-      exitCode: exitCodes.usage,
-    });
-}
-
-async function cancel(kind: string, key: string | undefined, given: JobArguments): Promise<void> {
-  checkChoice(key, given);
-  const client = await connect(given);
-  const state = given.state?.toLowerCase() ?? (key === undefined ? 'failed' : undefined);
-  if (key === undefined) {
-    const { count } = await changeAll(client, 'cancel', { kind, state: state as string });
-    return print(given, { count }, [`${count} ${state} ${count === 1 ? 'job is' : 'jobs are'} cancelled`]);
-  }
-  const answer = await client.post<JobChangeAnswer>('/api/jobs/cancel', { kind, key, state });
-  if (!answer.isChanged) throw unknown(state === undefined ? 'job' : `${state} job`, kind, key);
-  print(given, answer, ['the job is cancelled']);
 }
 
 async function pause(kind: string, given: ConnectionArguments): Promise<void> {

@@ -28,6 +28,12 @@ for (const [member, count] of [
     await node.schedules.plan('mail', 'later', { at: new Date('8000-01-01') });
     await until('the failures', async () => (await node.schedules.jobKinds())[0]?.failed === count);
     const client = new AdminClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, 'secret', 60_000);
+    if (member === 'old')
+      for (const call of [
+        () => changeAll(client, 'run-now', { kind: 'mail' }),
+        () => changeAll(client, 'cancel', { kind: 'mail', state: 'failed', group: 'ada' }),
+      ])
+        await t.throwsAsync(call, { code: 'PAXAKOS_UPGRADE' });
     t.like(await changeAll(client, 'cancel', { kind: 'mail', state: 'failed' }), { count });
     t.like(await node.schedules.jobKinds(), [{ failed: 0, waiting: 1 }]);
   });

@@ -1,0 +1,145 @@
+// `paxakos jobs retry`, `run-now` and `cancel`.
+import type { JobAnswer, JobChangeAnswer, JobKindsAnswer, JobsAnswer } from '@paxakos/admin';
+import { showText } from '@paxakos/settings';
+import type { Command } from 'commander';
+import { addName, addSwitch, addText } from '../cli/options.ts';
+import { CommandError, exitCodes, UsageError } from '../command-error.ts';
+import { addConfirmation, type ConfirmArguments, confirm } from '../terminal/confirm.ts';
+import { print, say } from '../terminal/output.ts';
+import type { AdminClient } from './admin-client.ts';
+import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
+import { changeAll, refuseOldMember, type Selection } from './job-batches.ts';
+import { pagesOf } from './pages.ts';
+
+interface ChangeArguments extends ConnectionArguments, ConfirmArguments {
+  readonly state?: string;
+  readonly group?: string;
+  readonly all?: boolean;
+}
+
+/** Adds the three commands to `paxakos jobs`. */
+export function addJobChanges(jobs: Command): void {
+  const add = (name: string, description: string, all: string): Command => {
+    const command = addClusterCommand(jobs, `${name} <KIND> [KEY]`, description);
+    addSwitch(command, '--all', all);
+    addName(command, '--group <GROUP>', 'Like --all, but only for the jobs of this group');
+    return command;
+  };
+  add('retry', 'Runs a failed job again', 'Retry all failed jobs of the kind').action(retry);
+  const allWaiting = 'Make all waiting jobs of the kind due, also those with a later date';
+  add('run-now', 'Ends the wait of a job for its retry or its date', allWaiting).action(runNow);
+  const remove = add('cancel', 'Removes a job, also while it runs', 'Remove all failed jobs of the kind');
+  addText(
+    remove.action(cancel),
+    '--state <STATE>',
+    'Only if it is waiting, running or failed; with --all, those instead of the failed ones',
+  );
+  addConfirmation(remove);
+}
+
+export function unknownJob(what: string, kind: string, key: string): CommandError {
+  const message = `no ${what} of the kind ${showText(kind)} has the key ${showText(key)}: see paxakos jobs list`;
+  return new CommandError(message, { exitCode: exitCodes.notFound });
+}
+
+const jobsOf = (count: number, state: string): string => `${count} ${state} ${count === 1 ? 'job' : 'jobs'}`;
+const verbOf = (count: number): string => (count === 1 ? 'is' : 'are');
+
+function checkChoice(key: string | undefined, { all, group }: ChangeArguments): void {
+  if ((key === undefined) !== (all === true || group !== undefined))
+    throw new UsageError('pass either the key of a job, or --all, or --group');
+}
+
+async function statusOf(client: AdminClient, kind: string): Promise<JobKindsAnswer['kinds'][number] | undefined> {
+  return (await client.get<JobKindsAnswer>('/api/jobs')).kinds.find((each) => each.kind === kind);
+}
+
+async function retry(kind: string, key: string | undefined, given: ChangeArguments): Promise<void> {
+  checkChoice(key, given);
+  const client = await connect(given);
+  if (key !== undefined && !(await client.post<JobChangeAnswer>('/api/jobs/retry', { kind, key })).isChanged)
+    throw unknownJob('failed job', kind, key);
+  const { count, refusal, refusedCount } =
+    key === undefined ? await changeAll(client, 'retry', { kind, group: given.group }) : { count: 1 };
+  print(given, { count }, [`${jobsOf(count, 'failed')} will run again`]);
+  if (refusal !== undefined)
+    throw new CommandError(`${refusedCount} of the failed jobs cannot be retried. The first: ${refusal}`, {
+      code: 'PAXAKOS_INVALID',
+      exitCode: exitCodes.usage,
+    });
+}
+
+async function runNow(kind: string, key: string | undefined, given: ChangeArguments): Promise<void> {
+  checkChoice(key, given);
+  const client = await connect(given);
+  if (key === undefined) {
+    const { count } = await changeAll(client, 'run-now', { kind, group: given.group });
+    print(given, { count }, [`${jobsOf(count, 'waiting')} ${verbOf(count)} due now`]);
+  } else await runOneNow(client, kind, key, given);
+  if ((await statusOf(client, kind))?.isPaused) say('the kind is paused, so no job starts: see paxakos jobs resume');
+}
+
+async function runOneNow(client: AdminClient, kind: string, key: string, given: ChangeArguments): Promise<void> {
+  const { isChanged } = await client
+    .post<JobChangeAnswer>('/api/jobs/run-now', { kind, key })
+    .catch((error: unknown) => refuseOldMember(client, 'jobs run-now', error));
+  const { job } = await client.get<JobAnswer>('/api/jobs/get', { kind, key });
+  if (!isChanged && job?.state === 'failed')
+    throw new CommandError(`the job ${showText(key)} has failed, and does not wait: use paxakos jobs retry`, {
+      exitCode: exitCodes.notFound,
+    });
+  if (!isChanged && job?.state !== 'waiting') throw unknownJob('waiting job', kind, key);
+  print(given, { count: Number(isChanged) }, [isChanged ? 'the job is due now' : 'the job is due already']);
+  if (job?.group === undefined) return;
+  const [first] = (await client.get<JobsAnswer>('/api/jobs/list', { kind, group: job.group, limit: 1 })).jobs;
+  if (first !== undefined && first.key !== key && first.attempt > 0 && job.attempt === 0)
+    say(`it waits behind the ${first.state} job ${showText(first.key)} of its group`);
+}
+
+async function cancel(kind: string, key: string | undefined, given: ChangeArguments): Promise<void> {
+  checkChoice(key, given);
+  const client = await connect(given);
+  const state = given.state?.toLowerCase();
+  if (key === undefined) return cancelAll(client, { kind, state: state ?? 'failed', group: given.group }, given);
+  const { job } = await client.get<JobAnswer>('/api/jobs/get', { kind, key });
+  const answer = await client.post<JobChangeAnswer>('/api/jobs/cancel', { kind, key, state });
+  if (!answer.isChanged) throw unknownJob(state === undefined ? 'job' : `${state} job`, kind, key);
+  print(given, answer, ['the job is cancelled']);
+  if (job?.blocked !== undefined) say(`${jobsOf(job.blocked, 'later')} of its group will start`);
+}
+
+async function cancelAll(client: AdminClient, selection: Required<Selection>, given: ChangeArguments): Promise<void> {
+  const { group, kind, state } = selection;
+  const place = `${group === undefined ? '' : `the group ${showText(group)} of `}the kind ${showText(kind)}`;
+  // Without a terminal, the command must not ask, because scripts rely on that.
+  const asks = process.stdin.isTTY && given.yes !== true;
+  const waiting = asks && state === 'waiting' ? await countWaiting(client, selection) : 0;
+  if (waiting > 0)
+    await confirm(given, [`This deletes ${jobsOf(waiting, 'waiting')} of ${place}. It cannot be undone.`]);
+  const blocked = state === 'failed' ? await countBlocked(client, selection) : 0;
+  const sequel = `${jobsOf(blocked, 'later')} of ${group === undefined ? 'their groups' : 'the group'} will start`;
+  if (asks && group !== undefined && blocked > 0)
+    await confirm(given, [
+      `This deletes only the failed job of ${place}, and then ${sequel}.`,
+      'To delete those too, cancel them first, with --state waiting.',
+    ]);
+  const { count } = await changeAll(client, 'cancel', selection);
+  print(given, { count }, [`${jobsOf(count, state)} ${verbOf(count)} cancelled`]);
+  if (count > 0 && blocked > 0) say(sequel);
+}
+
+async function countWaiting(client: AdminClient, selection: Selection): Promise<number> {
+  // The list of kinds may lack this one, because it ends after 1,000.
+  const status = selection.group === undefined ? await statusOf(client, selection.kind) : undefined;
+  if (status !== undefined) return status.waiting;
+  let count = 0;
+  for await (const { jobs } of pagesOf<JobsAnswer>(client, '/api/jobs/list', selection, ({ jobs }) => jobs.at(-1)?.key))
+    count += jobs.length;
+  return count;
+}
+
+/** Resolves to the number of jobs that wait behind the selected failed jobs. */
+async function countBlocked(client: AdminClient, selection: Selection): Promise<number> {
+  if (selection.group === undefined) return (await statusOf(client, selection.kind))?.blocked ?? 0;
+  return (await client.get<JobsAnswer>('/api/jobs/list', selection)).jobs[0]?.blocked ?? 0;
+}
