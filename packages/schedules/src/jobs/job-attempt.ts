@@ -176,7 +176,8 @@ export class JobAttempt {
     const end = await call.outcome;
     this.call = undefined;
     this.#ended = call;
-    if (own.hasReplanned && record.group !== undefined) void this.#warnIfOvertaken(record.group);
+    if (own.hasReplanned && own.state === 'planned' && record.group !== undefined)
+      void this.#warnIfOvertaken(record.group);
     owner.onRunEnd(this, end.durationMs ?? 0);
     if (end.outcome === 'succeeded') return owner.persist(() => this.#succeed(hold, version));
     const { isAwaited } = call;

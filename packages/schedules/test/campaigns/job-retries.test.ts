@@ -66,6 +66,15 @@ test('H121: delayed jobs join the end of their group in the order of the calls o
   t.is(await orderOf(cluster), `a2 a1 ${keys} a3 a9`);
 });
 
+test('H121: runNow does not move a job that has joined its group because the clock of its planner is ahead', async (t) => {
+  const cluster = await jobCluster('clients');
+  cluster.skews.set('z', 5_000);
+  await plan(cluster, 'a1', 5);
+  await plan(cluster, 'a2');
+  await runNow(cluster, 'a1');
+  t.is(await orderOf(cluster), 'a1 a2');
+});
+
 test('runNow: changes no running, failed or absent job, obeys a pause, and names a bad argument', async (t) => {
   const cluster = await jobCluster('clients');
   const { api, clock } = cluster;
