@@ -14,6 +14,7 @@ import { handlerJobMutants } from './handler-job-mutants.mjs';
 import { identityMutants } from './identity-mutants.mjs';
 import { jobGroupMutants } from './job-group-mutants.mjs';
 import { jobMutants } from './job-mutants.mjs';
+import { jobRetryMutants } from './job-retry-mutants.mjs';
 import { jobStopMutants } from './job-stop-mutants.mjs';
 import { leaderMutants } from './leader-mutants.mjs';
 import { listMutants } from './list-mutants.mjs';
@@ -75,6 +76,7 @@ export const allMutants = [
   ...jobMutants,
   ...jobStopMutants,
   ...jobGroupMutants,
+  ...jobRetryMutants,
   ...adminMutants,
   ...environmentMutants,
   ...storageMutants,

@@ -14,8 +14,8 @@ const of = (file, tests, ...changes) =>
 export const jobGroupMutants = [
   ...of('schedules/jobs/job-group', simulation, [
     'the last job overtakes',
-    '[this.#queue.first,',
-    '[this.#queue.last,',
+    '? this.#queue.first :',
+    '? this.#queue.last :',
   ]),
   ...of('schedules/jobs/job-record', simulation, [
     'a retry is overtaken',

@@ -57,7 +57,7 @@ export const scheduleMutants = [
   ...of(
     'record/run-transitions',
     'schedule-interruptions',
-    ['H51 an interrupted tick always runs again', " || schedule[end.outcome] !== 'retry'", ''],
+    ['H51 an interrupted tick always runs again', "schedule[end.outcome] !== 'retry' && ", 'false && '],
     [
       'P12 an interrupted tick never runs again',
       "=== 'interrupted') return next;",

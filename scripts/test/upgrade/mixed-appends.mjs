@@ -1,9 +1,6 @@
 // Three members and two clients of two releases, in one process on a virtual clock. All five append numbers without waiting.
-import { memoryNetwork } from '@paxakos/core/memory';
-import { flushMicrotasks, seeded, TestClock, TestDisk } from '@paxakos/testing';
+import { TwoReleases } from './two-releases.mjs';
 
-export const memberIds = ['a', 'b', 'c'];
-const clientIds = ['x', 'y'];
 const largeTexts = [70_000, 140_000, 300_000].map((bytes) => 'x'.repeat(bytes));
 
 /** The state lists the numbers of each process in the order of their effect. The schema refuses an entry with `isInvalid`. */
@@ -25,78 +22,25 @@ function memberOf({ applyWith, defineMember }, isAsync) {
   });
 }
 
-export class MixedAppends {
-  clock = new TestClock();
+export class MixedAppends extends TwoReleases {
   /** Each append so far. Its `result` is `'open'`, `'success'`, `'killed'` or the code of its error. */
   calls = [];
-  /** The running processes by their ids. A restarted member is a new process, with an order of its own. */
-  processes = new Map();
-  #releases;
   #members;
-  #disks = new Map(memberIds.map((id) => [id, new TestDisk()]));
-  #lives = 0;
 
-  /** `releases` has the exports of `paxakos` as `former` and `present`. */
   constructor(releases, seed) {
-    this.random = seeded(seed);
-    this.network = memoryNetwork({ clock: this.clock.view(), random: this.#fork() });
-    this.#releases = releases;
+    super(releases, seed);
     const isAsync = this.random() < 0.3;
     this.#members = { former: memberOf(releases.former, isAsync), present: memberOf(releases.present, isAsync) };
   }
 
-  below(limit) {
-    return Math.floor(this.random() * limit);
+  optionsOf(release) {
+    return { member: this.#members[release] };
   }
 
-  pick(items) {
-    return items[this.below(items.length)];
-  }
-
-  #fork() {
-    return seeded(this.below(2 ** 32));
-  }
-
-  /** Starts all five, with at least one of each release. */
-  async startAll() {
-    const mask = 1 + this.below(2 ** 5 - 2);
-    const releaseOf = (id) => ((mask >> [...memberIds, ...clientIds].indexOf(id)) & 1 ? 'present' : 'former');
-    for (const id of memberIds) await this.start(id, releaseOf(id));
-    await this.clock.until(() => memberIds.every((id) => this.processes.get(id).api.participation.type === 'active'));
-    for (const id of clientIds) await this.start(id, releaseOf(id));
-  }
-
-  async start(id, release) {
-    const [clock, transport] = [this.clock.view(), this.network.transport(id)];
-    const member = this.#members[release];
-    const options = { id, members: memberIds, member, clock, transport, random: this.#fork(), logger: false };
-    const { connect, startNode } = this.#releases[release];
-    const api = memberIds.includes(id)
-      ? await startNode({ ...options, storage: this.#disks.get(id).storage() })
-      : await this.#connected(connect(options));
-    this.#lives += 1;
-    this.processes.set(id, { name: `${id}${this.#lives} (${release})`, release, api, clock, transport });
-  }
-
-  /** `connect` needs the clock, but the clock must not run on while a module loads. */
-  async #connected(connecting) {
-    await flushMicrotasks();
-    return await this.clock.run(connecting);
-  }
-
-  async stop(id) {
-    const { api } = this.processes.get(id);
-    this.processes.delete(id);
-    await this.clock.run(api.stop());
-  }
-
-  async kill(id) {
-    const { clock, name, transport } = this.processes.get(id);
-    this.processes.delete(id);
+  kill(id) {
+    const { name } = this.processes.get(id);
     for (const call of this.calls) if (call.by === name && call.result === 'open') call.result = 'killed';
-    clock.kill();
-    this.#disks.get(id).crash();
-    await transport.close();
+    return super.kill(id);
   }
 
   /** Makes up to 10 appends at once. With `hasFailures`, some are aborted and some are invalid. */

@@ -1,0 +1,50 @@
+// Bugs in `runNow`, in named waits, and in the changes of many jobs. A change can end with words from the title of the test that finds it.
+import { mutantsOf } from './mutants-of.mjs';
+
+const retries = ['schedules', 'campaigns/job-retries'];
+
+export const jobRetryMutants = [
+  ...mutantsOf(
+    'packages/schedules/src/jobs/run-now.ts',
+    [
+      ['H120 steering: runNow revives a cancelled job', '{ if: job.version, ...options }', 'options', 'revives'],
+      [
+        'H121 steering: runNow moves a job whose date has passed',
+        '(dueAtOf(record) ?? now) <= now',
+        'dueAtOf(record) === undefined',
+        'order of the calls',
+      ],
+      ['H121 steering: runNow moves a job that has joined', "?.part === 'queue'", "?.part === 'holder'", 'is ahead'],
+      [
+        'H121 steering: calls of runNow overtake each other',
+        'Promise.all([reading, this.#sent])',
+        'Promise.all([reading])',
+        'order of the calls',
+      ],
+    ],
+    retries,
+  ),
+  ...mutantsOf(
+    'packages/schedules/src/runs/job-call.ts',
+    [['H121 steering: a named wait ends early', '.latest()', '.estimate().reached', 'end of the run']],
+    retries,
+  ),
+  ...mutantsOf(
+    'packages/schedules/src/record/tick-transitions.ts',
+    [['H121 steering: a tick skips its named wait', 'run.waitMs ?? ', '', 'a tick waits']],
+    retries,
+  ),
+  ...mutantsOf(
+    'packages/schedules/src/jobs/job-group.ts',
+    [['H121 steering: a late plan hides a dated job', 'else passed.add(next.value);', 'else break;', 'commits late']],
+    ['schedules', 'campaigns/job-groups'],
+  ),
+  ...mutantsOf(
+    'packages/admin/src/routes/job-batches.ts',
+    [
+      ['H121 steering: cancel-all starts a job', 'jobs.slice(1).reverse()', 'jobs.slice(0)', 'cancel-all'],
+      ['H121 steering: run-now-all goes by key', ' || isDelayed(job))', ')', 'run-now-all'],
+    ],
+    ['admin', 'faults/actions'],
+  ),
+];
