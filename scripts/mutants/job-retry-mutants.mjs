@@ -44,6 +44,7 @@ export const jobRetryMutants = [
     [
       ['H121 steering: cancel-all starts a job', 'jobs.slice(1).reverse()', 'jobs.slice(0)', 'cancel-all'],
       ['H121 steering: run-now-all goes by key', ' || isDelayed(job))', ')', 'run-now-all'],
+      ['H121 steering: run-now-all takes a new plan', 'given.versionMax ?? ', '', 'planned meanwhile'],
     ],
     ['admin', 'faults/actions'],
   ),

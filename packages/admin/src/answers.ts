@@ -190,7 +190,7 @@ export interface JobChangeAnswer {
 export interface JobBatchAnswer {
   /** The number of jobs that have changed. */
   readonly count: number;
-  /** The `after` for the next request, or `null` if no further job is in that state. It stays the same while a long group is changed. */
+  /** The `after` for the next request, or `null` if no further job is in that state. Pass it on unchanged: it need not be a key. */
   readonly after: string | null;
   /** Exist if jobs cannot be retried, such as those with an invalid plan: their number, and the reason for one of them. */
   readonly refusedCount?: number;

@@ -1,18 +1,20 @@
-// Changes all jobs of a kind or of a group that are in one state. A request takes one batch, so its memory does not grow with their number.
+// Changes all jobs of a kind or of a group that are in one state. A request takes one batch, so its time and memory do not grow with their number.
+import { jobsMap, mapsIn } from '@paxakos/coordination/jobs';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import type { JobStatus, ListJobsOptions } from '@paxakos/schedules';
 import type { JobBatchAnswer } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
+import { cursorIn, cursorTextOf, type JobCursor, type OpenGroup } from './job-cursor.ts';
 import { schedulesWith } from './schedule-routes.ts';
 
 type Change = 'cancel' | 'retry' | 'runNow';
 
 const batchJobsMax = 500;
-/** This many changes run at once, so that they share entries. A batch has at most as many groups whose order matters. */
+/** This many changes run at once, so that they share entries. */
 const changesMax = 50;
-/** A member answers with this many jobs at a time. */
-const pageLength = 64;
+/** The cursor names up to this many groups, and must fit into a request. */
+const groupsMax = 250;
 /** A date may still lie ahead for the cluster if it has passed on this clock by less than this many milliseconds. */
 const skewMsMax = 60_000;
 
@@ -33,8 +35,9 @@ const isDelayed = ({ at, last }: JobStatus): boolean =>
 
 /**
  * One request. It takes the jobs in the order of their keys, but two changes must follow the order of a group instead. `runNow` lets delayed
- * jobs join their group in the order of its calls. And if `cancel` took the first waiting job early, the jobs behind it would start. So a batch
- * first changes the groups that it meets. While one of them has further jobs, the next request gets the same `after`.
+ * jobs join their group in the order of its calls. And if `cancel` took the first waiting job early, the jobs behind it would start. So the
+ * groups that a page of keys meets go into the cursor, and are finished before the next page. A job that `runNow` has started may fail or plan
+ * itself again before the batches are done. Its version then exceeds that of the cursor, so it is not taken twice.
  */
 class JobBatch {
   readonly #call: Call;
@@ -43,6 +46,7 @@ class JobBatch {
   readonly #state: JobStatus['state'];
   readonly #refusals: string[] = [];
   #count = 0;
+  #versionMax: number | undefined;
 
   constructor(call: Call, change: Change) {
     this.#call = call;
@@ -52,44 +56,74 @@ class JobBatch {
   }
 
   async run(): Promise<JobBatchAnswer> {
-    const { fields } = this.#call;
-    const [after, group] = [fields.text('after', ''), fields.any('group') as string | undefined];
+    const { fields, node, signal } = this.#call;
+    const given = cursorIn(fields.text('after', ''), groupsMax);
+    const lastVersionIn = (state: unknown): number => mapsIn(state).lastJobVersion;
+    if (this.#change === 'runNow')
+      this.#versionMax =
+        given.versionMax ?? (await node.host.node.read(lastVersionIn, { consistency: 'linearizable', signal }));
+    const { key, groups } = given.groups.length > 0 ? given : await this.#changePage(given.key ?? '');
+    const open: OpenGroup[] = [];
+    for (let at = 0; at < groups.length; at += changesMax) {
+      const steps = groups.slice(at, at + changesMax).map((group) => this.#changeGroup(group, groups.length));
+      open.push(...(await Promise.all(steps)).filter((group) => group !== undefined));
+    }
+    return this.#answer(cursorTextOf({ key, groups: open, versionMax: this.#versionMax }));
+  }
+
+  /** Changes the jobs whose order does not matter, and resolves to the groups of the others. */
+  async #changePage(after: string): Promise<JobCursor> {
+    const group = this.#call.fields.any('group') as string | undefined;
     // In a group, only the first job can run, fail, or wait for its retry.
     const found = await this.#list(group === undefined ? { after, limit: batchJobsMax + 1 } : { group, limit: 1 });
+    const eligible = new Set(await this.#eligible(found));
     const groups = new Set(group !== undefined && this.#state === 'waiting' ? [group] : []);
     const taken: JobStatus[] = [];
     for (const job of found) {
-      if (taken.length === batchJobsMax || groups.size === changesMax) break;
+      if (taken.length === batchJobsMax || groups.size === groupsMax) break;
       taken.push(job);
-      if (this.#needsOrder(job)) groups.add(job.group as string);
+      if (eligible.has(job) && this.#needsOrder(job)) groups.add(job.group as string);
     }
-    const unfinished = await Promise.all(Array.from(groups, (each) => this.#changeGroup(each, groups.size)));
-    if (unfinished.includes(true)) return this.#answer(after);
-    await this.#changeEach(taken.filter((job) => !this.#needsOrder(job)));
-    return this.#answer(found.length > taken.length ? (taken.at(-1) as JobStatus).key : null);
+    await this.#changeEach(taken.filter((job) => eligible.has(job) && !this.#needsOrder(job)));
+    const key = found.length > taken.length ? (taken.at(-1) as JobStatus).key : null;
+    return { key, groups: Array.from(groups, (name) => [name, '', null]) };
+  }
+
+  /** For `runNow`, leaves out the jobs without a date, and those that have changed since the first request. */
+  async #eligible(jobs: readonly JobStatus[]): Promise<readonly JobStatus[]> {
+    const versionMax = this.#versionMax;
+    if (versionMax === undefined) return jobs;
+    const look = (state: unknown): readonly JobStatus[] =>
+      jobs.filter(
+        ({ at, kind, key }) =>
+          at !== null && (mapsIn(state).get(jobsMap, `${kind}\n${key}`)?.version ?? 0) <= versionMax,
+      );
+    return this.#call.node.host.node.read(look, { consistency: 'stale' });
   }
 
   #needsOrder(job: JobStatus): boolean {
     return job.group !== undefined && this.#state === 'waiting' && (this.#change === 'cancel' || isDelayed(job));
   }
 
-  /** Changes this group's share of the batch. Resolves to true if the group may have further jobs. */
-  async #changeGroup(group: string, groupCount: number): Promise<boolean> {
-    const [share, width] = [Math.floor(batchJobsMax / groupCount), Math.floor(changesMax / groupCount)];
+  /** Takes this group's share of the batch. Resolves to `undefined` if the group has no further jobs. */
+  async #changeGroup(open: OpenGroup, groupCount: number): Promise<OpenGroup | undefined> {
+    const [group, after, at] = open;
+    const [share, width] = [Math.floor(batchJobsMax / groupCount), Math.ceil(changesMax / groupCount)];
     if (this.#change === 'cancel') {
       const jobs = await this.#list({ group, limit: share + 1 });
       await this.#changeEach(jobs.slice(1).reverse(), width);
-      if (jobs.length <= share) await this.#changeEach(jobs.slice(0, 1));
-      return jobs.length > share;
+      if (jobs.length > share) return open;
+      await this.#changeEach(jobs.slice(0, 1));
+      return undefined;
     }
-    for (let [after, left] = ['', share]; left > 0; ) {
-      const jobs = await this.#list({ group, after, limit: pageLength });
-      if (jobs.length === 0) return false;
-      const delayed = jobs.filter(isDelayed).slice(0, left);
-      left -= await this.#changeEach(delayed, width);
-      after = (delayed.at(-1) ?? (jobs.at(-1) as JobStatus)).key;
-    }
-    return true;
+    const jobs = await this.#list({ group, after, limit: share });
+    const { signal } = this.#call;
+    const anchor = after === '' ? undefined : await schedulesWith('job', this.#call).job(this.#kind, after, { signal });
+    // That job has run or was planned again, so it may have moved behind jobs that were not seen yet.
+    if (anchor !== undefined && anchor.at !== at) return [group, '', null];
+    const changed = await this.#changeEach((await this.#eligible(jobs)).filter(isDelayed), width);
+    const last = jobs[share - 1];
+    return last && [group, last.key, changed.includes(last) ? null : last.at];
   }
 
   #list(range: ListJobsOptions): Promise<readonly JobStatus[]> {
@@ -97,15 +131,14 @@ class JobBatch {
     return schedulesWith('jobs', this.#call).jobs(this.#kind, { ...range, state: this.#state, signal });
   }
 
-  /** Changes `width` jobs at a time. Resolves to the number of those that have changed. */
-  async #changeEach(jobs: readonly JobStatus[], width = changesMax): Promise<number> {
-    let count = 0;
-    for (let at = 0; at < jobs.length; at += width) {
-      const changed = await Promise.all(jobs.slice(at, at + width).map(({ key }) => this.#changeOne(key)));
-      count += changed.filter(Boolean).length;
-    }
-    this.#count += count;
-    return count;
+  /** Changes `width` jobs at a time. Resolves to those that have changed. */
+  async #changeEach(jobs: readonly JobStatus[], width = changesMax): Promise<readonly JobStatus[]> {
+    const results: boolean[] = [];
+    for (let at = 0; at < jobs.length; at += width)
+      results.push(...(await Promise.all(jobs.slice(at, at + width).map(({ key }) => this.#changeOne(key)))));
+    const changed = jobs.filter((_, at) => results[at]);
+    this.#count += changed.length;
+    return changed;
   }
 
   async #changeOne(key: string): Promise<boolean> {

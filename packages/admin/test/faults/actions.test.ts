@@ -5,6 +5,7 @@ import { jobsMap } from '@paxakos/coordination/jobs';
 import { createNode } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { logging } from '@paxakos/logging';
+import { until } from '@paxakos/testing';
 import test from 'ava';
 import { admin } from '../../src/index.ts';
 import { answerWith, ask, bearer, startAlone, token } from '../admin-cluster.ts';
@@ -43,6 +44,8 @@ async function changeAll(node: Awaited<ReturnType<typeof startAlone>>, verb: str
   for (let after = ''; after !== null; ) {
     const { json } = await ask(node, `/api/jobs/${verb}-all`, { kind: 'mail', ...more, after });
     if (json.count === undefined) throw new Error(json.message);
+    // A script may repeat the request only while `after` is truthy.
+    if (json.after === '') throw new Error('the cursor is empty');
     counts.push(json.count);
     ({ after } = json);
   }
@@ -89,6 +92,31 @@ for (const selection of [{}, { group: 'ada' }]) {
       t.is((await ask(node, '/api/jobs/run-now-all', { kind: 'mail', group })).status, 400);
   });
 }
+
+test('jobs: run-now-all takes no job that its own handler has planned meanwhile', async (t) => {
+  const node = await startAlone(t);
+  const plan = (key: string, year: number) =>
+    node.schedules.plan('mail', key, { group: `${Number(key) % 260}`, at: new Date(`${year}-01-01`) });
+  const runs: string[] = [];
+  void node.schedules.handle('mail', ({ key }) => runs.push(key) && plan(key, 8_001), { durationMs: 600_000 });
+  await Promise.all(shuffled(520).map((key) => plan(key, 8_000)));
+  let count = 0;
+  for (let after = ''; after !== null && count <= 520; ) {
+    const { json } = await ask(node, '/api/jobs/run-now-all', { kind: 'mail', after });
+    [count, after] = [count + json.count, json.after];
+    // The next request finds these jobs planned again.
+    if (after !== null) await until('the runs', async () => runs.length === count);
+  }
+  t.is(count, 520);
+});
+
+test('jobs: run-now-all passes the due jobs of a long group in several requests', async (t) => {
+  const node = await startAlone(t);
+  await Promise.all(shuffled(1_100).map((key) => node.schedules.plan('mail', key, { group: 'ada' })));
+  await node.schedules.plan('mail', 'later', { group: 'ada', at: new Date('8000-01-01') });
+  t.deepEqual(await changeAll(node, 'run-now', { group: 'ada' }), [0, 0, 1]);
+  t.is((await ask(node, '/api/jobs/run-now-all', { kind: 'mail', after: 'paxakos/cursor:[' })).status, 400);
+});
 
 test('actions: each change is one line in the log of the node, as a warning if the page has made it', async (t) => {
   const lines: string[] = [];

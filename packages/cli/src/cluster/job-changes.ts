@@ -111,8 +111,8 @@ async function cancel(kind: string, key: string | undefined, given: ChangeArgume
 async function cancelAll(client: AdminClient, selection: Required<Selection>, given: ChangeArguments): Promise<void> {
   const { group, kind, state } = selection;
   const place = `${group === undefined ? '' : `the group ${showText(group)} of `}the kind ${showText(kind)}`;
-  // Without a terminal, the command must not ask, because scripts rely on that.
-  const asks = process.stdin.isTTY && given.yes !== true;
+  // Without a terminal, the command must not ask, because scripts rely on that. A script can inherit the terminal as its input.
+  const asks = process.stdin.isTTY && process.stdout.isTTY && given.yes !== true;
   const waiting = asks && state === 'waiting' ? await countWaiting(client, selection) : 0;
   if (waiting > 0)
     await confirm(given, [`This deletes ${jobsOf(waiting, 'waiting')} of ${place}. It cannot be undone.`]);

@@ -1,5 +1,5 @@
 // Goal: an operator repairs one group from the shell, and learns before a cancellation what it deletes or starts. Method: the program talks
-// to a real node. A preloaded module makes its standard input count as a terminal.
+// to a real node. A preloaded module makes its input and output count as a terminal.
 import { until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { startNode, UnrecoverableError } from 'paxakos';
@@ -17,7 +17,10 @@ async function startBlocked(t: ExecutionContext, name: string, error: Error) {
     for (const at of [3, 2, 1]) await node.schedules.plan('mail', `${group}${at}`, { group });
   await until('the failures', async () => (await node.schedules.jobs('mail')).filter(({ last }) => last).length === 2);
   const env = { PAXAKOS_URL: node.admin.url as string, PAXAKOS_TOKEN: 'secret' };
-  const terminal = { ...env, NODE_OPTIONS: '--import=data:text/javascript,process.stdin.isTTY=true' };
+  const terminal = {
+    ...env,
+    NODE_OPTIONS: '--import=data:text/javascript,process.stdin.isTTY=process.stdout.isTTY=true',
+  };
   /** With `input`, the command has a terminal. */
   const cli = (words: string, input?: string) =>
     ran(t, ['jobs', ...words.split(' ')], input === undefined ? { env } : { env: terminal, input });

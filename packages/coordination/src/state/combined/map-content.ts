@@ -21,6 +21,8 @@ export interface MapContent {
   readonly runs: { tokenOf(key: string): number | undefined; hasRunIn(group: string): boolean } | undefined;
   /** Exists once kinds of jobs can be paused. */
   readonly kinds: { readonly paused: ReadonlySet<string> } | undefined;
+  /** No job has had a greater version. */
+  readonly lastJobVersion: number;
   sizeOf(map: string): number;
   get(map: string, key: string): StoredKey | undefined;
   /** Yields keys in their order. The maps must not change meanwhile. */

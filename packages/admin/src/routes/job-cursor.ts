@@ -1,0 +1,33 @@
+// The `after` with which a request for all jobs continues.
+import { InvalidError } from '@paxakos/core/contracts';
+
+/** A group with further jobs, the key of the last job that was seen in it, and the date that this job had afterwards. */
+export type OpenGroup = readonly [group: string, key: string, at: string | null];
+
+export interface JobCursor {
+  /** The key after which the listing of the kind continues, or `null` if it is complete. */
+  readonly key: string | null;
+  readonly groups: readonly OpenGroup[];
+  /** For `run-now-all`: the version of the last change of a job before the first request. */
+  readonly versionMax?: number | undefined;
+}
+
+const prefix = 'paxakos/cursor:';
+
+/** Returns a plain key if that is enough, as earlier releases do. The text is never empty. */
+export function cursorTextOf(cursor: JobCursor): string | null {
+  const { key, groups, versionMax } = cursor;
+  const isPlain = groups.length === 0 && (key === null || (versionMax === undefined && !key.startsWith(prefix)));
+  return isPlain ? key : prefix + JSON.stringify(cursor);
+}
+
+export function cursorIn(text: string, groupsMax: number): JobCursor {
+  if (!text.startsWith(prefix)) return { key: text, groups: [] };
+  try {
+    const cursor = JSON.parse(text.slice(prefix.length)) as JobCursor;
+    if (cursor.groups.length <= groupsMax && cursor.groups.every(Array.isArray)) return cursor;
+  } catch {
+    // The error below names the remedy.
+  }
+  throw new InvalidError('after', undefined, 'pass the after of the previous answer unchanged', 'is damaged');
+}
