@@ -69,6 +69,12 @@ export interface JobStatus {
 /** The number of jobs of one kind in each state. */
 export interface JobKindStatus extends Readonly<Record<JobStatus['state'], number>> {
   readonly kind: string;
+  /** The number of waiting jobs whose date has come, without those that are `delayed` or `blocked`. A member of 0.7.3 or older omits it. */
+  readonly due?: number;
+  /** The number of waiting jobs that wait for their date, for their backoff, or for a backoff in their group. Present if `due` is. */
+  readonly delayed?: number;
+  /** The time since which the oldest of the `due` jobs is due, as an ISO 8601 string, or `null`. Present if `due` is. */
+  readonly oldestDueAt?: string | null;
   /** The number of waiting jobs whose group is held by a job that has failed for good. Absent if there are none. */
   readonly blocked?: number;
   /** The earliest date of a waiting job, as an ISO 8601 string. It lies in the past during a backlog. */

@@ -20,7 +20,7 @@ import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { JobIndex } from './jobs/job-index.ts';
 import { jobServices } from './jobs/job-services.ts';
-import type { JobCalls, JobKindCalls, JobKindStatus, RunNowCalls, SchedulesWithJobs } from './jobs-api.ts';
+import type { JobCalls, JobKindCalls, RunNowCalls, SchedulesWithJobs } from './jobs-api.ts';
 import { areJobsNearLimit, areSchedulesNearLimit } from './record/error-quota.ts';
 import { ScheduleStore } from './record/schedule-store.ts';
 import { JobProblems } from './reports/job-problems.ts';
@@ -50,7 +50,7 @@ type AllCalls = ManagedSchedules & JobCalls & JobKindCalls & RunNowCalls;
 const indexes = new WeakMap<RecipeData, JobIndex>();
 
 const jobGauge = (
-  field: Exclude<keyof JobKindStatus, 'kind' | 'nextAt' | 'blocked'>,
+  field: 'waiting' | 'running' | 'failed' | 'isOverdue',
   help: string,
 ): RecipeMetric<MemberContext> => ({
   type: 'gauge',

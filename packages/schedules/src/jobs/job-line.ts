@@ -1,6 +1,7 @@
 import { SortedKeys } from '@paxakos/coordination/jobs';
 import { DueOrder, orderOf } from './due-order.ts';
 import { GroupTurns, type Moment } from './group-turns.ts';
+import { JobBacklog } from './job-backlog.ts';
 import type { GroupedJob } from './job-group.ts';
 import type { JobRecord } from './job-record.ts';
 import { type LinedJob, linedJob } from './lined-job.ts';
@@ -10,6 +11,7 @@ export class JobLine {
   readonly byKey: Map<string, LinedJob> = new Map();
   readonly claimed: Set<LinedJob> = new Set();
   readonly groups: GroupTurns = new GroupTurns();
+  readonly backlog: JobBacklog = new JobBacklog();
   failedCount = 0;
   /** Until this time on the member's monotonic clock, the kind counts as handled. */
   excusedUntil: number;
@@ -45,6 +47,7 @@ export class JobLine {
     if (isFailed) this.failedCount += change === 'add' ? 1 : -1;
     if (job.place !== undefined) this.groups.change(change, job as GroupedJob, moment);
     else if (!isFailed) this.#ungrouped[change](job);
+    this.backlog.note(change, job, job.place && this.groups.get(job.place.group), moment.now);
   }
 
   unfailedAfter(key: string): Iterable<LinedJob> {

@@ -14,6 +14,16 @@ export const answerJobsMax = 64;
 export const offerMs = 1_000;
 const kindsMax = 1_000;
 const noKinds: ReadonlySet<string> = new Set();
+const withoutJobs = {
+  waiting: 0,
+  due: 0,
+  delayed: 0,
+  running: 0,
+  failed: 0,
+  nextAt: null,
+  oldestDueAt: null,
+  isOverdue: false,
+};
 
 /** The request of a process that handles a kind. */
 export interface Demand {
@@ -200,20 +210,37 @@ export class JobView {
   #statusOf(kind: string): JobKindStatus {
     const { wall, monotonic } = this.#time;
     const line = this.#lines.get(kind);
-    if (line === undefined) return { kind, waiting: 0, running: 0, failed: 0, nextAt: null, isOverdue: false };
-    const running = [...line.claimed].filter((job) => this.#stateOf(kind, job) === 'running').length;
+    if (line === undefined) return { kind, ...withoutJobs };
+    const interrupted = [...line.claimed].filter((job) => this.#stateOf(kind, job) !== 'running');
+    const running = line.claimed.size - interrupted.length;
     const failed = line.failedCount;
     const blocked = line.groups.blockedCount;
     const dueAt = Math.min(this.#firstDateIn(kind, line.dueAt(wall)), this.#firstDateIn(kind, line.groups.dueAt(wall)));
+    const waiting = line.byKey.size - running - failed;
+    const delayed = line.backlog.delayedAt(wall);
+    const due = Math.max(0, waiting - delayed - blocked);
     return {
       kind,
-      waiting: line.byKey.size - running - failed,
+      waiting,
+      due,
+      delayed,
       running,
       failed,
       ...(blocked > 0 && { blocked }),
       nextAt: Number.isFinite(dueAt) ? isoOf(dueAt) : null,
+      oldestDueAt: due > 0 ? isoOf(this.#oldestDueAt(line, interrupted)) : null,
       isOverdue: running === 0 && monotonic >= line.excusedUntil && wall >= dueAt + unclaimedMsMax,
     };
+  }
+
+  #oldestDueAt(line: JobLine, interrupted: readonly LinedJob[]): number {
+    const { wall } = this.#time;
+    const oldest = interrupted.reduce(
+      (at, { dueAt }) => Math.min(at, dueAt),
+      Math.min(wall, line.backlog.firstGroupDueAt),
+    );
+    for (const job of line.dueAt(wall)) if (job.token === undefined) return Math.min(oldest, job.dueAt);
+    return oldest;
   }
 
   #firstDateIn(kind: string, due: Generator<LinedJob, number>): number {

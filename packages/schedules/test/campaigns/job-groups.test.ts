@@ -59,7 +59,18 @@ test('H121: a failed job holds its group through restarts until retry or cancel,
   const failed = (count: number): string => `${count} jobs have failed permanently (${count} of the kind "mail")`;
   t.deepEqual(await problems(), [`${failed(3)}, and 3 jobs wait behind a failed job of their group`]);
   t.deepEqual(await clock.run(api.jobKinds()), [
-    { kind: 'mail', waiting: 3, running: 0, failed: 3, blocked: 3, nextAt: null, isOverdue: false },
+    {
+      kind: 'mail',
+      waiting: 3,
+      due: 0,
+      delayed: 0,
+      running: 0,
+      failed: 3,
+      blocked: 3,
+      nextAt: null,
+      oldestDueAt: null,
+      isOverdue: false,
+    },
   ]);
   t.deepEqual(
     [await listOf(cluster, { state: 'failed' }), await listOf(cluster, { state: 'waiting' })],

@@ -8,7 +8,16 @@ async function problemsOf(cluster: JobCluster): Promise<unknown> {
   const { details, isHealthy } = await cluster.clock.run(cluster.node('b').health());
   return isHealthy && details.map(({ code, message }) => `${code}: ${message}`);
 }
-const idle = { waiting: 0, running: 0, failed: 0, nextAt: null, isOverdue: false };
+const idle = {
+  waiting: 0,
+  due: 0,
+  delayed: 0,
+  running: 0,
+  failed: 0,
+  nextAt: null,
+  oldestDueAt: null,
+  isOverdue: false,
+};
 
 for (const kind of kinds)
   test(`H111 on ${kind}: a paused kind stores plans, finishes its runs, and starts none, also after restarts`, async (t) => {

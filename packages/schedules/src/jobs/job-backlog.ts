@@ -1,0 +1,100 @@
+import { SortedKeys } from '@paxakos/coordination/jobs';
+import { digitsOf, orderOf } from './due-order.ts';
+import type { JobGroup } from './job-group.ts';
+import type { LinedJob } from './lined-job.ts';
+
+/** The job of a group that starts next, and the time from which it is due. */
+interface Head {
+  readonly job: LinedJob;
+  readonly dueAt: number;
+  readonly order: string;
+}
+
+interface GroupCounts {
+  readonly group: JobGroup;
+  /** The jobs whose own date has not come yet. */
+  futureCount: number;
+  /** What the group adds to the delayed jobs of its kind. */
+  delayedCount: number;
+  head: Head | undefined;
+}
+
+const waitsForDate = ({ part, token }: LinedJob): boolean => part === 'dated' && token === undefined;
+
+/**
+ * Counts the delayed jobs of one kind, and finds the oldest due job of its groups, without a walk through the backlog.
+ *
+ * The counts are those of the time `#now`. A reading moves that time, and corrects the counts for the jobs whose dates it passes.
+ * A job behind a backoff in its group is delayed too, because no further worker could start it. One behind a failed job is neither
+ * delayed nor due.
+ */
+export class JobBacklog {
+  #now: number | undefined;
+  #delayedCount = 0;
+  /** Also those whose date has passed, because the clock may step back. */
+  readonly #dated = new SortedKeys<LinedJob>(orderOf);
+  readonly #groups = new Map<string, GroupCounts>();
+  readonly #heads = new SortedKeys<Head>(({ order }) => order);
+
+  /** Called after a job was added or deleted. `group` is absent if the job has none, or was the last one in it. */
+  note(change: 'add' | 'delete', job: LinedJob, group: JobGroup | undefined, now: number): void {
+    this.#now ??= now;
+    if (waitsForDate(job)) this.#dated[change](job);
+    if (job.place !== undefined && group !== undefined && !this.#groups.has(job.place.group))
+      this.#groups.set(job.place.group, { group, futureCount: 0, delayedCount: 0, head: undefined });
+    const counts = this.#count(job, this.#isFuture(job) ? (change === 'add' ? 1 : -1) : 0);
+    if (counts === undefined) return;
+    this.#renewHead(counts);
+    if (group === undefined) this.#groups.delete(job.place?.group as string);
+  }
+
+  delayedAt(now: number): number {
+    const former = this.#now ?? now;
+    this.#now = now;
+    const [from, to] = [Math.min(former, now), Math.max(former, now)];
+    for (const job of this.#dated.from(digitsOf(Math.max(0, Math.floor(from) + 1)))) {
+      if (job.dueAt > to) break;
+      this.#count(job, now > former ? -1 : 1);
+    }
+    return this.#delayedCount;
+  }
+
+  /** The earliest time from which the next job of a group is due. It may lie in the future, or be infinite. */
+  get firstGroupDueAt(): number {
+    return this.#heads.first?.dueAt ?? Number.POSITIVE_INFINITY;
+  }
+
+  #isFuture(job: LinedJob): boolean {
+    return waitsForDate(job) && job.dueAt > (this.#now as number);
+  }
+
+  /** Returns the counts of the job's group, if it has one. */
+  #count(job: LinedJob, futureChange: number): GroupCounts | undefined {
+    if (job.place === undefined) {
+      this.#delayedCount += futureChange;
+      return undefined;
+    }
+    const counts = this.#groups.get(job.place.group) as GroupCounts;
+    const { front, size } = counts.group;
+    counts.futureCount += futureChange;
+    const isBackingOff = front?.place.part === 'holder' && this.#isFuture(front);
+    const delayedCount = front?.part === 'failed' ? 0 : isBackingOff ? size : counts.futureCount;
+    this.#delayedCount += delayedCount - counts.delayedCount;
+    counts.delayedCount = delayedCount;
+    return counts;
+  }
+
+  #renewHead(counts: GroupCounts): void {
+    const { group, head } = counts;
+    const { front } = group;
+    const [job] = front?.token !== undefined ? group.list(front) : front?.part === 'failed' ? [] : [front];
+    if (job === head?.job) return;
+    if (head !== undefined) this.#heads.delete(head);
+    counts.head = undefined;
+    if (job === undefined) return;
+    const { part, joinsAt, version } = job.place;
+    const dueAt = part === 'holder' ? job.dueAt : joinsAt;
+    counts.head = { job, dueAt, order: [digitsOf(Math.max(0, Math.floor(dueAt))), digitsOf(version)].join('') };
+    this.#heads.add(counts.head);
+  }
+}

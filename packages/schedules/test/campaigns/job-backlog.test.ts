@@ -1,0 +1,65 @@
+// Goal: `jobKinds` tells the jobs that wait for a worker from those that wait for a date. Method: a cluster on a virtual clock.
+import test from 'ava';
+import type { JobKindStatus } from '../../src/index.ts';
+import { JobCluster } from './job-cluster.ts';
+import { dateAt, range } from './schedule-cluster.ts';
+
+const start = (): Promise<JobCluster> => new JobCluster('clients', 7, ['a']).begin();
+const statusOf = async (cluster: JobCluster): Promise<JobKindStatus | undefined> =>
+  (await cluster.clock.run(cluster.api.jobKinds()))[0];
+const secondOf = (status: JobKindStatus | undefined): number =>
+  Math.floor((Date.parse(status?.oldestDueAt as string) - Number(dateAt(0))) / 1_000);
+
+test('jobKinds: a delayed job becomes due at its date, and is delayed again if the clocks step back', async (t) => {
+  const cluster = await start();
+  for (const seconds of [5, 6, 100]) await cluster.plan(`at ${seconds}`, seconds);
+  t.like(await statusOf(cluster), { waiting: 3, due: 0, delayed: 3, oldestDueAt: null });
+  await cluster.passTo(7);
+  await cluster.plan('now');
+  t.like(await statusOf(cluster), { waiting: 4, due: 3, delayed: 1, oldestDueAt: dateAt(5).toISOString() });
+  await cluster.clock.run(cluster.api.cancel('mail', 'at 5'));
+  cluster.step(-5_000);
+  t.like(await statusOf(cluster), { waiting: 3, due: 1, delayed: 2 });
+  await cluster.clock.run(cluster.api.cancel('mail', 'at 6'));
+  t.like(await statusOf(cluster), { waiting: 2, due: 1, delayed: 1 });
+});
+
+test('jobKinds: the jobs of a group are due behind a run, delayed behind a backoff, and blocked behind a failure', async (t) => {
+  const cluster = await start();
+  const plan = (key: string, at?: Date) => cluster.clock.run(cluster.api.plan('mail', key, { group: 'ada', at }));
+  await plan('first');
+  await cluster.passTo(1.5);
+  for (const key of range(1, 3)) await plan(`${key}`);
+  await plan('soon', dateAt(3));
+  await plan('next week', dateAt(600_000));
+  await cluster.passTo(2);
+  t.like(await statusOf(cluster), { due: 4, delayed: 2 });
+  t.is(secondOf(await statusOf(cluster)), 0);
+
+  const job = () => Promise.reject(new Error('the receiver is down'));
+  void cluster.handle('x', { job, jobMs: 2_000, failed: 'retry', backoffMs: 5_000, attemptsMax: 2 });
+  await cluster.passTo(3.5);
+  t.like(await statusOf(cluster), { running: 1, due: 4, delayed: 1 });
+  t.is(secondOf(await statusOf(cluster)), 1);
+  await cluster.passTo(6);
+  t.like(await statusOf(cluster), { waiting: 6, due: 0, delayed: 6, oldestDueAt: null });
+  await cluster.passTo(10);
+  t.like(await statusOf(cluster), { running: 1, due: 4, delayed: 1 });
+  await cluster.passTo(13);
+  t.like(await statusOf(cluster), { failed: 1, blocked: 5, due: 0, delayed: 0, oldestDueAt: null });
+
+  await cluster.clock.run(cluster.api.pauseKind('mail'));
+  await cluster.clock.run(cluster.api.cancel('mail', 'first'));
+  t.like(await statusOf(cluster), { waiting: 5, due: 4, delayed: 1 });
+});
+
+test('jobKinds: the job of a dead process is due', async (t) => {
+  const cluster = await start();
+  void cluster.handle('x', { jobMs: 60_000 });
+  await cluster.clock.run(cluster.api.plan('mail', 'a', { group: 'ada', at: dateAt(1) }));
+  await cluster.started(1);
+  t.like(await statusOf(cluster), { running: 1, due: 0, oldestDueAt: null });
+  cluster.worker('x').kill();
+  await cluster.passTo(10);
+  t.like(await statusOf(cluster), { running: 0, due: 1, delayed: 0, oldestDueAt: dateAt(1).toISOString() });
+});
