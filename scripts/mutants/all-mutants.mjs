@@ -1,3 +1,4 @@
+import { abortedRunMutants } from './aborted-run-mutants.mjs';
 import { adminMutants } from './admin-mutants.mjs';
 import { callMutants } from './call-mutants.mjs';
 import { censusMutants } from './census-mutants.mjs';
@@ -75,6 +76,7 @@ export const allMutants = [
   ...scheduleMutants,
   ...jobMutants,
   ...jobStopMutants,
+  ...abortedRunMutants,
   ...jobGroupMutants,
   ...jobRetryMutants,
   ...adminMutants,

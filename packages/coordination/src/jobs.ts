@@ -1,10 +1,12 @@
 // What `@paxakos/schedules` needs for jobs, beyond that which any recipe can use. These exports may change in any release.
 
 export { LeaseLostError, RetryAfterError, UnrecoverableError } from '@paxakos/errors';
+export { claimDetails } from '@paxakos/leaser';
 export type { RunCalls, RunRecord } from './maps/calls/run-calls.ts';
 export { checkWithMaps } from './maps/member/room-watch.ts';
 export { jobsBeside } from './maps/plugin-map.ts';
 export { enclosingRuns } from './maps/transactions/with-jobs.ts';
+export { RecordSender } from './recipe/record-sender.ts';
 export { type EnclosingRun, runPlannedJob } from './shared/enclosing-locks.ts';
 export { freshReads } from './shared/fresh-reads.ts';
 export { refuseInTransaction } from './shared/running-transaction.ts';

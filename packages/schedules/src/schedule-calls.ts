@@ -7,16 +7,19 @@ import {
   type SignalOptions,
   warnInTransaction,
 } from '@paxakos/coordination';
-import { jobsBeside } from '@paxakos/coordination/jobs';
+import { jobsBeside, RecordSender } from '@paxakos/coordination/jobs';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
 import { endWithin, pause } from '@paxakos/core/plugin-kit';
 import { HandlerTurns } from './jobs/handler-turns.ts';
+import type { JobParts } from './jobs/job-attempt.ts';
 import { jobCalls } from './jobs/job-calls.ts';
 import type { JobCalls, JobKindCalls, RunNowCalls } from './jobs-api.ts';
 import { historyOf } from './record/schedule-history.ts';
 import { type ClaimedRun, dateOf, type ScheduleRecord } from './record/schedule-record.ts';
 import { lockOf, ScheduleStore } from './record/schedule-store.ts';
 import { paused, resumed } from './record/tick-transitions.ts';
+import { AbandonedRuns } from './reports/abandoned-runs.ts';
+import { type JobKindMetrics, labelOfRun } from './reports/job-kind-metrics.ts';
 import { ScheduleReports } from './reports/schedule-reports.ts';
 import { resultOf, statusOf } from './reports/schedule-status.ts';
 import type { ScheduleTotals } from './reports/schedule-totals.ts';
@@ -60,12 +63,16 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
   readonly #parts: RecipeContext & LoopParts;
   readonly #loops = new Map<string, ClaimLoop>();
   readonly #totals: ScheduleTotals | undefined;
+  readonly #kindMetrics: JobKindMetrics | undefined;
 
-  /** Only a member has `totals`. */
-  constructor(context: RecipeContext, totals: ScheduleTotals | undefined) {
+  /** Only a member has `totals` and `kindMetrics`. */
+  constructor(context: RecipeContext, totals: ScheduleTotals | undefined, kindMetrics: JobKindMetrics | undefined) {
     this.#totals = totals;
+    this.#kindMetrics = kindMetrics;
     const probe = new Probe(() => this.#reading());
     probe.attachTo(this);
+    if (kindMetrics !== undefined) probe.countJobRuns = (label, count) => kindMetrics.countRuns(label, count);
+    const abandoned = new AbandonedRuns(context);
     const clusterClock = new ClusterClock(context.clock, () => this.#ask('time', null, undefined));
     const reports = new ScheduleReports(context.reportTrouble);
     const store = ScheduleStore.of(context.data);
@@ -76,7 +83,7 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
       // A finished date counts towards the quota of jobs.
       return schedules || (jobs && dateOf(record) !== undefined);
     };
-    this.#parts = { ...context, store, clusterClock, reports, probe, gates, scheduleCount, isNearLimit };
+    this.#parts = { ...context, store, clusterClock, reports, abandoned, probe, gates, scheduleCount, isNearLimit };
   }
 
   /** Adds the calls for jobs, which share the time, the reports and the probe with the schedules. */
@@ -84,7 +91,12 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     const parts = this.#parts;
     const { map: jobs, runs } = jobsBeside(parts.data);
     const turns = new HandlerTurns(parts.clock, parts.stopping);
-    return Object.assign(this, jobCalls({ ...parts, jobs, runs, turns, suspects: new Gate(1) }));
+    const countRun: JobParts['countRun'] = (kind, outcome) => {
+      const label = labelOfRun(kind, outcome);
+      if (this.#kindMetrics !== undefined) this.#kindMetrics.countRuns(label, 1);
+      else RecordSender.of(parts.link).add('counter', 'job_kind_runs_total', 1, label);
+    };
+    return Object.assign(this, jobCalls({ ...parts, jobs, runs, turns, countRun, suspects: new Gate(1) }));
   }
 
   async #ask<Value>(service: string, request: unknown, signal: AbortSignal | undefined): Promise<Value> {
@@ -94,7 +106,8 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
   async #reading(): Promise<ProbeReading> {
     const limits = { schedules: { used: this.#loops.size, max: loopsMax } };
     const missedTicks = (await this.#totals?.read())?.missed;
-    return { limits, ...(missedTicks !== undefined && { missedTicks }) };
+    const jobKinds = await this.#kindMetrics?.read();
+    return { limits, ...(missedTicks !== undefined && { missedTicks }), ...(jobKinds && { jobKinds }) };
   }
 
   async run(

@@ -15,7 +15,7 @@ import {
   type RecipeMetric,
   reservedNames,
 } from '@paxakos/coordination';
-import { mapsIn } from '@paxakos/coordination/jobs';
+import { checkWithMaps, mapsIn } from '@paxakos/coordination/jobs';
 import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { JobIndex } from './jobs/job-index.ts';
@@ -23,6 +23,8 @@ import { jobServices } from './jobs/job-services.ts';
 import type { JobCalls, JobKindCalls, RunNowCalls, SchedulesWithJobs } from './jobs-api.ts';
 import { areJobsNearLimit, areSchedulesNearLimit } from './record/error-quota.ts';
 import { ScheduleStore } from './record/schedule-store.ts';
+import { HangingRuns } from './reports/hanging-runs.ts';
+import { JobKindMetrics } from './reports/job-kind-metrics.ts';
 import { JobProblems } from './reports/job-problems.ts';
 import { watchOverdueWork } from './reports/overdue-work.ts';
 import { statusOf } from './reports/schedule-status.ts';
@@ -48,6 +50,7 @@ type AllCalls = ManagedSchedules & JobCalls & JobKindCalls & RunNowCalls;
 
 /** The index of each member. */
 const indexes = new WeakMap<RecipeData, JobIndex>();
+const kindMetrics = new WeakMap<RecipeData, JobKindMetrics>();
 
 const jobGauge = (
   field: 'waiting' | 'running' | 'failed' | 'isOverdue',
@@ -90,6 +93,7 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', S
       new ScheduleCalls(
         context,
         'host' in context ? ScheduleTotals.of(context as MemberContext) : undefined,
+        kindMetrics.get(context.data),
       ).withJobs(),
     services: (context) => servicesOf(context, () => nowOf(context)),
     metrics: {
@@ -144,9 +148,16 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
   const clocks = Object.assign(memberClocksOf(host), { wallClock, refusal: coordinationRefusal(host, 'a schedule') });
   const store = ScheduleStore.of(data);
   const totals = ScheduleTotals.of(context);
-  const index = new JobIndex(context, wallClock, new JobProblems(context));
+  const hanging = new HangingRuns(context);
+  const index = new JobIndex(context, wallClock, new JobProblems(context, hanging));
+  const metrics = new JobKindMetrics(context.clock, index);
   indexes.set(data, index);
-  watchOverdueWork(context, index, wallClock);
+  kindMetrics.set(data, metrics);
+  const checkOverdueWork = watchOverdueWork(context, index, wallClock);
+  checkWithMaps(host, (maps) => {
+    checkOverdueWork(maps);
+    if (hanging.isScanDue(maps)) void index.read((view) => hanging.scan(view), undefined);
+  });
   const time = async (): Promise<ClusterTime> => {
     const reading = await clocks.read();
     index.adjustTo(reading);
@@ -158,7 +169,7 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
     return request;
   };
   return {
-    ...jobServices(index, host.format('maps')),
+    ...jobServices(index, host.format('maps'), (kind) => metrics.note(kind)),
     // Every client may ask for the time.
     time: { answer: time, authorize: async () => null },
     has: {

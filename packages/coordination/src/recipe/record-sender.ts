@@ -10,6 +10,8 @@ const retryMs = 10_000;
 const failuresMax = 3;
 /** Further sums wait for the next batch. */
 const batchLengthMax = 1_024;
+/** While no member takes the sums, records with further labels are dropped. A process can handle ever new kinds of jobs. */
+const sumsMax = 65_536;
 
 /** Rounds a duration up to two digits. No bucket of a histogram ends within such a bin, and there are at most 632 of them. */
 function binOf(ms: number): number {
@@ -52,6 +54,7 @@ export class RecordSender {
 
   add(type: 'counter' | 'histogram', metric: string, amount: number, label = ''): void {
     const id = `${metric} ${type === 'histogram' ? binOf(amount) : label}`;
+    if (this.#sums.size >= sumsMax && !this.#sums.has(id)) return;
     const [, , sum = 0, count = 0] = this.#sums.get(id) ?? [];
     this.#sums.set(id, [metric, label, sum + amount, count + 1]);
     this.#plan();

@@ -39,16 +39,19 @@ export interface RecentError {
  * `'stateEdited'`: the application's code treats its stored data differently than before.
  * `'workOverdue'`: no process takes a job or a tick that is due.
  * `'jobsFailed'`: jobs have failed for good. `'jobsReplaced'`: new plans abort each run of a job. `'jobsPaused'`: a kind of job is paused.
+ * `'jobsHanging'`: a run goes on after its job was cancelled or replaced. `'runsAbandoned'`: a handler still works after its run was given up.
  * `'loopEnded'`: the function of a `poll` or a `dueTimer` has thrown.
  */
 export type DecorationProblemCode =
   | 'appendsWaiting'
   | 'jobsFailed'
+  | 'jobsHanging'
   | 'jobsPaused'
   | 'jobsReplaced'
   | 'loopEnded'
   | 'mapsNearlyFull'
   | 'migrationFailed'
+  | 'runsAbandoned'
   | 'stateEdited'
   | 'statesDiffer'
   | 'watchesFull'

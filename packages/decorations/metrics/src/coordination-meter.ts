@@ -3,6 +3,7 @@ import type { ClientServices, InstalledRecipe, Probe, ProbeReading } from '@paxa
 import { type Recorder, recordService } from './client-records.ts';
 import { Durations, longBounds } from './durations.ts';
 import { type Samples, single } from './families.ts';
+import { jobKindSamples } from './job-kind-samples.ts';
 import { meterRecipe } from './recipe-meter.ts';
 import { Tally } from './tally.ts';
 
@@ -29,13 +30,16 @@ export class CoordinationMeter {
 
   addRecipe(recipe: InstalledRecipe): void {
     this.#apis.push(recipe.api);
+    const countRuns = probeOf(recipe.api)?.countJobRuns;
+    if (countRuns !== undefined) this.#recorders.set('job_kind_runs_total', (sum, label) => countRuns(label, sum));
     this.#recipes.push(meterRecipe(this.#host, recipe, this.#recorders));
   }
 
   async read(): Promise<{ readonly samples: Samples; readonly limits: ProbeReading['limits'] }> {
     const readings = await Promise.all(this.#apis.flatMap((api) => probeOf(api)?.read() ?? []));
+    const jobs = jobKindSamples(readings.flatMap(({ jobKinds = [] }) => jobKinds));
     return {
-      samples: Object.assign({}, this.#locks?.(), ...(await Promise.all(this.#recipes.map((read) => read())))),
+      samples: Object.assign({}, jobs, this.#locks?.(), ...(await Promise.all(this.#recipes.map((read) => read())))),
       limits: Object.assign({}, ...readings.map(({ limits }) => limits)),
     };
   }

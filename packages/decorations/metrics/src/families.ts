@@ -30,6 +30,16 @@ export const families = {
     'counter',
     'The members and clients whose locks the cluster has freed for their silence',
   ],
+  job_kind_jobs: ['gauge', 'The jobs of each kind in the cluster: due, delayed, blocked, running or failed'],
+  job_kind_oldest_due_seconds: [
+    'gauge',
+    'The time for which the oldest due job of each kind has been due; 0 if none is',
+  ],
+  job_kind_paused: ['gauge', '1 if the kind of job is paused'],
+  job_kind_runs_total: [
+    'counter',
+    'The runs of each kind of job on this member, its replicas and its clients, by outcome',
+  ],
 } as const;
 
 /** The type and the help text of a metric. */

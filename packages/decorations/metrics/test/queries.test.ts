@@ -14,6 +14,7 @@ const labelsOf = new Map<string, readonly string[]>();
 
 test.before(async () => {
   const cluster = await new MeasuredCluster({ labels: { cluster_name: 'shop' } }).settled();
+  await cluster.clock.run(cluster.node('a').schedules.plan('mail', 'a'));
   cluster.kill('c');
   for (const [, name, labels] of (await cluster.text('a')).matchAll(/^(\w+)\{(.*)\}/gm))
     labelsOf.set(name as string, [...matches(labels as string, /(\w+)="/g), 'job', 'namespace']);

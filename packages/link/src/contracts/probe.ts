@@ -27,6 +27,14 @@ export interface ProbeReading {
   readonly limits: Readonly<Record<string, LimitUse>>;
   /** The ticks that got no run, in all schedules that the cluster stores. */
   readonly missedTicks?: number;
+  /** The jobs of each kind by their state, and the runs that this member has counted, by their outcome. */
+  readonly jobKinds?: readonly {
+    readonly kind: string;
+    readonly jobs: Readonly<Record<string, number>>;
+    readonly oldestDueMs: number;
+    readonly isPaused: boolean;
+    readonly runs: Readonly<Record<string, number>>;
+  }[];
 }
 
 /**
@@ -36,6 +44,8 @@ export interface ProbeReading {
 export class Probe {
   /** On a member, resolves without a message to another node, so it also works in an outage. */
   readonly read: () => Promise<ProbeReading>;
+  /** Takes the counts of runs that the clients of a member send for `jobKinds`. Only the schedules of a member have it. */
+  countJobRuns?: (label: string, count: number) => void;
   #observer: Observer | undefined;
 
   constructor(read: () => Promise<ProbeReading> = async () => ({ limits: {} })) {

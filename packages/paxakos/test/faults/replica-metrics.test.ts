@@ -31,3 +31,15 @@ test('startReplica: /metrics counts the scheduled runs and the lock calls of the
   }
   for (const series of expected) t.regex(text, series);
 });
+
+test('startReplica: /metrics counts the runs of a replica under their kind of job', async (t) => {
+  const port = await freePort();
+  await using replica = await startReplica({ storage: dataFolder(t), schedules: true, admin: { port }, logger: false });
+  void replica.schedules.handle('mail', () => {});
+  await replica.schedules.plan('mail', 'a');
+  const series = /^paxakos_job_kind_runs_total{.*kind="mail",outcome="succeeded"} 1$/m;
+  let text = '';
+  for (const end = performance.now() + livenessMs; performance.now() < end && !series.test(text); await sleep(50))
+    text = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
+  t.regex(text, series);
+});

@@ -21,6 +21,8 @@ export interface JobParts extends LoopParts {
   readonly turns: HandlerTurns;
   /** Admits one job at a time whose process has died repeatedly, so that the culprit does not use up the attempts of the others. */
   readonly suspects: Gate;
+  /** Adds a run to the metrics of its kind. */
+  countRun(this: void, kind: string, outcome: RunEnd['outcome']): void;
 }
 
 /** The loop for which an attempt works. */
@@ -178,6 +180,7 @@ export class JobAttempt {
     this.#ended = call;
     if (own.hasReplanned && own.state === 'planned' && record.group !== undefined)
       void this.#warnIfOvertaken(record.group);
+    this.#parts.countRun(owner.handling.name, end.outcome);
     owner.onRunEnd(this, end.durationMs ?? 0);
     if (end.outcome === 'succeeded') return owner.persist(() => this.#succeed(hold, version));
     const { isAwaited } = call;
@@ -268,6 +271,8 @@ export class JobAttempt {
     const { handling, isNearLimit } = this.#owner;
     const ended = endedJob(record, run, handling, isNearLimit ? briefEnd(end) : end);
     if (!(await hold.close({ version, record: ended }))) return;
+    // The dead process has not counted its run.
+    if (end === unreported) this.#parts.countRun(handling.name, end.outcome);
     if (ended.error !== undefined)
       this.#parts.reports.givenUp(handling, this.#offer.key, run, end, end.error ?? ended.error);
     else if (end.outcome === 'interrupted') this.#parts.reports.repeated(handling, run);

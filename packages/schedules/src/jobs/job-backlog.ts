@@ -87,7 +87,7 @@ export class JobBacklog {
   #renewHead(counts: GroupCounts): void {
     const { group, head } = counts;
     const { front } = group;
-    const [job] = front?.token !== undefined ? group.list(front) : front?.part === 'failed' ? [] : [front];
+    const job = front?.token !== undefined ? group.next : front?.part === 'failed' ? undefined : front;
     if (job === head?.job) return;
     if (head !== undefined) this.#heads.delete(head);
     counts.head = undefined;

@@ -24,7 +24,11 @@ export class JobGroup {
 
   /** The only job that may start. */
   get front(): GroupedJob | undefined {
-    if (this.#holder !== undefined) return this.#holder;
+    return this.#holder ?? this.next;
+  }
+
+  /** The first job that has not started yet. */
+  get next(): GroupedJob | undefined {
     this.#next ??= this.#later.first === undefined ? this.#queue.first : this.#merged().next().value;
     return this.#next;
   }

@@ -20,8 +20,12 @@ const isRange = ({ state, after, count }: JobRange): boolean =>
 const handling = ['handle', 'plan'] as const;
 const listing = ['listJobs'] as const;
 
-/** Returns the services with which processes find and list jobs. */
-export function jobServices(index: JobIndex, format: Format): Record<string, ClientService> {
+/** Returns the services with which processes find and list jobs. They call `onDemand` whenever a worker asks for jobs. */
+export function jobServices(
+  index: JobIndex,
+  format: Format,
+  onDemand: (kind: string) => void,
+): Record<string, ClientService> {
   function service<Request extends { readonly kind: string }>(
     operations: readonly ClientAccess['operation'][],
     fits: (request: Request) => boolean,
@@ -45,7 +49,10 @@ export function jobServices(index: JobIndex, format: Format): Record<string, Cli
     };
   }
   return {
-    offers: service(handling, isDemand, (view, demand) => view.offer(demand, format.readByAll >= runsVersion)),
+    offers: service(handling, isDemand, (view, demand) => {
+      onDemand(demand.kind);
+      return view.offer(demand, format.readByAll >= runsVersion);
+    }),
     // It offers nothing, so a process can withdraw it at any time.
     news: service<Demand & Outlook>(handling, isDemand, (view, known) => view.hasNews(known) || undefined),
     // A worker may lack the right to list jobs.

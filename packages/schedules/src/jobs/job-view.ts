@@ -1,5 +1,5 @@
 import { leasesIn } from '@paxakos/coordination';
-import { jobLockOf, jobsMap, mapsIn, type SortedKeys, type StoredKey } from '@paxakos/coordination/jobs';
+import { claimDetails, jobLockOf, jobsMap, mapsIn, type SortedKeys, type StoredKey } from '@paxakos/coordination/jobs';
 import type { JobKindStatus, JobStatus } from '../jobs-api.ts';
 import { isoOf } from '../record/schedule-record.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
@@ -65,6 +65,20 @@ export interface JobRange {
   readonly count: number;
 }
 
+/** A living run whose job was cancelled, or has got a new plan from elsewhere. */
+export interface OrphanedRun {
+  /** The stored key of the job. */
+  readonly id: string;
+  readonly kind: string;
+  readonly key: string;
+  readonly group: string | undefined;
+  readonly token: number;
+  readonly isCancelled: boolean;
+  /** The id and the label of its process. */
+  readonly node: string;
+  readonly label: string | undefined;
+}
+
 interface IndexContent {
   readonly lines: ReadonlyMap<string, JobLine>;
   readonly kinds: SortedKeys;
@@ -93,6 +107,11 @@ export class JobView {
     this.#kinds = kinds;
     this.#time = time;
     this.#isNearLimit = isNearLimit;
+  }
+
+  /** The time of the member, in milliseconds since 1970. */
+  get now(): number {
+    return this.#time.wall;
   }
 
   /** `isReadByAll` tells whether all members read the format in which runs share a lock. */
@@ -193,14 +212,29 @@ export class JobView {
     }
   }
 
-  kinds(): readonly JobKindStatus[] {
+  *orphanedRuns(): IterableIterator<OrphanedRun> {
+    for (const [id, lock, holder, token, groupId] of mapsIn(this.#state).runs?.freeze() ?? []) {
+      const end = id.indexOf('\n');
+      const [kind, key] = [id.slice(0, end), id.slice(end + 1)];
+      const job = this.#lines.get(kind)?.byKey.get(key);
+      if (job?.token === token || job?.by === token) continue;
+      const claim = leasesIn(this.#state).holderOf(lock);
+      if (claim === undefined || claim.token !== holder) continue;
+      const process = { node: claim.holder, label: claimDetails(claim).label };
+      yield { id, kind, key, group: groupId?.slice(end + 1), token, isCancelled: job === undefined, ...process };
+    }
+  }
+
+  /** Returns the first kinds that have jobs or are paused, and in any case the `wanted` ones. */
+  kinds(wanted: Iterable<string> = []): readonly JobKindStatus[] {
     const kinds: string[] = [];
     for (const kind of this.#kinds.from('')) if (kinds.push(kind) >= kindsMax) break;
     const paused = this.#paused;
-    return [...new Set([...kinds, ...paused])]
-      .sort()
-      .slice(0, kindsMax)
-      .map((kind) => ({ ...this.#statusOf(kind), ...(paused.has(kind) && { isOverdue: false, isPaused: true }) }));
+    const first = [...new Set([...kinds, ...paused])].sort().slice(0, kindsMax);
+    return [...new Set([...first, ...wanted])].map((kind) => ({
+      ...this.#statusOf(kind),
+      ...(paused.has(kind) && { isOverdue: false, isPaused: true }),
+    }));
   }
 
   get #paused(): ReadonlySet<string> {

@@ -1,15 +1,16 @@
-import type { ClientServices, MemberContext } from '@paxakos/coordination';
+import type { MemberContext } from '@paxakos/coordination';
 import { currentMaps } from '@paxakos/coordination/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
 import type { JobLine } from '../jobs/job-line.ts';
 import type { LinedJob } from '../jobs/lined-job.ts';
+import type { HangingRuns } from './hanging-runs.ts';
+import { hidesNames, listOf } from './problem-text.ts';
 
 /** A key is a problem once this many of its runs in a row were aborted by a new plan, each within `replacedMs` of the next. */
 const replacedMax = 5;
 const replacedMs = 60_000;
 /** The number of keys for which a member counts that. */
 const countedMax = 10_000;
-const namedMax = 5;
 
 const failedRemedy = 'see "paxakos jobs list KIND --state failed", and retry or cancel them';
 const pausedRemedy = 'when the jobs may run again, call schedules.resumeKind(), or run "paxakos jobs resume KIND"';
@@ -22,15 +23,10 @@ interface Replaced {
   readonly at: number;
 }
 
-function listOf(names: Iterable<string>): string {
-  const first: string[] = [];
-  for (const name of names) if (first.push(name) > namedMax) break;
-  return first.length > namedMax ? `${first.slice(0, namedMax).join(', ')}, and more` : first.join(', ');
-}
-
 /** Adds the jobs that have failed for good, those that never get to their end, and the paused kinds to the health of a member and of its clients. */
 export class JobProblems {
   readonly #context: MemberContext;
+  readonly #hanging: HangingRuns;
   /** For each kind with failed jobs, their number, and the number of jobs that wait behind them in their groups. */
   readonly #failed = new Map<string, readonly [failed: number, blocked: number]>();
   #failedCount = 0;
@@ -38,8 +34,9 @@ export class JobProblems {
   /** By the id of the job, the latest one last. */
   readonly #replaced = new Map<string, Replaced>();
 
-  constructor(context: MemberContext) {
+  constructor(context: MemberContext, hanging: HangingRuns) {
     this.#context = context;
+    this.#hanging = hanging;
   }
 
   /** Calls `catchUp` before each look at the problems. */
@@ -71,6 +68,8 @@ export class JobProblems {
     if (failedCount > 0) this.#failed.set(kind, [failedCount, groups.blockedCount]);
     else this.#failed.delete(kind);
     if (before === undefined) return;
+    if (before.token !== undefined && !before.isAbortable && after !== undefined && after.plan !== before.plan)
+      this.#hanging.letFinish(before.token);
     const isReplaced =
       before.isAbortable && after !== undefined && after.plan !== before.plan && after.by !== before.token;
     if (isReplaced) this.#noteReplaced(kind, before.key);
@@ -95,9 +94,8 @@ export class JobProblems {
     this.#context.host.reportTrouble({ type: 'warning', reason });
   }
 
-  /** Every client can read a problem, also one from which `authorize` hides these names. */
   get #isRestricted(): boolean {
-    return (this.#context.host.uses as { readonly clients?: ClientServices }).clients?.isRestricted === true;
+    return hidesNames(this.#context.host);
   }
 
   #failedProblem(): DecorationProblem | undefined {

@@ -1,8 +1,9 @@
-import { type ClientServices, leasesIn, type MemberContext, reservedNames } from '@paxakos/coordination';
-import { checkWithMaps, jobsMap } from '@paxakos/coordination/jobs';
+import { leasesIn, type MemberContext, reservedNames } from '@paxakos/coordination';
+import { jobsMap, type MapContent } from '@paxakos/coordination/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
 import type { JobIndex } from '../jobs/job-index.ts';
 import { lockOf } from '../record/schedule-store.ts';
+import { hidesNames } from './problem-text.ts';
 import { ScheduleTotals } from './schedule-totals.ts';
 
 /** After its start or an outage, a member gives the processes this many milliseconds to take what has become due meanwhile. */
@@ -11,10 +12,13 @@ const namedMax = 5;
 const remedy =
   'start a process that calls schedules.handle() or schedules.run() for it, or else cancel the jobs or remove the schedule';
 
-/** Warns of due jobs and ticks that no process takes, and adds that problem to the health of the member and of its clients. */
-export function watchOverdueWork(context: MemberContext, index: JobIndex, wallClock: () => number): void {
+/** Warns of due jobs and ticks that no process takes, and adds that problem to the health of the member and of its clients. Returns the check, for `checkWithMaps`. */
+export function watchOverdueWork(
+  context: MemberContext,
+  index: JobIndex,
+  wallClock: () => number,
+): (maps: MapContent) => void {
   const { clock, host } = context;
-  const { clients } = host.uses as { readonly clients?: ClientServices };
   let startedAt: number | undefined;
   let overdue: readonly string[] = [];
   /** What the last check has found. One check is not enough: a job whose date is long past may have been planned a moment ago. */
@@ -24,10 +28,7 @@ export function watchOverdueWork(context: MemberContext, index: JobIndex, wallCl
     `no process takes overdue work: ${overdue.slice(0, namedMax).join(', ')}${overdue.length > namedMax ? ', and more' : ''}`;
   host.problems?.add((): DecorationProblem | undefined => {
     if (overdue.length === 0) return undefined;
-    // Every client can read this text, also one from which `authorize` hides these names.
-    const message = clients?.isRestricted
-      ? 'no process takes overdue work, which the log of each member names'
-      : text();
+    const message = hidesNames(host) ? 'no process takes overdue work, which the log of each member names' : text();
     return { code: 'workOverdue', message, remedy, isTolerated: true };
   });
   const check = async (hasSchedules: boolean): Promise<void> => {
@@ -47,7 +48,7 @@ export function watchOverdueWork(context: MemberContext, index: JobIndex, wallCl
       host.reportTrouble({ type: 'warning', reason: `${text()}. To mend that, ${remedy}` });
   };
   let checking: Promise<void> | undefined;
-  checkWithMaps(host, (maps) => {
+  return (maps) => {
     startedAt ??= clock.now();
     const hasSchedules = maps.sizeOf(reservedNames.schedules.map.name) > 0 && clock.now() >= startedAt + startMs;
     if (!hasSchedules && maps.sizeOf(jobsMap) + suspected.size === 0) return;
@@ -55,7 +56,7 @@ export function watchOverdueWork(context: MemberContext, index: JobIndex, wallCl
     checking = check(hasSchedules).finally(() => {
       checking = undefined;
     });
-  });
+  };
 }
 
 /** Resolves to the first overdue schedules that no living process runs. Rejects while the node has no state. */

@@ -13,6 +13,10 @@ const briefBytes = 260;
 
 const secondsOf = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
 
+/** Returns the words for a job or a tick, without its kind or its schedule. */
+export const nameOfRun = ({ key }: Task, { scheduledAt }: ClaimedRun): string =>
+  key === undefined ? `the tick ${isoOf(scheduledAt)}` : `the job ${showText(key)}`;
+
 /** Turns what goes wrong in the schedules of one process into `trouble` events. */
 export class ScheduleReports {
   readonly warnOnce: WarnOnce;
@@ -157,6 +161,28 @@ export class ScheduleReports {
   timedOut(policy: RunPolicy, error: Error): void {
     const problem = `aborts a run that has taken longer than timeoutMs (${policy.timeoutMs} ms)`;
     this.#warn(policy, `${problem}. Find out why the job hangs, or raise timeoutMs`, false, { error });
+  }
+
+  /** Reports a handler that has probably caught the error of its aborted signal. */
+  returnedAfterAbort(task: Task, run: ClaimedRun, reason: unknown): void {
+    const problem = `counts ${nameOfRun(task, run)} as a success, because the handler has returned, although its signal was aborted (${textOf(reason, briefBytes)})`;
+    const remedy = 'If the handler catches errors, call check() in its catch block, so that an aborted run throws';
+    this.#warn(task, `${problem}. Its work may be incomplete, and is not repeated. ${remedy}`);
+  }
+
+  abandoned(task: Task, run: ClaimedRun, reason: unknown): void {
+    const problem = `has abandoned attempt ${run.attempt} of ${nameOfRun(task, run)} (${textOf(reason, briefBytes)})`;
+    const remedy = 'Pass signal to each slow call, and send token with each write';
+    this.#warn(
+      task,
+      `${problem}. The handler is still running after graceMs, and may overlap with later runs. ${remedy}`,
+    );
+  }
+
+  abandonedEnded(task: Task, run: ClaimedRun, { outcome, durationMs }: RunEnd): void {
+    const end = `has ended after ${secondsOf(durationMs ?? 0)}, with ${outcome === 'succeeded' ? 'a return' : 'an error'}`;
+    const doubt = 'Its writes may have come after those of later runs';
+    this.#warn(task, `notes that the abandoned attempt ${run.attempt} of ${nameOfRun(task, run)} ${end}. ${doubt}`);
   }
 
   jobFailed(policy: RunPolicy, error: unknown): void {

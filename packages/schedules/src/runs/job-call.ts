@@ -3,10 +3,12 @@ import { LeaseLostError, runPlannedJob } from '@paxakos/coordination/jobs';
 import { type Clock, isPaxakosError, type Random } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClaimedRun, RunEnd } from '../record/schedule-record.ts';
+import type { AbandonedRuns } from '../reports/abandoned-runs.ts';
 import type { ScheduleReports } from '../reports/schedule-reports.ts';
 import type { ClusterClock } from './cluster-clock.ts';
 import { errorBytesMax, stackOf, textOf } from './error-text.ts';
 import { ownWaitMsOf, type Task } from './run-arguments.ts';
+import { isAborted, wasUsed, watchSignal } from './watch-signal.ts';
 
 /** The parts of a member or a client that the call of a job uses. */
 export interface CallParts extends Pick<RecipeContext, 'record'> {
@@ -14,6 +16,7 @@ export interface CallParts extends Pick<RecipeContext, 'record'> {
   readonly clusterClock: ClusterClock;
   readonly random: Random;
   readonly reports: ScheduleReports;
+  readonly abandoned: AbandonedRuns;
   readonly probe: Probe;
 }
 
@@ -43,6 +46,12 @@ export class JobCall {
   #beatAt: number;
   #blockedMs = 0;
   #warnAfterMs: number;
+  #hasCheckThrown = false;
+  /** True if the job was cancelled or replaced, so that its outcome does not matter. */
+  #isObsolete = false;
+  /** The time at which the job is abandoned, because its lock is lost and other processes go on. */
+  #abandonAt = Number.POSITIVE_INFINITY;
+  #isAbandoned = false;
 
   /** `ending` is aborted when the process stops or withdraws. */
   constructor(parts: CallParts, task: Task, run: ClaimedRun, lock: Lock, ending: AbortSignal) {
@@ -67,6 +76,7 @@ export class JobCall {
 
   /** Aborts the signal of the job. The job keeps its lock until it ends, so that no other run overlaps it. */
   interrupt(reason: Error): void {
+    this.#isObsolete = true;
     this.#aborting.abort(reason);
   }
 
@@ -106,12 +116,21 @@ export class JobCall {
     const check = (): void => {
       // The timer is late if the job has blocked the event loop.
       if (this.#elapsedMs >= timeoutMs) this.#timeOut();
-      this.#lock.check();
-      signal.throwIfAborted();
+      try {
+        this.#lock.check();
+        if (isAborted(signal)) throw signal.reason;
+      } catch (error) {
+        this.#hasCheckThrown = true;
+        throw error;
+      }
     };
+    watchSignal(signal);
     try {
       const given = { name, scheduledAt: new Date(this.#run.scheduledAt), attempt, isTriggered, token, signal, check };
       await probe.observe({ type: 'run', ...given }, () => runPlannedJob(this.#lock, this.#task.run, () => job(given)));
+      // A job that knows nothing of the abort cannot have cut its work short.
+      if (isAborted(signal) && (wasUsed(signal) || this.#hasCheckThrown) && !this.#isObsolete)
+        reports.returnedAfterAbort(this.#task, this.#run, signal.reason);
       return this.#conclude('succeeded', { error: null });
     } catch (error) {
       const { isHeld } = this.#lock;
@@ -167,6 +186,7 @@ export class JobCall {
   #beat(): void {
     this.#measureBlock();
     this.#after('beat', beatMs, () => this.#beat());
+    if (this.#beatAt >= this.#abandonAt) this.#abandon();
     if (this.#elapsedMs < this.#warnAfterMs) return;
     this.#warnAfterMs = this.#elapsedMs * 2;
     this.#parts.reports.overdue(this.#task, this.#run, this.#elapsedMs, this.#lock.isHeld);
@@ -183,6 +203,7 @@ export class JobCall {
 
   #onLockEnd(error: unknown): void {
     if (reasonOf(error) === 'revoked') this.#giveUpAfterGrace();
+    if (reasonOf(error) === 'lost') this.#abandonAt = this.#parts.clock.now() + this.#task.graceMs;
     this.#aborting.abort(error);
   }
 
@@ -200,7 +221,21 @@ export class JobCall {
     this.#after('grace', this.#task.graceMs, () => this.#giveUp());
   }
 
+  /** Reports that the job goes on, and later that it has ended. */
+  #abandon(): void {
+    if (this.#isAbandoned || this.#settle === undefined) return;
+    this.#isAbandoned = true;
+    const { abandoned, reports } = this.#parts;
+    const forget = abandoned.add(this.#task, this.#run);
+    reports.abandoned(this.#task, this.#run, this.#aborting.signal.reason);
+    void this.end.then((end) => {
+      forget();
+      reports.abandonedEnded(this.#task, this.#run, end);
+    });
+  }
+
   #giveUp(): void {
+    this.#abandon();
     const { call, graceMs } = this.#task;
     const problem = `a stop has interrupted the job, which did not end within graceMs (${graceMs} ms)`;
     const remedy = `To let it finish, pass a longer graceMs to ${call}()`;

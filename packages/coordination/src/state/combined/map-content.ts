@@ -18,7 +18,14 @@ export interface MapContent {
     useOf(room: 'jobs' | 'library'): Record<'keys' | 'bytes', Record<'used' | 'max', number>>;
   };
   /** Exists once the runs of jobs may share a lock. */
-  readonly runs: { tokenOf(key: string): number | undefined; hasRunIn(group: string): boolean } | undefined;
+  readonly runs:
+    | {
+        tokenOf(key: string): number | undefined;
+        hasRunIn(group: string): boolean;
+        /** Returns all runs, also some whose processes are gone. */
+        freeze(): readonly (readonly [key: string, lock: string, holder: number, token: number, group?: string])[];
+      }
+    | undefined;
   /** Exists once kinds of jobs can be paused. */
   readonly kinds: { readonly paused: ReadonlySet<string> } | undefined;
   /** No job has had a greater version. */

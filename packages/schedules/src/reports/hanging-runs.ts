@@ -1,0 +1,92 @@
+import type { MemberContext } from '@paxakos/coordination';
+import { currentMaps, type MapContent } from '@paxakos/coordination/jobs';
+import { type DecorationProblem, showText } from '@paxakos/core/contracts';
+import type { JobView, OrphanedRun } from '../jobs/job-view.ts';
+import { hidesNames, listOf } from './problem-text.ts';
+
+/** A member looks at all runs at this interval, in milliseconds. */
+const scanMs = 2_500;
+/** A run is a problem after this many milliseconds without its job. It is longer than the default of `graceMs`. */
+const patienceMs = 5_000;
+const remedy =
+  'restart that process. To prevent this, pass signal to each slow call of the handler, and pass timeoutMs to handle()';
+
+interface Sighting {
+  readonly run: OrphanedRun;
+  /** On the member's monotonic clock. */
+  readonly since: number;
+  readonly isHanging: boolean;
+}
+
+function textOf({ kind, key, group, node, label }: OrphanedRun): string {
+  const held = group === undefined ? 'its key' : `the group ${showText(group)}`;
+  const process = `${showText(node)}${label === undefined ? '' : ` (${showText(label)})`}`;
+  return `the run of the job ${showText(key)} of the kind ${showText(kind)} blocks ${held} in the process ${process}`;
+}
+
+const problemText = (count: number): string =>
+  count === 1
+    ? '1 run has not ended, although its job was cancelled or replaced'
+    : `${count} runs have not ended, although their jobs were cancelled or replaced`;
+
+/**
+ * Reports the runs that go on after their jobs were cancelled or replaced. No list shows such a run, but its key and its group wait for it.
+ * The member finds them in its state, so it also reports those of older workers, and those that began before its own start.
+ */
+export class HangingRuns {
+  readonly #context: MemberContext;
+  /** By token. */
+  #sightings = new Map<number, Sighting>();
+  /** The tokens of the replaced runs that have `replaced: 'finish'`. */
+  #finishing = new Set<number>();
+  #scanAt = Number.NEGATIVE_INFINITY;
+
+  constructor(context: MemberContext) {
+    this.#context = context;
+    context.host.problems?.add(() => this.#problem());
+  }
+
+  /** Notes that a run may finish after a new plan. The state does not keep that fact. */
+  letFinish(token: number): void {
+    this.#finishing.add(token);
+  }
+
+  /** Returns true at intervals, if `scan` has something to do. */
+  isScanDue(maps: MapContent): boolean {
+    const now = this.#context.clock.now();
+    if (now < this.#scanAt) return false;
+    this.#scanAt = now + scanMs;
+    return this.#sightings.size + this.#finishing.size + (maps.runs?.freeze().length ?? 0) > 0;
+  }
+
+  scan(view: JobView): void {
+    const now = this.#context.clock.now();
+    const [former, finishing] = [this.#sightings, this.#finishing];
+    this.#sightings = new Map();
+    this.#finishing = new Set();
+    const news: OrphanedRun[] = [];
+    for (const run of view.orphanedRuns()) {
+      if (!run.isCancelled && finishing.has(run.token)) {
+        this.#finishing.add(run.token);
+        continue;
+      }
+      const { since = now, isHanging: wasHanging = false } = former.get(run.token) ?? {};
+      const isHanging = now >= since + patienceMs;
+      this.#sightings.set(run.token, { run, since, isHanging });
+      if (isHanging && !wasHanging) news.push(run);
+    }
+    if (news.length === 0) return;
+    const reason = `${problemText(news.length)}: ${listOf(news.map(textOf), '; ')}. To go on, ${remedy}`;
+    this.#context.host.reportTrouble({ type: 'warning', reason });
+  }
+
+  #problem(): DecorationProblem | undefined {
+    const { host } = this.#context;
+    const runs = [...this.#sightings.values()]
+      .filter(({ run, isHanging }) => isHanging && currentMaps(host)?.runs?.tokenOf(run.id) === run.token)
+      .map(({ run }) => run);
+    if (runs.length === 0) return undefined;
+    const names = hidesNames(host) ? 'the log of each member has the names' : listOf(runs.map(textOf), '; ');
+    return { code: 'jobsHanging', message: `${problemText(runs.length)}: ${names}`, remedy, isTolerated: true };
+  }
+}

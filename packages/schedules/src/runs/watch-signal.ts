@@ -1,0 +1,41 @@
+// Notices whether a handler uses its signal. A getter on the handler's argument could not tell a use from a copy, such as `{ ...run }`.
+// A proxy would not work either, because the platform's calls accept only a real signal.
+
+const used = new WeakSet<AbortSignal>();
+/** By the prototype of the platform, which differs between the environments of a test runner. */
+const prototypes = new WeakMap<object, object>();
+
+function watchingPrototype(base: AbortSignal): object {
+  const noting = (method: 'addEventListener' | 'throwIfAborted'): PropertyDescriptor => ({
+    writable: true,
+    configurable: true,
+    value(this: AbortSignal, ...given: unknown[]): unknown {
+      used.add(this);
+      return Reflect.apply(base[method], this, given);
+    },
+  });
+  return Object.create(base, {
+    addEventListener: noting('addEventListener'),
+    throwIfAborted: noting('throwIfAborted'),
+    aborted: {
+      configurable: true,
+      get(this: AbortSignal): boolean {
+        used.add(this);
+        return Reflect.get(base, 'aborted', this);
+      },
+    },
+  });
+}
+
+/** Lets `wasUsed` work for this signal. */
+export function watchSignal(signal: AbortSignal): void {
+  const base = Object.getPrototypeOf(signal) as AbortSignal;
+  if (!prototypes.has(base)) prototypes.set(base, watchingPrototype(base));
+  Object.setPrototypeOf(signal, prototypes.get(base) as object);
+}
+
+/** Returns true if any code has asked whether the signal is aborted, or has listened to it, as `fetch` does. */
+export const wasUsed = (signal: AbortSignal): boolean => used.has(signal);
+
+/** Works like `signal.aborted`, but does not count as a use. An aborted signal always has a reason. */
+export const isAborted = (signal: AbortSignal): boolean => signal.reason !== undefined;

@@ -1,0 +1,165 @@
+// Goal: no run ends in silent doubt, whether its handler swallows the abort or ignores it. Method: a cluster on a virtual clock.
+import test from 'ava';
+import type { HandleOptions, ScheduledRun } from '../../src/index.ts';
+import { JobCluster, jobCluster } from './job-cluster.ts';
+import { dateAt, type Kind, kinds } from './schedule-cluster.ts';
+
+type Run = Pick<ScheduledRun, 'signal' | 'check' | 'attempt'>;
+type Options = Pick<HandleOptions, 'timeoutMs' | 'signal' | 'failed' | 'interrupted'>;
+type Handler = (run: Run, cluster: JobCluster) => unknown;
+
+const sleep = (cluster: JobCluster, ms: number): Promise<void> =>
+  new Promise((resolve) => void cluster.clock.view().after(ms, resolve));
+const aborted = (signal: AbortSignal): Promise<unknown> =>
+  new Promise((resolve) => signal.addEventListener('abort', resolve));
+const said = (cluster: JobCluster, pattern: RegExp): string[] => cluster.warnings.filter((line) => pattern.test(line));
+
+async function problemOf(cluster: JobCluster, id: string, wanted: string): Promise<string | undefined> {
+  const worker = (cluster.clients.get(id) ?? cluster.node(id)) as ReturnType<JobCluster['node']>;
+  const { details, isHealthy } = await cluster.clock.run(worker.health());
+  return isHealthy ? details.find(({ code }) => code === wanted)?.message : 'unhealthy';
+}
+
+/** Each lets the first worker begin one run at second 1, and has the words by which the log names that run. */
+const works = {
+  job: {
+    name: 'the job "created"',
+    start(cluster: JobCluster, fn: (run: Run) => unknown, options: Options): void {
+      const { schedules } = cluster.worker(cluster.workers[0]);
+      void schedules.handle('mail', fn, options);
+      void schedules.plan('mail', 'created', { group: 'ada', at: dateAt(1) });
+    },
+  },
+  tick: {
+    name: dateAt(1).toISOString(),
+    start(cluster: JobCluster, fn: (run: Run) => unknown, options: Options): void {
+      void cluster.worker(cluster.workers[0]).schedules.run('report', dateAt(1), fn, options);
+    },
+  },
+};
+
+const causes: Record<string, (cluster: JobCluster, withdrawal: AbortController) => unknown> = {
+  timeout: () => {},
+  withdrawal: (_, withdrawal) => withdrawal.abort(),
+  stop: (cluster) => cluster.worker(cluster.workers[0]).stop(),
+  'lost lock': (cluster) => {
+    cluster.network.pause(cluster.workers[0]);
+    cluster.clock.view().after(4_000, () => cluster.network.resume(cluster.workers[0]));
+  },
+};
+
+async function abort(kind: Kind, work: keyof typeof works, cause: string, handler: Handler): Promise<JobCluster> {
+  const cluster = await (kind === 'clients' ? new JobCluster(kind, 7, ['a']).begin() : jobCluster(kind));
+  const withdrawal = new AbortController();
+  const options = { signal: withdrawal.signal, ...(cause === 'timeout' && { timeoutMs: 1_000 }) };
+  works[work].start(cluster, (run) => run.attempt === 1 && handler(run, cluster), options);
+  await cluster.passTo(2);
+  void causes[cause]?.(cluster, withdrawal);
+  await cluster.passTo(8);
+  return cluster;
+}
+
+for (const work of ['job', 'tick'] as const) {
+  const { name } = works[work];
+  for (const kind of kinds)
+    for (const cause of kind === 'clients' ? Object.keys(causes) : ['timeout', 'stop']) {
+      test(`${kind}: a ${work} that swallows the abort after a ${cause} causes a warning`, async (t) => {
+        const cluster = await abort(kind, work, cause, ({ signal }) => aborted(signal));
+        t.deepEqual(
+          said(cluster, /check\(\)|abandoned/).map((line) => line.includes(name) && line.includes('check()')),
+          [true],
+        );
+      });
+
+      if (cause === 'stop') continue;
+      test(`${kind}: the log and health show a ${work} that goes on after a ${cause}, until it ends`, async (t) => {
+        const cluster = await abort(kind, work, cause, (_, cluster) => sleep(cluster, 9_000));
+        const problem = () => problemOf(cluster, cluster.workers[0], 'runsAbandoned');
+        t.true((await problem())?.includes(name));
+        t.is(said(cluster, /abandoned.* still running.*token/).length, 1);
+        t.deepEqual(said(cluster, /has ended/), []);
+        await cluster.passTo(11);
+        t.is(await problem(), undefined);
+        t.deepEqual(
+          said(cluster, /abandoned.* has ended after 9 s/).map((line) => line.includes(name)),
+          [true],
+        );
+        t.deepEqual(said(cluster, /check\(\)/), []);
+      });
+    }
+
+  test(`a ${work} causes that warning if it swallows the error of check(), but not if it throws or ignores its signal`, async (t) => {
+    const handlers: Handler[] = [
+      ({ check }, cluster) => sleep(cluster, 1_500).then(check).catch(String),
+      ({ signal, check }) => aborted(signal).then(check),
+      ({ ...copy }, cluster) => Promise.resolve(copy.check()).then(() => sleep(cluster, 1_500)),
+    ];
+    const counts: number[] = [];
+    for (const handler of handlers)
+      counts.push(said(await abort('clients', work, 'withdrawal', handler), /check\(\)|abandoned/).length);
+    t.deepEqual(counts, [1, 0, 0]);
+  });
+}
+
+test('a cancelled job may return after the abort', async (t) => {
+  const cluster = await new JobCluster('clients', 7, ['a']).begin();
+  works.job.start(cluster, ({ signal }) => aborted(signal), {});
+  await cluster.passTo(2);
+  await cluster.clock.run(cluster.api.cancel('mail', 'created'));
+  await cluster.passTo(12);
+  t.deepEqual(cluster.warnings, []);
+});
+
+const removals = {
+  cancelled: ({ api }: JobCluster) => api.cancel('mail', 'created'),
+  replaced: ({ api }: JobCluster) => api.plan('mail', 'created', { group: 'ada' }),
+};
+
+async function hang(cluster: JobCluster, removal: keyof typeof removals, options: HandleOptions = {}): Promise<void> {
+  const job = () => cluster.runs.length === 1 && sleep(cluster, 20_000);
+  void cluster.handle(cluster.workers[0], { job, ...options });
+  for (const key of ['created', 'paid']) await cluster.clock.run(cluster.api.plan('mail', key, { group: 'ada' }));
+  await cluster.started(1);
+  await cluster.clock.run<unknown>(removals[removal](cluster));
+}
+
+for (const kind of kinds)
+  for (const removal of ['cancelled', 'replaced'] as const)
+    test(`${kind}: health names the group and the process of a ${removal} run that hangs, also after a restart`, async (t) => {
+      const cluster = await jobCluster(kind);
+      const [id, other] = cluster.workers;
+      await hang(cluster, removal);
+      await cluster.restartAs('c', {});
+      await cluster.passTo(15);
+      const text = new RegExp(
+        `"created" of the kind "mail".* the group "ada".* the process "${id}" \\(.*:${process.pid}`,
+      );
+      for (const each of [other, 'c']) t.regex((await problemOf(cluster, each, 'jobsHanging')) ?? '', text);
+      t.is(said(cluster, text).length, 3);
+      await cluster.started(2);
+      t.is(await problemOf(cluster, other, 'jobsHanging'), undefined);
+    });
+
+test('a long run is no problem if it may finish after a new plan, or has made that plan', async (t) => {
+  const cluster = await new JobCluster('clients', 7, ['a']).begin();
+  await hang(cluster, 'replaced', { replaced: 'finish' });
+  const { schedules } = cluster.worker('y');
+  void schedules.handle('poll', () => schedules.plan('poll', 'a').then(() => sleep(cluster, 20_000)));
+  await cluster.clock.run(schedules.plan('poll', 'a'));
+  await cluster.passTo(10);
+  t.deepEqual([await problemOf(cluster, 'a', 'jobsHanging'), cluster.warnings], [undefined, []]);
+  await cluster.clock.run(removals.cancelled(cluster));
+  await cluster.passTo(19);
+  t.truthy(await problemOf(cluster, 'a', 'jobsHanging'));
+});
+
+test('with authorize, the health of a member names no hanging or abandoned run', async (t) => {
+  const cluster = new JobCluster('members');
+  cluster.clientsOptions = { authorize: () => true };
+  await hang(await cluster.begin(), 'cancelled');
+  void cluster.handle('a', { kind: 'secret', jobMs: 20_000, timeoutMs: 100 });
+  await cluster.clock.run(cluster.api.plan('secret', 'created'));
+  await cluster.passTo(10);
+  for (const code of ['jobsHanging', 'runsAbandoned'])
+    t.notRegex((await problemOf(cluster, 'a', code)) as string, /created|mail|secret|ada/);
+});

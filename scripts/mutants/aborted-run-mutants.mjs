@@ -1,0 +1,35 @@
+// Bugs in the reports about aborted runs, and in the counts of a backlog.
+import { mutantsOf } from './mutants-of.mjs';
+
+const of = (file, test, ...changes) =>
+  mutantsOf(
+    `packages/schedules/src/${file}.ts`,
+    changes.map(([title, ...rest]) => [`H111 ${title}`, ...rest]),
+    ['schedules', `campaigns/${test}`],
+  );
+
+export const abortedRunMutants = [
+  ...of(
+    'runs/job-call',
+    'aborted-runs',
+    [
+      'a swallowed abort is silent',
+      'wasUsed(signal) || this.#hasCheckThrown',
+      'false',
+      'swallows the abort after a stop',
+    ],
+    ['a run without its lock goes on unseen', 'this.#beatAt >= this.#abandonAt', 'false', 'goes on after a lost lock'],
+    ['an abandoned run stays a problem', '      forget();\n', '', 'goes on after a withdrawal'],
+  ),
+  ...of('reports/hanging-runs', 'aborted-runs', [
+    'a run that may finish hangs unseen after a cancellation',
+    '!run.isCancelled && ',
+    '',
+    'may finish',
+  ]),
+  ...of('jobs/job-backlog', 'job-backlog', [
+    'the jobs behind a backoff count as due',
+    'isBackingOff ? size : counts.futureCount',
+    'counts.futureCount',
+  ]),
+];
