@@ -52,7 +52,7 @@ export const jobMutants = [
   ),
   ...of('schedules/src/reports/overdue-work', 'job-operations', [
     'H111 health tells a client the names that authorize hides',
-    'clients?.isRestricted',
+    'hidesNames(host)',
     'false',
   ]),
   ...of('schedules/src/reports/overdue-work', 'job-operations', [
