@@ -22,8 +22,14 @@ await replica.stop();
 
 test('grace: the job of a replica takes a lock after SIGTERM, and its success outlasts the restart', async (t) => {
   const args = ['--input-type=module', '--eval', program, dataFolder(t), new Date().toISOString()];
-  for (const expected of ['has the lock\n', 'succeeded\n']) {
+  // The job has listened to its signal, and returns after the abort.
+  const warning = /^paxakos warn .* counts the tick .* as a success.*check\(\).*\n$/;
+  for (const [expected, log] of [
+    ['has the lock\n', warning],
+    ['succeeded\n', /^$/],
+  ] as const) {
     const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { timeout: 60_000 });
-    t.deepEqual([stdout, withoutSlowness(stderr)], [expected, '']);
+    t.is(stdout, expected);
+    t.regex(withoutSlowness(stderr), log);
   }
 });
