@@ -1,0 +1,81 @@
+// Edits and deletes a key. Each change names the version that was shown, so it overwrites no newer one.
+import type { MapGetAnswer, ShownKey } from '../../answers.ts';
+import type { MapDeleteRequest, MapSetRequest } from '../../requests.ts';
+import { block, type Content, h, set } from './elements.ts';
+import { outcomeOf, refusal } from './failure.ts';
+import { jsonOf, parsed } from './json-text.ts';
+import { ask, dialog, type Question, showQuestion } from './question.ts';
+import { get, post } from './requests.ts';
+import { quoted, sentence, span } from './texts.ts';
+
+const factsOf = ({ expiresInMs, version }: ShownKey): string =>
+  `version ${version}, ${expiresInMs === undefined ? 'no deadline' : `expires in ${span(expiresInMs)}`}`;
+
+const present = (item: ShownKey): Content => [
+  h('p.soft', `The key now has this value (${factsOf(item)}):`),
+  block(jsonOf(item.value)),
+];
+
+/** Resolves to `false` if the change has taken effect. After a conflict, it resolves to the key as it is now, or to `null`. */
+async function conflictOf(path: string, fields: MapSetRequest | MapDeleteRequest): Promise<ShownKey | null | false> {
+  const { failure } = await outcomeOf(post(path, fields));
+  if (failure === undefined) return false;
+  if (failure.code !== 'PAXAKOS_MAP_CONFLICT') throw failure;
+  return (await get<MapGetAnswer>('map/get', { map: fields.map, key: fields.key })).item;
+}
+
+function editorOf(text: string): HTMLElement {
+  const rows = Math.min(14, text.split('\n').length + 2 + Math.floor(text.length / 200));
+  const attributes = { 'aria-label': 'Value as JSON', rows, spellcheck: false, autocapitalize: 'off' };
+  return set(h('textarea', new Text(text)), attributes);
+}
+
+const draft = (): string => dialog.querySelector('textarea')?.value ?? '';
+
+export function viewKey({ key, value }: ShownKey): void {
+  const reason = 'This value contains bytes or other types that JSON lacks, so an edit would change them.';
+  const body = (): Content => [h('p.soft', reason), set(editorOf(jsonOf(value)), { readonly: '' })];
+  ask({ title: `The key ${quoted(key)}`, body });
+}
+
+export function editKey(map: string, item: ShownKey): void {
+  const { key } = item;
+  const [subject, text] = [`the key ${quoted(key)}`, jsonOf(item.value)];
+  const deadline = item.expiresInMs === undefined ? '' : 'The deadline stays. ';
+  const oninput = (): void => showQuestion({ hasDraft: draft() !== text });
+  const body = (): Content => [
+    h('p.soft', `JSON in the map ${quoted(map)}, ${factsOf(item)}. ${deadline}Ctrl+Enter saves.`),
+    set(editorOf(text), {}, { oninput }),
+  ];
+  let version: number | 'absent' = item.version;
+  async function work(own: Question): Promise<string> {
+    const value = parsed(draft());
+    const newer = await conflictOf('map/set', { map, key, value, if: version, keepTtl: true });
+    if (newer === false) return `${sentence(subject)} is saved.`;
+    version = newer?.version ?? 'absent';
+    own.body = () => [body(), newer && present(newer)];
+    own.verb = newer ? `Overwrite version ${version}` : 'Create it without a deadline';
+    own.tone = 'bad';
+    const change = newer ? 'changed' : 'expired or been deleted';
+    throw refusal(`nothing is saved, because the key has ${change} meanwhile`, 'your edit is still here');
+  }
+  ask({ title: `Edit ${subject}`, body, verb: 'Save', work });
+}
+
+export function deleteKey(map: string, item: ShownKey): void {
+  const { key } = item;
+  const subject = `the key ${quoted(key)}`;
+  let shown = item;
+  const body = (): Content => [
+    h('p', `This removes the key from the map ${quoted(map)} (${factsOf(shown)}), and cannot be undone.`),
+    block(jsonOf(shown.value)),
+  ];
+  async function work(own: Question): Promise<string> {
+    const newer = await conflictOf('map/delete', { map, key, if: shown.version });
+    if (!newer) return `${sentence(subject)} ${newer === null ? 'was already gone' : 'is deleted'}.`;
+    shown = newer;
+    own.verb = `Delete version ${newer.version}`;
+    throw refusal('nothing is deleted, because the key has changed meanwhile', 'check its new value above');
+  }
+  ask({ title: `Delete ${subject}?`, body, verb: 'Delete the key', tone: 'bad', work });
+}

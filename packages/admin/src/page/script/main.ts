@@ -1,0 +1,105 @@
+// The script of the status page, which runs in the browser. The build bundles this folder into the string of `../page-script.ts`.
+// This file polls the overview, and takes and forgets the token.
+import type { Overview } from '../../answers.ts';
+import { clearToast } from './actions.ts';
+import { showCluster } from './cluster-cards.ts';
+import { button, byId, type Tone } from './elements.ts';
+import { type Failure, outcomeOf, textOf } from './failure.ts';
+import { steadily } from './focus.ts';
+import { navigate } from './navigation.ts';
+import { canAct, page } from './page-state.ts';
+import { forgetParts, showParts } from './part-cards.ts';
+import { fill } from './patch.ts';
+import { closeQuestion } from './question.ts';
+import { request, token } from './requests.ts';
+import { sentence, span } from './texts.ts';
+import { refreshView, showView } from './view.ts';
+
+const tokenField = byId<HTMLInputElement>('token');
+let answeredAt: number | undefined;
+let timer: number | undefined;
+let pollCount = 0;
+
+function render(): void {
+  if (page.overview !== undefined) {
+    showCluster(page.overview);
+    showParts(page.overview);
+  }
+  showView();
+  fill('session', '', canAct() && token.get() !== null && button('Lock', 'the page', lock, 'plain'));
+}
+
+/** Removes all that the token has revealed. */
+function forget(): void {
+  token.forget();
+  page.overview = undefined;
+  answeredAt = undefined;
+  forgetParts();
+  for (const { id } of document.querySelectorAll('section')) fill(id, '');
+  closeQuestion();
+  clearToast();
+  navigate();
+  byId('login').hidden = false;
+}
+
+async function lock(): Promise<void> {
+  forget();
+  await poll();
+  tokenField.focus();
+}
+
+function showNotice(tone: Tone, state: string, text: string): void {
+  fill('live', `chip ${tone}`, state);
+  fill('notice', tone, text, answeredAt && ` What you see is ${span(Date.now() - answeredAt)} old.`);
+  byId('main').className = 'old';
+  document.title = `${sentence(state)} · paxakos`;
+}
+
+function showFailure(failure: Failure): void {
+  const silence = 'This node does not answer. The others may still work, so open the page of another member.';
+  if (failure.status === 401) {
+    if (token.get() !== null) fill('wrong', 'chip bad', 'wrong token');
+    forget();
+    showNotice('warn', 'locked', 'Enter the admin token of this node.');
+  } else if (failure.code !== undefined) showNotice('warn', 'waiting', textOf(failure));
+  else showNotice('bad', 'no answer', silence);
+}
+
+function show(next: Overview): void {
+  // The node has restarted without a token.
+  if (canAct() && !next.showsValues) forget();
+  const isUnlocking = next.showsValues && !canAct();
+  page.overview = next;
+  answeredAt = Date.now();
+  fill('live', 'chip good', 'live');
+  fill('notice', '');
+  byId('main').className = '';
+  byId('login').hidden = next.showsValues || !next.takesToken;
+  if (isUnlocking) navigate();
+  else page.render();
+}
+
+async function poll(): Promise<void> {
+  clearTimeout(timer);
+  const own = ++pollCount;
+  const { failure, value } = await outcomeOf(request<Overview>('overview', 4_000));
+  if (own !== pollCount) return;
+  timer = setTimeout(() => void poll(), document.hidden ? 5_000 : 1_000);
+  if (failure === undefined) show(value);
+  else showFailure(failure);
+}
+
+page.render = () => steadily(render);
+page.refresh = () => Promise.all([poll(), refreshView()]);
+
+byId('login').addEventListener('submit', (event) => {
+  event.preventDefault();
+  const text = tokenField.value.trim();
+  const fitsHeader = /^[ -~]+$/.test(text);
+  if (fitsHeader) token.set(text);
+  fill('wrong', 'chip bad', !fitsHeader && 'wrong token');
+  tokenField.value = '';
+  void poll();
+});
+document.addEventListener('visibilitychange', () => void page.refresh());
+void poll();

@@ -1,0 +1,78 @@
+// Lists the keys of a map.
+import type { MapListAnswer, ShownKey } from '../../answers.ts';
+import { button, type Content, chip, h, keyed, rowOf, set, soft } from './elements.ts';
+import { deleteKey, editKey, viewKey } from './key-actions.ts';
+import { page } from './page-state.ts';
+import { get } from './requests.ts';
+import { clipped, counted, quoted, span } from './texts.ts';
+import { type Listing, pageLength, searchForm, turnTo, type View } from './view.ts';
+
+const labels = ['Key', 'Value', 'Version', 'Expires', 'Actions'];
+
+interface MapView extends View<ShownKey> {
+  prefix: string;
+  isStale?: boolean;
+}
+
+export function mapView(name: string): View {
+  const view: MapView = {
+    type: 'map',
+    name,
+    prefix: '',
+    cursors: [],
+    load: () => loadKeys(view),
+    show: () => showKeys(view),
+  };
+  return view;
+}
+
+/** Keys are most wanted in an outage, so the list then shows what this node has, and says so. */
+function loadKeys({ cursors, name: map, prefix }: MapView): Promise<MapListAnswer> {
+  const stale = page.overview?.cluster.hasMajority === false;
+  return get('map/list', { map, prefix, after: cursors.at(-1), limit: pageLength, stale });
+}
+
+function expiryOf({ expiresInMs }: ShownKey, loadedAt: number): Content {
+  if (expiresInMs === undefined) return soft('never');
+  const date = new Date(loadedAt + expiresInMs).toISOString().slice(0, 16).replace('T', ' ');
+  return [`in ${span(expiresInMs + 999)}`, h('div.soft.date', `${date}\u00a0UTC`)];
+}
+
+function keyRow({ loadedAt = 0, name: map }: MapView, item: ShownKey): HTMLElement {
+  const { isConverted, key, value, version } = item;
+  const subject = `the key ${quoted(key)}`;
+  const buttons = [
+    isConverted ? button('View', subject, () => viewKey(item)) : button('Edit', subject, () => editKey(map, item)),
+    button('Delete', subject, () => deleteKey(map, item), 'bad'),
+  ];
+  const cells = [
+    set(h('span.key', key), { tabindex: -1 }),
+    h('code.brief', clipped(JSON.stringify(value), 300)),
+    version,
+    expiryOf(item, loadedAt),
+    h('div.buttons', buttons),
+  ];
+  return keyed(`key ${key}`, rowOf(labels, cells));
+}
+
+function showKeys(view: MapView): Listing {
+  const { isStale, items = [], name, prefix } = view;
+  const keyCount = page.overview?.maps?.maps.find((each) => each.name === name)?.keyCount;
+  function search(text: string): void {
+    view.prefix = text;
+    void turnTo(view, []);
+  }
+  const oninput = ({ target }: Event): void => search((target as HTMLInputElement).value);
+  const title = h(
+    'div.title',
+    h('h2', soft('Map '), name),
+    keyCount !== undefined && chip(counted(keyCount, 'key')),
+    isStale && chip('may be stale', 'warn'),
+  );
+  return {
+    head: [title, h('div.bar', set(searchForm('Keys that begin with', search), {}, { oninput }))],
+    labels,
+    rows: items.map((item) => keyRow(view, item)),
+    empty: prefix === '' ? 'This map has no key.' : `No key begins with ${quoted(prefix)}.`,
+  };
+}

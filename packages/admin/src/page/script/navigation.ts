@@ -1,0 +1,33 @@
+// The address names the kind or the map of the view, but never a key, because the history of a browser needs no token.
+import { focusOn } from './focus.ts';
+import { jobsView } from './jobs-view.ts';
+import { mapView } from './map-view.ts';
+import { canAct, page } from './page-state.ts';
+import { currentView, refreshView, setView, type View } from './view.ts';
+
+/** The focus and the scroll position with which the operator has left the overview. */
+let overviewPosition: { readonly element: Element | null; readonly top: number } = { element: null, top: 0 };
+
+function viewOfAddress(former: View | undefined): View | undefined {
+  const fields = new URLSearchParams(canAct() ? location.hash.slice(1) : '');
+  const [kind, map] = [fields.get('kind'), fields.get('map')];
+  if (kind !== null) return jobsView(kind, fields.get('state'), former);
+  return map === null ? undefined : mapView(map);
+}
+
+/** Follows the address. */
+export function navigate(): void {
+  const former = currentView();
+  const view = viewOfAddress(former);
+  setView(view);
+  if (former === undefined) overviewPosition = { element: document.activeElement, top: scrollY };
+  page.render();
+  void refreshView();
+  if (former?.type === view?.type && former?.name === view?.name) return;
+  const { element, top } = overviewPosition;
+  scrollTo(0, view === undefined ? top : 0);
+  if (view !== undefined) focusOn(document.querySelector('#view h2'));
+  else focusOn(element?.isConnected ? element : document.querySelector('#verdict h2'));
+}
+
+addEventListener('hashchange', navigate);

@@ -1,0 +1,37 @@
+// Formats names, numbers and times.
+
+/** Shows control and format characters as escapes, so that a name cannot hide or reorder the text around it. */
+export const visible = (text: string | number): string =>
+  String(text).replace(/[\p{Cc}\p{Cf}]/gu, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
+
+export const number = (value: number | null): string => (value === null ? '–' : value.toLocaleString('en'));
+export const counted = (count: number, noun: string): string => `${number(count)} ${noun}${count === 1 ? '' : 's'}`;
+export const oneLine = (text: string): string => text.replace(/\s+/g, ' ');
+export const quoted = (name: string): string => `"${name}"`;
+export const sentence = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export const clipped = (text: string, lengthMax: number): string =>
+  text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
+
+/** Joins the facts that exist. */
+export const listed = (facts: readonly (string | false | null | undefined)[]): string => facts.filter(Boolean).join(' · ');
+
+const unitMs = { d: 86_400_000, h: 3_600_000, min: 60_000, s: 1_000, ms: 1 };
+
+export function span(ms: number): string {
+  const unit = (['d', 'h', 'min'] as const).find((each) => ms >= 2 * unitMs[each]) ?? 's';
+  return `${Math.max(0, Math.floor(ms / unitMs[unit]))}\u00a0${unit}`;
+}
+
+export function interval(ms: number): string {
+  const unit = (['h', 'min', 's'] as const).find((each) => ms % unitMs[each] === 0) ?? 'ms';
+  return `every ${number(ms / unitMs[unit])}\u00a0${unit}`;
+}
+
+export function timeOf(iso: string): string {
+  const leftMs = Date.parse(iso) - Date.now();
+  return leftMs > 0 ? `in ${span(leftMs + 999)}` : `${span(-leftMs)} ago`;
+}
+
+/** Says where a run takes place, and since when. */
+export const runningOn = ({ node, startedAt }: { readonly node: string; readonly startedAt: string }): string =>
+  ` on ${node} for ${span(Date.now() - Date.parse(startedAt))}`;

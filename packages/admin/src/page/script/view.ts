@@ -1,0 +1,121 @@
+// A view replaces the cards with one list, in pages.
+import { button, byId, type Content, h, keyed, link, set, soft, table } from './elements.ts';
+import { type Failure, outcomeOf, textOf } from './failure.ts';
+import { page } from './page-state.ts';
+import { fill } from './patch.ts';
+import { number } from './texts.ts';
+
+export const pageLength = 25;
+
+interface Keyed {
+  readonly key: string;
+}
+
+/** What a view has loaded. A view can load further fields of its own. */
+export interface Loaded<Item> {
+  readonly items: readonly Item[];
+  readonly hasMore: boolean;
+}
+
+export interface Listing {
+  readonly head: readonly HTMLElement[];
+  readonly labels: readonly string[];
+  readonly rows: readonly HTMLElement[];
+  /** The text for a list without rows. */
+  readonly empty: string;
+}
+
+export interface View<Item extends Keyed = Keyed> extends Partial<Loaded<Item>> {
+  readonly type: 'jobs' | 'map';
+  /** The kind or the map. */
+  readonly name: string;
+  /** The last key of each page before this one. */
+  cursors: readonly string[];
+  loadedAt?: number;
+  failure?: Failure | undefined;
+  isTurning?: boolean;
+  /** The fields of the result become those of the view, unless a later load has begun. */
+  load(): Promise<Loaded<Item>>;
+  show(): Listing;
+}
+
+let view: View | undefined;
+let timer: number | undefined;
+let loadCount = 0;
+
+export const currentView = (): View | undefined => view;
+
+export function setView(next: View | undefined): void {
+  view = next;
+}
+
+export async function refreshView(): Promise<void> {
+  clearTimeout(timer);
+  const [own, ownLoad] = [view, ++loadCount];
+  if (own === undefined) return;
+  const { failure, value } = await outcomeOf(own.load());
+  if (ownLoad !== loadCount) return;
+  // The last rows of a list are gone.
+  if (value?.items.length === 0 && own.cursors.length > 0) return turnTo(own, own.cursors.slice(0, -1));
+  Object.assign(own, value, value && { loadedAt: Date.now() }, { failure, isTurning: false });
+  // A page can have 1 MiB, which must not be fetched each second.
+  const waitMs = (document.hidden ? 5_000 : 1_000) + JSON.stringify(own.items ?? '').length / 100;
+  timer = setTimeout(() => void refreshView(), waitMs);
+  page.render();
+}
+
+export function turnTo(own: View, cursors: readonly string[]): Promise<void> {
+  Object.assign(own, { cursors, isTurning: true });
+  return refreshView();
+}
+
+function pager(own: View): Content {
+  const { cursors, hasMore, items = [] } = own;
+  if (cursors.length === 0 && !hasMore) return undefined;
+  async function turn(to: readonly string[]): Promise<void> {
+    if (own.isTurning) return;
+    await turnTo(own, to);
+    if (byId('view').getBoundingClientRect().top < 0) byId('view').scrollIntoView();
+  }
+  const turnButton = (label: string, to: readonly string[], isOff: boolean): HTMLElement =>
+    button(label, 'page', () => turn(to), 'plain', isOff);
+  const buttons = [
+    turnButton('First', [], cursors.length === 0),
+    turnButton('Previous', cursors.slice(0, -1), cursors.length === 0),
+    turnButton('Next', [...cursors, items.at(-1)?.key ?? ''], !hasMore),
+  ];
+  return keyed('pager', h('div.bar.pager', soft(`Page ${number(cursors.length + 1)}`), h('div.buttons', buttons)));
+}
+
+export function showView(): void {
+  byId('cards').hidden = view !== undefined;
+  if (view === undefined) return fill('view', '');
+  const { failure, items, name, type } = view;
+  const { empty, head, labels, rows } = view.show();
+  fill(
+    'view',
+    type,
+    keyed('back', h('p.back', link({}, '← Overview'))),
+    head.map((part, at) => keyed(type + at + name, part)),
+    failure && keyed('failure', h('p.alert.bad', textOf(failure), items && ' The list may be old.')),
+    rows.length > 0 ? table(labels, rows) : !failure && h('p.empty', items ? empty : 'Loading…'),
+    items && pager(view),
+  );
+}
+
+export function searchForm(label: string, onSearch: (text: string) => unknown, ...more: Content[]): HTMLElement {
+  const input = set(h('input'), {
+    type: 'search',
+    placeholder: label,
+    'aria-label': label,
+    autocomplete: 'off',
+    autocapitalize: 'off',
+    spellcheck: false,
+  });
+  // The form in the document is an earlier one, which has taken over this handler. So `input` is not its field.
+  function onsubmit(event: Event): void {
+    event.preventDefault();
+    onSearch(((event.target as HTMLFormElement).elements[0] as HTMLInputElement).value);
+  }
+  return set(h('form', input, more), { role: 'search' }, { onsubmit });
+}
