@@ -48,7 +48,7 @@ test('page: follows a failover, a lost majority and the death of its own node', 
     await page.evaluate('document.documentElement.scrollWidth <= innerWidth'),
     'a narrow page does not scroll sideways',
   );
-  t.notRegex((await page.textContent('main')) ?? '', /a value|8080|banner|no paper/);
+  t.notRegex((await page.textContent('main')) ?? '', /a value|"port"|banner|no paper/);
   await saveScreenshots(page, 'anonymous');
   await page.fill('#token', token);
   await page.click('button');
