@@ -20,6 +20,9 @@ export const prometheusFolder = join(tools, 'prometheus');
 /** The folder into which `ensureHaproxy` unpacks HAProxy. */
 export const haproxyFolder = join(tools, 'haproxy');
 
+/** The folder into which `ensureNginx` unpacks nginx. */
+export const nginxFolder = join(tools, 'nginx');
+
 /** The folder into which `ensureBrowser` unpacks Chromium if no such browser is installed. */
 export const browserFolder = join(tools, 'browser');
 
@@ -39,7 +42,7 @@ export function environment() {
     ...own,
     process.env.PATH ?? '',
     ...systemFolders,
-    ...[serverFolder, prometheusFolder, haproxyFolder].map((at) => join(at, 'bin')),
+    ...[serverFolder, prometheusFolder, haproxyFolder, nginxFolder].map((at) => join(at, 'bin')),
   ];
   return {
     ...process.env,

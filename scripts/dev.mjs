@@ -107,7 +107,7 @@ async function unit([name, ...args]) {
   const built = await build(...(['scripts', 'site'].includes(name) ? [] : [`{./${relative(root, folder)}}...`]));
   if (built !== 0) return built;
   const kind = ['faults', 'campaigns', 'upgrade', 'browser'].find((each) => args.some((arg) => isInTier(arg, each)));
-  if (kind === 'browser') await provideBrowser();
+  if (kind === 'browser') await provideFor('test:browser');
   if (args.some((arg) => /faults\/(prometheus|\*|$)|faults$/.test(arg))) await ensurePrometheus();
   if (args.some((arg) => /faults\/(haproxy|\*|$)|faults$/.test(arg))) await ensureHaproxy();
   const task = kind === undefined ? 'test' : `test:${kind}`;

@@ -2,7 +2,7 @@
 // into `.tools`.
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { environment, haproxyFolder, locked, prometheusFolder, serverFolder } from './bootstrap.mjs';
+import { environment, haproxyFolder, locked, nginxFolder, prometheusFolder, serverFolder } from './bootstrap.mjs';
 import { canUnpack, isOnPath, unpack, writeLaunchers } from './debian-packages.mjs';
 
 /** The names of the programs. Each of them is in a Debian package with the same name. */
@@ -51,4 +51,9 @@ export function ensurePrometheus(env = environment()) {
 /** Does the same for `haproxy`, which only the fault tests need. */
 export function ensureHaproxy(env = environment()) {
   return ensure(haproxyFolder, () => (isOnPath('haproxy', env.PATH ?? '') ? [] : ['haproxy']), env);
+}
+
+/** Does the same for `nginx`, which only a further case of the tests in a browser needs. */
+export function ensureNginx(env = environment()) {
+  return ensure(nginxFolder, () => (isOnPath('nginx', env.PATH ?? '') ? [] : ['nginx']), env);
 }

@@ -4,7 +4,7 @@ import { delimiter, dirname, join, relative } from 'node:path';
 import { sourcesOf } from '../ava.base.js';
 import { environment, manifests, root } from './bootstrap.mjs';
 import { ensureBrowser } from './ensure-browser.mjs';
-import { ensureHaproxy, ensurePrometheus, ensureServers } from './ensure-servers.mjs';
+import { ensureHaproxy, ensureNginx, ensurePrometheus, ensureServers } from './ensure-servers.mjs';
 import { runLogged } from './foreground.mjs';
 
 /**
@@ -43,8 +43,9 @@ export async function provideBrowser() {
  * Finds or installs the programs that the tests of a tier start.
  * @param {string} task
  */
-export async function provideFor(task) {
+export async function provideFor(task, isVerifying = process.env.PAXAKOS_VERIFY === 'true') {
   await (task === 'test:browser' ? provideBrowser() : ensureServers());
+  if (task === 'test:browser' && isVerifying) await ensureNginx();
   if (task === 'test:faults') for (const ensure of [ensurePrometheus, ensureHaproxy]) await ensure();
 }
 

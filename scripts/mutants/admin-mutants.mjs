@@ -30,6 +30,11 @@ export const adminMutants = [
     `${admin}/http/guard.ts`,
     [
       ['P14 any admin token is accepted', 'timingSafeEqual(digestOf(sent), this.#digest)', 'true'],
+      [
+        'P14 an empty header counts as a wrong admin token',
+        'headers[tokenHeader] || undefined',
+        'headers[tokenHeader]',
+      ],
       ['P14 this machine needs no admin token', "access === 'local' && isLocal(request)", 'isLocal(request)'],
       ['P14 another machine needs no admin token to read', ' && isLocal(request)) return false', ') return false'],
       ['P14 the admin endpoint accepts a foreign Host', "!this.#isOwnName(hostIn(host) ?? '', members)", 'false'],

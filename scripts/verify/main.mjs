@@ -47,7 +47,7 @@ async function verify(args, merged) {
     env: environment(),
   });
   if (built !== 0) return built;
-  for (const tier of new Set(open.map(({ task = 'test' }) => task))) await provideFor(tier);
+  for (const tier of new Set(open.map(({ task = 'test' }) => task))) await provideFor(tier, true);
   if (open.some(isMerged)) await merged.write();
   return (await verification.run(signal)) ? 0 : (signal.reason ?? 1);
 }

@@ -2,6 +2,6 @@
 export function missingServer(command: string): Error {
   return new Error(
     `${command} is not installed, but the tests need it: on Debian or Ubuntu run ` +
-      `"apt-get install nats-server redis-server prometheus haproxy", on macOS "brew install nats-server redis prometheus haproxy"`,
+      `"apt-get install nats-server redis-server prometheus haproxy nginx", on macOS "brew install nats-server redis prometheus haproxy nginx"`,
   );
 }

@@ -5,7 +5,7 @@ import type { AdminNode } from '../cluster/admin-node.ts';
 import { actionLogOf } from './action-log.ts';
 import { type Exchange, exchangeOf } from './exchange.ts';
 import { Fields, readBody, readQuery } from './fields.ts';
-import type { Admission } from './guard.ts';
+import { type Admission, tokenHeader } from './guard.ts';
 import { answerOf, Refusal, statusOf } from './refusal.ts';
 import { Reply } from './reply.ts';
 import type { Call, Route } from './route.ts';
@@ -73,7 +73,8 @@ export class Endpoint {
       reply.end();
     } catch (error) {
       const answer = answerOf(limit.signal.aborted ? limit.signal.reason : error, hasToken);
-      const status = statusOf(answer);
+      // After a 401, a browser forgets the password of a proxy in front of the node, and asks its user again.
+      const status = answer.code === 'PAXAKOS_ADMIN_TOKEN' && tokenHeader in request.headers ? 403 : statusOf(answer);
       logAction?.({ error: answer });
       if (reply.hasBegun) return reply.breakOff({ type: 'error', ...answer });
       reply.json(status, answer, { ...(status === 401 && { 'www-authenticate': 'Bearer' }) });

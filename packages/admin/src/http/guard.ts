@@ -23,9 +23,14 @@ const hostIn = (text: string): string | undefined => readHost(text)?.host.toLowe
 
 const hostOf = ({ headers }: IncomingMessage): string => String(headers[':authority'] ?? headers.host ?? '');
 
-/** Another scheme belongs to a proxy, or to the application that mounts the handler. */
-const tokenOf = ({ headers }: IncomingMessage): string | undefined =>
-  /^Bearer +(.*)$/i.exec(headers.authorization ?? '')?.[1];
+/** The status page sends the token in this header, because a proxy may need `Authorization` for its own password. */
+export const tokenHeader = 'paxakos-token';
+
+/** Another scheme than `Bearer` belongs to a proxy, or to the application that mounts the handler. */
+function tokensOf({ headers }: IncomingMessage): readonly string[] {
+  const sent = [headers[tokenHeader] || undefined, /^Bearer +(.*)$/i.exec(headers.authorization ?? '')?.[1]];
+  return sent.filter((each) => typeof each === 'string');
+}
 
 /** Decides whether a request may use a route. */
 export class Guard {
@@ -66,7 +71,7 @@ export class Guard {
   admit(request: IncomingMessage, access: Access): boolean {
     if (access === 'open') return false;
     if (this.#hasToken(request)) return true;
-    if (tokenOf(request) !== undefined && this.#digest !== undefined)
+    if (tokensOf(request).length > 0 && this.#digest !== undefined)
       throw new Refusal('PAXAKOS_ADMIN_TOKEN', 'the token is wrong', 'send the admin.token of this node');
     if (access === 'local' && isLocal(request)) return false;
     if (this.#digest !== undefined)
@@ -76,8 +81,9 @@ export class Guard {
   }
 
   #hasToken(request: IncomingMessage): boolean {
-    const sent = tokenOf(request);
-    return sent !== undefined && this.#digest !== undefined && timingSafeEqual(digestOf(sent), this.#digest);
+    return tokensOf(request).some(
+      (sent) => this.#digest !== undefined && timingSafeEqual(digestOf(sent), this.#digest),
+    );
   }
 
   #isOwnName(name: string, members: readonly Member[]): boolean {

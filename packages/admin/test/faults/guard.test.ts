@@ -105,12 +105,19 @@ test('guard: without the token, with a wrong one or from another site, no route 
   const foreign = { open: 403, local: 403, token: 403 };
   await checkRoutes(t, url, hold, {}, { open: 200, local: 200, token: 401 });
   await checkRoutes(t, url, hold, { authorization: `Bearer ${token.slice(0, -1)}` }, locked);
+  await checkRoutes(t, url, hold, { 'paxakos-token': token.slice(0, -1) }, { open: 200, local: 403, token: 403 });
   await checkRoutes(t, url, hold, { ...bearer, origin: 'https://other.example' }, foreign);
   await checkRoutes(t, url, hold, { ...bearer, host: 'other.example', origin: 'http://other.example' }, foreign);
   const statusWith = async (headers: object) => (await ask(node, '/api/locks', undefined, headers)).status;
   for (const wrong of [`${token}x`, token.toUpperCase()])
     t.is(await statusWith({ authorization: `Bearer ${wrong}` }), 401);
   t.is(await statusWith({ 'x-forwarded-for': '192.0.2.1' }), 401);
+  t.is(await statusWith({ 'paxakos-token': '' }), 200);
+  t.is(await statusWith({ 'paxakos-token': '', 'x-forwarded-for': '192.0.2.1' }), 403);
+  t.is(await statusWith({ 'paxakos-token': token, origin: 'https://other.example' }), 403);
+  // A proxy may send a token of its own, or add that of the node.
+  t.is(await statusWith({ 'paxakos-token': token, authorization: 'Bearer of-a-proxy' }), 200);
+  t.is(await statusWith({ 'paxakos-token': '', 'x-forwarded-for': '192.0.2.1', ...bearer }), 200);
   for (const origin of ['null', 'http://127.0.0.1:1', `${url}.other.example`]) t.is(await statusWith({ origin }), 403);
   for (const host of ['localhost.other.example', '192.0.2.1']) t.is(await statusWith({ host }), 403);
   t.deepEqual(await fingerprint(), before);

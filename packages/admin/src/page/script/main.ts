@@ -57,12 +57,12 @@ function showNotice(tone: Tone, state: string, text: string): void {
 
 function showFailure(failure: Failure): void {
   const silence = 'This node does not answer. The others may still work, so open the page of another member.';
-  if (failure.status === 401) {
+  if (failure.code === 'PAXAKOS_ADMIN_TOKEN') {
     if (token.get() !== null) fill('wrong', 'chip bad', 'wrong token');
     forget();
     showNotice('warn', 'locked', 'Enter the admin token of this node.');
   } else if (failure.code !== undefined) showNotice('warn', 'waiting', textOf(failure));
-  else showNotice('bad', 'no answer', silence);
+  else showNotice('bad', 'no answer', failure.status === undefined ? silence : textOf(failure));
 }
 
 function show(next: Overview): void {

@@ -1,5 +1,6 @@
 // Sends requests to the node. Names travel in the query or the body, never in the path.
-import type { ErrorAnswer } from '../../answers.ts';
+import type { ErrorAnswer, Overview } from '../../answers.ts';
+import { type Failure, refusal } from './failure.ts';
 
 const base = location.pathname.replace(/\/?$/, '/');
 const storageKey = `paxakos token ${base}`;
@@ -12,24 +13,76 @@ export const token = {
   forget: (): void => sessionStorage.removeItem(storageKey),
 };
 
+/** An answer of the node, or of a proxy in its place. A browser hides the status of a redirect, which is therefore 0. */
+interface Reply {
+  readonly status: number;
+  /** `undefined` unless the body is a JSON object. */
+  readonly json: Partial<ErrorAnswer & Overview> | undefined;
+}
+
+function objectIn(text: string): object | undefined {
+  try {
+    const json: unknown = JSON.parse(text);
+    return json instanceof Object ? json : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Resolves to `undefined` if nobody answers. */
+async function send(path: string, options: RequestInit): Promise<Reply | undefined> {
+  try {
+    const response = await fetch(`${location.origin}${base}api/${path}`, options);
+    return { status: response.status, json: objectIn(await response.text()) };
+  } catch {
+    // The policy of the page blocks a redirect to another site, such as a login. That looks like a broken connection, so a harmless read asks again.
+    const probe = { redirect: 'manual', headers: options.headers ?? {}, signal: options.signal ?? null } as const;
+    const response = await fetch(`${location.origin}${base}api/maps`, probe).catch(() => undefined);
+    return response?.type === 'opaqueredirect' ? { status: 0, json: undefined } : undefined;
+  }
+}
+
+const isError = ({ json }: Reply): boolean => typeof json?.code === 'string' && typeof json.remedy === 'string';
+
+/** A node that has seen the header either accepts the token, or refuses it with the status 403. */
+const hasMissedToken = ({ json, status }: Reply): boolean =>
+  (status === 401 && json?.code === 'PAXAKOS_ADMIN_TOKEN') ||
+  (json?.showsValues === false && json.takesToken !== false);
+
+function foreignFailure(status: number): Failure {
+  const answer = status === 0 ? 'a redirect' : `the HTTP status ${status}`;
+  const remedy =
+    status >= 500
+      ? 'the node may be down, so check the proxy, or open the page of another member'
+      : status < 400 || status === 401 || status === 403
+        ? 'reload the page to sign in again, or check the proxy'
+        : `check that the proxy passes each request below ${base} on to the node`;
+  return refusal(`a proxy or another server has answered in the place of this node, with ${answer}`, remedy);
+}
+
+function failureOf(reply: Reply | undefined, isChange: boolean): Failure {
+  if (reply !== undefined && isError(reply)) return Object.assign(new Error(), reply.json, { status: reply.status });
+  const failure = reply
+    ? foreignFailure(reply.status)
+    : refusal('this node does not answer', 'open the page of another member');
+  const isRefused = reply !== undefined && reply.status >= 400 && reply.status < 500;
+  return Object.assign(failure, { status: reply?.status }, isChange && !isRefused && { effect: 'unknown' });
+}
+
 /** Rejects with a `Failure`. With a body, the request is a `POST`. */
 export async function request<Answer>(path: string, timeoutMs: number, body?: string): Promise<Answer> {
-  const secret = token.get();
-  const headers = {
-    ...(secret !== null && { authorization: `Bearer ${secret}` }),
-    ...(body !== undefined && { 'content-type': 'application/json' }),
-  };
-  const options = { headers, signal: AbortSignal.timeout(timeoutMs), ...(body && { method: 'POST', body }) };
-  const [status, answer] = await fetch(`${location.origin}${base}api/${path}`, options)
-    .then(async (response): Promise<[number, unknown]> => [response.status, await response.json()])
-    .catch(() => []);
-  if (status === 200) return answer as Answer;
-  const silence = {
-    message: 'this node does not answer',
-    remedy: 'open the page of another member',
-    effect: body && 'unknown',
-  };
-  throw Object.assign(new Error(), (answer as ErrorAnswer | undefined)?.remedy ? answer : silence, { status });
+  const [secret, signal] = [token.get(), AbortSignal.timeout(timeoutMs)];
+  const sendWith = (headers: Readonly<Record<string, string>>): Promise<Reply | undefined> =>
+    body === undefined
+      ? send(path, { headers, signal })
+      : send(path, { headers: { ...headers, 'content-type': 'application/json' }, signal, method: 'POST', body });
+  // `Authorization` stays free for the password of a proxy. Even an empty header spares the page a 401, after which the browser would forget that password.
+  let reply = await sendWith({ 'paxakos-token': secret ?? '' });
+  // A proxy may drop the header, and a load balancer may choose a member of paxakos 0.7.3 or older, which ignores it.
+  if (secret !== null && reply !== undefined && hasMissedToken(reply))
+    reply = await sendWith({ authorization: `Bearer ${secret}` });
+  if (reply?.status === 200 && reply.json !== undefined) return reply.json as Answer;
+  throw failureOf(reply, body !== undefined);
 }
 
 type Query = Readonly<Record<string, string | number | boolean | undefined>>;
