@@ -292,6 +292,13 @@ export interface MapSetAnswer {
   readonly formerExpiresInMs?: number;
 }
 
+/** What `/api/map/set` would store. */
+export interface MapCheckSetAnswer {
+  /** True if the schema of the map would store another value than the given one. */
+  readonly isChanged: boolean;
+  readonly value: unknown;
+}
+
 /** A warning or an error of the answering node. The message ends with the remedy. */
 export interface RecentProblem {
   readonly agoMs: number;

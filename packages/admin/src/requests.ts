@@ -73,6 +73,8 @@ export interface MapSetRequest extends Omit<MapDeleteRequest, 'if'> {
   readonly keepTtl?: boolean;
 }
 
+export type MapCheckSetRequest = Pick<MapSetRequest, 'map' | 'key' | 'value'>;
+
 export interface MapDeletePrefixRequest {
   readonly map: string;
   /** `''` empties the map. */

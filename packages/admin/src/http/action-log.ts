@@ -6,8 +6,13 @@ import type { AdminNode } from '../cluster/admin-node.ts';
 import type { Fields } from './fields.ts';
 import type { Route } from './route.ts';
 
-/** Programs hold locks as part of their work, with a request each second. */
-const routinePaths: readonly string[] = ['/api/locks/hold', '/api/locks/renew', '/api/locks/release'];
+/** Programs hold locks as part of their work, with a request each second. The page checks each edit, which changes nothing. */
+const routinePaths: readonly string[] = [
+  '/api/locks/hold',
+  '/api/locks/renew',
+  '/api/locks/release',
+  '/api/map/check-set',
+];
 /** Only these fields reach the log, so no value does. */
 const loggedFields = ['kind', 'map', 'name', 'id', 'to', 'key', 'group', 'prefix', 'state', 'if', 'force'];
 const loggedResults = ['isChanged', 'isRemoved', 'count', 'refusedCount', 'version'];

@@ -1,6 +1,8 @@
+import { isDeepStrictEqual } from 'node:util';
 import { type ClusterMap, deferredMap, type MapLimitCalls, operatedMap, type StoredKey } from '@paxakos/coordination';
 import { InvalidError } from '@paxakos/core/contracts';
 import type {
+  MapCheckSetAnswer,
   MapDeletePrefixAnswer,
   MapGetAnswer,
   MapLimitsAnswer,
@@ -75,6 +77,14 @@ async function set(call: Call): Promise<MapSetAnswer> {
   return { version, ...(former?.expiresInMs !== undefined && { formerExpiresInMs: former.expiresInMs }) };
 }
 
+async function checkSet(call: Call): Promise<MapCheckSetAnswer> {
+  const given = call.fields.any('value');
+  // A schema may change its input.
+  const { output } = await operatedMap(mapIn(call)).trySet(call.fields.text('key'), structuredClone(given));
+  const value = output === undefined ? given : output();
+  return { isChanged: !isDeepStrictEqual(value, given), value };
+}
+
 async function remove(call: Call): Promise<object> {
   const { fields, node, signal } = call;
   const [map, key] = [mapIn(call), fields.text('key')];
@@ -137,6 +147,7 @@ export const mapRoutes: readonly Route[] = [
     fields: ['map', 'key', 'value', 'if', 'ttlMs', 'keepTtl'],
     answer: set,
   },
+  { method: 'POST', path: '/api/map/check-set', access: 'token', fields: ['map', 'key', 'value'], answer: checkSet },
   { method: 'POST', path: '/api/map/delete', access: 'token', fields: ['map', 'key', 'if'], answer: remove },
   {
     method: 'POST',

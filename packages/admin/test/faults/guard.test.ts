@@ -34,6 +34,7 @@ const fieldsOf = (hold: string): Record<string, Record<string, unknown>> => ({
   '/api/map/list': { map: 'config' },
   '/api/map/watch': { map: 'config' },
   '/api/map/set': { map: 'config', key: 'key', value: 1 },
+  '/api/map/check-set': { map: 'config', key: 'key', value: 1 },
   '/api/map/delete': { map: 'config', key: 'key' },
   '/api/maps/set-limits': { keysMax: 100_000 },
 });

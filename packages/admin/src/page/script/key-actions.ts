@@ -1,6 +1,7 @@
 // Edits and deletes a key. Each change names the version that was shown, so it overwrites no newer one.
-import type { MapGetAnswer, ShownKey } from '../../answers.ts';
-import type { MapDeleteRequest, MapSetRequest } from '../../requests.ts';
+import type { MapCheckSetAnswer, MapGetAnswer, ShownKey } from '../../answers.ts';
+import type { MapCheckSetRequest, MapDeleteRequest, MapSetRequest } from '../../requests.ts';
+import { differences } from './differences.ts';
 import { block, type Content, h, set } from './elements.ts';
 import { outcomeOf, refusal } from './failure.ts';
 import { jsonOf, parsed } from './json-text.ts';
@@ -38,28 +39,57 @@ export function viewKey({ key, value }: ShownKey): void {
   ask({ title: `The key ${quoted(key)}`, body });
 }
 
+/** Resolves to the ways in which the schema of the map would change a value. */
+async function changesBySchema(fields: MapCheckSetRequest): Promise<readonly string[]> {
+  const { failure, value: answer } = await outcomeOf(post<MapCheckSetAnswer>('map/check-set', fields));
+  if (failure !== undefined) throw Object.assign(failure, { effect: 'none' });
+  if (!answer.isChanged) return [];
+  const changes = differences(fields.value, answer.value);
+  return changes.length > 0 ? changes : ['a part gets a type that JSON lacks, such as a date'];
+}
+
 export function editKey(map: string, item: ShownKey): void {
   const { key } = item;
   const [subject, text] = [`the key ${quoted(key)}`, jsonOf(item.value)];
   const deadline = item.expiresInMs === undefined ? '' : 'The deadline stays. ';
-  const oninput = (): void => showQuestion({ hasDraft: draft() !== text });
+  /** The key as a conflict has shown it. It is `null` if the key was gone. */
+  let newer: ShownKey | null | undefined;
+  /** What the schema makes of the present draft, once the operator has been shown that. */
+  let shownChanges: readonly string[] = [];
+  function buttonOf(): Pick<Question, 'verb' | 'tone'> {
+    if (newer) return { verb: `Overwrite version ${newer.version}`, tone: 'bad' };
+    if (newer === null) return { verb: 'Create it without a deadline', tone: 'bad' };
+    return shownChanges.length > 0 ? { verb: 'Save with these changes', tone: 'bad' } : { verb: 'Save', tone: '' };
+  }
+  function oninput(): void {
+    shownChanges = [];
+    showQuestion({ hasDraft: draft() !== text, ...buttonOf() });
+  }
   const body = (): Content => [
     h('p.soft', `JSON in the map ${quoted(map)}, ${factsOf(item)}. ${deadline}Ctrl+Enter saves.`),
     set(editorOf(text), {}, { oninput }),
+    newer && present(newer),
+    shownChanges.length > 0 && [h('p.soft', 'The schema makes these changes:'), block(shownChanges.join('\n'))],
   ];
-  let version: number | 'absent' = item.version;
   async function work(own: Question): Promise<string> {
-    const value = parsed(draft());
-    const newer = await conflictOf('map/set', { map, key, value, if: version, keepTtl: true });
-    if (newer === false) return `${sentence(subject)} is saved.`;
-    version = newer?.version ?? 'absent';
-    own.body = () => [body(), newer && present(newer)];
-    own.verb = newer ? `Overwrite version ${version}` : 'Create it without a deadline';
-    own.tone = 'bad';
+    const sent = draft();
+    const value = parsed(sent);
+    const changes = shownChanges.length > 0 ? [] : await changesBySchema({ map, key, value });
+    if (changes.length > 0) {
+      // The operator may have gone on typing, and must not confirm a text that nobody has checked.
+      if (draft() === sent) shownChanges = changes;
+      Object.assign(own, buttonOf());
+      throw refusal('nothing is saved, because the schema of the map changes this value', 'correct it, or save again');
+    }
+    const version = newer === null ? 'absent' : (newer ?? item).version;
+    const conflict = await conflictOf('map/set', { map, key, value, if: version, keepTtl: true });
+    if (conflict === false) return `${sentence(subject)} is saved.`;
+    newer = conflict;
+    Object.assign(own, buttonOf());
     const change = newer ? 'changed' : 'expired or been deleted';
     throw refusal(`nothing is saved, because the key has ${change} meanwhile`, 'your edit is still here');
   }
-  ask({ title: `Edit ${subject}`, body, verb: 'Save', work });
+  ask({ title: `Edit ${subject}`, body, ...buttonOf(), work });
 }
 
 export function deleteKey(map: string, item: ShownKey): void {

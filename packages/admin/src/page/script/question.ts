@@ -8,7 +8,7 @@ import { refill } from './patch.ts';
 
 export interface Question {
   readonly title: string;
-  body: () => Content;
+  readonly body: () => Content;
   /** The label of the button that starts `work`. */
   verb?: string;
   /** A `'bad'` button destroys something, so no shortcut presses it. */
