@@ -286,6 +286,11 @@ export interface MapLimitsAnswer {
   readonly maps?: Readonly<Record<string, MapLimitsAnswer>>;
 }
 
+export interface SetLimitsAnswer extends MapLimitsAnswer {
+  /** The maps whose own limits now let them take all the space that the maps share. Absent if there are none. */
+  readonly warnings?: readonly Problem[];
+}
+
 export interface MapSetAnswer {
   readonly version: number;
   /** Exists if the request has made a key permanent: the milliseconds that the key had left just before. */

@@ -47,6 +47,7 @@ export type {
 } from './locks/locks-api.ts';
 export type { MapLimitCalls, MapLimitsOptions } from './maps/calls/map-limits.ts';
 export type { Omissible } from './maps/calls/omissible.ts';
+export { oversizedLimits } from './maps/calls/oversized-limits.ts';
 export type {
   ClusterMap,
   DefaultLimits,

@@ -112,6 +112,34 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
   });
 }
 
+test('setLimits: warns if one map may use all that the maps share, whichever limit has changed', async (t) => {
+  const cluster = await startedCluster();
+  const { maps } = cluster.node('a');
+  const mebibytes = (count: number) => ({ bytesMax: count * 2 ** 20 });
+  for (const call of [
+    () => maps.stock.setLimits(mebibytes(63)),
+    () => maps.setLimits({ map: 'stock', ...mebibytes(256) }),
+    () => maps.stock.setLimits({ keysMax: 10 }),
+    () => maps.setLimits(mebibytes(512)),
+    () => maps.stock.setLimits(mebibytes(256)),
+    () => maps.setLimits(mebibytes(128)),
+    () => maps.stock.setLimits(none),
+    () => maps.config.setDefaultLimits({ keysMax: 65_536 }),
+    () => maps.config.setDefaultLimits({ keysMax: 65_536 }),
+  ])
+    await cluster.clock.run<unknown>(call());
+  t.deepEqual(
+    cluster
+      .events('a', 'trouble')
+      .flatMap(({ trouble }) => (trouble.type === 'warning' ? trouble.reason?.split(', so', 1) : [])),
+    [
+      'the map "stock" may have 256.0 MiB, but all maps together may have 64.0 MiB',
+      'the map "stock" may have 256.0 MiB, but all maps together may have 128.0 MiB',
+      'the map "config" may have 65,536 keys, but all maps together may have 65,536 keys',
+    ],
+  );
+});
+
 test('setLimits: a removed limit frees its place, and only an unknown, empty map gets a warning', async (t) => {
   const cluster = await startedCluster();
   const { clock } = cluster;

@@ -1,5 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type ClusterMap, deferredMap, type MapLimitCalls, operatedMap, type StoredKey } from '@paxakos/coordination';
+import {
+  type ClusterMap,
+  deferredMap,
+  type MapLimitCalls,
+  operatedMap,
+  oversizedLimits,
+  type StoredKey,
+} from '@paxakos/coordination';
 import { InvalidError } from '@paxakos/core/contracts';
 import type {
   MapCheckSetAnswer,
@@ -9,6 +16,7 @@ import type {
   MapListAnswer,
   MapSetAnswer,
   MapsAnswer,
+  SetLimitsAnswer,
   ShownKey,
   WatchLine,
 } from '../answers.ts';
@@ -105,7 +113,7 @@ async function limits({ node, signal }: Call): Promise<MapLimitsAnswer> {
   return (node.use('maps') as MapLimitCalls).getLimits({ signal });
 }
 
-async function setLimits(call: Call): Promise<MapLimitsAnswer> {
+async function setLimits(call: Call): Promise<SetLimitsAnswer> {
   const { fields, node, signal } = call;
   const maps = node.use('maps') as MapLimitCalls;
   const given = Object.entries(fields.some('map', 'keysMax', 'bytesMax'));
@@ -119,7 +127,9 @@ async function setLimits(call: Call): Promise<MapLimitsAnswer> {
   const limits = Object.fromEntries(
     given.map(([name, value]) => [name, name !== 'map' && value === 'none' ? Number.POSITIVE_INFINITY : value]),
   );
-  return maps.setLimits(limits, { signal });
+  const usage = await maps.setLimits(limits, { signal });
+  const warnings = oversizedLimits(limits, usage).map((warning) => ({ code: 'oversizedLimit', ...warning }));
+  return { ...usage, ...(warnings.length > 0 && { warnings }) };
 }
 
 export const mapRoutes: readonly Route[] = [

@@ -1,4 +1,4 @@
-import type { MapLimitsAnswer } from '@paxakos/admin';
+import type { MapLimitsAnswer, SetLimitsAnswer } from '@paxakos/admin';
 import { showText } from '@paxakos/settings';
 import type { Command } from 'commander';
 import { addName, addText } from '../cli/options.ts';
@@ -42,9 +42,9 @@ async function run(given: LimitsArguments): Promise<void> {
     ...(given.bytes !== undefined && { bytesMax: limitOf(given.bytes, bytesOf) }),
   };
   const client = await connect(given);
-  const answer = await (Object.keys(fields).length === 0
+  const answer: SetLimitsAnswer = await (Object.keys(fields).length === 0
     ? client.get<MapLimitsAnswer>('/api/maps/limits')
-    : client.post<MapLimitsAnswer>('/api/maps/set-limits', { ...fields, map }));
+    : client.post<SetLimitsAnswer>('/api/maps/set-limits', { ...fields, map }));
   const { schedules, jobs, maps = {} } = answer;
   const own = Object.entries(maps).filter(([name]) => !isOwn || name === map);
   if (isOwn && own.length === 0) say(`the map ${showText(map)} has no limits of its own`);
@@ -55,6 +55,7 @@ async function run(given: LimitsArguments): Promise<void> {
     ...own.flatMap(([name, room]) => rowsOf(` of map ${showText(name)}`, room)),
   ];
   print(given, answer, tableOf([['LIMIT', 'USED', 'MAX', 'SHARE'], ...rows]));
+  for (const { message, remedy } of answer.warnings ?? []) say(`warning: ${message}: ${remedy}`);
   if (isFull(answer)) say('warning: the maps are full: delete keys, or raise the limit');
   if (isFull(schedules)) say('warning: the quota of schedules is used up: remove some, or raise the limit');
   if (isFull(jobs)) say('warning: the quota of jobs is used up: handle or cancel some, or raise the limit');

@@ -170,6 +170,7 @@ test.serial('map limits shows and raises the limits, and map set keeps a deadlin
   t.regex(full.out, /keys of map "m" +1 +1 +100 %\nbytes of map "m" +\d+ +2,048 /);
   t.regex(full.err, /the map "m" is full/);
   t.regex((await sh('paxakos map set m other 1')).err, /"m" has reached a limit of its own/);
+  t.regex((await sh('paxakos map limits --map m --bytes 2GiB')).err, /warning: .*2048\.0 MiB.*together.*1024\.0 MiB/);
   t.regex((await sh('paxakos map limits --map m --keys none --bytes none')).err, /"m" has no limits of its own/);
   t.like(await sh('paxakos map limits --map typo --keys 5'), { code: 5 });
   for (const [flags, message] of [

@@ -6,6 +6,7 @@ import type { KeyAddress } from '../../state/entries/key-selection.ts';
 import { defaultLimits, isLibraryMap, type MapLimits, type MapUsage } from '../../state/table/map-room.ts';
 import { isNote, noteOf, unlimited } from '../../state/table/own-limits.ts';
 import type { CallParts } from './call-parts.ts';
+import { oversizedLimits } from './oversized-limits.ts';
 import type { DefaultLimits } from './versioned-map.ts';
 
 /** The options of `getLimits` and `setLimits`. */
@@ -29,7 +30,8 @@ export interface MapLimitCalls {
    * Sets the limits for the whole cluster, and resolves to them. They are part of the state, so they outlast restarts and are in backups. A
    * limit that you leave out stays. A limit below the present use deletes nothing, but the maps cannot grow.
    *
-   * With `map`, they apply to that map alone, beside the limits of all maps. They can then be as low as 1, and `Infinity` removes one.
+   * With `map`, they apply to that map alone, beside the limits of all maps. They can then be as low as 1, and `Infinity` removes one. If
+   * one map may then take all the space that the maps share, the process logs a warning.
    *
    * @throws `InvalidError` (`PAXAKOS_INVALID`) unless `keysMax` is from 65,536 to 4,000,000, and `bytesMax` from 64 MiB to 2 GiB.
    * @throws `AppendError` (`PAXAKOS_UPGRADE`) if a member is too old. Nothing has changed.
@@ -72,9 +74,11 @@ export function limitCalls(parts: CallParts, names?: readonly string[]): MapLimi
       ]);
       if (map !== undefined && names?.includes(map) === false) await warnIfUnused(parts, map, signal);
       // The limits have changed, so a failure of the read must not claim that the call had no effect.
-      return store
+      const usage = await store
         .usage(signal)
         .then(withoutNotes, (error: Error) => Promise.reject(Object.assign(error, { effect: 'unknown' })));
+      warnIfOversized(parts, limits, usage);
+      return usage;
     },
   };
 }
@@ -91,12 +95,18 @@ export async function setDefaultLimits(
   const { evicts = false, ...limits } = given;
   if (typeof evicts !== 'boolean') throw new InvalidError('setDefaultLimits.evicts', evicts, 'pass true or false');
   const change = checkedLimits({ ...limits, map });
-  const { maps = {} } = await parts.store.usage(signal);
-  const has = (name: string): boolean => Object.hasOwn(maps, name);
+  const usage = await parts.store.usage(signal);
+  const has = (name: string): boolean => Object.hasOwn(usage.maps ?? {}, name);
+  const isNew = !has(map) && !has(noteOf('lifted', map));
   await Promise.all([
-    !has(map) && !has(noteOf('lifted', map)) && commitLimits(parts, change, signal),
+    isNew && commitLimits(parts, change, signal),
     has(noteOf('evicts', map)) !== evicts && setNote(parts, noteOf('evicts', map), evicts, signal),
   ]);
+  if (isNew) warnIfOversized(parts, { ...limits, map }, usage);
+}
+
+function warnIfOversized({ store }: CallParts, change: Partial<Change>, usage: MapUsage): void {
+  for (const { message, remedy } of oversizedLimits(change, usage)) store.warn(`${message}: ${remedy}`);
 }
 
 const commit = ({ writer }: CallParts, change: Change, signal: AbortSignal | undefined): Promise<unknown> =>

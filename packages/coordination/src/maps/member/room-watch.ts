@@ -5,6 +5,7 @@ import type { MapContent } from '../../state/combined/map-content.ts';
 import { jobsMap } from '../../state/entries/map-entry.ts';
 import { type RoomName, roomOf } from '../../state/table/map-room.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
+import { amountOf } from '../calls/amount-text.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 import { packingOf } from './packing.ts';
 
@@ -102,12 +103,6 @@ function usesOf({ room, ownLimits }: MapTable): readonly Tightest[] {
       ),
     );
   return [shared.reduce(tighter), ...own];
-}
-
-function amountOf(count: number, unit: Tightest['unit']): string {
-  return unit === 'keys' || count < 2 ** 20
-    ? `${count.toLocaleString('en')} ${unit}`
-    : `${(count / 2 ** 20).toFixed(1)} MiB`;
 }
 
 function textOf(use: Tightest, name = 'a map'): string {

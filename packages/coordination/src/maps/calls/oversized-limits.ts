@@ -1,0 +1,32 @@
+import { showText } from '@paxakos/core/contracts';
+import type { MapLimits, MapUsage } from '../../state/table/map-room.ts';
+import { amountOf } from './amount-text.ts';
+
+const units = { keysMax: 'keys', bytesMax: 'bytes' } as const;
+/** A change of the shared limits names at most this many maps for each limit. */
+const namedMax = 3;
+
+/**
+ * Returns a warning for each limit that `change` has touched, and with which one map can take all the space that the maps share. `usage` is
+ * that after the change. Applications do not need this function.
+ */
+export function oversizedLimits(
+  change: Partial<MapLimits> & { readonly map?: string },
+  usage: MapUsage,
+): readonly { readonly message: string; readonly remedy: string }[] {
+  return (['keysMax', 'bytesMax'] as const).flatMap((name) => {
+    const [given, shared] = [change[name], usage[name]];
+    if (given === undefined || given === Number.POSITIVE_INFINITY) return [];
+    // A map without a limit of this kind shows the shared one, so only a limit that the change itself sets may equal it.
+    const oversized: (readonly [map: string, limit: number])[] =
+      change.map === undefined
+        ? Object.entries(usage.maps ?? {}).flatMap(([map, use]) => (use[name] > shared ? [[map, use[name]]] : []))
+        : given >= shared
+          ? [[change.map, given]]
+          : [];
+    return oversized.slice(0, namedMax).map(([map, limit]) => ({
+      message: `the map ${showText(map)} may have ${amountOf(limit, units[name])}, but all maps together may have ${amountOf(shared, units[name])}, so it can leave no space for the others`,
+      remedy: `lower its ${name}, or raise that of all maps with maps.setLimits() or "paxakos map limits"`,
+    }));
+  });
+}
