@@ -9,6 +9,7 @@ import { delegationMutants } from './delegation-mutants.mjs';
 import { directoryMutants } from './directory-mutants.mjs';
 import { editMutants } from './edit-mutants.mjs';
 import { environmentMutants } from './environment-mutants.mjs';
+import { evictionMutants } from './eviction-mutants.mjs';
 import { flowMutants } from './flow-mutants.mjs';
 import { formatMutants } from './format-mutants.mjs';
 import { handlerJobMutants } from './handler-job-mutants.mjs';
@@ -63,6 +64,7 @@ export const allMutants = [
   ...transactionMutants,
   ...listMutants,
   ...counterMutants,
+  ...evictionMutants,
   ...clientMutants,
   ...presenceMutants,
   ...recipeMutants,

@@ -215,6 +215,8 @@ export interface MapSummary {
   readonly keyCount: number;
   /** Exists if the map has limits of its own. */
   readonly limits?: MapLimitsAnswer;
+  /** The live values that the answering node, its replicas and its clients have evicted since it has started. Absent if there are none. */
+  readonly evictedCount?: number;
   /** The first five keys, or none without the token. A value of more than 256 bytes is left out. */
   readonly first: readonly { readonly key: string; readonly valueBytes: number; readonly value?: unknown }[];
 }

@@ -57,6 +57,7 @@ export type {
   KeyChange,
   KeyExpiry,
   KeyValue,
+  MapEvictionCalls,
   MapExpiryCalls,
   MapListCalls,
   MapReadOptions,

@@ -3,9 +3,9 @@
 import { createHash } from 'node:crypto';
 import { CallTimer } from './call-timer.ts';
 import { KeyOrder } from './key-order.ts';
-import { MapRoom, pageKeys } from './map-room.ts';
+import { MapRoom } from './map-room.ts';
 import { StoreLog } from './store-log.ts';
-import { codeOf, type Item, type StoreMap } from './store-map.ts';
+import { codeOf, type Item, isOver, pageKeys, type StoreMap } from './store-map.ts';
 import { checkedMs, invalid, type StoreOptions } from './store-options.ts';
 
 /** A stored value. It is absent from `expiresAt` on, in Unix milliseconds. */
@@ -23,9 +23,6 @@ const dayMs = 86_400_000;
 /** A key that ends later gets no `ttlMs`. */
 export const lifetimeMsMax: number = 3_650 * dayMs;
 const keyLengthMax = 512;
-
-const isOver = ({ value }: Item): boolean =>
-  ((value as Dated | null)?.expiresAt ?? Number.POSITIVE_INFINITY) <= Date.now();
 
 /** A visitor may choose a key, so it can have any length. Only the shortened ones have the greatest length. */
 export function fittingKey(text: string): string {
@@ -63,9 +60,9 @@ export class DatedMap<Value extends Dated> {
     this.log = new StoreLog(store);
     this.#store = store;
     this.#map = map;
-    this.room = new MapRoom(store, map, isOver, this.evicts);
     this.#timeoutMs = checkedMs(`${store}.timeoutMs`, timeoutMs, 2 ** 31 - 1);
     this.#timer = new CallTimer(this.#timeoutMs);
+    this.room = new MapRoom(store, map, this.log, this.evicts, this.#timeoutMs);
   }
 
   /**

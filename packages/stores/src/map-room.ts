@@ -1,68 +1,64 @@
 import { Eviction, type Growth } from './eviction.ts';
-import { codeOf, deleteItem, type Item, type StoreMap } from './store-map.ts';
+import { type Amount, ExpirySweep } from './expiry-sweep.ts';
+import type { StoreLog } from './store-log.ts';
+import { codeOf, type StoreMap } from './store-map.ts';
 
 /** A quarter of the room of a new cluster, so that three stores leave a quarter to the application. */
 const limits = { keysMax: 16_384, bytesMax: 16 * 2 ** 20 };
-/** A restore can remove the limit, an upgrade can make it possible, and values end. */
+/** A restore can remove the limit, and an upgrade can make it possible. */
 const checkMs = 60_000;
-export const pageKeys = 256;
 /** Another process may have emptied the map just before a round of evictions. */
 const emptyRoundsMax = 3;
+/** A write spends at most this share of its time limit on a scan for expired values, and then evicts live ones. */
+const scanShareMax = 0.2;
 
-/** Gives the map of a store a limit, and makes room in it. Without evictions, only ended values go: after a downtime, their `ttlMs` has not passed. */
+/** Gives the map of a store a limit, and makes room in it. Without evictions, only expired values go. */
 export class MapRoom {
   readonly #store: string;
   readonly #map: StoreMap;
-  readonly #isOver: (item: Item) => boolean;
+  readonly #sweep: ExpirySweep;
   readonly #eviction: Eviction | undefined;
   #limiting: Promise<void> | undefined;
   #limitedAt = 0;
   #hasWarned = false;
-  #sweeping: Promise<boolean> | undefined;
-  #sweptKey = '';
-  #sweptAt = Number.NEGATIVE_INFINITY;
+  #sweeping: Promise<Amount> | undefined;
 
-  constructor(store: string, map: StoreMap, isOver: (item: Item) => boolean, evicts: boolean) {
-    this.#eviction = evicts ? new Eviction(map) : undefined;
+  constructor(store: string, map: StoreMap, log: StoreLog, evicts: boolean, timeoutMs: number) {
+    const sweep = new ExpirySweep(map);
+    function onEvicted(count: number): void {
+      map.countEvictions?.(count);
+      log.evictions(count);
+    }
+    this.#eviction = evicts ? new Eviction({ map, sweep, scanMsMax: timeoutMs * scanShareMax, onEvicted }) : undefined;
     this.#store = store;
     this.#map = map;
-    this.#isOver = isOver;
+    this.#sweep = sweep;
   }
 
   /** Runs a write that may need room. */
   async take<Result>(growth: Growth, write: () => Promise<Result>, signal: AbortSignal): Promise<Result> {
     await this.limit(signal);
-    for (let emptyRounds = 0; ; ) {
+    this.#sweep.noteWrite(growth.value);
+    for (let [emptyRounds, isFirst] = [0, true]; ; isFirst = false) {
       try {
         return await write();
       } catch (error) {
         if (codeOf(error) !== 'PAXAKOS_MAP_FULL') throw error;
-        const freed = await this.#eviction?.makeRoom(growth, 'map' in (error as Error), signal);
+        const isOwnLimit = 'map' in (error as Error);
+        const freed = await this.#eviction?.makeRoom({ growth, isOwnLimit, isFirst }, signal);
         emptyRounds = freed === 'nothing' ? emptyRounds + 1 : 0;
         if (freed === 'never' || emptyRounds === emptyRoundsMax) throw error;
-        if (freed === undefined && !(await this.#sweepIfDue(signal))) throw error;
+        if (freed === undefined && (await this.#deleteExpired(signal)).keys === 0) throw error;
       }
     }
   }
 
-  #sweepIfDue(signal: AbortSignal): Promise<boolean> | false {
-    if (performance.now() - this.#sweptAt < checkMs) return false;
-    this.#sweeping ??= this.#sweep(signal).finally(() => {
+  /** The writes that wait at the same time share one sweep. */
+  #deleteExpired(signal: AbortSignal): Promise<Amount> {
+    this.#sweeping ??= this.#sweep.free({ keys: 1, bytes: 0 }, signal, Number.POSITIVE_INFINITY).finally(() => {
       this.#sweeping = undefined;
     });
     return this.#sweeping;
-  }
-
-  /** Goes on where the last sweep has stopped, up to the first page with an ended value. Resolves to whether it has found one. */
-  async #sweep(signal: AbortSignal): Promise<boolean> {
-    for (;;) {
-      const items = await this.#map.entries({ prefix: '', after: this.#sweptKey, limit: pageKeys, signal });
-      const ended = items.filter(this.#isOver);
-      await Promise.all(ended.map((item) => deleteItem(this.#map, item, signal)));
-      this.#sweptKey = items[pageKeys - 1]?.key ?? '';
-      if (this.#sweptKey === '') this.#sweptAt = performance.now();
-      if (ended.length > 0 || this.#sweptKey === '') return ended.length > 0;
-    }
   }
 
   /** It waits for the first write, so that a limit which the program sets at its start is not replaced. */

@@ -2,16 +2,41 @@ import { codeOf } from './store-map.ts';
 
 /** Further failures of a kind are only counted, until the minute is over. */
 const warningsPerMinuteMax = 5;
+/** A store warns of evictions at most once in this many milliseconds. */
+const evictionWarningMs = 3_600_000;
 
-/** Reports failures as warnings of the process, because the libraries above a store hide most of them. */
+/** What an eviction costs, by store. A cache is meant to evict, so it does not warn. */
+const evictionCosts: Readonly<Record<string, readonly [noun: string, effect: string]>> = {
+  sessionStore: ['live session', 'logs users out'],
+  rateLimitStore: ['live window', 'resets the counts of visitors'],
+};
+
+/** Reports failures and evictions as warnings of the process, because the libraries above a store hide most of them. */
 export class StoreLog {
   readonly #store: string;
   readonly #kinds = new Map<string, { readonly since: number; count: number }>();
   /** An error may pass several layers, and fail many calls at once. */
   readonly #logged = new WeakSet<object>();
+  #evictionsWarnedAt: number | undefined;
+  #unreportedEvictions = 0;
 
   constructor(store: string) {
     this.#store = store;
+  }
+
+  evictions(count: number): void {
+    const [cost, warnedAt] = [evictionCosts[this.#store], this.#evictionsWarnedAt];
+    if (cost === undefined) return;
+    this.#unreportedEvictions += count;
+    // The wall clock may step back.
+    if (warnedAt !== undefined && Math.abs(Date.now() - warnedAt) < evictionWarningMs) return;
+    const [[noun, effect], total] = [cost, this.#unreportedEvictions];
+    const amount = `${total} ${noun}${total === 1 ? '' : 's'}${warnedAt === undefined ? '' : ' since the last such warning'}`;
+    process.emitWarning(
+      `${this.#store}: its map is full, so it has evicted ${amount}, which ${effect}: raise the limits of the map with setLimits(), or keep robots out. This warning comes at most once an hour, and the metric paxakos_map_evictions_total counts all evictions`,
+    );
+    this.#evictionsWarnedAt = Date.now();
+    this.#unreportedEvictions = 0;
   }
 
   failure(error: unknown, what = 'a call has failed'): void {

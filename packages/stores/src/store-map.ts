@@ -24,12 +24,39 @@ export interface StoreMap {
   setLimits?(limits: { keysMax: number; bytesMax: number }, options: Abortable): Promise<void>;
   setDefaultLimits?(limits: { keysMax: number; bytesMax: number; evicts: boolean }, options: Abortable): Promise<void>;
   getOldest?(count: number, options: Abortable): Promise<readonly Item[]>;
+  getExpiry?(key: string, options: Abortable): Promise<{ readonly expiresInMs?: number } | undefined>;
+  countEvictions?(count: number): void;
+}
+
+/** A store lists its map in pages of this many keys. */
+export const pageKeys = 256;
+
+/** Returns the date from which a stored value is absent, in Unix milliseconds. */
+export const expiryOf = (value: unknown): number | undefined => (value as { expiresAt?: number } | null)?.expiresAt;
+
+export const isOver = ({ value }: Item): boolean => (expiryOf(value) ?? Number.POSITIVE_INFINITY) <= Date.now();
+
+/** Estimates the size as the map counts it with the default codec. */
+export function bytesOf({ key, value }: Pick<Item, 'key' | 'value'>): number {
+  try {
+    return key.length + Buffer.byteLength(JSON.stringify(value)) + 32;
+  } catch {
+    return key.length + 32;
+  }
 }
 
 export const codeOf = (error: unknown): unknown => (error as { code?: unknown } | null)?.code;
 
-/** Deletes a key, unless it has changed since it was read. */
-export const deleteItem = (map: StoreMap, { key, version }: Item, signal: AbortSignal): Promise<void> =>
-  map.delete(key, { if: version, signal }).catch((error: unknown) => {
-    if (codeOf(error) !== 'PAXAKOS_MAP_CONFLICT') throw error;
-  });
+/** Deletes a key, unless it has changed since it was read. Resolves to true if it has deleted the key. */
+export const deleteItem = (
+  map: StoreMap,
+  { key, version }: Omit<Item, 'value'>,
+  signal: AbortSignal,
+): Promise<boolean> =>
+  map.delete(key, { if: version, signal }).then(
+    () => true,
+    (error: unknown) => {
+      if (codeOf(error) !== 'PAXAKOS_MAP_CONFLICT') throw error;
+      return false;
+    },
+  );

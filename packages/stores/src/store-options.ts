@@ -8,8 +8,8 @@ export interface StoreOptions {
    */
   readonly timeoutMs?: number;
   /**
-   * With `'evict'`, a write to a full map deletes the keys of this map that were changed longest ago. With `'reject'`, it fails with
-   * `PAXAKOS_MAP_FULL`.
+   * With `'evict'`, a write to a full map deletes expired values, and then the keys of this map that were changed longest ago. With
+   * `'reject'`, it fails with `PAXAKOS_MAP_FULL`.
    * @defaultValue `'reject'`
    */
   readonly whenFull?: 'reject' | 'evict';

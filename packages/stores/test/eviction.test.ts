@@ -6,7 +6,7 @@ import { createCache } from 'cache-manager';
 import session from 'express-session';
 import { Keyv } from 'keyv';
 import { keyvStore, rateLimitStore, sessionStore } from '../src/index.ts';
-import { patient, startMaps, warningsOf } from './store-cluster.ts';
+import { patient, replacing, startMaps, wallClock, warningsOf } from './store-cluster.ts';
 
 const evicting = { ...patient, whenFull: 'evict' } as const;
 const keysOf = async (map: { entries(): Promise<readonly { key: string }[]> }): Promise<string> =>
@@ -96,6 +96,104 @@ for (const whenFull of ['evict', 'reject'] as const)
       }
     },
   );
+
+const numbered = (name: string, length: number): string[] => Array.from({ length }, (_, at) => `${name}${at}`);
+const hourMs = 3_600_000;
+
+/** Returns a map that counts the pages which a store reads, and the evictions that it reports. */
+function watched(map: Awaited<ReturnType<typeof startMaps>>['map']) {
+  const counts = { pages: 0, evictions: 0 };
+  const calls = {
+    entries(options: object) {
+      counts.pages += 1;
+      return map.entries(options);
+    },
+    countEvictions(count: number) {
+      counts.evictions += count;
+    },
+  };
+  return { counts, map: replacing(map, calls) };
+}
+
+// The clock of the map's `ttlMs` stands still during a downtime, and the wall clock does not.
+for (const [kind, liveMs] of Object.entries({ permanent: undefined, 'long-lived': 24 * hourMs }))
+  test.serial(`keyvStore: after a downtime, expired values go before older ${kind} ones`, async (t) => {
+    const [{ map }, clock] = [await startMaps(t), wallClock(t)];
+    await map.setLimits({ keysMax: 700 });
+    const { counts, map: seen } = watched(map);
+    const store = keyvStore(seen, evicting);
+    const fill = (keys: string[], ttl?: number) => Promise.all(keys.map((key) => store.set(key, 1, ttl)));
+    const live = numbered('a', 500);
+    await fill(live, liveMs);
+    await Promise.all([fill(numbered('b', 100), hourMs), fill(numbered('z', 100), hourMs + 30_000)]);
+    clock.ms += hourMs;
+    await fill(numbered('c', 100));
+    // These values expire between two scans.
+    clock.ms += 30_000;
+    await fill(numbered('d', 100));
+    t.is((await store.getMany(live)).filter(Boolean).length, 500);
+    t.is(counts.evictions, 0);
+    await store.set('e', 1);
+    t.deepEqual(counts, { pages: 3, evictions: 7 });
+  });
+
+test.serial('keyvStore: without a downtime, an eviction does not scan the map', async (t) => {
+  const [{ map }, clock] = [await startMaps(t), wallClock(t)];
+  await map.setLimits({ keysMax: 3 });
+  const { counts, map: seen } = watched(map);
+  const store = keyvStore(seen, evicting);
+  for (const key of 'abcdef') await store.set(key, 1, hourMs);
+  t.deepEqual(counts, { pages: 0, evictions: 3 });
+  // A map without dates is scanned once, because another process may have written some.
+  await store.clear();
+  const permanent = keyvStore(seen, evicting);
+  for (const key of 'abcdef') {
+    await permanent.set(key, 1);
+    clock.ms += hourMs;
+  }
+  t.deepEqual(counts, { pages: 1, evictions: 6 });
+});
+
+test.serial('keyvStore: a write does not wait for the end of a long scan', async (t) => {
+  const [{ map }, clock] = [await startMaps(t), wallClock(t)];
+  await map.setLimits({ keysMax: 600 });
+  let pages = 0;
+  function entries(options: object) {
+    pages += 1;
+    clock.ms += patient.timeoutMs / 4;
+    return map.entries(options);
+  }
+  const store = keyvStore(replacing(map, { entries }), evicting);
+  await Promise.all(numbered('a', 600).map((key) => store.set(key, 1)));
+  await store.set('b', 1);
+  t.is(pages, 1);
+});
+
+test.serial('evictions of live sessions and windows are counted, and get one warning in an hour', async (t) => {
+  const [{ map, other }, clock, warnings] = [await startMaps(t), wallClock(t), warningsOf(t)];
+  await Promise.all([map, other].map((each) => each.setLimits({ keysMax: 10 })));
+  const { counts, map: seen } = watched(map);
+  const set = promisify<string, object, unknown>(sessionStore(seen, { session, ...evicting }).set);
+  for (const id of numbered('robot', 40)) await set(id, { user: id });
+  t.is(counts.evictions, 30);
+  clock.ms += hourMs;
+  await set('late', { user: 'late' });
+  const cache = keyvStore(other, evicting);
+  for (const key of numbered('key', 12)) await cache.set(key, 1);
+  await cache.clear();
+  const limiter = rateLimitStore(other, evicting);
+  limiter.init({ windowMs: hourMs });
+  for (const key of numbered('visitor', 12)) await limiter.increment(key);
+  await turn();
+  t.deepEqual(
+    warnings.map((warning) => warning.split(': raise')[0]),
+    [
+      'sessionStore: its map is full, so it has evicted 1 live session, which logs users out',
+      'sessionStore: its map is full, so it has evicted 30 live sessions since the last such warning, which logs users out',
+      'rateLimitStore: its map is full, so it has evicted 1 live window, which resets the counts of visitors',
+    ],
+  );
+});
 
 test.serial('whenFull: each store names a bad value', async (t) => {
   const { map } = await startMaps(t);

@@ -5,6 +5,11 @@ import { inTurn } from '../http/turns.ts';
 import { boundedPage } from './bounded-page.ts';
 import { isLibraryMap, mapNamed, namesOf, servesOthers } from './usable-maps.ts';
 
+/** The part of the probe of the maps that the page reads. The metrics read the same probe. */
+interface Probe {
+  read(): Promise<{ readonly evictions?: ReadonlyMap<string, number> }>;
+}
+
 const keysMax = 5;
 /** The page asks every second, so it gets only the size of a larger value. */
 const valueBytesMax = 256;
@@ -38,6 +43,9 @@ async function withValues(call: Call, { first, ...outline }: MapOutline): Promis
   return { ...outline, first: shown };
 }
 
+const probeOf = ({ node }: Call): Probe | undefined =>
+  Reflect.get(Object(node.host.uses.maps), Symbol.for('paxakos.probe'));
+
 function* namesIn(call: Call, state: unknown): Iterable<string> {
   const own = namesOf(call);
   yield* own;
@@ -61,6 +69,10 @@ export async function mapSummaries(call: Call, limit: number, isStale: boolean):
     firstNames(namesIn(call, state), limit + 1).map((name) => mapOutlineIn(state, name, call.hasToken ? keysMax : 0));
   const outlines = await inTurn(call.signal, () => call.node.host.node.read(look, { consistency: 'stale' }));
   const all = await Promise.all(outlines.map((outline) => withValues(call, outline)));
-  const { items, hasMore } = boundedPage(all, limit, (summary) => summary);
+  const { evictions } = (await probeOf(call)?.read()) ?? {};
+  const { items, hasMore } = boundedPage(all, limit, (summary): MapSummary => {
+    const evictedCount = evictions?.get(summary.name);
+    return evictedCount ? { ...summary, evictedCount } : summary;
+  });
   return { maps: items, hasMore, isStale };
 }

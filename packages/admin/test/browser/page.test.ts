@@ -140,7 +140,7 @@ test('page: lists the processes of a single machine, and asks for no token if no
   await saveScreenshots(page, 'machine');
 });
 
-test('the head of the page is not green while a job has failed permanently', async (t) => {
+test('the head of the page is not green while a job has failed permanently, and a map shows its evictions', async (t) => {
   const node = await startAlone(t);
   void node.schedules.handle('mail', () => Promise.reject(new Error('no server')));
   await node.schedules.plan('mail', 'ada');
@@ -148,5 +148,7 @@ test('the head of the page is not green while a job has failed permanently', asy
   await see(page, '#verdict.warn', '1 job has failed permanently');
   await node.schedules.cancel('mail', 'ada');
   await see(page, '#verdict.good', 'Running on one machine');
+  node.maps.config.countEvictions(1_250);
+  await see(page, '#maps tr', '1,250 evicted');
   t.is(await page.isVisible('#verdict.warn'), false);
 });

@@ -92,8 +92,14 @@ const calls: Record<string, Call> = {
   'schedules.jobKinds': ({ schedules }) => schedules.jobKinds(),
 };
 
-/** No declaration has these methods. */
-const internal = ['maps.config.deferred', 'maps.config.operated', 'presence.leaveAll', 'schedules.withJobs'];
+/** No declaration has these methods, except for `countEvictions`, which needs no right. */
+const internal = [
+  'maps.config.countEvictions',
+  'maps.config.deferred',
+  'maps.config.operated',
+  'presence.leaveAll',
+  'schedules.withJobs',
+];
 
 function methodsOf(api: object): string[] {
   const names = new Set<string>();

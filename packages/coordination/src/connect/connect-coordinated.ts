@@ -12,6 +12,7 @@ import type { ClientRecipe, RecipeApis, RecipeBase, RecipeDefinition } from '../
 import { RecordSender } from '../recipe/record-sender.ts';
 import { disabledCall } from '../shared/disabled-watch.ts';
 import { warnOfAppends } from '../shared/running-transaction.ts';
+import { recordEvictions } from './record-evictions.ts';
 import { recordLocks } from './record-locks.ts';
 /** The options of a client with locks, maps and recipes. */
 export interface CoordinatedClientOptions<Values = object, Inputs = object> extends LinkOptions {
@@ -80,6 +81,7 @@ export function clientFeatures(
   const beforeStop: RecipeBase['beforeStop'] = (fn, msMax) => void endings.unshift(() => runEnding(link, fn, msMax));
   const apiOf = (definition: RecipeDefinition): object => defineRecipe(definition as never).onClient(base);
   const base: RecipeBase = { link, locks, maps, stopping: link.signal, beforeStop, apiOf };
+  recordEvictions(link, maps);
   return {
     apis: { locks, maps, ...Object.fromEntries(recipes.map((recipe) => [recipe.name, recipe.onClient(base)])) },
     async handOver() {

@@ -1,7 +1,11 @@
 import type { CallParts } from './calls/call-parts.ts';
 import type { TransactionRunner } from './transactions/transaction-runner.ts';
 
+export type EvictionRecorder = (map: string, count: number) => void;
+
 /** What all maps of one process share. */
 export interface MapParts extends CallParts {
   readonly transactions: Pick<TransactionRunner, 'carryOut'>;
+  /** They get each call of `countEvictions`. */
+  readonly evictionRecorders: readonly EvictionRecorder[];
 }

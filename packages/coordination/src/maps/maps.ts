@@ -21,7 +21,9 @@ import { limitCalls, type MapLimitCalls } from './calls/map-limits.ts';
 import type { Omissible } from './calls/omissible.ts';
 import { RunCalls } from './calls/run-calls.ts';
 import type { ClusterMap, VersionedMap } from './calls/versioned-map.ts';
+import type { EvictionRecorder } from './map-parts.ts';
 import type { MapStore } from './map-store.ts';
+import { EvictionCounts } from './member/eviction-counts.ts';
 import { LibraryWriter } from './member/library-writer.ts';
 import { LocalMapStore } from './member/local-map-store.ts';
 import { guardMaps } from './member/map-guard.ts';
@@ -105,8 +107,14 @@ export function maps<Values extends object, Inputs = object>(
       watchRoom(host, store);
       if (host.uses.clients !== undefined) serveMaps(host.uses.clients, store);
       guardMaps(host, store);
-      const probe = new Probe(async () => ({ limits: currentState(host)?.maps.limits ?? {} }));
-      return probe.attachTo(mapsOver(store, schemas, host.codec));
+      const [api, evictions] = [mapsOver(store, schemas, host.codec), new EvictionCounts()];
+      const probe = new Probe(async () => {
+        const table = currentState(host)?.maps;
+        return { limits: table?.limits ?? {}, evictions: evictions.all(table?.ownLimits.evictingMaps ?? []) };
+      });
+      probe.countEvictions = (map, count) => evictions.add(map, count);
+      openerOf(api)?.evictionRecorders?.push(probe.countEvictions);
+      return probe.attachTo(api);
     },
   });
   return decoration as never;
@@ -122,6 +130,7 @@ interface MapOpener {
   separate(name: string, codec: Codec): object;
   /** An older copy lacks it. */
   readonly runs?: RunCalls;
+  readonly evictionRecorders?: EvictionRecorder[];
 }
 
 const openerKey = Symbol.for('paxakos.maps');
@@ -148,7 +157,8 @@ export function mapsOver(
   whenAborted(store.closed ?? store.signal, () => pauses.end());
   const warnOfPlan = warnOnce((reason) => store.warn(reason));
   const transactions = new TransactionRunner(store, writer, pauses, formats);
-  const parts = { store, writer, transactions, pauses };
+  const evictionRecorders: EvictionRecorder[] = [];
+  const parts = { store, writer, transactions, pauses, evictionRecorders };
   const isOfLibrary = schemas.some(([name]) => isLibraryMap(name));
   let hasJobs = false;
   // Only `schedules` opens the map of jobs, so that shows that this process has them. Its copy of this package may be an older one.
@@ -167,6 +177,7 @@ export function mapsOver(
   const opener: MapOpener = {
     further: (name) => new ReplicatedMap(new MapFormat(name, codec, undefined, store), parts),
     runs: new RunCalls(writer),
+    evictionRecorders,
     separate(name, own) {
       if (name === jobsMap) allowPlanning();
       return mapsOver(
@@ -211,6 +222,7 @@ const inertMap: ClusterMap<never> = {
   setLimits: refuse,
   setDefaultLimits: refuse,
   getOldest: refuse,
+  countEvictions: () => {},
   watchEntries: disabledWatch('maps'),
   entries: refuse,
   set: refuse,

@@ -127,6 +127,11 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     return this.#format.readAll(items);
   }
 
+  countEvictions(count: number): void {
+    checkedInteger('countEvictions: count', count, 0, Number.MAX_SAFE_INTEGER);
+    for (const record of this.#parts.evictionRecorders) record(this.#format.name, count);
+  }
+
   async entries(options: RangeOptions = {}): Promise<readonly KeyValue<Value>[]> {
     this.#note('entries');
     const readOptions = readOptionsOf('entries', options, [...readNames, ...rangeNames]);

@@ -24,8 +24,14 @@ export class CoordinationMeter {
     const probe = probeOf(locks);
     this.#host = host;
     this.#apis = [locks, maps];
+    this.#recorders.set('map_evictions_total', (sum, map) => probeOf(maps)?.countEvictions?.(map, sum));
     this.#locks = probe && meterLocks(host, probe, this.#recorders);
     (clients as ClientServices | undefined)?.serve('metrics/record', recordService(this.#recorders));
+  }
+
+  /** Resolves to the number of evictions by map. */
+  async evictions(): Promise<Iterable<readonly [string, number]>> {
+    return (await probeOf(this.#host.uses.maps)?.read())?.evictions ?? [];
   }
 
   addRecipe(recipe: InstalledRecipe): void {

@@ -20,6 +20,10 @@ export const families = {
   troubles_total: ['counter', 'The trouble events of the node, by type'],
   limit_used: ['gauge', 'The used part of each limit'],
   limit_max: ['gauge', 'The size of each limit'],
+  map_evictions_total: [
+    'counter',
+    'The live values that this member, its replicas and its clients have evicted, by map',
+  ],
   lock_wait_duration_seconds: ['histogram', 'The time until a call of this member or its replicas gets its lock'],
   lock_failures_total: [
     'counter',

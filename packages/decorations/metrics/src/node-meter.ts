@@ -64,6 +64,7 @@ export class NodeMeter {
       ...this.#cluster.samples(health),
       ...this.#appends.samples(),
       ...coordination.samples,
+      map_evictions_total: labelled('map', await this.coordination.evictions()),
       peer_round_trip_seconds: this.#roundTrips.samples(),
       sync_duration_seconds: storage && writeTimes.get(storage)?.samples(),
       limit_used: labelled(

@@ -25,6 +25,8 @@ export interface LimitUse {
 /** The figures of a decoration. Those that need the state are absent while the node has none. */
 export interface ProbeReading {
   readonly limits: Readonly<Record<string, LimitUse>>;
+  /** The evictions that were reported to this member, by map. */
+  readonly evictions?: ReadonlyMap<string, number>;
   /** The ticks that got no run, in all schedules that the cluster stores. */
   readonly missedTicks?: number;
   /** The jobs of each kind by their state, and the runs that this member has counted, by their outcome. */
@@ -42,6 +44,8 @@ export interface ProbeReading {
  * observer need not load this package. Applications do not need this class.
  */
 export class Probe {
+  /** Takes the evictions that the clients of a member report. Only the maps of a member have it. */
+  countEvictions?: (map: string, count: number) => void;
   /** On a member, resolves without a message to another node, so it also works in an outage. */
   readonly read: () => Promise<ProbeReading>;
   /** Takes the counts of runs that the clients of a member send for `jobKinds`. Only the schedules of a member have it. */

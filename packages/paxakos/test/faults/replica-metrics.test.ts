@@ -4,10 +4,17 @@ import { freePort } from '@paxakos/servers';
 import { dataFolder, livenessMs } from '@paxakos/testing';
 import test from 'ava';
 import { startReplica } from '../../src/index.ts';
+import { keyvStore } from '../../src/stores.ts';
 
-test('startReplica: /metrics counts the scheduled runs and the lock calls of the host and of another replica', async (t) => {
+test('startReplica: /metrics counts the scheduled runs, the lock calls and the evictions of the host and of another replica', async (t) => {
   const port = await freePort();
-  const options = { storage: dataFolder(t), schedules: true, admin: { port }, logger: false } as const;
+  const options = {
+    storage: dataFolder(t),
+    schedules: true,
+    maps: { 'my "cache"': true },
+    admin: { port },
+    logger: false,
+  } as const;
   await using host = await startReplica(options);
   await using other = await startReplica({ ...options, canHost: false });
   const runFive = async ({ schedules }: typeof host, name: string): Promise<void> => {
@@ -18,7 +25,13 @@ test('startReplica: /metrics counts the scheduled runs and the lock calls of the
   await Promise.all([runFive(host, 'a'), runFive(other, 'b')]);
   await host.locks.take('x');
   await t.throwsAsync(other.locks.take('x', { waitMs: 0 }));
+  await host.maps['my "cache"'].setLimits({ keysMax: 2 });
+  for (const [name, { maps }] of Object.entries({ host, other })) {
+    const cache = keyvStore(maps['my "cache"'], { whenFull: 'evict', timeoutMs: livenessMs });
+    for (const key of 'abc') await cache.set(name + key, 1);
+  }
   const expected = [
+    /^paxakos_map_evictions_total{.*map="my \\"cache\\"".*} 4$/m,
     /^paxakos_schedule_runs_total{.*"succeeded".*} 10$/m,
     /^paxakos_schedule_run_duration_seconds_count{.*} 10$/m,
     /^paxakos_lock_failures_total{.*LEASE_TIMEOUT.*} 1$/m,

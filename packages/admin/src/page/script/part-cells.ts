@@ -67,9 +67,13 @@ function ownLimit({ bytes, bytesMax, keyCount, keysMax }: MapLimitsAnswer): Cont
   return [soft(text), share >= 0.8 && [' ', chip(share < 1 ? 'nearly full' : 'full', 'bad')]];
 }
 
-export const mapCells = ({ first, keyCount, limits, name }: MapSummary): Content[] => [
+export const mapCells = ({ evictedCount, first, keyCount, limits, name }: MapSummary): Content[] => [
   canAct() ? link({ map: name }, name) : name,
-  [number(keyCount), limits && ownLimit(limits)],
+  [
+    number(keyCount),
+    limits && ownLimit(limits),
+    evictedCount !== undefined && h('div.soft', `${number(evictedCount)} evicted through this member`),
+  ],
   keyCount > 0 && first.length === 0
     ? h('span.none', page.overview?.takesToken ? 'needs the token' : 'not shown')
     : some(first, keyCount, mapItem),

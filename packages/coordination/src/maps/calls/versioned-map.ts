@@ -267,6 +267,20 @@ export interface MapRoomCalls<Value = unknown> {
   getOldest(count: number, options?: MapReadOptions): Promise<readonly KeyValue<Value>[]>;
 }
 
+/** The call of a map for a library that evicts its keys. A fake may leave it out. */
+export interface MapEvictionCalls {
+  /**
+   * Reports that this process has deleted `count` values that were still in use, because the map was full. The member adds them to its
+   * metrics and its status page. The call changes no key, and does not wait.
+   *
+   * @example
+   * ```ts
+   * replica.maps.cache.countEvictions(10);
+   * ```
+   */
+  countEvictions(count: number): void;
+}
+
 /** The calls of a map for the deadlines of its keys. A fake may leave them out. */
 export interface MapExpiryCalls {
   /**
@@ -286,6 +300,7 @@ export interface ClusterMap<Value = unknown, Input = Value>
   extends VersionedMap<Value, Input>,
     Omissible<MapListCalls<Value>>,
     Omissible<MapRoomCalls<Value>>,
+    Omissible<MapEvictionCalls>,
     Omissible<MapExpiryCalls> {
   /**
    * Resolves to keys with their values, as they were at one moment. If the options name a bound, `reverse` or `limit`, the keys are

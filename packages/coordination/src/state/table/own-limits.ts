@@ -85,6 +85,12 @@ export class OwnLimits {
     );
   }
 
+  /** The maps whose writers have declared that they evict. */
+  get evictingMaps(): readonly string[] {
+    const prefix = noteOf('evicts', '');
+    return [...this.#limits.keys()].filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
+  }
+
   /** Returns the fullest of these maps, for metrics. */
   fullestWithin(all: MapLimits): Readonly<Record<string, LimitUse>> {
     const uses = this.refusingWithin(all).map(([, use]) => use);

@@ -1,0 +1,96 @@
+import { bytesOf, deleteItem, expiryOf, type Item, pageKeys, type StoreMap } from './store-map.ts';
+
+/** A number of keys, and their size. */
+export interface Amount {
+  readonly keys: number;
+  readonly bytes: number;
+}
+
+interface Candidate extends Pick<Item, 'key' | 'version'> {
+  readonly expiresAt: number;
+  readonly bytes: number;
+}
+
+/** A scan of the whole map begins at most once in this many milliseconds. */
+const scanIntervalMs = 60_000;
+/** Further values that expire before the next scan wait for that scan. */
+const upcomingMax = 4_096;
+/** A `ttlMs` that ends later than its date by more than this has stood still during a downtime. */
+const lagMsMin = 1_000;
+
+/**
+ * Deletes the values whose date has passed, but which the map still holds. A key's `ttlMs` stands still while the cluster is down, so after
+ * a downtime of an hour, each older value stays for an hour too long. Only the store knows the dates, so it finds such values by scanning
+ * the map page by page. Each call continues where the last one has stopped. A scan also notes the values that will expire before the next one.
+ */
+export class ExpirySweep {
+  readonly #map: StoreMap;
+  readonly #candidates = new Map<string, Candidate>();
+  /** The last key that the present scan has seen. It is empty between scans. */
+  #after = '';
+  #scannedAt: number | undefined;
+  #hasSeenDates = false;
+
+  constructor(map: StoreMap) {
+    this.#map = map;
+  }
+
+  noteWrite(value: unknown): void {
+    this.#hasSeenDates ||= expiryOf(value) !== undefined;
+  }
+
+  /**
+   * Deletes expired values until it has freed `wanted`, has no more to find, or has scanned for `scanMsMax`. Resolves to what it has freed.
+   * `oldest` are the oldest items of the map. With them, it scans only if they suggest that there was a downtime.
+   */
+  async free(wanted: Amount, signal: AbortSignal, scanMsMax: number, oldest?: readonly Item[]): Promise<Amount> {
+    const deadline = Date.now() + scanMsMax;
+    const freed = { keys: 0, bytes: 0 };
+    this.#note(oldest ?? [], Date.now());
+    for (;;) {
+      const expired = [...this.#candidates.values()].filter(({ expiresAt }) => expiresAt <= Date.now());
+      for (const { key } of expired) this.#candidates.delete(key);
+      const results = await Promise.all(expired.map((item) => deleteItem(this.#map, item, signal)));
+      for (const { bytes } of expired.filter((_, at) => results[at])) {
+        freed.keys += 1;
+        freed.bytes += bytes;
+      }
+      const isEnough = freed.keys >= wanted.keys && freed.bytes >= wanted.bytes;
+      if (isEnough || Date.now() >= deadline) return freed;
+      if (this.#after === '' && !(await this.#isScanDue(oldest, signal))) return freed;
+      await this.#scanPage(signal);
+    }
+  }
+
+  async #scanPage(signal: AbortSignal): Promise<void> {
+    const items = await this.#map.entries({ prefix: '', after: this.#after, limit: pageKeys, signal });
+    this.#note(items, Date.now() + scanIntervalMs);
+    this.#after = items[pageKeys - 1]?.key ?? '';
+    if (this.#after === '') this.#scannedAt = Date.now();
+  }
+
+  /** Keeps the items that expire up to the date `until`. */
+  #note(items: readonly Item[], until: number): void {
+    for (const item of items) {
+      const expiresAt = expiryOf(item.value);
+      if (expiresAt === undefined) continue;
+      this.#hasSeenDates = true;
+      if (expiresAt <= (this.#candidates.size < upcomingMax ? until : Date.now()))
+        this.#candidates.set(item.key, { key: item.key, version: item.version, expiresAt, bytes: bytesOf(item) });
+    }
+  }
+
+  /** A cache that evicts is always full, and must not read its whole map each minute. */
+  async #isScanDue(oldest: readonly Item[] | undefined, signal: AbortSignal): Promise<boolean> {
+    // The wall clock may step back.
+    if (this.#scannedAt !== undefined && Math.abs(Date.now() - this.#scannedAt) < scanIntervalMs) return false;
+    if (oldest === undefined) return true;
+    // The oldest key has lived through each downtime that any other key has. So if its `ttlMs` is on time, all are.
+    const dated = oldest.find(({ value }) => expiryOf(value) !== undefined);
+    if (dated === undefined) return this.#hasSeenDates || this.#scannedAt === undefined;
+    const leftMs = (expiryOf(dated.value) as number) - Date.now();
+    // The key may just have expired, or the member may be too old for this call. A needless scan does no harm.
+    const expiry = await this.#map.getExpiry?.(dated.key, { signal }).catch(() => undefined);
+    return (expiry?.expiresInMs ?? Number.POSITIVE_INFINITY) - leftMs > lagMsMin;
+  }
+}

@@ -1,0 +1,14 @@
+// Bugs that let a store delete live values without need, or in silence.
+import { mutantsOf } from './mutants-of.mjs';
+
+const of = (file, changes) => mutantsOf(`packages/stores/src/${file}.ts`, changes, ['stores', 'eviction']);
+
+export const evictionMutants = [
+  ...of('expiry-sweep', [
+    ['H24 a sweep deletes a value before its date', 'expiresAt <= Date.now());', 'expiresAt !== undefined);'],
+    ['H24 a store evicts live values after a downtime', '- leftMs > lagMsMin', '- leftMs < -lagMsMin'],
+    ['H24 a value that expires between two scans outlives live ones', 'Date.now() + scanIntervalMs', 'Date.now()'],
+    ['H24 a write waits for the end of a scan', ' || Date.now() >= deadline', ''],
+  ]),
+  ...of('eviction', [['H24 nothing shows an eviction', 'if (length > 0) onEvicted(length);', '']]),
+];
