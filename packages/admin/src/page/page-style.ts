@@ -92,7 +92,8 @@ h2:focus-visible { outline: none; }
 #schedules:has(.buttons) th:is(:nth-child(1), :nth-child(4), :nth-child(5)) { width: 19%; }
 #schedules:has(.buttons) th:nth-child(2) { width: 12%; }
 #schedules:has(.buttons) th:nth-child(3) { width: 10%; }
-#jobs th:nth-child(4) { width: 32%; }
+#jobs th:first-child { width: 18%; }
+#jobs th:nth-child(5) { width: 28%; }
 #jobs:has(.buttons) th:last-child { width: 110px; }
 tr:has(button):is(:hover, :focus-within), tr.open, tr.detail { background: color-mix(in srgb, var(--page) 60%, var(--card)); }
 #view .title { flex-wrap: wrap; }
@@ -100,6 +101,7 @@ tr:has(button):is(:hover, :focus-within), tr.open, tr.detail { background: color
 #view .title .buttons { margin-left: auto; }
 .bar { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 8px 16px; padding: 4px 18px 12px; }
 .bar form { display: flex; flex: 0 1 340px; gap: 6px; }
+.bar nav { margin-right: auto; }
 .back { padding: 13px 18px 0; }
 .pager { padding-top: 12px; border-top: 1px solid var(--line); }
 .tab { padding: 6px 12px; border-radius: 8px; color: var(--soft); font-weight: 600; text-decoration: none; }
@@ -111,6 +113,7 @@ tr:has(button):is(:hover, :focus-within), tr.open, tr.detail { background: color
 .date { font-size: 12px; }
 .key, pre { white-space: pre-wrap; }
 td button.key { padding: 0; border: 0; background: none; font-size: inherit; text-align: left; user-select: text; }
+td button.link { padding: 0; border: 0; background: none; font-weight: 400; text-align: left; text-decoration: underline; white-space: normal; }
 button.key::before { content: '\\25b8\\a0' / ''; }
 button.key[aria-expanded='true']::before { content: '\\25be\\a0' / ''; }
 .brief { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }

@@ -98,7 +98,7 @@ test.serial('page: lists jobs by state and in pages, and retries, cancels and pa
   await see(page, '#toast', 'The job "order-1030" is cancelled.');
   await press('Previous page');
   await see(page, '#view tbody', /^order-1000/);
-  await page.getByRole('searchbox').fill('slow');
+  await page.getByRole('searchbox', { name: 'Exact key of a job' }).fill('slow');
   await press('Find');
   await see(page, 'tr.open', /^slowrunning on a/);
   await press('Cancel the job "slow"');

@@ -37,8 +37,8 @@ test('page: follows a failover, a lost majority and the death of its own node', 
   await see(page, '#schedules tr', /nightly-report.*paused/);
   const failure = page.locator('.strip .run.bad').first();
   t.regex((await failure.getAttribute('title', { timeout: livenessMs })) ?? '', /failed on . · attempt 1 · \d+ ms$/);
-  await see(page, '#jobs tr', /^<b>mail<\/b>none13$/);
-  await see(page, '#jobs tr', /^expire overdue3 · due/);
+  await see(page, '#jobs tr', /^<b>mail<\/b>nonenone13$/);
+  await see(page, '#jobs tr', /^expire overdue3 · for/);
   await see(page, '#jobs tr', /^sms paused/);
   await see(page, '#presence tr', 'api3abc');
   await see(page, 'h1', 'Cluster <b>shop</b>');

@@ -79,7 +79,7 @@ export function button(
   label: string,
   subject: string,
   onPress: () => unknown,
-  style: Tone | 'key' = '',
+  style: Tone | 'key' | 'link' = '',
   isOff = false,
 ): HTMLElement {
   const attributes = {

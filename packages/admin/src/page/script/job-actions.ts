@@ -1,4 +1,4 @@
-// The buttons that retry, cancel and pause jobs.
+// The buttons that retry, run, cancel and pause jobs.
 import type { JobKindStatus, JobStatus } from '@paxakos/schedules';
 import type { JobBatchAnswer, JobChangeAnswer } from '../../answers.ts';
 import { actionButton, pauseButton } from './actions.ts';
@@ -7,6 +7,20 @@ import { type Failure, refusal } from './failure.ts';
 import { ask, isOpen, type Question, showQuestion } from './question.ts';
 import { post } from './requests.ts';
 import { counted, number, quoted, sentence } from './texts.ts';
+
+/** A date may still lie ahead for the cluster if it has passed on the clock of the browser by less than this many milliseconds. */
+const skewMsMax = 60_000;
+
+/** Warns that cancelling the first job of a group releases the jobs behind it. */
+function releaseWarning(count: number | undefined, where: string, isPaused: boolean | undefined): Content {
+  if (!count) return undefined;
+  const start = isPaused ? 'will start once the kind is resumed' : 'will then start';
+  const remedy = 'To drop them instead, first run "paxakos jobs cancel KIND --group GROUP --state waiting".';
+  return h(
+    'p.alert.warn',
+    `${counted(count, 'job')} ${count === 1 ? 'waits' : 'wait'} behind ${where}, and ${start}. ${remedy}`,
+  );
+}
 
 export function kindButton({ isPaused, kind }: Pick<JobKindStatus, 'isPaused' | 'kind'>): HTMLElement {
   const done = isPaused ? 'is not paused any more.' : 'is paused. Running jobs finish, and no further one starts.';
@@ -36,7 +50,8 @@ async function changeAll(verb: 'retry' | 'cancel', kind: string, own: Question):
   return `${total()}.${after === null ? '' : ' You have stopped before the others.'}`;
 }
 
-export function allButtons({ failed, kind }: Pick<JobKindStatus, 'failed' | 'kind'>): Content {
+export function allButtons(status: Pick<JobKindStatus, 'blocked' | 'failed' | 'isPaused' | 'kind'>): Content {
+  const { blocked, failed, isPaused, kind } = status;
   const subject = `failed jobs of ${quoted(kind)}`;
   function allButton(verb: 'retry' | 'cancel', tone: '' | 'bad', effect: string): HTMLElement {
     const label = `${sentence(verb)} all`;
@@ -44,7 +59,7 @@ export function allButtons({ failed, kind }: Pick<JobKindStatus, 'failed' | 'kin
     const onPress = (): void =>
       ask({
         title: `${label} ${subject}?`,
-        body: () => h('p', text),
+        body: () => [h('p', text), verb === 'cancel' && releaseWarning(blocked, 'them in their groups', isPaused)],
         verb: label,
         tone,
         canStop: true,
@@ -58,23 +73,46 @@ export function allButtons({ failed, kind }: Pick<JobKindStatus, 'failed' | 'kin
   ];
 }
 
-export function jobButtons({ key, kind, state }: JobStatus): Content {
+export function jobButtons(job: JobStatus, isPaused: boolean | undefined): Content {
+  const { at, blocked, group = '', key, kind, last, state } = job;
   const subject = `the job ${quoted(key)}`;
   async function change(verb: string, fields: object, done: string): Promise<string> {
     const { isChanged } = await post<JobChangeAnswer>(`jobs/${verb}`, { kind, key, ...fields });
     if (isChanged) return `${sentence(subject)} ${done}`;
-    throw refusal(`${subject} is no longer in the state ${state}, so nothing has changed`, 'look at it again');
+    const reason = verb === 'run-now' ? 'waits for no date or backoff any more' : `is no longer in the state ${state}`;
+    throw refusal(`${subject} ${reason}, so nothing has changed`, 'look at it again');
   }
   const effect = `is deleted with its data${state === 'running' ? ', and its run is aborted' : ''}`;
   const cancel = (): void =>
     ask({
       title: `Cancel ${subject}?`,
-      body: () => h('p', `This ${state} job of ${quoted(kind)} ${effect}. This cannot be undone.`),
+      body: () => [
+        h('p', `This ${state} job of ${quoted(kind)} ${effect}. This cannot be undone.`),
+        releaseWarning(blocked, `it in the group ${quoted(group)}`, isPaused),
+      ],
       verb: 'Cancel the job',
       tone: 'bad',
       work: () => change('cancel', { state }, 'is cancelled.'),
     });
+  const runNow = (): void =>
+    ask({
+      title: `Run ${subject} now?`,
+      body: () => [
+        h(
+          'p',
+          last
+            ? 'It skips the rest of its backoff, and keeps its count of attempts.'
+            : `It does not wait for its date, ${at}.`,
+        ),
+        group && h('p', `It ${last ? 'stays first in' : 'runs after the due jobs of'} the group ${quoted(group)}.`),
+        isPaused && h('p', 'The kind is paused, so the job starts once the kind is resumed.'),
+      ],
+      verb: 'Run it now',
+      work: () => change('run-now', {}, 'is due now.'),
+    });
+  const isDelayed = state === 'waiting' && at !== null && Date.parse(at) > Date.now() - skewMsMax;
   return [
+    isDelayed && button('Run now', subject, runNow),
     state === 'failed' && actionButton('Retry', subject, () => change('retry', {}, 'will run again.')),
     button('Cancel', subject, cancel, 'bad'),
   ];

@@ -1,12 +1,13 @@
-// Lists the jobs of a kind.
+// Lists the jobs of a kind that are in one state, or the jobs of one group in their order.
 import type { JobKindStatus, JobStatus } from '@paxakos/schedules';
 import type { JobAnswer, JobKindsAnswer, JobsAnswer } from '../../answers.ts';
 import { block, button, byId, type Content, chip, h, keyed, link, rowOf, set, soft } from './elements.ts';
+import { focusOn } from './focus.ts';
 import { allButtons, jobButtons, kindButton } from './job-actions.ts';
 import { page } from './page-state.ts';
 import { get } from './requests.ts';
-import { listed, number, oneLine, runningOn, sentence, timeOf } from './texts.ts';
-import { type Listing, type Loaded, pageLength, refreshView, searchForm, type View } from './view.ts';
+import { counted, listed, number, oneLine, runningOn, sentence, timeOf } from './texts.ts';
+import { type Listing, type Loaded, pageLength, refreshView, searchForm, turnTo, type View } from './view.ts';
 
 export const jobStates = ['failed', 'running', 'waiting'] as const;
 export type JobState = (typeof jobStates)[number];
@@ -21,6 +22,8 @@ type KindCounts = Pick<JobKindStatus, 'kind' | JobState> & Partial<JobKindStatus
 interface JobsView extends View<JobStatus> {
   readonly state: JobState;
   status: KindCounts | undefined;
+  /** If it exists, `state` does not apply. A group often names a person, so the address does not have it. */
+  group?: string | undefined;
   /** The key of the job whose details are shown, and that job once it is loaded. */
   openKey?: string | undefined;
   open?: ShownJob | undefined;
@@ -41,9 +44,10 @@ export function jobsView(kind: string, state: string | null, former: View | unde
 }
 
 async function loadJobs(view: JobsView): Promise<Loaded<JobStatus> & Pick<JobsView, 'open' | 'status'>> {
-  const { cursors, name: kind, openKey: key, state } = view;
+  const { cursors, group, name: kind, openKey: key } = view;
+  const state = group === undefined ? view.state : undefined;
   const [{ hasMore, jobs }, { kinds }] = await Promise.all([
-    get<JobsAnswer>('jobs/list', { kind, state, after: cursors.at(-1), limit: pageLength }),
+    get<JobsAnswer>('jobs/list', { kind, state, group, after: cursors.at(-1), limit: pageLength }),
     get<JobKindsAnswer>('jobs'),
   ]);
   const status = kinds.find((each) => each.kind === kind) ?? { kind, failed: 0, running: 0, waiting: 0 };
@@ -55,8 +59,11 @@ async function loadJobs(view: JobsView): Promise<Loaded<JobStatus> & Pick<JobsVi
 
 function stateOf(job: ShownJob): Content {
   if (job.state === 'gone') return chip(job.kind === undefined ? 'no such job' : 'done or cancelled');
-  const { at, last, running, state } = job;
+  const { at, group, last, running, state } = job;
   if (running) return [chip('running', 'lead'), soft(runningOn(running))];
+  // Such a job is not due while another one holds its group.
+  const isQueued = group !== undefined && last === null && (at === null || Date.parse(at) <= Date.now());
+  if (state === 'waiting' && isQueued) return [chip(state), soft(' in its group')];
   if (state !== 'failed') return [chip(state), soft(` due ${at === null ? 'now' : timeOf(at)}`)];
   const endedAt = last && new Date(Date.parse(last.startedAt) + (last.durationMs ?? 0)).toISOString();
   return [chip('failed', 'bad'), endedAt && soft(` ${timeOf(endedAt)}`)];
@@ -94,18 +101,31 @@ function openJob(view: JobsView, openKey?: string, open?: ShownJob): Promise<voi
   return refreshView();
 }
 
+async function listGroup(view: JobsView, group: string | undefined): Promise<void> {
+  Object.assign(view, { group, items: undefined, openKey: undefined, open: undefined });
+  const loading = turnTo(view, []);
+  page.render();
+  focusOn(byId('view').querySelector('h2'));
+  await loading;
+}
+
+function groupOf(view: JobsView, { group }: ShownJob): Content {
+  if (group === undefined || group === view.group) return undefined;
+  return h(
+    'div',
+    button(`Group ${group}`, '', () => listGroup(view, group), 'link'),
+  );
+}
+
 function rowsOf(view: JobsView, job: ShownJob): HTMLElement[] {
   const [isOpen, error] = [job.key === view.openKey, errorOf(job)];
   const toggle = button(job.key, '', () => (isOpen ? openJob(view) : openJob(view, job.key, job)), 'key');
   const row = rowOf(labels, [
-    [
-      keyed('name', set(toggle, { 'aria-expanded': isOpen })),
-      job.group !== undefined && h('div.soft', `group ${job.group}`),
-    ],
-    stateOf(job),
+    [keyed('name', set(toggle, { 'aria-expanded': isOpen })), groupOf(view, job)],
+    [stateOf(job), job.state !== 'gone' && job.blocked && h('div.soft', `holds back ${counted(job.blocked, 'job')}`)],
     job.attempt,
     error && h('span.brief', oneLine(error)),
-    h('div.buttons', job.state !== 'gone' && jobButtons(job)),
+    h('div.buttons', job.state !== 'gone' && jobButtons(job, view.status?.isPaused)),
   ]);
   keyed(`job ${job.key}`, row).classList.toggle('open', isOpen);
   return isOpen && job.kind !== undefined ? [row, detailOf(job)] : [row];
@@ -116,28 +136,53 @@ async function findJob(view: JobsView, key: string): Promise<void> {
   byId('view').querySelector<HTMLElement>('[aria-expanded=true]')?.focus();
 }
 
-function showJobs(view: JobsView): Listing {
-  const { items = [], name: kind, open, state, status } = view;
+function barOf(view: JobsView): HTMLElement {
+  const { group, name: kind, state, status } = view;
+  if (group !== undefined) {
+    const back = button('All jobs', 'of the kind', () => listGroup(view, undefined), 'plain');
+    return h(
+      'div.bar',
+      h('p', soft('The group '), h('strong', group), soft(', in the order in which its jobs run')),
+      back,
+    );
+  }
   const tab = (each: JobState): HTMLElement =>
     set(link({ kind, state: each }, sentence(each), status && ` ${number(status[each])}`), {
       class: 'tab',
       'aria-current': each === state ? 'page' : undefined,
     });
-  const isListed = open === undefined || items.some(({ key }) => key === open.key);
-  const jobs = isListed ? items : [...items, open].sort((one, other) => (one.key < other.key ? -1 : 1));
+  return h(
+    'div.bar',
+    set(h('nav.buttons', jobStates.map(tab)), { 'aria-label': 'States' }),
+    searchForm('Exact key of a job', (key) => findJob(view, key), h('button.plain', 'Find')),
+    searchForm('Exact name of a group', (name) => name && listGroup(view, name), h('button.plain', 'List')),
+  );
+}
+
+/** Adds the open job to a list that it has left. In a group, it was ahead of the others. */
+function withOpenJob({ group, items = [], open }: JobsView): readonly ShownJob[] {
+  if (open === undefined || items.some(({ key }) => key === open.key)) return items;
+  return group === undefined ? [...items, open].sort((one, other) => (one.key < other.key ? -1 : 1)) : [open, ...items];
+}
+
+function showJobs(view: JobsView): Listing {
+  const { group, name: kind, state, status } = view;
+  const waiting = (['due', 'delayed', 'blocked'] as const).map((name) => {
+    const count = status?.[name];
+    return count !== undefined && `${number(count)} ${name}`;
+  });
   const title = h(
     'div.title',
     h('h2', soft('Jobs of '), kind),
     status?.isOverdue && chip('overdue', 'bad'),
     status?.isPaused && chip('paused', 'warn'),
-    status && h('div.buttons', kindButton(status), state === 'failed' && allButtons(status)),
+    keyed('waiting', soft(listed(waiting))),
+    status && h('div.buttons', kindButton(status), state === 'failed' && group === undefined && allButtons(status)),
   );
-  const tabs = set(h('nav.buttons', jobStates.map(tab)), { 'aria-label': 'States' });
-  const search = searchForm('Exact key of a job', (key) => findJob(view, key), h('button.plain', 'Find'));
   return {
-    head: [title, h('div.bar', tabs, search)],
+    head: [title, barOf(view)],
     labels,
-    rows: jobs.flatMap((job) => rowsOf(view, job)),
-    empty: `This kind has no ${state} job.`,
+    rows: withOpenJob(view).flatMap((job) => rowsOf(view, job)),
+    empty: group === undefined ? `This kind has no ${state} job.` : 'This group has no job.',
   };
 }

@@ -92,7 +92,7 @@ export function showParts(overview: Overview): void {
     buttonsOf: scheduleButtons,
   });
   showPart(overview, 'jobs', {
-    columns: ['Kind', 'Waiting', 'Running', 'Failed'],
+    columns: ['Kind', 'Due', 'Delayed', 'Running', 'Failed'],
     empty: 'No job is planned.',
     itemsOf: ({ kinds }) => kinds,
     cellsOf: kindCells,

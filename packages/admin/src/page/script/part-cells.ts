@@ -4,7 +4,7 @@ import type { JobSummaries, MapLimitsAnswer, MapSummary } from '../../answers.ts
 import { type Content, chip, h, link, none, shownValue, soft, some, type Tone } from './elements.ts';
 import { type JobState, jobStates } from './jobs-view.ts';
 import { canAct, page } from './page-state.ts';
-import { number, oneLine, runningOn, span, timeOf } from './texts.ts';
+import { counted, number, oneLine, runningOn, span, timeOf } from './texts.ts';
 
 type Claim = LockStatus['waiters'][number] & Partial<LockStatus['holders'][number]>;
 type KindSummary = JobSummaries['kinds'][number];
@@ -30,7 +30,20 @@ const jobItem = ({ error, key, running }: KindSummary['first'][number]): HTMLEle
   h('div.brief', key, soft(running ? runningOn(running) : error && `: ${oneLine(error)}`));
 
 export function kindCells(summary: KindSummary): Content[] {
-  const { first, isOverdue, isPaused, kind, nextAt, waiting } = summary;
+  // Behind a load balancer, a member of paxakos 0.7.3 or older may answer, which counts all waiting jobs as one number.
+  const {
+    blocked,
+    waiting,
+    due = waiting,
+    delayed = 0,
+    first,
+    isOverdue,
+    isPaused,
+    kind,
+    nextAt,
+    oldestDueAt,
+  } = summary;
+  const isAhead = nextAt !== null && Date.parse(nextAt) > Date.now();
   const linked = (state: JobState, content: Content): Content => (canAct() ? link({ kind, state }, content) : content);
   const jobsIn = (state: JobState, tone: Tone): Content =>
     summary[state] === 0
@@ -42,9 +55,14 @@ export function kindCells(summary: KindSummary): Content[] {
       isOverdue && [' ', chip('overdue', 'bad')],
       isPaused && [' ', chip('paused', 'warn')],
     ],
-    waiting === 0 ? none() : [linked('waiting', number(waiting)), nextAt && soft(` · due ${timeOf(nextAt)}`)],
+    due === 0
+      ? none()
+      : [linked('waiting', number(due)), oldestDueAt && soft(` · for ${span(Date.now() - Date.parse(oldestDueAt))}`)],
+    delayed === 0
+      ? none()
+      : [linked('waiting', number(delayed)), due === 0 && isAhead && soft(` · next ${timeOf(nextAt)}`)],
     jobsIn('running', 'lead'),
-    jobsIn('failed', 'bad'),
+    [jobsIn('failed', 'bad'), blocked && h('div.soft', `${counted(blocked, 'job')} held back`)],
   ];
 }
 
