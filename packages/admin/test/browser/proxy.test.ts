@@ -16,7 +16,7 @@ const browser = await launchBrowser();
 test.after.always(() => browser.close());
 
 /** `promptCount` counts the requests without the password. For each of them, a browser asks its user. */
-type Proxy = (t: ExecutionContext, node: AdminMember) => Promise<{ url: string; promptCount(): number }>;
+type Proxy = (t: ExecutionContext, node: AdminMember) => Promise<{ url: string; promptCount: () => number }>;
 
 /** The `location` is that of the guide. */
 const behindNginx: Proxy = async (t, node) => {

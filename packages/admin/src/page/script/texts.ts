@@ -13,7 +13,8 @@ export const clipped = (text: string, lengthMax: number): string =>
   text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
 
 /** Joins the facts that exist. */
-export const listed = (facts: readonly (string | false | null | undefined)[]): string => facts.filter(Boolean).join(' · ');
+export const listed = (facts: readonly (string | false | null | undefined)[]): string =>
+  facts.filter(Boolean).join(' · ');
 
 const unitMs = { d: 86_400_000, h: 3_600_000, min: 60_000, s: 1_000, ms: 1 };
 
