@@ -25,7 +25,7 @@ async function validate(given: unknown) {
 test('page: asks before it saves a value that the schema changes', async (t) => {
   const transport = memoryNetwork().transport('a');
   const node = await createNode({ id: 'a', members: ['a'], transport, state: coordinated() })
-    .with(maps({ shop: { '~standard': { version: 1, vendor: 'test', validate } } as const }))
+    .with(maps({ shop: { '~standard': { version: 1, validate } } as const }))
     .with(admin({ port: 0, token }))
     .start();
   t.teardown(async () => void (await node.stop()));
