@@ -128,6 +128,7 @@ for (const [kind, liveMs] of Object.entries({ permanent: undefined, 'long-lived'
     await Promise.all([fill(numbered('b', 100), hourMs), fill(numbered('z', 100), hourMs + 30_000)]);
     clock.ms += hourMs;
     await fill(numbered('c', 100));
+    t.is((await store.getMany(numbered('z', 100))).filter(Boolean).length, 100);
     // These values expire between two scans.
     clock.ms += 30_000;
     await fill(numbered('d', 100));
