@@ -15,14 +15,13 @@ export const jobRetryMutants = [
         'order of the calls',
       ],
       ['H121 steering: runNow moves a job that has joined', "?.part === 'queue'", "?.part === 'holder'", 'is ahead'],
-      [
-        'H121 steering: calls of runNow overtake each other',
-        'Promise.all([reading, this.#sent])',
-        'Promise.all([reading])',
-        'order of the calls',
-      ],
     ],
     retries,
+  ),
+  ...mutantsOf(
+    'packages/schedules/src/jobs/run-now.ts',
+    [['H121 steering: calls of runNow overtake each other', '[reading, this.#sent]', '[reading]']],
+    ['schedules', 'run-now'],
   ),
   ...mutantsOf(
     'packages/schedules/src/runs/job-call.ts',
