@@ -112,6 +112,8 @@ test('H1: a member of several is read as old data, and neither votes nor changes
     startService(t, id === 'a' ? stopped : dataFolder(t), { id, members, transport: network.transport(id) });
   const nodes = await Promise.all(members.map(start));
   const [a] = nodes as [(typeof nodes)[number]];
+  // A cluster forms only while all founders run.
+  await until('the cluster has formed', () => nodes.every(({ clusterId }) => clusterId !== undefined));
   // Otherwise b and c could commit everything before the disk of a has any of it.
   await nodes[2]?.stop();
   await fill(a);
