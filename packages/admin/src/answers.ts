@@ -264,12 +264,30 @@ export interface CheckedLine {
   readonly isChanged?: true;
 }
 
-export interface MapCheckImportAnswer {
-  /** An item for each line that is not empty. */
+/** Valid lines of an import that may not mean what they say. */
+export interface LineWarning {
+  /** A time to live has no date beside it, a time to live looks like a date, or a number loses digits. */
+  readonly code: 'undated' | 'dateAsTtl' | 'rounded';
+  /** The cause and the remedy for the first of these lines, and its number. */
+  readonly message: string;
+  readonly line: number;
+  /** The number of lines with this code. */
+  readonly count: number;
+}
+
+/** What both routes of an import report about their lines. Release 0.7.3 has neither field. */
+export interface ImportNotes {
+  /** The number of lines that are skipped, because their `expiresAt` has passed. */
+  readonly expiredCount?: number;
+  readonly warnings?: readonly LineWarning[];
+}
+
+export interface MapCheckImportAnswer extends ImportNotes {
+  /** An item for each line that is neither empty nor expired. */
   readonly keys: readonly CheckedLine[];
 }
 
-export interface MapImportAnswer {
+export interface MapImportAnswer extends ImportNotes {
   /** The number of keys that were set, and of those that `keepExisting` has left as they were. */
   readonly setCount: number;
   readonly keptCount: number;

@@ -93,6 +93,8 @@ export interface MapImportRequest {
   readonly firstLine?: number;
   /** Leaves keys that exist as they are. */
   readonly keepExisting?: boolean;
+  /** Counts each `expiresInMs` from now, and ignores the `expiresAt` beside it. */
+  readonly restartTtl?: boolean;
 }
 
 /** The body of `/api/maps/set-limits`. A limit that is left out stays. */

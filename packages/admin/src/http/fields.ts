@@ -3,12 +3,11 @@ import type { IncomingMessage } from 'node:http';
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger, checkNames, whenAborted } from '@paxakos/core/plugin-kit';
 import { type Exchange, mountRemedy } from './exchange.ts';
+import { inexactIntegerIn } from './json-losses.ts';
 import { Refusal } from './refusal.ts';
 
 /** A map takes values of up to 1 MiB, and a client may write them less densely. */
 const bodyMibDefault = 2;
-
-const stringsAndNumbers = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.e+-]*/gi;
 
 /** The fields of a request: those of its query, and for `POST` those of its JSON body. Each getter throws an `InvalidError`. */
 export class Fields {
@@ -86,20 +85,9 @@ function parsed(text: string): unknown {
   } catch {
     return undefined;
   }
-  const changed = inexactNumberIn(text);
+  const changed = inexactIntegerIn(text);
   if (changed === undefined) return body;
   throw new InvalidError('a number in the body', changed, 'it would lose digits, so send it as a string');
-}
-
-/** Returns the first integer of valid JSON that would lose digits. */
-export const inexactNumberIn = (json: string): string | undefined =>
-  /\d{16}/.test(json) ? json.match(stringsAndNumbers)?.find(losesDigits) : undefined;
-
-/** Returns true for an integer that becomes another one, such as an id of 64 bits. */
-function losesDigits(token: string): boolean {
-  const number = Number(token);
-  if (!/^-?\d{16,}$/.test(token) || String(number) === token) return false;
-  return !Number.isFinite(number) || BigInt(number) !== BigInt(token);
 }
 
 function readBytes(request: IncomingMessage, signal: AbortSignal, mibMax: number): Promise<Buffer> {

@@ -2,11 +2,20 @@
 import { isDeepStrictEqual } from 'node:util';
 import { operatedMap } from '@paxakos/coordination';
 import { InvalidError, isPaxakosError } from '@paxakos/core/contracts';
-import type { CheckedLine, MapCheckImportAnswer, MapExportAnswer, MapImportAnswer } from '../answers.ts';
+import type {
+  CheckedLine,
+  ImportNotes,
+  LineWarning,
+  MapCheckImportAnswer,
+  MapExportAnswer,
+  MapImportAnswer,
+} from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
 import { inTurn } from '../http/turns.ts';
-import { type KeyLine, keyLineOf, lineOf, mistakeIn } from './key-lines.ts';
+import { type KeyLine, keyLineOf, lineOf } from './key-lines.ts';
+import { doubtAboutExpiry, remainingMsOf } from './line-expiry.ts';
+import { mistakeIn } from './line-mistakes.ts';
 import { mapIn, readOptions } from './map-routes.ts';
 
 /** The keys of one request. They fit into one entry. */
@@ -18,13 +27,35 @@ async function exportPage(call: Call): Promise<MapExportAnswer> {
   const after = Buffer.from(fields.text('cursor', ''), 'base64url').toString('utf16le');
   const range = { prefix: fields.text('prefix', ''), after, limit: 2 * linesMax };
   const { items, hasMore } = await operatedMap(mapIn(call)).page(range, await readOptions(call));
-  const lines = await inTurn(signal, () => items.map(lineOf));
+  const readAt = Date.now();
+  const lines = await inTurn(signal, () => items.map((item) => lineOf(item, readAt)));
   const cursor = Buffer.from(items.at(-1)?.key ?? '', 'utf16le').toString('base64url');
   return { lines, isStale: fields.flag('stale'), ...(hasMore && { cursor }) };
 }
 
-/** Calls `work` for all lines at once, so that they share an entry. Rejects with the error of the first line that fails. */
-async function eachLine<Result>(call: Call, work: (line: KeyLine) => Promise<Result>): Promise<readonly Result[]> {
+/** Returns the first warning of each kind, with the number of its lines. */
+function warningsOf(lines: readonly KeyLine[], restartsTtl: boolean): readonly LineWarning[] {
+  const warnings = new Map<string, LineWarning>();
+  const add = (line: number, { code, message }: Pick<LineWarning, 'code' | 'message'>): void => {
+    const first = warnings.get(code) ?? { code, message: `line ${line} ${message}`, line, count: 0 };
+    warnings.set(code, { ...first, count: first.count + 1 });
+  };
+  for (const each of lines) {
+    const { line, rounded } = each;
+    const doubt = doubtAboutExpiry(each, restartsTtl);
+    if (doubt !== undefined) add(line, doubt);
+    if (rounded === undefined) continue;
+    const problem = `has the number ${rounded.slice(0, 60)}, which is rounded to ${Number(rounded)}`;
+    add(line, { code: 'rounded', message: `${problem}: to keep all digits, write it as a string` });
+  }
+  return [...warnings.values()];
+}
+
+/** Calls `work` at once for all lines that have not expired, so that they share an entry. Rejects with the error of the first that fails. */
+async function eachLine<Result>(
+  call: Call,
+  work: (line: KeyLine, ttlMs: number | undefined) => Promise<Result>,
+): Promise<Required<ImportNotes> & { readonly results: readonly Result[] }> {
   const { fields, node, signal } = call;
   const texts = fields.any('lines');
   if (!Array.isArray(texts) || texts.length > linesMax || !texts.every((text) => typeof text === 'string'))
@@ -32,12 +63,19 @@ async function eachLine<Result>(call: Call, work: (line: KeyLine) => Promise<Res
   const firstLine = fields.integer('firstLine', 1, 2 ** 48) ?? 1;
   const lines = await inTurn(signal, () => texts.flatMap((text, at) => keyLineOf(text, firstLine + at) ?? []));
   await node.demandMajority(signal);
-  const results = await inTurn(signal, () => Promise.allSettled(lines.map(work)));
-  return results.map((result, at) => {
+  const restartsTtl = fields.flag('restartTtl');
+  const live = lines
+    .map((line) => ({ line, ttlMs: remainingMsOf(line, restartsTtl) }))
+    .filter(({ ttlMs = 1 }) => ttlMs > 0);
+  const settled = await inTurn(signal, () => Promise.allSettled(live.map(({ line, ttlMs }) => work(line, ttlMs))));
+  const liveLines = live.map(({ line }) => line);
+  const results = settled.map((result, at) => {
     if (result.status === 'fulfilled') return result.value;
     if (!isPaxakosError(result.reason, 'PAXAKOS_INVALID')) throw result.reason;
-    throw mistakeIn((lines[at] as KeyLine).line, `is refused (${result.reason.message})`, 'correct or remove the line');
+    const { line } = liveLines[at] as KeyLine;
+    throw mistakeIn(line, `is refused (${result.reason.message})`, 'correct or remove the line');
   });
+  return { results, expiredCount: lines.length - live.length, warnings: warningsOf(liveLines, restartsTtl) };
 }
 
 async function checkImport(call: Call): Promise<MapCheckImportAnswer> {
@@ -49,14 +87,15 @@ async function checkImport(call: Call): Promise<MapCheckImportAnswer> {
     const isChanged = output !== undefined && !isDeepStrictEqual(output(), value);
     return { line, key, isNew, addedBytes, ...(isChanged && { isChanged }) };
   };
-  return { keys: await eachLine(call, check) };
+  const { results, ...notes } = await eachLine(call, check);
+  return { keys: results, ...notes };
 }
 
 async function importLines(call: Call): Promise<MapImportAnswer> {
   const [map, { signal }] = [mapIn(call), call];
   const condition = call.fields.flag('keepExisting') ? ({ if: 'absent' } as const) : {};
   const counts = { setCount: 0, keptCount: 0 };
-  const set = async ({ key, value, ttlMs }: KeyLine): Promise<void> => {
+  const set = async ({ key, value }: KeyLine, ttlMs: number | undefined): Promise<void> => {
     try {
       await map.set(key, value, { ...condition, ...(ttlMs !== undefined && { ttlMs }), signal });
       counts.setCount += 1;
@@ -65,19 +104,19 @@ async function importLines(call: Call): Promise<MapImportAnswer> {
       counts.keptCount += 1;
     }
   };
-  await eachLine(call, set).catch((error: unknown) => {
+  const { expiredCount, warnings } = await eachLine(call, set).catch((error: unknown) => {
     if (counts.setCount === 0) throw error;
     const { code, message, remedy } = answerOf(error, true);
     throw new Refusal(code, message, remedy, 'unknown');
   });
-  return counts;
+  return { ...counts, expiredCount, warnings };
 }
 
 /** A line has up to 4 MiB, which its quotation can double. */
 const importing = {
   method: 'POST',
   access: 'token',
-  fields: ['map', 'lines', 'firstLine', 'keepExisting'],
+  fields: ['map', 'lines', 'firstLine', 'keepExisting', 'restartTtl'],
   bodyMibMax: 9,
 } as const;
 

@@ -4,6 +4,7 @@ import { createNode } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { until } from '@paxakos/testing';
 import test from 'ava';
+import type { LineWarning } from '../../src/index.ts';
 import { answerWith, ask, open, serve, startAlone, stream, token } from '../admin-cluster.ts';
 
 const namesOf = (items: readonly { name: string }[]) => items.map(({ name }) => name);
@@ -78,6 +79,14 @@ test('import: both routes name the line of each kind of mistake, and change noth
     ['{"key":"a","value":1,"expiresInMs":"60"}', /"expiresInMs" "60"/],
     ['{"key":"a","value":1,"expiresInMs":5,"ttlMs":5}', /has both/],
     ['{"key":"a","value":12345678901234567891}', /would lose digits/],
+    ['{"key":"a","value":732189744448016455.0}', /732189744448016455.0, which would lose digits/],
+    ['{"key":"a","value":1,"value":2}', /the field "value" twice/],
+    ['{"key":"a","value":[{"n":{"n":1},"m":1,"\\u006e":{"n":2}}]}', /the field "n" twice/],
+    ['{"key":"a","value":1,"expiresAt":"2040-01-01T10:00"}', /"expiresAt" "2040-01-01T10:00"/],
+    ['{"key":"a","value":1,"expiresAt":"2040-02-30T10:00:00Z"}', /"expiresAt" "2040-02-30/],
+    ['{"key":"a","value":1,"expiresAt":2208988800}', /"expiresAt" 2208988800/],
+    ['{"key":"a","value":1,"expiresAt":"9999-12-31T00:00:00Z"}', /more than 100 years/],
+    ['{\0"\0k\0e\0y\0"\0', /UTF-16/],
     ['{"key":"a","value":1e999}', /Infinity/],
     ['{"key":"a","value":{"$bytes":"not base64"}}', /valid base64/],
     ['{"key":"a","value":{"\\u005f_proto__":1}}', /__proto__/],
@@ -93,6 +102,52 @@ test('import: both routes name the line of each kind of mistake, and change noth
   for (const lines of ['{}', [1], Array.from({ length: 1_025 }, () => '')])
     t.like(await ask(node, '/api/map/import', { map: 'config', lines }), { status: 400, json: { option: 'lines' } });
   t.deepEqual(await node.maps.config.entries(), []);
+});
+
+test('import: both routes warn of a line that may not mean what it says, and only of such a line', async (t) => {
+  const node = await startAlone(t);
+  const date = Date.now() + 60_000;
+  const expected: [string, string?][] = [
+    [`1,"expiresInMs":${date}`, 'dateAsTtl'],
+    [`1,"ttlMs":${date}`, 'dateAsTtl'],
+    ['1,"expiresInMs":3155760000000', 'undated'],
+    [`1,"expiresInMs":${date},"expiresAt":"${new Date(2 * date).toISOString()}"`],
+    ['0.12345678901234567891', 'rounded'],
+    ['7.32189744448016455e17', 'rounded'],
+    ['1e-400', 'rounded'],
+    ['[0.10000000000000001, 0.30000000000000004, 1.50000000000000000000, 9.9999999999999992e+22, 5e-324, -0.0e100]'],
+    ['[9223372036854775808.0, 100000000000000000000000.0, "0.12345678901234567891"]'],
+    ['{"a":{"a":1},"b":["a","a"],"c":"a","b": ["a", "a"]}'],
+  ];
+  for (const path of ['/api/map/check-import', '/api/map/import'])
+    for (const [rest, code] of expected) {
+      const { json } = await ask(node, path, { map: 'config', lines: ['', `{"key":"a","value":${rest}}`] });
+      t.deepEqual(
+        json.warnings?.map((each: LineWarning) => [each.code, each.line, each.count]),
+        code === undefined ? [] : [[code, 2, 1]],
+        rest,
+      );
+    }
+});
+
+test('import: a key ends at the earlier of its date and its time to live, and an expired line changes nothing', async (t) => {
+  const node = await startAlone(t);
+  const hourMs = 3_600_000;
+  const inHours = (hours: number): string => new Date(Date.now() + hours * hourMs).toISOString();
+  await node.maps.config.set('past', 'kept');
+  const expiries = {
+    past: { expiresAt: inHours(-1) },
+    date: { expiresAt: inHours(2), expiresInMs: 9 * hourMs },
+    ttl: { expiresAt: inHours(9), expiresInMs: 2 * hourMs },
+    number: { expiresAt: Date.now() + 2 * hourMs },
+    postgres: { expiresAt: inHours(4).replace('T', ' ').replace('Z', '123+02') },
+  };
+  const lines = Object.entries(expiries).map(([key, expiry]) => JSON.stringify({ key, value: 1, ...expiry }));
+  t.like((await ask(node, '/api/map/import', { map: 'config', lines })).json, { setCount: 4, expiredCount: 1 });
+  const { items } = (await ask(node, '/api/map/list?map=config')).json;
+  for (const { key, value, expiresInMs } of items)
+    if (key === 'past') t.deepEqual([value, expiresInMs], ['kept', undefined]);
+    else t.is(Math.round(expiresInMs / hourMs), 2, key);
 });
 
 test('requests: a mistake gets its status, a message that names it, and a remedy', async (t) => {

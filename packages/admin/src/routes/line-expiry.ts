@@ -1,0 +1,75 @@
+// When an imported key ends. A line has the time that remained at its export, the date at which that time ends, or both.
+import { longMsMax } from '@paxakos/core/plugin-kit';
+import type { LineWarning } from '../answers.ts';
+import { mistakeIn, shown } from './line-mistakes.ts';
+
+/** The two fields of a line, in milliseconds. */
+export interface LineExpiry {
+  readonly ttlMs: number | undefined;
+  /** Counts from 1970. */
+  readonly deadline: number | undefined;
+}
+
+type LineFields = Readonly<Record<string, unknown>>;
+
+/** September 2001 in milliseconds. A lower number is rather a date in seconds, and a higher duration exceeds 31 years. */
+const dateMsMin = 1e12;
+const tenYearsMs = longMsMax / 10;
+/** ISO 8601 with a time zone, also as PostgreSQL and Python write it. */
+const isoDate = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(?:Z|([+-]\d\d)(?::?(\d\d))?)$/;
+
+/** Throws a refusal that names the line. */
+export function expiryOf(fields: LineFields, line: number): LineExpiry {
+  const [ttlMs, deadline] = [ttlMsOf(fields, line), deadlineOf(fields, line)];
+  if (ttlMs === undefined && deadline !== undefined && deadline > Date.now() + longMsMax)
+    throw mistakeIn(line, 'expires in more than 100 years', 'leave "expiresAt" out for a permanent key');
+  return { ttlMs, deadline };
+}
+
+/** Returns the time to live from now on, which is 0 or less if the key has expired. `restartsTtl` ignores a date beside a duration. */
+export function remainingMsOf({ ttlMs, deadline }: LineExpiry, restartsTtl: boolean): number | undefined {
+  if (deadline === undefined || (restartsTtl && ttlMs !== undefined)) return ttlMs;
+  return Math.min(ttlMs ?? longMsMax, deadline - Date.now());
+}
+
+/** These lines are valid, because earlier releases have exported such ones. */
+export function doubtAboutExpiry(
+  { ttlMs, deadline }: LineExpiry,
+  restartsTtl: boolean,
+): Pick<LineWarning, 'code' | 'message'> | undefined {
+  if (ttlMs === undefined || deadline !== undefined) return undefined;
+  if (ttlMs >= dateMsMin && ttlMs <= Date.now() + tenYearsMs) {
+    const years = Math.round((100 * ttlMs) / longMsMax);
+    const problem = `has a time to live of ${years} years, which looks like the date ${new Date(ttlMs).toISOString()}`;
+    return { code: 'dateAsTtl', message: `${problem}: if it is a date, name the field "expiresAt"` };
+  }
+  const problem = 'has no "expiresAt", so its time to live starts again, even if its deadline has passed';
+  return restartsTtl ? undefined : { code: 'undated', message: `${problem}: add that date, or export the map again` };
+}
+
+function ttlMsOf(fields: LineFields, line: number): number | undefined {
+  const [name, other] = ['expiresInMs', 'ttlMs'].filter((each) => (fields[each] ?? null) !== null);
+  if (name === undefined) return undefined;
+  if (other !== undefined) throw mistakeIn(line, `has both "${name}" and "${other}"`, 'keep one of them');
+  const ms = fields[name];
+  if (typeof ms === 'number' && ms >= 1 && ms <= longMsMax) return ms;
+  const remedy =
+    'write the remaining milliseconds as a number, from 1 up to 100 years, or a date as "expiresAt", or leave the field out for a permanent key';
+  throw mistakeIn(line, `has the "${name}" ${shown(ms)}`, remedy);
+}
+
+function deadlineOf({ expiresAt = null }: LineFields, line: number): number | undefined {
+  if (expiresAt === null) return undefined;
+  const ms = typeof expiresAt === 'string' ? parsedDate(expiresAt) : expiresAt;
+  if (typeof ms === 'number' && (typeof expiresAt === 'string' || ms >= dateMsMin)) return Math.floor(ms);
+  const remedy = 'write a date with its time zone, such as "2030-01-31T12:00:00Z", or the milliseconds since 1970';
+  throw mistakeIn(line, `has the "expiresAt" ${shown(expiresAt)}`, remedy);
+}
+
+function parsedDate(text: string): number | undefined {
+  const [, day, time, hours = '+00', minutes = '00'] = isoDate.exec(text) ?? [];
+  const ms = Date.parse(`${day}T${time}${hours}:${minutes}`);
+  if (day === undefined || Number.isNaN(ms)) return undefined;
+  // `Date.parse` takes 30 February for a day in March.
+  return new Date(day).toISOString().startsWith(day) ? ms : undefined;
+}
