@@ -36,6 +36,7 @@ import { revocationMutants } from './revocation-mutants.mjs';
 import { scheduleMutants } from './schedule-mutants.mjs';
 import { sessionMutants } from './session-mutants.mjs';
 import { snapshotMutants } from './snapshot-mutants.mjs';
+import { staleResultMutants } from './stale-result-mutants.mjs';
 import { stoppedMutants } from './stopped-mutants.mjs';
 import { storageMutants } from './storage-mutants.mjs';
 import { surroundingsMutants } from './surroundings-mutants.mjs';
@@ -86,6 +87,7 @@ export const allMutants = [
   ...storageMutants,
   ...directoryMutants,
   ...stoppedMutants,
+  ...staleResultMutants,
   ...orderMutants,
   ...newcomerMutants,
   ...surroundingsMutants,

@@ -50,7 +50,10 @@ for (const { name, folder, path } of releasesWith('data.tar.br'))
       t.regex(await run('../sole.mjs', ending), /^"good"$/m);
 
       const before = filesIn(join(cwd, 'b'));
-      t.regex(await run(cli, 'map', 'get', 'config', 'kept 0', '--data', 'b', '--member', notesFile), /"list"/);
+      t.regex(
+        await run(cli, 'map', 'get', 'config', 'kept 0', '--data', 'b', '--stale', '--member', notesFile),
+        /"list"/,
+      );
       t.deepEqual(filesIn(join(cwd, 'b')), before);
       if (existsSync(join(cwd, 'machine'))) await run(cli, 'map', 'set', 'repairs', 'k', '1', '--data', 'machine');
       if (existsSync(join(cwd, 'hall')))

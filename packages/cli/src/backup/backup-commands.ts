@@ -1,22 +1,21 @@
 import type { Command } from 'commander';
 import { addCheckCommand } from '../check/check-command.ts';
 import { addPath, addSwitch, addText, pathOf } from '../cli/options.ts';
-import { addClusterCommand } from '../cluster/connection.ts';
+import { addReadingCommand, type ConnectionArguments, withoutMajority } from '../cluster/connection.ts';
 import { UsageError } from '../command-error.ts';
 import { addConfirmation } from '../terminal/confirm.ts';
 import type { OutputArguments } from '../terminal/output.ts';
-import type { BackupArguments } from './backup.ts';
 import type { RestoreArguments } from './restore.ts';
 
 /** Adds `paxakos backup`, `paxakos restore`, `paxakos check` and `paxakos inspect`. Each loads the library only if it runs. */
 export function addBackupCommands(program: Command): void {
-  const backup = addClusterCommand(
+  const backup = addReadingCommand(
     program,
     'backup <FILE>',
     'Writes a checked backup into a new file; - is standard output',
+    withoutMajority,
   );
-  addSwitch(backup, '--stale', 'Accept the state of a member that has no majority');
-  backup.action(async (file: string, given: BackupArguments) =>
+  backup.action(async (file: string, given: ConnectionArguments) =>
     (await import('./backup.ts')).backup(pathOf('FILE', file), given),
   );
 

@@ -7,15 +7,10 @@ import { checkBackup } from './backup-source.ts';
 import { type SnapshotSummary, summaryOf } from './check-snapshot.ts';
 import { withOutputFile } from './output-file.ts';
 
-/** The options of `paxakos backup`. */
-export interface BackupArguments extends ConnectionArguments {
-  readonly stale?: boolean;
-}
-
 type Written = SnapshotSummary & { readonly bytes: number; readonly isStale: boolean };
 
 /** Streams a backup into a new file, or to standard output. The file appears only if it is complete, checked and durable. */
-export async function backup(path: string, given: BackupArguments): Promise<void> {
+export async function backup(path: string, given: ConnectionArguments): Promise<void> {
   if (path === '-' && process.stdout.isTTY)
     throw new UsageError('a backup is binary: redirect standard output, or name a file');
   const written = await withOutputFile(path, (write) => download(given, write));
@@ -24,12 +19,11 @@ export async function backup(path: string, given: BackupArguments): Promise<void
   else print(given, { file: path, ...written }, [line]);
 }
 
-async function download(given: BackupArguments, write: (chunk: Uint8Array) => Promise<void>): Promise<Written> {
+async function download(given: ConnectionArguments, write: (chunk: Uint8Array) => Promise<void>): Promise<Written> {
   const client = await connect(given, longMs);
   const response = await withProgress(() => 'waiting for the snapshot', client.open('GET', '/api/backup', {}));
   const isStale = response.headers['paxakos-stale'] === 'true' || client.isOld;
-  // A stopped member cannot ask a majority, and its operator knows that.
-  if (isStale && given.stale !== true && !client.isOld) {
+  if (isStale && given.stale !== true) {
     response.destroy();
     const message =
       'no majority has confirmed that this member is up to date: ask another one, or pass --stale for what it has';

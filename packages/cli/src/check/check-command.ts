@@ -12,6 +12,7 @@ export function addCheckCommand(program: Command): void {
   addPath(command, '--member <FILE>', 'Module that exports the result of defineMember() as member');
   addPath(command, '--schemas <FILE>', 'Module that exports the option maps of a program, with its schemas, as maps');
   addPath(command, '--data <DIR>', 'Instead of a backup: directory of a member, which may run');
+  addSwitch(command, '--stale', 'With --schemas and --data of a stopped member of several: accept its old data');
   addSwitch(command, '--json', 'Print JSON');
   command.action(async (backup: string | undefined, given: CheckArguments) => {
     if ((backup === undefined) === (given.data === undefined))

@@ -1,13 +1,17 @@
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { loadMember } from 'paxakos';
+import { inspectDirectory } from '@paxakos/storage-fs/inspect';
+import { holderOf } from '@paxakos/storage-fs/shared';
+import { type Codec, loadMember } from 'paxakos';
 import { BackupFile } from '../backup/backup-file.ts';
 import { sourceNameOf } from '../backup/backup-source.ts';
 import { checkSnapshot } from '../backup/check-snapshot.ts';
 import { withDrafts } from '../backup/drafts.ts';
 import { hasLog, noLog, readLog } from '../backup/inspect.ts';
 import { CommandError } from '../command-error.ts';
+import { mayBeOld, staleRefusal } from '../stopped/refusals.ts';
+import { unreadableEntryIn } from '../stopped/unreadable-entry.ts';
 import { type OutputArguments, print } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import { copyDirectory } from './copy-directory.ts';
@@ -18,6 +22,7 @@ export interface CheckArguments extends OutputArguments {
   readonly member?: string;
   readonly schemas?: string;
   readonly data?: string;
+  readonly stale?: boolean;
 }
 
 /** Tries the code on a copy of a directory or a backup, and fails if a deployment would harm the data or the service. */
@@ -27,9 +32,10 @@ export async function check(path: string, given: CheckArguments): Promise<void> 
   const source = sourceNameOf(path);
   const { problems, notes } = await withDrafts([tmpdir()], async ([copy = '']) => {
     const renamed = (text: string): string => text.replaceAll(copy, () => source);
-    const verdict = await (given.data === undefined ? checkBackup : checkDirectory)(path, copy, code).catch(
-      (error: Error) => Promise.reject(Object.assign(error, { message: renamed(error.message) })),
-    );
+    const verdict = await (given.data === undefined
+      ? checkBackup(path, copy, code)
+      : checkDirectory(path, copy, code, given)
+    ).catch((error: Error) => Promise.reject(Object.assign(error, { message: renamed(error.message) })));
     return { ...verdict, problems: verdict.problems.map(renamed) };
   });
   const name = given.member ?? given.schemas ?? 'this release, without a member module,';
@@ -39,14 +45,22 @@ export async function check(path: string, given: CheckArguments): Promise<void> 
   if (!isFit) throw new CommandError(`${name} does not fit ${source}`, { isPrinted: true });
 }
 
-async function checkDirectory(path: string, copy: string, code: Code): Promise<Verdict> {
+async function checkDirectory(path: string, copy: string, code: Code, given: CheckArguments): Promise<Verdict> {
   if (!(await hasLog(path))) throw await noLog(path);
   const content = await withProgress(() => `copying ${path}`, copyDirectory(path, copy));
   const hasOutcomes = existsSync(join(copy, 'outcomes'));
   const snapshot = content.snapshot ?? content.backup;
   const owner = (await readLog(content.records)).owner ?? (snapshot && (await checkSnapshot(snapshot)).image);
   const { node: id = 'a', cluster = 'paxakos' } = owner ?? {};
-  return await judge({ directory: copy, id, cluster, isStopped: content.isClean }, code, hasOutcomes);
+  const codec = (code.definition?.codec ?? code.options?.codec) as Codec | undefined;
+  const unreadable = await unreadableEntryIn((await inspectDirectory(copy)).records, codec);
+  if (unreadable !== undefined)
+    return { problems: [`the log has ${unreadable}: export the codec of the service from the module`], notes: [] };
+  const verdict = await judge({ directory: copy, id, cluster, isStopped: content.isClean }, code, hasOutcomes);
+  if (verdict.hasPeers !== true || (await holderOf(path).catch(() => undefined)) !== undefined) return verdict;
+  // A module must fit the very data on which it will start. But schemas must fit the values that the others have stored since.
+  if (given.schemas !== undefined && given.stale !== true) throw staleRefusal(id);
+  return { ...verdict, notes: [...verdict.notes, mayBeOld(id)] };
 }
 
 async function checkBackup(path: string, copy: string, code: Code): Promise<Verdict> {

@@ -1,5 +1,5 @@
 import { constants } from 'node:fs';
-import { copyFile, mkdir, readdir, rm } from 'node:fs/promises';
+import { chmod, copyFile, mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type InspectedDirectory, inspectDirectory } from '@paxakos/storage-fs/inspect';
@@ -17,7 +17,11 @@ export async function copyDirectory(from: string, to: string): Promise<Inspected
       await mkdir(to, { mode: 0o700 });
       for (const kind of kinds) {
         const names = (await readdir(from)).filter((name) => kind.test(name)).sort();
-        for (const name of names) await copyFile(join(from, name), join(to, name), constants.COPYFILE_FICLONE);
+        for (const name of names) {
+          await copyFile(join(from, name), join(to, name), constants.COPYFILE_FICLONE);
+          // The original may be write-protected.
+          await chmod(join(to, name), 0o600);
+        }
       }
       return await inspectDirectory(to);
     } catch (error) {

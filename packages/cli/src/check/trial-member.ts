@@ -24,6 +24,8 @@ export interface Verdict {
   /** Each of these forbids the deployment. */
   readonly problems: readonly string[];
   readonly notes: readonly string[];
+  /** True if the data belongs to one of several members. */
+  readonly hasPeers?: boolean;
 }
 
 interface Finding {
@@ -85,7 +87,7 @@ export async function tryMember(trial: Trial, { definition, options }: Code): Pr
     await node.memberVersion?.tryMigrations();
     const values = await checkValues(node.maps, { ...definition?.maps, ...options?.maps });
     const { problems, notes } = verdictOf((await node.editGuard?.examine()) ?? [], isAlone && trial.isStopped);
-    return { problems: [...problems, ...values.problems], notes: [...notes, ...values.notes] };
+    return { problems: [...problems, ...values.problems], notes: [...notes, ...values.notes], hasPeers: !isAlone };
   } finally {
     await node.stop();
   }

@@ -27,6 +27,8 @@ export interface ConnectionArguments extends OutputArguments, TokenArguments {
   readonly data?: string;
   readonly member?: string;
   readonly timeout?: string;
+  /** Only reading commands have this option. */
+  readonly stale?: boolean;
 }
 
 export function addToken(command: Command): void {
@@ -58,6 +60,21 @@ export function addClusterCommand(parent: Command, usage: string, description: s
   return command;
 }
 
+/** Adds a command that only reads. `staleHelp` describes its `--stale`. */
+export function addReadingCommand(
+  parent: Command,
+  usage: string,
+  description: string,
+  staleHelp = 'With --data of a stopped member of several: accept its old data',
+): Command {
+  const command = addClusterCommand(parent, usage, description);
+  addSwitch(command, '--stale', staleHelp);
+  return command;
+}
+
+/** The help for `--stale` of a command that otherwise needs a majority, also on a running member. */
+export const withoutMajority = 'Accept an old answer, which needs no majority, or that of a stopped member of several';
+
 /** Returns the URL at which `serve` listens with the variables of this process, as in its container. */
 function localUrl(): string {
   const host = settingOf('--admin-host', undefined)?.text.replace(/^\[(.*)\]$/, '$1') ?? '';
@@ -77,7 +94,7 @@ export function clientsOf(
   const timeoutMs = millisecondsOf('--timeout', given.timeout) ?? timeoutMsDefault;
   if (given.data !== undefined) {
     if (given.url !== undefined) throw new UsageError('--url and --data are both set: use one of them');
-    return [new AdminClient(accessTo(given.data, given.member), undefined, timeoutMs)];
+    return [new AdminClient(accessTo(given.data, given.member, given.stale === true), undefined, timeoutMs)];
   }
   if (given.member !== undefined) throw new UsageError('--member needs --data: a running member has its module');
   const clientOf = (url: string): AdminClient => {
@@ -91,6 +108,11 @@ export function clientsOf(
 /** Resolves to a client for the member that is ready first. If none is ready, chooses one that answers. */
 export async function connect(given: ConnectionArguments, timeoutMsDefault?: number): Promise<AdminClient> {
   return readyClient(clientsOf(given, timeoutMsDefault));
+}
+
+/** Connects a command that reads only to prepare its change. A stopped member of several refuses that change, so it may answer the reads. */
+export function connectForChange(given: ConnectionArguments, timeoutMsDefault?: number): Promise<AdminClient> {
+  return connect({ ...given, stale: true }, timeoutMsDefault);
 }
 
 /** Chooses among these clients as `connect` does. */

@@ -26,9 +26,9 @@ const checkedPaths: readonly string[] = ['/api/map/set', '/api/map/check-import'
 /** A command may connect several times, but must open a directory only once. */
 const accesses = new Map<string, DirectoryAccess>();
 
-/** `memberFile` is the option `--member`. */
-export function accessTo(path: string, memberFile: string | undefined): DirectoryAccess {
-  const access = accesses.get(path) ?? new DirectoryAccess(path, memberFile);
+/** `memberFile` is the option `--member`, and `acceptsStale` is `--stale`. */
+export function accessTo(path: string, memberFile: string | undefined, acceptsStale: boolean): DirectoryAccess {
+  const access = accesses.get(path) ?? new DirectoryAccess(path, memberFile, acceptsStale);
   accesses.set(path, access);
   return access;
 }
@@ -43,18 +43,20 @@ export async function closeDirectories(): Promise<void> {
 export class DirectoryAccess {
   readonly path: string;
   readonly memberFile: string | undefined;
+  readonly #acceptsStale: boolean;
   #stopped: StoppedMember | undefined;
   #hasWarned = false;
   /** Requests choose their way one after another. */
   #choosing: Promise<unknown> = Promise.resolve();
 
-  constructor(path: string, memberFile: string | undefined) {
+  constructor(path: string, memberFile: string | undefined, acceptsStale: boolean) {
     const stats = statSync(path, { throwIfNoEntry: false });
     const problem = stats === undefined ? 'does not exist' : 'is a file';
     if (stats?.isDirectory() !== true)
       throw new UsageError(`--data is ${showPath(resolve(path))}, which ${problem}: name the storage of your service`);
     this.path = path;
     this.memberFile = memberFile;
+    this.#acceptsStale = acceptsStale;
   }
 
   /** True if the answers come from a stopped member of several. */
@@ -100,7 +102,7 @@ export class DirectoryAccess {
       const { mtimeMs } = statSync(this.path);
       try {
         const { StoppedMember } = await import('../stopped/stopped-member.ts');
-        this.#stopped = await StoppedMember.open(this.path, purpose, this.memberFile);
+        this.#stopped = await StoppedMember.open(this.path, purpose, this.memberFile, this.#acceptsStale);
       } catch (error) {
         // A service that starts meanwhile gets the lock first, or changes the files under a reader.
         const isLocked = Object(error).code === 'PAXAKOS_STORAGE_LOCKED';

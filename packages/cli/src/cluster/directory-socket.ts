@@ -57,9 +57,11 @@ export async function connectToHost(
       return await withShortPath(directory, join(folderName, operatorSocket), connectTo);
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
-      if (code === 'EACCES' || code === 'EPERM')
+      const isDenied = code === 'EACCES' || code === 'EPERM';
+      // A connection needs the right to write, which the dead socket in a write-protected copy lacks too.
+      if (isDenied && (await mayBeHeld(directory)))
         throw new NoHostError('this user may not enter it', 'run the command as the user of the replicas');
-      if (code !== 'ENOENT' && code !== 'ECONNREFUSED' && code !== 'EAGAIN') throw error;
+      if (!isDenied && code !== 'ENOENT' && code !== 'ECONNREFUSED' && code !== 'EAGAIN') throw error;
     }
     const holder = await holderOf(directory).catch(() => undefined);
     if (holder === undefined && !isPatient && !(await hasReplica(directory))) return undefined;
@@ -77,6 +79,13 @@ export async function connectToHost(
     throw new NoHostError(`${who} holds it, but takes no commands`, remedy);
   }
 }
+
+/** Resolves to false only if the claims of the directory prove that no process holds it. */
+const mayBeHeld = (directory: string): Promise<boolean> =>
+  holderOf(directory).then(
+    (holder) => holder !== undefined,
+    () => true,
+  );
 
 /** Resolves to true if a process runs that may take the member over. Each one keeps a socket in the folder. */
 async function hasReplica(directory: string): Promise<boolean> {

@@ -5,7 +5,7 @@ import { addName, addText } from '../cli/options.ts';
 import { integerOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
-import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
+import { addClusterCommand, addReadingCommand, type ConnectionArguments, connect } from './connection.ts';
 import { addJobChanges, unknownJob } from './job-changes.ts';
 
 interface JobArguments extends ConnectionArguments {
@@ -22,7 +22,7 @@ const pageLengthMax = 500;
 /** Adds `paxakos jobs`. */
 export function addJobCommands(program: Command): void {
   const jobs = program.command('jobs').description('Lists, retries, cancels and pauses planned jobs');
-  const list = addClusterCommand(jobs, 'list [KIND]', 'Counts the jobs of each kind, or lists those of one kind');
+  const list = addReadingCommand(jobs, 'list [KIND]', 'Counts the jobs of each kind, or lists those of one kind');
   list.action((kind: string | undefined, given: JobArguments) =>
     kind === undefined ? printKinds(given) : printJobs(kind, given),
   );
@@ -30,7 +30,7 @@ export function addJobCommands(program: Command): void {
   addName(list, '--group <GROUP>', 'Only the jobs of this group, in the order in which they will run');
   addName(list, '--after <KEY>', 'Begin after this key');
   addText(list, '--limit <100>', 'List at most this many jobs');
-  addClusterCommand(jobs, 'get <KIND> <KEY>', 'Prints a job with its data').action(printJob);
+  addReadingCommand(jobs, 'get <KIND> <KEY>', 'Prints a job with its data').action(printJob);
   addJobChanges(jobs);
   addClusterCommand(jobs, 'pause <KIND>', 'Lets no further job of a kind start').action(pause);
   addClusterCommand(jobs, 'resume <KIND>', 'Lets the jobs of a paused kind start again').action(resume);

@@ -9,13 +9,13 @@ import { checkLockName, runLocked } from '../locked/run-locked.ts';
 import { addConfirmation, type ConfirmArguments, confirm } from '../terminal/confirm.ts';
 import { print, tableOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
-import { addClusterCommand, type ConnectionArguments, connect, longMs } from './connection.ts';
+import { addClusterCommand, addReadingCommand, type ConnectionArguments, connect, longMs } from './connection.ts';
 import { pagesOf, warnIfStale } from './pages.ts';
 
 /** Adds `paxakos locks`. */
 export function addLockCommands(program: Command): void {
   const locks = program.command('locks').description('Lists and revokes locks, and runs a command under a lock');
-  const list = addClusterCommand(locks, 'list', 'Lists the locks with their holders and waiters');
+  const list = addReadingCommand(locks, 'list', 'Lists the locks with their holders and waiters');
   addName(list, '--prefix <PREFIX>', 'List only the names that begin with this text');
   list.action(printLocks);
   const revoke = addClusterCommand(locks, 'revoke <NAME>', 'Takes a lock away from its holders');

@@ -18,7 +18,14 @@ import { addConfirmation, type ConfirmArguments, confirm } from '../terminal/con
 import { countOf, jsonOf, print, say, tableOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import { clientCodes, errorOf } from './admin-client.ts';
-import { addClusterCommand, type ConnectionArguments, connect, longMs } from './connection.ts';
+import {
+  addClusterCommand,
+  type ConnectionArguments,
+  connect,
+  connectForChange,
+  longMs,
+  withoutMajority,
+} from './connection.ts';
 import type { ExportArguments } from './map-export.ts';
 import type { ImportArguments } from './map-import.ts';
 import { addLimitsCommand } from './map-limits-command.ts';
@@ -27,7 +34,6 @@ import { printValue, readValue, type ValueArguments } from './map-values.ts';
 import { pagesOf, warnIfStale } from './pages.ts';
 
 interface MapArguments extends ConnectionArguments, ValueArguments, ConfirmArguments {
-  readonly stale?: boolean;
   readonly prefix?: string;
   readonly if?: string;
   readonly ttl?: string;
@@ -60,8 +66,7 @@ export function addMapCommands(program: Command): void {
     watchKeys,
   );
   const exporting = addTransferCommands(map);
-  for (const each of [get, list, exporting])
-    addSwitch(each, '--stale', 'Accept an old answer, which needs no majority');
+  for (const each of [get, list, exporting]) addSwitch(each, '--stale', withoutMajority);
   for (const each of [list, watch, remove, exporting])
     addName(each, '--prefix <PREFIX>', 'Only the keys that begin with this text');
   addText(set, '--if <VERSION>', 'Only if the key has this version; absent: only if it does not exist');
@@ -98,6 +103,8 @@ function addTransferCommands(map: Command): Command {
   );
   addSwitch(importing, '--keep-existing', 'Leave keys that exist as they are, instead of replacing them');
   addSwitch(importing, '--dry-run', 'Only check the input, and count the keys that it would add and replace');
+  addSwitch(importing, '--restart-ttl', 'Count each time to live from now, even if its date has passed');
+  addSwitch(importing, '--stale', 'With --dry-run and --data of a stopped member of several: accept its old data');
   return exporting;
 }
 
@@ -151,7 +158,7 @@ async function deletePrefix(map: string, given: MapArguments): Promise<void> {
 
 async function deleteKey(map: string, key: string, given: MapArguments): Promise<void> {
   const condition = versionOf('--if', given.if);
-  const client = await connect(given);
+  const client = await connectForChange(given);
   // The answer to a deletion is empty, so only a read reveals a mistyped key or URL.
   const before = await client.get<MapGetAnswer>('/api/map/get', { map, key }).catch((error: CommandError) => {
     // A value that cannot be read can still be deleted.
@@ -164,7 +171,10 @@ async function deleteKey(map: string, key: string, given: MapArguments): Promise
 async function listMaps(given: MapArguments): Promise<void> {
   if (given.prefix !== undefined) throw new UsageError('--prefix needs a map: pass one that paxakos map list shows');
   if (given.reverse === true) throw new UsageError('--reverse needs a map: pass one that paxakos map list shows');
-  const answer = await (await connect(given)).get<MapSizesAnswer>('/api/maps/sizes');
+  const client = await connect(given);
+  // The route of the sizes answers without a majority too. That of the limits needs one, and waits for the latest state.
+  if (given.stale !== true) await client.get('/api/maps/limits');
+  const answer = await client.get<MapSizesAnswer>('/api/maps/sizes');
   warnIfStale(answer);
   print(given, answer, tableOf([['MAP', 'KEYS'], ...answer.maps.map(({ name, keyCount }) => [name, `${keyCount}`])]));
   if (answer.hasMore) say('there are more maps');

@@ -10,7 +10,6 @@ import { warnIfStale } from './pages.ts';
 /** The options of `paxakos map export`. */
 export interface ExportArguments extends ConnectionArguments {
   readonly prefix?: string;
-  readonly stale?: boolean;
 }
 
 /** Streams the keys of a map into a new file, or to standard output. */

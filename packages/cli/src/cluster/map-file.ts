@@ -19,9 +19,26 @@ const pipeBytesMax = 16 * 2 ** 30;
 const batchBytesMax = 96_000;
 const batchLinesMax = 1_024;
 
+const tooLong = 'exceeds 4 MiB: write each key in a line of its own, with a value of up to 1 MiB';
+/** The first bytes of a file, in hex. The mark of UTF-32 begins like that of UTF-16. */
+const encodingsByMark = { 'utf-16le': /^fffe(?!0000)/, 'utf-16be': /^feff/ } as const;
+/** The bytes of `{"`, if they are read as one character of either byte order. */
+const utf8AsUtf16 = /^[\u227b\u7b22]/;
+
+/** In UTF-16, each ASCII character has one zero byte beside it, and in UTF-32 three. A line that is empty has only its mark or its CR. */
+function encodingProblemOf(bytes: Buffer): string {
+  const text = bytes.toString('latin1').replaceAll('\0', '\u2400');
+  const remedy = 'save the whole file as UTF-8. In Windows PowerShell, > and >> write UTF-16';
+  if (/(?:[ -~]\u2400{3}){3}|^\xff\xfe\u2400{2}|\r\u2400{3}$/.test(text)) return 'is UTF-32: save the file as UTF-8';
+  if (/(?:[ -~]\u2400){4}|^(?:\xff\xfe|\xfe\xff)|^\u2400?(?:\r\u2400)?$/.test(text)) return `is UTF-16: ${remedy}`;
+  if (isUtf8(bytes)) return 'has zero bytes, which JSON does not allow: use an intact copy of the file, in UTF-8';
+  return 'is not UTF-8: unpack the file if it is compressed, or save it as UTF-8, and write bytes as {"$bytes":"BASE64"}';
+}
+
 /** The input of an import, which is read once for the check and once for the changes. */
 export class MapFile extends InputFile {
   readonly name: string;
+  #isUtf16 = false;
 
   constructor(path: string) {
     super(path, 'paxakos map export');
@@ -46,12 +63,13 @@ export class MapFile extends InputFile {
 
   /** Yields at least one batch. Empty lines are included, so that the member can number the others. */
   async *batches(): AsyncGenerator<LineBatch> {
-    const splitter = new LineSplitter(lineBytesMax, (bytes) => (isUtf8(bytes) ? bytes.toString() : null));
+    const splitter = new LineSplitter(lineBytesMax, (bytes) => this.#textOf(bytes));
     let [firstLine, bytes] = [1, 0];
     let lines: string[] = [];
     for await (const some of linesOf(this.#asUtf8(), splitter))
       for (const line of some) {
-        if (typeof line !== 'string') throw this.#unreadable(firstLine + lines.length, line === undefined);
+        if (typeof line !== 'string')
+          throw new UsageError(`line ${firstLine + lines.length} ${line?.problem ?? tooLong}`);
         const lineBytes = Buffer.byteLength(JSON.stringify(line)) + 1;
         if (lines.length === batchLinesMax || (lines.length > 0 && bytes + lineBytes > batchBytesMax)) {
           yield { firstLine, lines };
@@ -63,11 +81,12 @@ export class MapFile extends InputFile {
     yield { firstLine, lines };
   }
 
-  #unreadable(line: number, isTooLong: boolean): UsageError {
-    const problem = isTooLong
-      ? 'exceeds 4 MiB: write each key in a line of its own, with a value of up to 1 MiB'
-      : 'is not UTF-8: unpack the file if it is compressed, or save it as UTF-8, and write bytes as {"$bytes":"BASE64"}';
-    return new UsageError(`line ${line} ${problem}`);
+  #textOf(bytes: Buffer): string | { readonly problem: string } {
+    // JSON has no zero bytes.
+    if (!isUtf8(bytes) || bytes.includes(0)) return { problem: encodingProblemOf(bytes) };
+    const text = bytes.toString();
+    if (!this.#isUtf16 || !utf8AsUtf16.test(text)) return text;
+    return { problem: 'is UTF-8, but the file begins as UTF-16: save all its parts as UTF-8' };
   }
 
   /** Windows PowerShell redirects output as UTF-16 with a byte order mark. */
@@ -82,8 +101,10 @@ export class MapFile extends InputFile {
       }
     };
     for await (const chunk of this.chunks(64 * 1_024)) {
-      const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[Buffer.from(chunk.subarray(0, 2)).toString('hex')];
+      const head = Buffer.from(chunk.subarray(0, 4)).toString('hex');
+      const [encoding] = Object.entries(encodingsByMark).find(([, mark]) => mark.test(head)) ?? [];
       decoder ??= encoding !== undefined && new TextDecoder(encoding, { fatal: true });
+      this.#isUtf16 = decoder !== false;
       yield decode(chunk);
     }
     yield decode();

@@ -1,23 +1,25 @@
 // The first pass of an import. The member judges each line, and this file judges what only the whole input shows.
-import type { CheckedLine, MapCheckImportAnswer, MapLimitsAnswer } from '@paxakos/admin';
+import type { CheckedLine, LineWarning, MapCheckImportAnswer, MapLimitsAnswer } from '@paxakos/admin';
 import { showText } from '@paxakos/settings';
 import { CommandError, exitCodes, UsageError } from '../command-error.ts';
 import { countOf, say, sizeOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import type { AdminClient } from './admin-client.ts';
 import type { MapFile } from './map-file.ts';
+import { withDatesAdvice } from './map-upgrade.ts';
 
 /** An import, as both of its passes need it. */
 export interface ImportTask {
   readonly client: AdminClient;
   readonly file: MapFile;
-  readonly fields: { readonly map: string; readonly keepExisting: boolean };
+  readonly fields: { readonly map: string; readonly keepExisting: boolean; readonly restartTtl?: true };
 }
 
-/** The keys of an input, and how many of them the map lacks. */
+/** The live keys of an input, how many of them the map lacks, and the keys that have expired. */
 export interface ImportPlan {
   readonly count: number;
   readonly newCount: number;
+  readonly expiredCount: number;
 }
 
 /** No cluster can hold more keys. */
@@ -25,9 +27,11 @@ const keysMax = 4_000_000;
 /** The search for a repeated key examines this many equal hashes. Hardly any of them is a coincidence. */
 const suspectsMax = 1_024;
 
-async function* checkedLines({ client, file, fields }: ImportTask): AsyncGenerator<readonly CheckedLine[]> {
-  for await (const batch of file.batches())
-    yield (await client.post<MapCheckImportAnswer>('/api/map/check-import', { ...fields, ...batch })).keys;
+async function* checkedBatches({ client, file, fields }: ImportTask): AsyncGenerator<MapCheckImportAnswer> {
+  for await (const batch of file.batches()) {
+    const checking = client.post<MapCheckImportAnswer>('/api/map/check-import', { ...fields, ...batch });
+    yield await withDatesAdvice(client, fields.map, batch.lines, checking);
+  }
 }
 
 /** Changes nothing. Rejects for the first invalid line, for a repeated key, and if the keys do not fit. */
@@ -35,23 +39,32 @@ export async function checkImport(task: ImportTask): Promise<ImportPlan> {
   const room = new Room(task.fields.map, await task.client.get<MapLimitsAnswer>('/api/maps/limits'));
   // The system provides only the pages that are used, so a key costs eight bytes.
   const hashes = new Float64Array(keysMax);
-  let [count, changedCount, firstChanged] = [0, 0, 0];
+  let [count, expiredCount, changedCount, firstChanged] = [0, 0, 0, 0];
+  const warnings = new Map<string, LineWarning>();
   const checkAll = async (): Promise<void> => {
-    for await (const keys of checkedLines(task))
-      for (const each of keys) {
+    for await (const answer of checkedBatches(task)) {
+      expiredCount += answer.expiredCount ?? 0;
+      for (const each of answer.warnings ?? []) {
+        const first = warnings.get(each.code);
+        warnings.set(each.code, first === undefined ? each : { ...first, count: first.count + each.count });
+      }
+      for (const each of answer.keys) {
         if (count === keysMax)
           throw new UsageError(`line ${each.line} exceeds the 4,000,000 keys that maps can hold: import fewer`);
         hashes[count++] = hashOf(each.key);
         room.add(each);
         if (each.isChanged && changedCount++ === 0) firstChanged = each.line;
       }
+    }
     await refuseRepeats(task, hashes.subarray(0, count));
   };
   await withProgress(() => `checked ${countOf(count, 'key')}`, checkAll());
   room.demand();
   if (changedCount > 0)
     say(`warning: the schema of the map changes ${countOf(changedCount, 'value')}, first in line ${firstChanged}`);
-  return { count, newCount: room.addedKeys };
+  for (const each of warnings.values())
+    say(`warning: ${each.message}${each.count === 1 ? '' : ` (${countOf(each.count, 'such line')})`}`);
+  return { count, newCount: room.addedKeys, expiredCount };
 }
 
 /** Returns 53 bits from two multiplicative hashes. */
@@ -72,7 +85,7 @@ async function refuseRepeats(task: ImportTask, hashes: Float64Array): Promise<vo
     if (hashes[at] === hashes[at - 1]) suspects.add(hashes[at]);
   if (suspects.size === 0) return;
   const firstLines = new Map<string, number>();
-  for await (const keys of checkedLines(task))
+  for await (const { keys } of checkedBatches(task))
     for (const { key, line } of keys.filter((each) => suspects.has(hashOf(each.key)))) {
       const first = firstLines.get(key);
       if (first !== undefined)

@@ -4,7 +4,7 @@ import { dieOf } from '../terminal/die-of-signal.ts';
 import { countOf, print, say } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import { clientCodes } from './admin-client.ts';
-import { type ConnectionArguments, connect, longMs } from './connection.ts';
+import { type ConnectionArguments, connect, connectForChange, longMs } from './connection.ts';
 import { MapFile } from './map-file.ts';
 import { checkImport, type ImportPlan, type ImportTask } from './map-import-check.ts';
 import { withNewMember } from './map-upgrade.ts';
@@ -13,6 +13,14 @@ import { withNewMember } from './map-upgrade.ts';
 export interface ImportArguments extends ConnectionArguments {
   readonly keepExisting?: boolean;
   readonly dryRun?: boolean;
+  readonly restartTtl?: boolean;
+}
+
+/** The keys that an import has set or kept, those that it has kept, and those that it has skipped. */
+interface ImportCounts {
+  readonly count: number;
+  readonly keptCount: number;
+  readonly expiredCount: number;
 }
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
@@ -23,19 +31,24 @@ export async function importMap(map: string, path: string, given: ImportArgument
   const file = new MapFile(path);
   try {
     await file.receive();
-    const task = { client: await connect(given, longMs), file, fields: { map, keepExisting } };
-    const plan = await withNewMember(task.client, map, checkImport(task)).catch((error: unknown) => {
+    const client = await (isDryRun ? connect : connectForChange)(given, longMs);
+    const fields = { map, keepExisting, ...(given.restartTtl === true && { restartTtl: true as const }) };
+    const task = { client, file, fields };
+    const plan = await withNewMember(client, map, checkImport(task)).catch((error: unknown) => {
       throw beforeChanges(commandErrorOf(error), file.name);
     });
-    const { count } = plan;
-    const keptCount = isDryRun ? (keepExisting ? count - plan.newCount : 0) : await setKeys(task, plan);
-    const newCount = keepExisting ? count - keptCount : plan.newCount;
+    const planned = { ...plan, keptCount: keepExisting ? plan.count - plan.newCount : 0 };
+    const { count, keptCount, expiredCount } = isDryRun ? planned : await setKeys(task, plan);
+    // Only the check tells new keys from replaced ones. A key that has expired since then is assumed to be a new one.
+    const newCount = keepExisting ? count - keptCount : Math.max(0, plan.newCount - (plan.count - count));
     const replacedCount = count - newCount - keptCount;
     const [fresh, existing] = [newCount, count - newCount].map((each) => each.toLocaleString('en'));
-    const parts = `${fresh} new, ${existing} ${keepExisting ? 'kept' : 'replaced'}`;
+    const skipped =
+      expiredCount === 0 ? '' : `; ${isDryRun ? 'would skip' : 'skipped'} ${countOf(expiredCount, 'expired key')}`;
+    const parts = `${fresh} new, ${existing} ${keepExisting ? 'kept' : 'replaced'}${skipped}`;
     const line = `${isDryRun ? 'would import' : 'imported'} ${countOf(count, 'key')}: ${parts}`;
-    print(given, { count, newCount, replacedCount, keptCount, isDryRun }, [line]);
-    if (count === 0) say(`warning: ${file.name} has no keys`);
+    print(given, { count, newCount, replacedCount, keptCount, expiredCount, isDryRun }, [line]);
+    if (count + expiredCount === 0) say(`warning: ${file.name} has no keys`);
   } finally {
     file.close();
   }
@@ -51,9 +64,8 @@ function beforeChanges(error: CommandError, name: string): CommandError {
   return new CommandError(`nothing was imported from ${name}: ${reason}`, options);
 }
 
-/** Resolves to the number of keys that were kept. */
-async function setKeys({ client, file, fields }: ImportTask, plan: ImportPlan): Promise<number> {
-  let [count, keptCount, nextLine] = [0, 0, 1];
+async function setKeys({ client, file, fields }: ImportTask, plan: ImportPlan): Promise<ImportCounts> {
+  let [count, keptCount, expiredCount, nextLine] = [0, 0, 0, 1];
   const state = (): string =>
     `the import has stopped at line ${nextLine} of ${file.name}. The lines before it are imported, and up to 1,024 from there on may be. Repeat the command to finish`;
   const onSignal = (signal: NodeJS.Signals): void => {
@@ -66,14 +78,16 @@ async function setKeys({ client, file, fields }: ImportTask, plan: ImportPlan): 
       const answer = await client.post<MapImportAnswer>('/api/map/import', { ...fields, ...batch });
       count += answer.setCount + answer.keptCount;
       keptCount += answer.keptCount;
+      expiredCount += answer.expiredCount ?? 0;
       nextLine += batch.lines.length;
     }
-    if (count !== plan.count) throw new CommandError('the file has changed since its check');
+    if (count + expiredCount !== plan.count + plan.expiredCount)
+      throw new CommandError('the file has changed since its check');
   };
   for (const signal of signals) process.on(signal, onSignal);
   try {
     await withProgress(() => `imported ${count.toLocaleString('en')} of ${countOf(plan.count, 'key')}`, setAll());
-    return keptCount;
+    return { count, keptCount, expiredCount };
   } catch (cause) {
     const { code, exitCode, message } = commandErrorOf(cause);
     if (count === 0 && exitCode !== exitCodes.unknownOutcome) throw beforeChanges(commandErrorOf(cause), file.name);

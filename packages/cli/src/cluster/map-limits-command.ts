@@ -5,7 +5,7 @@ import { addName, addText } from '../cli/options.ts';
 import { integerOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import { print, say, tableOf } from '../terminal/output.ts';
-import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
+import { addReadingCommand, type ConnectionArguments, connect } from './connection.ts';
 
 interface LimitsArguments extends ConnectionArguments {
   readonly map?: string;
@@ -26,7 +26,7 @@ const units: Readonly<Record<string, number>> = {
 
 /** Adds `paxakos map limits`. */
 export function addLimitsCommand(map: Command): void {
-  const limits = addClusterCommand(map, 'limits', 'Shows how full the maps are, or sets their limits').action(run);
+  const limits = addReadingCommand(map, 'limits', 'Shows how full the maps are, or sets their limits').action(run);
   addText(limits, '--keys <1000000>', 'Set the number of keys that all maps together can hold');
   addText(limits, '--bytes <1GiB>', 'Set the size that all maps together can have');
   addName(limits, '--map <MAP>', 'Show or set the limits of this map alone; none removes a limit');

@@ -2,7 +2,9 @@ import type { ErrorAnswer } from '@paxakos/admin';
 import { CommandError, exitCodes } from '../command-error.ts';
 import type { AdminClient } from './admin-client.ts';
 
-/** Awaits work with a route or field that paxakos 0.6 lacks. Rejects with `PAXAKOS_UPGRADE` if the member is that old. */
+const newFields: readonly string[] = ['request.reverse', 'request.restartTtl'];
+
+/** Awaits work with a route or field that an older member lacks. Rejects with `PAXAKOS_UPGRADE` if the member is that old. */
 export async function withNewMember<Result>(client: AdminClient, map: string, work: Promise<Result>): Promise<Result> {
   try {
     return await work;
@@ -13,8 +15,33 @@ export async function withNewMember<Result>(client: AdminClient, map: string, wo
   }
 }
 
+/** Awaits the check of these lines. Release 0.7.3 refuses their dates as an unknown field, and would advise deleting them. */
+export async function withDatesAdvice<Result>(
+  client: AdminClient,
+  map: string,
+  lines: readonly string[],
+  checking: Promise<Result>,
+): Promise<Result> {
+  try {
+    return await checking;
+  } catch (error) {
+    // A member that knows `restartTtl` knows dates too. Any other one rejects here, as too old.
+    if (Object(error).code === 'PAXAKOS_INVALID' && lines.some(hasDate))
+      await client.post('/api/map/check-import', { map, lines: [], restartTtl: true });
+    throw error;
+  }
+}
+
+function hasDate(line: string): boolean {
+  try {
+    return 'expiresAt' in JSON.parse(line);
+  } catch {
+    return false;
+  }
+}
+
 async function isTooOld(client: AdminClient, map: string, { cause, code }: CommandError): Promise<boolean> {
-  if (code === 'PAXAKOS_INVALID') return (cause as Partial<ErrorAnswer>).option === 'request.reverse';
+  if (code === 'PAXAKOS_INVALID') return newFields.includes((cause as Partial<ErrorAnswer> | undefined)?.option ?? '');
   if (code !== 'PAXAKOS_ADMIN_NOT_FOUND') return false;
   // An unknown map and a wrong URL have the same code as an unknown route.
   return client.get('/api/map/list', { map, limit: 1, stale: true }).then(

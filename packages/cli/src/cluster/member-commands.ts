@@ -8,7 +8,14 @@ import { addConfirmation, type ConfirmArguments, confirm } from '../terminal/con
 import { print, say, tableOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import type { AdminClient } from './admin-client.ts';
-import { addClusterCommand, type ConnectionArguments, clientsOf, connect, longMs } from './connection.ts';
+import {
+  addClusterCommand,
+  addReadingCommand,
+  type ConnectionArguments,
+  clientsOf,
+  connect,
+  longMs,
+} from './connection.ts';
 import { warnIfStale } from './pages.ts';
 
 interface ChangeArguments extends ConnectionArguments, ConfirmArguments {
@@ -25,7 +32,7 @@ const removalDanger = (id: string): string =>
 /** Adds `paxakos members`, `paxakos leader` and `paxakos force-active`. */
 export function addMemberCommands(program: Command): void {
   const members = program.command('members').description('Lists and changes the members');
-  addClusterCommand(members, 'list', 'Lists the members').action(async (given: ConnectionArguments) =>
+  addReadingCommand(members, 'list', 'Lists the members').action(async (given: ConnectionArguments) =>
     printMembers(given, await (await connect(given)).get('/api/members')),
   );
   addNewMember(addChange(members, 'add <ID>', 'Adds a member. It votes once it has started and caught up')).action(

@@ -1,12 +1,12 @@
 import type { RecipeListAnswer, RecipesAnswer } from '@paxakos/admin';
 import type { Command } from 'commander';
 import { print, tableOf } from '../terminal/output.ts';
-import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
+import { addReadingCommand, type ConnectionArguments, connect } from './connection.ts';
 
 /** Adds `paxakos recipes`. */
 export function addRecipeCommands(program: Command): void {
   const recipes = program.command('recipes').description('Lists elections, presence and the recipes of plugins');
-  addClusterCommand(recipes, 'list [RECIPE]', 'Lists the recipes of a member, or the items of one recipe')
+  addReadingCommand(recipes, 'list [RECIPE]', 'Lists the recipes of a member, or the items of one recipe')
     .option('--after <NAME>', 'lists only the items after this name')
     .action((recipe: string | undefined, given: ConnectionArguments) =>
       recipe === undefined ? printRecipes(given) : printItems(recipe, given),

@@ -3,7 +3,13 @@ import { showText } from '@paxakos/settings';
 import type { Command } from 'commander';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { print, tableOf } from '../terminal/output.ts';
-import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
+import {
+  addClusterCommand,
+  addReadingCommand,
+  type ConnectionArguments,
+  connect,
+  connectForChange,
+} from './connection.ts';
 
 const controls = {
   trigger: { description: 'Requests an additional run', done: (name: string) => `a run of ${name} is requested` },
@@ -20,8 +26,8 @@ const controls = {
 /** Adds `paxakos schedules`. */
 export function addScheduleCommands(program: Command): void {
   const schedules = program.command('schedules').description('Lists, triggers, pauses and removes schedules');
-  addClusterCommand(schedules, 'list', 'Lists the schedules with their last runs').action(printSchedules);
-  addClusterCommand(schedules, 'history <NAME>', 'Lists the latest runs of a schedule').action(printHistory);
+  addReadingCommand(schedules, 'list', 'Lists the schedules with their last runs').action(printSchedules);
+  addReadingCommand(schedules, 'history <NAME>', 'Lists the latest runs of a schedule').action(printHistory);
   for (const [control, { description }] of Object.entries(controls))
     addClusterCommand(schedules, `${control} <NAME>`, description).action((name: string, given: ConnectionArguments) =>
       request(control as keyof typeof controls, name, given),
@@ -41,7 +47,7 @@ async function remove(name: string, given: ConnectionArguments): Promise<void> {
 }
 
 async function request(control: keyof typeof controls, name: string, given: ConnectionArguments): Promise<void> {
-  const client = await connect(given);
+  const client = await connectForChange(given);
   // The answer is empty, so only a read reveals a mistyped URL.
   await client.get<HistoryAnswer>('/api/schedules/history', { name }).catch((error: CommandError) => {
     throw error.code === 'PAXAKOS_INVALID' ? unknown(name) : error;

@@ -4,12 +4,11 @@ import { addSwitch, addText } from '../cli/options.ts';
 import { integerOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
-import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
+import { addReadingCommand, type ConnectionArguments, connect, withoutMajority } from './connection.ts';
 import { doubtAbout, valueIn } from './map-values.ts';
 import { warnIfStale } from './pages.ts';
 
 interface StateArguments extends ConnectionArguments {
-  readonly stale?: boolean;
   readonly text?: boolean;
   readonly from?: string;
   readonly limit?: string;
@@ -20,14 +19,14 @@ const argumentBytesMax = 4_096;
 
 /** Adds `paxakos query` and `paxakos log`. */
 export function addStateCommands(program: Command): void {
-  const query = addClusterCommand(
+  const query = addReadingCommand(
     program,
     'query <NAME> [ARGUMENT]',
     'Runs a query of the member module; the argument is JSON, or else text',
+    withoutMajority,
   ).action(runQuery);
-  addSwitch(query, '--stale', 'Accept an old answer, which needs no majority');
   addSwitch(query, '--text', 'Pass the argument as text, even if it looks like JSON');
-  const log = addClusterCommand(program, 'log', 'Prints the latest entries of the log').action(printLog);
+  const log = addReadingCommand(program, 'log', 'Prints the latest entries of the log').action(printLog);
   addText(log, '--from <ROUND>', 'Begin with this round, or with the next one that the member has');
   addText(log, '--limit <N>', 'Number of entries, up to 1000 (Default: 100)');
 }

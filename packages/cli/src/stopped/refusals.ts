@@ -9,6 +9,8 @@ export interface Findings extends StandIn {
   readonly directory: string;
   /** The formats that the service has declared, if it has. */
   readonly declared: Readonly<Record<string, number>> | undefined;
+  /** Describes an entry that the codec of the command does not restore. */
+  readonly unreadable: string | undefined;
   readonly hasSnapshot: boolean;
   readonly hasBackup: boolean;
   readonly hasModule: boolean;
@@ -19,6 +21,18 @@ export const passModule = 'pass the member module of the service with --member F
 export const refusal = (message: string, cause?: unknown): CommandError =>
   new CommandError(message, { cause, exitCode: exitCodes.refused });
 
+export const mayBeOld = (id: string): string =>
+  `${id} is stopped, and is one of several members, so its data can be old`;
+
+/** The others may have acknowledged writes since. The exit code is that of any member that does not answer. */
+export const staleRefusal = (id: string): CommandError =>
+  new CommandError(`${mayBeOld(id)}: ask a member that runs, or pass --stale to accept this data`, {
+    exitCode: exitCodes.unavailable,
+  });
+
+/** The routes of the parts that a service may lack. The stand-in has them all. */
+const coordinationPaths = /^\/api\/(maps?|locks|schedules|jobs)(\/|$)/;
+
 /** True if the service is known to apply the entries of maps and locks. Any other one would stop at such an entry for ever. */
 function isCoordinated({ content, declared, hasSnapshot }: Findings): boolean {
   if (declared !== undefined) return 'maps' in declared;
@@ -27,7 +41,9 @@ function isCoordinated({ content, declared, hasSnapshot }: Findings): boolean {
 
 /** Returns the reason why the state of the stand-in may differ from that of the service. */
 function stateRefusal(findings: Findings): CommandError | undefined {
-  const { content, declared, directory, hasModule } = findings;
+  const { content, declared, directory, hasModule, unreadable } = findings;
+  if (unreadable !== undefined)
+    return refusal(`the log in ${directory} has ${unreadable}: ${passModule}, with its codec`);
   if (content instanceof Error) {
     const { entryType } = content as { readonly entryType?: string };
     if (isPaxakosError(content, 'PAXAKOS_OUTDATED')) {
@@ -49,10 +65,14 @@ function stateRefusal(findings: Findings): CommandError | undefined {
 
 /** Returns the reason why a reader must not use this route. */
 export function readRefusal(findings: Findings, path: string): CommandError | undefined {
-  const { content, directory, hasModule } = findings;
+  const { content, declared, directory, hasModule, unreadable } = findings;
   // The log shows the entry at which a member stops.
   if (path === '/api/log') return undefined;
-  if (path !== '/api/backup') return stateRefusal(findings);
+  if (declared !== undefined && !isCoordinated(findings) && coordinationPaths.test(path)) {
+    const message = `the service of ${directory} has no maps, locks or schedules: name the directory of another service`;
+    return stateRefusal(findings) ?? new CommandError(message, { exitCode: exitCodes.notFound });
+  }
+  if (path !== '/api/backup' || unreadable !== undefined) return stateRefusal(findings);
   // If a handler has thrown, the backup ends before that entry.
   if (content instanceof Error)
     return hasModule && isPaxakosError(content, 'PAXAKOS_DISORIENTED') ? undefined : stateRefusal(findings);

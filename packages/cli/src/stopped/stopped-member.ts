@@ -1,7 +1,7 @@
 // Serves the admin routes from the directory of a stopped service, within the process of a command.
 import type { Duplex } from 'node:stream';
 import { localAdmin } from '@paxakos/admin/local';
-import { isPaxakosError } from '@paxakos/core';
+import { isPaxakosError, type Storage } from '@paxakos/core';
 import { openStopped, type StoppedDirectory } from '@paxakos/storage-fs/shared';
 import { type DefinedMember, loadMember } from 'paxakos';
 import { startStandIn } from 'paxakos/stand-in';
@@ -10,10 +10,11 @@ import { CommandError, exitCodes } from '../command-error.ts';
 import { say } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import { HeldStorage } from './held-storage.ts';
-import { changeRefusal, type Findings, passModule, readRefusal, refusal } from './refusals.ts';
+import { changeRefusal, type Findings, mayBeOld, passModule, readRefusal, refusal, staleRefusal } from './refusals.ts';
 import type { Purpose } from './route-purposes.ts';
 import { socketPair } from './socket-pair.ts';
 import { ownerOf } from './stored-owner.ts';
+import { unreadableEntryIn } from './unreadable-entry.ts';
 
 /** Only release 0.6 and later ones open a directory of this version, and they all read these formats. */
 const sinceDirectoryVersion = { version: 8, formats: { leases: 3, coordination: 2, maps: 8 } } as const;
@@ -23,14 +24,23 @@ export class StoppedMember {
   readonly #findings: Findings;
 
   /** Rejects, and leaves the directory as it was, if it does not allow the purpose. */
-  static async open(directory: string, purpose: Purpose, memberFile: string | undefined): Promise<StoppedMember> {
+  static async open(
+    directory: string,
+    purpose: Purpose,
+    memberFile: string | undefined,
+    acceptsStale: boolean,
+  ): Promise<StoppedMember> {
     if (!(await hasLog(directory))) throw await noLog(directory);
     const member = memberFile === undefined ? undefined : (await loadMember(memberFile)).definition;
     const loading = load(directory, purpose, member).catch(withAdvice);
     const findings = await withProgress(() => `reading ${directory}`, loading);
     if (purpose === 'change') say(`no process serves ${directory}, so this command writes to its log`);
-    if (!findings.isSole)
-      say(`warning: ${findings.node.id} is stopped, and is one of several members, so its data can be old`);
+    if (findings.isSole) return new StoppedMember(purpose, findings);
+    if (!acceptsStale) {
+      await findings.node.stop().catch(() => {});
+      throw staleRefusal(findings.node.id);
+    }
+    say(`warning: ${mayBeOld(findings.node.id)}`);
     return new StoppedMember(purpose, findings);
   }
 
@@ -74,10 +84,12 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     await snapshot?.close();
     const hasBackup = log.backup !== undefined;
     const formats = purpose === 'change' ? usableFormats(stopped) : {};
-    const standIn = await startStandIn({ ...owner, storage, hasBackup, member, formats, admin: localAdmin() });
     // A service declares its formats only with the default codec.
     const declared = member?.codec === undefined ? stopped.formats : undefined;
-    const facts = { directory, declared, hasBackup, hasSnapshot: snapshot !== undefined };
+    const unreadable =
+      declared === undefined ? await unreadableIn(stopped.storage, snapshot?.round ?? 0, member) : undefined;
+    const standIn = await startStandIn({ ...owner, storage, hasBackup, member, formats, admin: localAdmin() });
+    const facts = { directory, declared, unreadable, hasBackup, hasSnapshot: snapshot !== undefined };
     findings = { ...standIn, ...facts, hasModule: member !== undefined };
     if (standIn.node.clusterId === undefined) throw noCluster(directory);
     if (purpose === 'read') return findings;
@@ -94,6 +106,19 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     await stopped.storage.close();
     throw withModuleAdvice(error, directory);
   }
+}
+
+/** The snapshot of another codec can pass for a state of the service's own. The retained entries before it show that codec too. */
+async function unreadableIn(
+  storage: Storage,
+  snapshotRound: number,
+  member: DefinedMember | undefined,
+): Promise<string | undefined> {
+  const search = (from: number, to: number): Promise<string | undefined> =>
+    unreadableEntryIn(storage.read({ from, to }), member?.codec);
+  const replayed = await search(snapshotRound + 1, Number.MAX_SAFE_INTEGER);
+  // The state does not need the earlier entries, so their damage must not stop the command.
+  return replayed ?? (await search(storage.retainedFrom, snapshotRound).catch(() => undefined));
 }
 
 function noCluster(directory: string): CommandError {

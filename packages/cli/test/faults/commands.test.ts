@@ -155,6 +155,7 @@ if (isVerifying)
     t.is(await codeOf('members remove b --yes'), '6');
     await shell.kill('b');
     t.is(await codeOf('map set config key 1'), '3');
+    t.deepEqual([await codeOf('map list'), await codeOf('map list --stale')], ['3', '0']);
     t.is(await codeOf('backup last'), '3');
     t.is(await codeOf('backup --stale last'), '0');
     t.is(await codeOf('backup --stale last'), '6');

@@ -2,10 +2,12 @@
 // program beside replicas and nodes of this process.
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { deserialize, serialize } from 'node:v8';
 import { cases, dataFolder, isVerifying } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { type ClusterMap, startNode, startReplica } from 'paxakos';
+import { MapFile } from '../../src/cluster/map-file.ts';
 import { DemoRun } from '../demo-run.ts';
 import { ran } from '../run-command.ts';
 import { GuideShell } from './guide-shell.ts';
@@ -47,7 +49,10 @@ test('map export and import: awkward keys and values, and deadlines, come back u
   t.deepEqual(JSON.parse((await cli(`export from ${file} --json`)).out), { file, count, isStale: false });
   t.is(statSync(file).mode & 0o777, 0o600);
   const text = readFileSync(file, 'utf8');
-  t.regex(text, /^\{"key":"brief","value":1,"expiresInMs":3\d{6}\}\n\{"key":"folder","value":1\}$/m);
+  t.regex(
+    text,
+    /^\{"key":"brief","value":1,"expiresInMs":3\d{6},"expiresAt":"20\S+Z"\}\n\{"key":"folder","value":1\}$/m,
+  );
   t.regex(text, /^\{"key":"v0","value":\{"\$bytes":"AP8K"\}\}\n\{"key":"v1","value":\{"\$\$bytes":"AP8K"\}\}$/m);
   t.like(await cli('import to -', text), { code: 0, out: 'imported 2,126 keys: 2,126 new, 0 replaced\n' });
   t.deepEqual(await contentOf(to), await contentOf(from));
@@ -68,6 +73,54 @@ test('map import: reads what Windows writes, and replaces or keeps the keys that
   t.like(await cli('import to -', text), { code: 0, out: 'imported 2 keys: 0 new, 2 replaced\n' });
   t.deepEqual(Object.fromEntries(await contentOf(to)), { a: 'é', b: 2, other: 'old' });
   t.false('expiresInMs' in Object(await to.getExpiry('a')));
+});
+
+test('map import: a key whose deadline has passed since the export does not come back', async (t) => {
+  const { from, to, cli } = await start(t);
+  const before = Date.now();
+  await Promise.all([from.set('link', 1, { ttlMs: hourMs }), from.set('session', 2, { ttlMs: 9 * hourMs })]);
+  const exported = (await cli('export from')).out;
+  const deadline = Date.parse(JSON.parse(exported.split('\n')[0] ?? '').expiresAt);
+  t.true(Math.abs(deadline - hourMs - before) < hourMs / 2);
+  const fourHoursOld = exported.replace(/\d{4}-[^"]+/g, (at) => new Date(Date.parse(at) - 4 * hourMs).toISOString());
+  const hoursOf = async (key: string): Promise<number> =>
+    Math.round(((await to.getExpiry(key))?.expiresInMs ?? 0) / hourMs);
+
+  const out = 'imported 1 key: 1 new, 0 replaced; skipped 1 expired key\n';
+  t.deepEqual(await cli('import to -', fourHoursOld), { code: 0, out, err: '' });
+  t.deepEqual([await contentOf(to), await hoursOf('session')], [[['session', 2]], 5]);
+  const restarted = await cli('import to - --restart-ttl --json', fourHoursOld);
+  t.like(JSON.parse(restarted.out), { count: 2, newCount: 1, replacedCount: 1, expiredCount: 0 });
+  t.deepEqual([await hoursOf('link'), await hoursOf('session')], [1, 9]);
+
+  const undated = await cli('import to -', linesOf(1_100).replaceAll('}', `,"expiresInMs":${hourMs}}`));
+  t.regex(undated.err, /^warning: line 1 has no "expiresAt".*\(1,100 such lines\)\n$/);
+  t.is(await hoursOf('k1099'), 1);
+});
+
+test('map import: names the encoding of lines that are UTF-16 or UTF-32 without a mark', async (t) => {
+  const file = join(dataFolder(t), 'keys.jsonl');
+  const [plain, accented] = ['{"key":"a","value":1}\r\n', '{"key":"é","value":"ü"}\n'];
+  const [utf8, utf16] = [(text: string) => Buffer.from(text), (text: string) => Buffer.from(text, 'utf16le')];
+  const utf32 = (text: string) => Buffer.from(Uint32Array.from(text, (each) => each.charCodeAt(0)).buffer);
+  const inputs: [Buffer[], RegExp][] = [
+    [[utf16(plain)], /^line 1 is UTF-16/],
+    [[utf16(accented).swap16()], /^line 1 is UTF-16/],
+    [[utf16(`\r\n${plain}`)], /^line 1 is UTF-16/],
+    [[utf8(plain), utf16(accented)], /^line 2 is UTF-16/],
+    [[utf8(plain), utf16(`\ufeff${plain}`)], /^line 2 is UTF-16/],
+    [[utf8(plain.trim()), utf16(plain)], /^line 1 is UTF-16/],
+    [[utf16(`\ufeff${plain}`), utf8(`${plain}\n`)], /^line 2 is UTF-8, but the file begins as UTF-16/],
+    [[utf32(plain)], /^line 1 is UTF-32/],
+    [[utf32(`\ufeff${plain}`)], /^line 1 is UTF-32/],
+    [[utf8(plain), Buffer.alloc(512)], /^line 2 has zero bytes/],
+  ];
+  for (const [parts, message] of inputs) {
+    writeFileSync(file, Buffer.concat(parts));
+    const input = new MapFile(file);
+    await t.throwsAsync(Readable.from(input.batches()).toArray(), { message });
+    input.close();
+  }
 });
 
 test('map import: a mistake after the first request names its line, and changes nothing', async (t) => {

@@ -83,10 +83,14 @@ if (isVerifying)
     await a?.maps.config.set('limit', 1);
     await a?.stop();
     const [run, before, output] = [commandOn(t, directory), filesIn(directory), join(dataFolder(t), 'out.jsonl')];
-    for (const words of [['map export config --json', output], ['map list config --json']] as [string][])
+    for (const words of [['map export config --json --stale', output], ['map list config --json --stale']] as [
+      string,
+    ][])
       t.like(JSON.parse((await run(...words)).out), { isStale: true });
     t.is(readFileSync(output, 'utf8'), '{"key":"limit","value":1}\n');
-    t.like(await run('map import config --dry-run', output), { out: 'would import 1 key: 0 new, 1 replaced\n' });
+    t.like(await run('map import config --dry-run --stale', output), {
+      out: 'would import 1 key: 0 new, 1 replaced\n',
+    });
     t.like(await run('map import config', output), { code: 6 });
     for (const words of ['map delete config --prefix l', 'jobs retry mail --all', 'jobs cancel mail --all'])
       t.like(await run(words), { code: 6 });

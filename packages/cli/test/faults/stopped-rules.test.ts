@@ -210,7 +210,8 @@ test('H106: a service without maps gets no entry of a map, and can read its back
     await t.throwsAsync(backupOf(empty), refused(/holds no data yet/));
     for (const each of [empty, directory])
       await t.throwsAsync(setTo(each, 2, file), refused(/shows that its service has maps/));
-    if (options !== plain) await t.throwsAsync(get(directory, '/api/maps/sizes'), refused(/--member FILE/));
+    const lacking = { code: 'NOT_FOUND', message: /has no maps/ };
+    await t.throwsAsync(get(directory, '/api/maps/sizes'), options === plain ? lacking : refused(/--member FILE/));
     const starting = { as: 'founder', snapshot: [await backupOf(directory, file)] };
     t.is(await (await startShop(t, dataFolder(t), file, { ...options, starting })).book(1), 89);
   }

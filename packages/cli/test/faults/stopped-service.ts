@@ -54,13 +54,13 @@ export function filesIn(directory: string, names = /./): readonly string[] {
     });
 }
 
-/** Makes the requests of one command in this process. */
+/** Makes the requests of one command with `--stale` in this process. */
 export async function asCommand<Result>(
   directory: string,
   requests: (client: AdminClient) => Promise<Result>,
   member?: string,
 ): Promise<Result> {
-  const access = new DirectoryAccess(directory, member);
+  const access = new DirectoryAccess(directory, member, true);
   try {
     return await requests(new AdminClient(access, undefined, 60_000));
   } finally {
