@@ -40,8 +40,15 @@ test('H1: each reading command needs --stale on a stopped member of several', as
   const lists = ['map', 'locks', 'members', 'recipes', 'schedules', 'jobs'].map((each) => `${each} list`);
   const further = [
     ...lists,
-    ...['map list config', 'map export config', 'map import config - --dry-run', 'map limits', 'log'],
-    ...['recipes list presence', 'jobs list mail', 'jobs get mail ada', 'schedules history report'],
+    'map list config',
+    'map export config',
+    'map import config - --dry-run',
+    'map limits',
+    'log',
+    'recipes list presence',
+    'jobs list mail',
+    'jobs get mail ada',
+    'schedules history report',
     `query one --member ${member}`,
   ];
   for (const words of cases(
