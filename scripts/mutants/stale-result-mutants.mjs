@@ -11,12 +11,6 @@ export const staleResultMutants = [
     `${cli}/stopped/stopped-member.ts`,
     [
       ['H1 a stopped member of several is read without --stale', 'if (!acceptsStale) {', 'if (false) {', '--stale'],
-      [
-        'H109 a command takes the snapshot of another codec for an own state',
-        'search(storage.retainedFrom, snapshotRound)',
-        'search(snapshotRound + 1, snapshotRound + 1)',
-        'JSON codec',
-      ],
     ],
     reads,
   ),

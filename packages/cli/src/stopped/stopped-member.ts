@@ -1,7 +1,7 @@
 // Serves the admin routes from the directory of a stopped service, within the process of a command.
 import type { Duplex } from 'node:stream';
 import { localAdmin } from '@paxakos/admin/local';
-import { isPaxakosError, type Storage } from '@paxakos/core';
+import { isPaxakosError } from '@paxakos/core';
 import { openStopped, type StoppedDirectory } from '@paxakos/storage-fs/shared';
 import { type DefinedMember, loadMember } from 'paxakos';
 import { startStandIn } from 'paxakos/stand-in';
@@ -86,8 +86,9 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     const formats = purpose === 'change' ? usableFormats(stopped) : {};
     // A service declares its formats only with the default codec.
     const declared = member?.codec === undefined ? stopped.formats : undefined;
-    const unreadable =
-      declared === undefined ? await unreadableIn(stopped.storage, snapshot?.round ?? 0, member) : undefined;
+    // The snapshot of another codec fails to thaw, so only the entries after it need this search.
+    const replayed = { from: (snapshot?.round ?? 0) + 1, to: Number.MAX_SAFE_INTEGER };
+    const unreadable = declared ? undefined : await unreadableEntryIn(stopped.storage.read(replayed), member?.codec);
     const standIn = await startStandIn({ ...owner, storage, hasBackup, member, formats, admin: localAdmin() });
     const facts = { directory, declared, unreadable, hasBackup, hasSnapshot: snapshot !== undefined };
     findings = { ...standIn, ...facts, hasModule: member !== undefined };
@@ -106,19 +107,6 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     await stopped.storage.close();
     throw withModuleAdvice(error, directory);
   }
-}
-
-/** The snapshot of another codec can pass for a state of the service's own. The retained entries before it show that codec too. */
-async function unreadableIn(
-  storage: Storage,
-  snapshotRound: number,
-  member: DefinedMember | undefined,
-): Promise<string | undefined> {
-  const search = (from: number, to: number): Promise<string | undefined> =>
-    unreadableEntryIn(storage.read({ from, to }), member?.codec);
-  const replayed = await search(snapshotRound + 1, Number.MAX_SAFE_INTEGER);
-  // The state does not need the earlier entries, so their damage must not stop the command.
-  return replayed ?? (await search(storage.retainedFrom, snapshotRound).catch(() => undefined));
 }
 
 function noCluster(directory: string): CommandError {

@@ -5,12 +5,14 @@ import type { Entry } from '@paxakos/core/contracts';
 import { decodeRecord, payloadOf, typeOf } from '@paxakos/core/formats';
 import { showText } from '@paxakos/settings';
 
-/** The fields that show whether a codec has restored an entry. The two types of entries that change maps have their values as bytes. */
+/** The fields that show whether a codec has restored an entry. The entries of maps and locks contain bytes. */
 interface Payload {
   readonly type?: unknown;
   readonly bytes?: unknown;
   readonly operations?: readonly { readonly value?: unknown }[];
 }
+
+const batchTypes: readonly string[] = ['map/batch', 'lease/batch'];
 
 /** Describes the first entry that `codec` does not restore. A service keeps its codec, so one entry of each type is enough. */
 export async function unreadableEntryIn(
@@ -24,7 +26,7 @@ export async function unreadableEntryIn(
       if (entry.kind !== 'application' || readable.has(type)) continue;
       if (!isRestored(entry, codec)) return `an entry of the type ${showText(type)} that another codec has written`;
       // This entry has proven both the structure and the bytes. A transaction may only delete, and then has no bytes.
-      if (type === 'map/batch') return undefined;
+      if (batchTypes.includes(type)) return undefined;
       if (type !== 'map/transact') readable.add(type);
     }
   return undefined;
@@ -40,7 +42,7 @@ function isRestored(entry: Entry, codec: Codec): boolean {
   const type = typeOf(entry);
   try {
     const payload = codec.decode(new Uint8Array(payloadOf(entry))) as Payload;
-    if (type === 'map/batch') return payload.bytes instanceof Uint8Array;
+    if (batchTypes.includes(type)) return payload.bytes instanceof Uint8Array;
     if (type === 'map/transact')
       return payload.operations?.every(({ value }) => value === undefined || value instanceof Uint8Array) === true;
     // Each entry is encoded with its type, but another codec need not return it.

@@ -91,10 +91,12 @@ for (const [name, parts] of Object.entries(codecs))
     const { codec } = await import(pathToFileURL(right).href);
     const service = await startService(t, stopped, { codec });
     await service.locks.take('import');
+    const onlyLocks = crashedCopy(t, stopped);
     await service.maps.config.set('limit', 1);
     const killed = crashedCopy(t, stopped);
     await service.stop();
 
+    await t.throwsAsync(get(onlyLocks, '/api/locks'), { code: 'REFUSED', message: /another codec/ });
     if (name === 'wrapping' || isVerifying) {
       const exported = await ran(t, ['map', 'export', 'config', '--data', killed]);
       t.like(exported, { code: 6, out: '' });
