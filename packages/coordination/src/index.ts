@@ -9,6 +9,7 @@ export type {
   ClusterLink,
   EntryDescription,
   EntryGuard,
+  InvalidationFeed,
   QueryOptions,
   QueryWait,
 } from '@paxakos/link';
@@ -45,6 +46,7 @@ export type {
   ManagedLocks,
   RevokeOptions,
 } from './locks/locks-api.ts';
+export { type FeedRegistry, feedRegistryOf } from './maps/cache/key-tracker.ts';
 export type { MapLimitCalls, MapLimitsOptions } from './maps/calls/map-limits.ts';
 export type { Omissible } from './maps/calls/omissible.ts';
 export { oversizedLimits } from './maps/calls/oversized-limits.ts';

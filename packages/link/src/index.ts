@@ -2,7 +2,12 @@ export { type ClientAppendOptions, checkAppendOptions } from './connection/appen
 export { type ClientCalls, type ClientFeatures, connectLink, type LinkedClient } from './connection/client.ts';
 export type { ClientEvent, ClientStatus } from './connection/client-events.ts';
 export type { ClientHealth } from './connection/cluster-monitor.ts';
-export { type LinkOptions, type LocalMember, linkOptionNames } from './connection/connect-options.ts';
+export {
+  type InvalidationFeed,
+  type LinkOptions,
+  type LocalMember,
+  linkOptionNames,
+} from './connection/connect-options.ts';
 export type { ClientProblem } from './connection/member-reports.ts';
 export * from './contracts/client-service.ts';
 export * from './contracts/cluster-link.ts';

@@ -12,7 +12,7 @@ import type { Located } from './stable-storage.ts';
 export { gitIgnoreName, hideFromGit } from './directory/git-ignore.ts';
 export { hasAddressRoom } from './files/address-room.ts';
 export { giveToOwner, isOfGroup, shareFile } from './files/share-file.ts';
-export { deleteClaims } from './lock/claim-file.ts';
+export { type ClaimIdentity, deleteClaims, localClaimOf } from './lock/claim-file.ts';
 export { holderOf } from './lock/directory-lock.ts';
 export { isLifeSocket, type LifeSocket, lifeStateOf, openLifeSocket } from './lock/life-socket.ts';
 export { exists as processExists } from './lock/liveness-of.ts';

@@ -1,9 +1,17 @@
 import { type AnyLogEntry, DecorationError, InvalidError } from '@paxakos/core/contracts';
 import { endWithin, spelledFlags } from '@paxakos/core/plugin-kit';
-import { type ClientFeatures, type ClusterLink, connectLink, type LinkedClient, type LinkOptions } from '@paxakos/link';
+import {
+  type ClientFeatures,
+  type ClusterLink,
+  connectLink,
+  type LinkedClient,
+  type LinkOptions,
+  type LocalMember,
+} from '@paxakos/link';
 import { clientLocks } from '../locks/client-locks.ts';
 import type { LocksOptions } from '../locks/locks.ts';
 import type { ManagedLocks } from '../locks/locks-api.ts';
+import { ReadCache } from '../maps/cache/read-cache.ts';
 import { type ClusterMaps, checkedSchemas, type MapInputs, type MapsOptions, mapsOver } from '../maps/maps.ts';
 import { RemoteMapStore } from '../maps/remote/remote-map-store.ts';
 import { queryCalls } from '../own/query-calls.ts';
@@ -57,7 +65,7 @@ export async function connectCoordinated<Values extends object, const D extends 
   const recipes = [...builtIn.filter(({ name }) => !added.some((each) => each.name === name)), ...added];
   let replicaRecords: RecordSender | undefined;
   const equip = (link: ClusterLink): ClientFeatures<object> => {
-    const { apis, handOver } = clientFeatures(link, { locks, maps, lifeMark: others.localMember?.lifeMark }, recipes);
+    const { apis, handOver } = clientFeatures(link, { locks, maps, local: others.localMember }, recipes);
     if (others.localMember !== undefined) replicaRecords = recordLocks(link, (apis as CoordinatedClient<Values>).locks);
     // A recipe may have the name `query` or `watch`.
     return { apis: { ...queryCalls(link, []), ...apis }, handOver };
@@ -72,11 +80,13 @@ export async function connectCoordinated<Values extends object, const D extends 
 /** Builds the locks, the maps and the recipes of a client. */
 export function clientFeatures(
   link: ClusterLink,
-  options: { readonly locks: LocksOptions; readonly maps: object; readonly lifeMark?: string | undefined },
+  options: { readonly locks: LocksOptions; readonly maps: object; readonly local?: LocalMember | undefined },
   recipes: readonly ClientRecipe[],
 ): ClientFeatures<object> {
-  const { locks, close } = clientLocks(link, options.locks, options.lifeMark);
-  const maps = mapsOver(new RemoteMapStore(link), checkedSchemas(options.maps), link.codec);
+  const { locks, close } = clientLocks(link, options.locks, options.local?.lifeMark);
+  const currentFeed = options.local?.currentFeed;
+  const store = new RemoteMapStore(link, currentFeed && new ReadCache(link, currentFeed));
+  const maps = mapsOver(store, checkedSchemas(options.maps), link.codec);
   const endings: (() => Promise<void>)[] = [];
   const beforeStop: RecipeBase['beforeStop'] = (fn, msMax) => void endings.unshift(() => runEnding(link, fn, msMax));
   const apiOf = (definition: RecipeDefinition): object => defineRecipe(definition as never).onClient(base);

@@ -40,6 +40,8 @@ export interface LookUpHints {
   readonly call?: string;
   /** The keys that the function will probably read. */
   readonly expected?: readonly Read[];
+  /** True if the function reads only the expected keys, and only their values and versions. A replica may then use its read cache. */
+  readonly isCacheable?: boolean;
   /** True if the function serves several callers. It then rejects with `PAXAKOS_FORBIDDEN` also if `authorize` is slow for one key. */
   readonly isShared?: boolean;
 }

@@ -28,6 +28,7 @@ import { LibraryWriter } from './member/library-writer.ts';
 import { LocalMapStore } from './member/local-map-store.ts';
 import { guardMaps } from './member/map-guard.ts';
 import { watchRoom } from './member/room-watch.ts';
+import { serveKeys } from './member/serve-keys.ts';
 import { serveMaps } from './member/serve-maps.ts';
 import { ReplicatedMap } from './replicated-map.ts';
 import type { InputOf, InputSchema, ValueSchema } from './schemas/value-schema.ts';
@@ -106,6 +107,7 @@ export function maps<Values extends object, Inputs = object>(
       const store = new LocalMapStore(host);
       watchRoom(host, store);
       if (host.uses.clients !== undefined) serveMaps(host.uses.clients, store);
+      if (host.uses.clients !== undefined) serveKeys(host.uses.clients, host);
       guardMaps(host, store);
       const [api, evictions] = [mapsOver(store, schemas, host.codec), new EvictionCounts()];
       const probe = new Probe(async () => {

@@ -91,6 +91,7 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     const items = await this.#parts.store.lookUp(look, readOptionsOf('getMany', options), {
       expected,
       call: 'getMany',
+      isCacheable: true,
     });
     const found = (await this.#format.readAll(items.filter((item) => item !== undefined))).values();
     return items.map((item) => item && found.next().value);

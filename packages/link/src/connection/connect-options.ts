@@ -14,10 +14,22 @@ import { checkedMs, checkNames, cleanNames, randomId } from '@paxakos/core/plugi
 import type { ClientEvent } from './client-events.ts';
 import type { ClientProblem } from './member-reports.ts';
 
+/** A connection on which the member of this machine names the cached keys that have changed. */
+export interface InvalidationFeed {
+  /** Only the member at the other end knows this random number. */
+  readonly id: number;
+  /** Receives the bytes of each read, which are valid only during the call. */
+  onBytes: (bytes: Uint8Array) => void;
+  /** Passes all that the member has sent to `onBytes`, synchronously. Returns true if that member still runs, and holds its directory. */
+  catchUp(): boolean;
+}
+
 /** What a process knows about the member on its own machine. */
 export interface LocalMember {
   /** The name under which that member can prove the death of this process. */
   readonly lifeMark?: string | undefined;
+  /** Returns the open feed, if there is one. Without this function, the client caches no keys. */
+  readonly currentFeed?: (() => InvalidationFeed | undefined) | undefined;
   /** Returns the problem to report instead of the one that the client has found. */
   explain(problem: ClientProblem): ClientProblem;
   /** Sets the function that makes the client fail permanently. */

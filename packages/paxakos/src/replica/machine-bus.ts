@@ -1,9 +1,15 @@
 import { randomBytes } from 'node:crypto';
+import type { Socket } from 'node:net';
 import type { NodeId, NodeInfo, Transport } from '@paxakos/core';
 import { ByteReader } from '@paxakos/core/plugin-kit';
 import { tcpTransport } from '@paxakos/transport-tcp';
 import { operatorSocketName, placeSocket, type SocketAddress, socketName } from './folder/meeting-place.ts';
-import { type OperatorApi, openOperatorSocket } from './folder/operator-socket.ts';
+import { serveSocket } from './folder/serve-socket.ts';
+
+/** The part of `node.admin` that serves the command line. An older `@paxakos/admin` lacks it. */
+export interface OperatorApi {
+  serveOperator?(this: void, socket: Socket): void;
+}
 
 type OpenArguments = Parameters<Transport['open']>;
 type TroubleListener = Parameters<NonNullable<Transport['onTrouble']>>[0];
@@ -76,7 +82,7 @@ export class MachineBus implements Transport {
     const admit = async (): Promise<void> => {
       if (serveOperator !== undefined && !names.includes(operatorSocketName)) {
         const former = this.#closeOperatorSocket;
-        this.#closeOperatorSocket = await openOperatorSocket(directory, serveOperator);
+        this.#closeOperatorSocket = await serveSocket(directory, operatorSocketName, serveOperator);
         await former?.();
       }
       if (!names.includes(socketName)) await this.#listen(directory);

@@ -41,6 +41,7 @@ const ownNames = [
   'members',
   'transport',
   'canHost',
+  'readCache',
   'elections',
   'signal',
   'stopOnSignals',
@@ -88,6 +89,12 @@ export interface ReplicaOptions<Values = object, Inputs = object>
    * @defaultValue `true`
    */
   readonly canHost?: boolean;
+  /**
+   * Answers a repeated `get` or `getMany` of unchanged keys without a message, and with the same consistency. The cache holds up to 16,384
+   * keys and 4 MiB. If the cluster has several members, it serves only reads with `consistency: 'stale'`.
+   * @defaultValue `true`
+   */
+  readonly readCache?: boolean;
   /** The options of this process's locks and elections. `true` has no effect, because every replica has locks. */
   readonly locks?: true | NonNullable<ClientOptions['locks']>;
   /** Has no effect, because every replica has elections. */
@@ -104,6 +111,7 @@ export type MemberOptions = Omit<AnyOptions, 'storage' | 'logger'>;
 export interface ReplicaParts {
   readonly directory: string;
   readonly canHost: boolean;
+  readonly readCache: boolean;
   readonly member: MemberOptions;
   /** The URL of the module that has the definition in `member.member`. */
   readonly moduleUrl: string | undefined;
@@ -116,9 +124,15 @@ export function replicaParts(options: ReplicaOptions, loaded?: LoadedMember): Re
   if (misplaced !== undefined)
     throw new InvalidError(misplaced, undefined, intoModule, 'cannot enter the thread of the member');
   checkNames('startReplica', options, [...ownNames, ...clientNames, ...sharedNames, ...memberNames]);
-  const { canHost = true, elections = true, flags = flagsFromEnvironment(process.env), locks } = options;
+  const {
+    canHost = true,
+    readCache = true,
+    elections = true,
+    flags = flagsFromEnvironment(process.env),
+    locks,
+  } = options;
   const directory = directoryOf(options);
-  for (const [name, value] of Object.entries({ canHost, elections }))
+  for (const [name, value] of Object.entries({ canHost, readCache, elections }))
     if (typeof value !== 'boolean') throw new InvalidError(name, value, 'pass true or false');
   const { admin, signal, decorations = [], maps = {} } = options;
   const definition = loaded?.definition;
@@ -146,6 +160,7 @@ export function replicaParts(options: ReplicaOptions, loaded?: LoadedMember): Re
   return {
     directory,
     canHost,
+    readCache,
     moduleUrl: loaded?.url,
     member: member as MemberOptions,
     client: client as ReplicaParts['client'],

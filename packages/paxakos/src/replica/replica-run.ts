@@ -6,6 +6,8 @@ import { ProblemLog } from '@paxakos/logging';
 import { type LifeSocket, openLifeSocket } from '@paxakos/storage-fs/shared';
 import { tcpTransport } from '@paxakos/transport-tcp';
 import { connect } from '../client/connect.ts';
+import { FeedClient } from './cache/feed-client.ts';
+import { hasSyncSockets } from './cache/feed-socket.ts';
 import { HostWatch } from './folder/host-watch.ts';
 import { folderOf, makeFolder, type Notice, noticeIn } from './folder/meeting-place.ts';
 import { MemberAddress } from './folder/member-address.ts';
@@ -32,10 +34,12 @@ export class ReplicaRun implements Candidate {
   #candidacy: Candidacy | undefined;
   #socket: MemberAddress | undefined;
   #life: LifeSocket | undefined;
+  readonly #feeds: FeedClient | undefined;
 
   constructor(parts: ReplicaParts) {
     this.#parts = parts;
     this.log = new ProblemLog(parts.client.logger, systemClock, String(parts.member.id));
+    this.#feeds = parts.readCache && hasSyncSockets ? new FeedClient(parts.directory) : undefined;
     this.watch = new HostWatch(parts.directory, () => this.#candidacy?.standby.state);
   }
 
@@ -80,6 +84,7 @@ export class ReplicaRun implements Candidate {
 
   /** Stops the member if this process hosts it. Stop the client first, which may need the member to hand its locks over. */
   async close(): Promise<void> {
+    this.#feeds?.close();
     await Promise.all([this.#socket?.release(), this.#life?.close(), this.#candidacy?.leave(this)]);
   }
 
@@ -165,6 +170,7 @@ export class ReplicaRun implements Candidate {
     const { client } = this.#parts;
     const localMember = {
       lifeMark: this.#life?.name,
+      currentFeed: this.#feeds?.current,
       explain: this.#explain.bind(this),
       onFailure: (fail: (error: Error) => void): void => {
         this.#failClient = fail;
@@ -193,7 +199,7 @@ export class ReplicaRun implements Candidate {
         });
         this.#candidacy?.standby.feed({ type: 'connected' });
         // The host has judged this process before it answered.
-        await Promise.all([watch.refresh(), this.#candidacy?.card.refresh()]);
+        await Promise.all([watch.refresh(), this.#candidacy?.card.refresh(), this.#feeds?.open()]);
         return connected;
       } catch (error) {
         if (!isPaxakosError(error, 'PAXAKOS_TRANSPORT') || this.#ending.signal.aborted) throw error;
@@ -219,6 +225,7 @@ export class ReplicaRun implements Candidate {
     if (event.type !== 'trouble' || !['reconnected', 'disconnected'].includes(event.trouble.type)) return;
     this.watch.isConnected = event.trouble.type === 'reconnected';
     if (this.watch.isConnected) this.watch.lastError = undefined;
+    if (this.watch.isConnected) void this.#feeds?.open();
     void this.watch.refresh();
   }
 }

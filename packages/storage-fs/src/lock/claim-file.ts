@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import {
   close,
   fstat,
@@ -135,6 +135,26 @@ export async function claimsIn(directory: string): Promise<readonly Claim[]> {
       if (codeOf(error) !== 'ENOENT') throw error;
     }
   }
+}
+
+/** Identifies the file of a claim. */
+export interface ClaimIdentity {
+  readonly name: string;
+  readonly dev: number;
+  readonly ino: number;
+}
+
+/**
+ * Resolves to the claim of a holder, unless other machines can mount the volume. While its name leads to this file, no other process has
+ * changed the log: each release deletes the lower claims before its first change.
+ */
+export async function localClaimOf(directory: string, holderId: string): Promise<ClaimIdentity | undefined> {
+  const claim = (await claimsIn(directory)).find(({ holder }) => holder?.id === holderId && holder.isLocal);
+  if (claim === undefined) return undefined;
+  const { dev, ino } = await lstat(claim.path);
+  // The directory may have been replaced meanwhile.
+  if ((await readText(claim.path)) !== claim.text) return undefined;
+  return { name: basename(claim.path), dev: Number(dev), ino: Number(ino) };
 }
 
 /** Deletes the claims of a new directory that no node uses. They would make it look like a copy once it is moved to its machine. */

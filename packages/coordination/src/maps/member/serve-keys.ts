@@ -1,4 +1,4 @@
-import { type Clock, InvalidError } from '@paxakos/core/contracts';
+import { type Clock, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
 import {
   type AnswerScreen,
   type ClientAccess,
@@ -13,9 +13,11 @@ import type { KeyAddress, KeyRange } from '../../state/entries/key-selection.ts'
 import { isInSpan, spanOf } from '../../state/entries/key-span.ts';
 import type { MapItem } from '../../state/entries/map-entry.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
+import { KeyTracker } from '../cache/key-tracker.ts';
 import type { Read } from '../map-store.ts';
 import { decodeKeys, encodeKeys, encodeResults, type KeyResult, readKeysMax } from '../wire/key-query.ts';
 import { pageBytes } from '../wire/map-pages.ts';
+import { trackedServices } from '../wire/tracked-query.ts';
 import {
   aheadBytesOf,
   decodeView,
@@ -34,9 +36,14 @@ import { accessTo, hasHiddenBound, hiddenInRange } from './screen-maps.ts';
 const withheldKey: KeyAddress = { map: '', key: '' };
 
 /** Lets clients read single keys: for `get`, and for their transactions. */
-export function serveKeys(clients: ClientServices, clock: Clock): void {
-  clients.serve('maps/get', getService(clock));
-  clients.serve('maps/view', viewService(clock));
+export function serveKeys(clients: ClientServices, host: DecorationHost): void {
+  const services = { 'maps/get': getService(host.clock), 'maps/view': viewService(host.clock) };
+  // `authorize` must judge each read, so no replica may cache one.
+  const tracker = clients.isRestricted === false ? new KeyTracker(host) : undefined;
+  for (const name of ['maps/get', 'maps/view'] as const) {
+    clients.serve(name, services[name]);
+    if (tracker !== undefined) clients.serve(trackedServices[name], tracker.tracking(services[name]));
+  }
   clients.serve('maps/keys', keysService);
 }
 

@@ -18,7 +18,6 @@ import {
 import { pageOf } from './item-page.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 import { accessTo, screenChanges, screenPage, screenRange } from './screen-maps.ts';
-import { serveKeys } from './serve-keys.ts';
 
 /** A page of more items would hold the member up, and a busy map could outrun its history before the next one. */
 const rangeItemsMax = 4_096;
@@ -79,7 +78,6 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
     (address) => [accessTo(address)],
     (address) => (table) => store.expiryIn(table, address) ?? null,
   );
-  serveKeys(clients, store.clock);
 }
 
 function checkedAddress(request: unknown): KeyAddress {

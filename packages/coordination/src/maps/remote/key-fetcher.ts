@@ -4,6 +4,7 @@ import { SharedCall } from '../../shared/shared-call.ts';
 import { readTogether, SharedReads } from '../../shared/shared-reads.ts';
 import type { KeyAddress } from '../../state/entries/key-selection.ts';
 import { batchVersion, type MapItem } from '../../state/entries/map-entry.ts';
+import { fetchKeys, type ReadCache } from '../cache/read-cache.ts';
 import { decodeResults, encodeKeys, type KeyResult, readKeysMax } from '../wire/key-query.ts';
 import { OldMemberKeys } from './old-member-keys.ts';
 
@@ -26,17 +27,23 @@ function checked(results: readonly KeyResult[]): readonly KeyResult[] {
   return results;
 }
 
-/** Reads single keys for a client. The calls of one turn share a request, and so a linearizable read. */
+const decode = (bytes: unknown): { readonly results: readonly KeyResult[] } => ({
+  results: checked(decodeResults(bytes) ?? []),
+});
+
+/** Reads single keys for a client. The calls of one turn share a look-up in the cache, and a request, and so a linearizable read. */
 export class KeyFetcher {
   readonly #link: ClusterLink;
   readonly #mode: QueryOptions['mode'];
+  readonly #cache: ReadCache | undefined;
   readonly #reads = new SharedReads<GetCall>({
     callsMax: readKeysMax,
     sizeMax: textMax,
-    send: (calls) => this.#fetch(calls, this.#isBinary),
+    send: (calls) => this.#answer(calls),
   });
 
-  constructor(link: ClusterLink, mode: QueryOptions['mode']) {
+  constructor(link: ClusterLink, mode: QueryOptions['mode'], cache?: ReadCache) {
+    this.#cache = cache;
     this.#link = link;
     this.#mode = mode;
   }
@@ -49,6 +56,14 @@ export class KeyFetcher {
 
   get #isBinary(): boolean {
     return this.#link.formatOf !== undefined && (this.#link.formatOf('maps') ?? batchVersion) >= batchVersion;
+  }
+
+  #answer(calls: readonly GetCall[]): void {
+    if (this.#cache === undefined) return this.#fetch(calls, this.#isBinary);
+    this.#cache.lookUp(calls, this.#mode === 'linearizable', (found) => {
+      for (const [at, item] of found?.entries() ?? []) if (item !== 'miss') calls[at]?.resolve(item);
+      if (found === undefined || found.includes('miss')) this.#fetch(calls, this.#isBinary);
+    });
   }
 
   #fetch(all: readonly GetCall[], isBinary: boolean): void {
@@ -74,8 +89,8 @@ export class KeyFetcher {
   ): Promise<readonly KeyResult[]> {
     const options = { mode: this.#mode, signal, isBinary };
     if (!isBinary) return checked(await new OldMemberKeys(this.#link, options).demand(keys));
-    const { value } = await this.#link.query('maps/get', encodeKeys(keys), options);
-    return checked(decodeResults(value) ?? []);
+    const query = { service: 'maps/get', request: encodeKeys(keys), keys, options, decode } as const;
+    return (await (this.#cache?.fetch(query) ?? fetchKeys(this.#link, query))).results;
   }
 
   #settle(call: GetCall, result: KeyResult): void {

@@ -6,6 +6,7 @@ import { lacksService } from '@paxakos/link';
 import type { KeyAddress, KeyRange, KeySelection } from '../../state/entries/key-selection.ts';
 import type { MapItem } from '../../state/entries/map-entry.ts';
 import type { MapUsage } from '../../state/table/map-room.ts';
+import type { ReadCache } from '../cache/read-cache.ts';
 import type {
   ChangeContent,
   ItemExpiry,
@@ -33,20 +34,25 @@ export class RemoteMapStore implements MapStore {
   readonly signal: AbortSignal;
   readonly closed: AbortSignal;
   readonly #link: ClusterLink;
+  readonly #cache: ReadCache | undefined;
   readonly #append: ReturnType<ClusterLink['createAppender']>;
   readonly #fetchers: Readonly<Record<'stale' | 'linearizable', KeyFetcher>>;
   readonly #changes: ChangeRequests;
   #format = 1;
   #formatDueAt = Number.NEGATIVE_INFINITY;
 
-  constructor(link: ClusterLink) {
+  constructor(link: ClusterLink, cache?: ReadCache) {
     this.clock = link.clock;
     this.signal = link.signal;
     this.closed = link.closed ?? link.signal;
     this.#link = link;
+    this.#cache = cache;
     this.#changes = new ChangeRequests(link);
     this.#append = link.createAppender();
-    this.#fetchers = { stale: new KeyFetcher(link, 'stale'), linearizable: new KeyFetcher(link, 'linearizable') };
+    this.#fetchers = {
+      stale: new KeyFetcher(link, 'stale', cache),
+      linearizable: new KeyFetcher(link, 'linearizable', cache),
+    };
   }
 
   get(address: KeyAddress, { consistency, signal }: StoreReadOptions): Promise<MapItem | undefined> {
@@ -67,9 +73,13 @@ export class RemoteMapStore implements MapStore {
   async lookUp<Result>(
     fn: (items: ItemSource) => Result,
     { consistency, signal }: StoreReadOptions,
-    { call, isShared = false, expected }: LookUpHints = {},
+    { call, isShared = false, expected = [], isCacheable = false }: LookUpHints = {},
   ): Promise<Result> {
-    const fetcher = new ViewFetcher(this.#link, { mode: modeOf(consistency), signal });
+    const mode = modeOf(consistency);
+    const cache = isCacheable ? this.#cache : undefined;
+    const cached = cache && (await cache.allOf(expected, mode === 'linearizable'));
+    if (cached !== undefined) return fn(cached);
+    const fetcher = new ViewFetcher(this.#link, { mode, signal }, cache);
     return await new FetchedKeys(fetcher, isShared).lookUp(fn, expected, call);
   }
 

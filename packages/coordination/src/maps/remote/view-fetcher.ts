@@ -1,4 +1,5 @@
 import { type ClusterLink, checkRequest, lacksService, type QueryOptions } from '@paxakos/link';
+import { fetchKeys, type ReadCache } from '../cache/read-cache.ts';
 import { decodeViewAnswer, encodeView, type ViewAnswer, type ViewRequest } from '../wire/view-query.ts';
 import { OldMemberKeys, type WantedKey } from './old-member-keys.ts';
 
@@ -9,8 +10,10 @@ const viewClientsVersion = 8;
 export class ViewFetcher {
   readonly #link: ClusterLink;
   readonly #options: QueryOptions;
+  readonly #cache: ReadCache | undefined;
 
-  constructor(link: ClusterLink, options: QueryOptions) {
+  constructor(link: ClusterLink, options: QueryOptions, cache?: ReadCache) {
+    this.#cache = cache;
     this.#link = link;
     this.#options = options;
   }
@@ -24,15 +27,18 @@ export class ViewFetcher {
     });
     if ((this.#link.formatOf?.('clients') ?? 0) < viewClientsVersion) return fromOlder();
     const options = { ...this.#options, isBinary: true };
-    let bytes: unknown;
+    const query = { service: 'maps/view', request: encodeView(request), keys: request.keys, options, decode } as const;
     try {
-      bytes = (await this.#link.query('maps/view', encodeView(request), options)).value;
+      return await (this.#cache?.fetch(query) ?? fetchKeys(this.#link, query));
     } catch (error) {
       if (!lacksService(error)) throw error;
       return fromOlder();
     }
-    const answer = decodeViewAnswer(bytes);
-    checkRequest(bytes, answer !== undefined && answer.results.length > 0);
-    return answer as ViewAnswer;
   }
+}
+
+function decode(bytes: unknown): ViewAnswer {
+  const answer = decodeViewAnswer(bytes);
+  checkRequest(bytes, answer !== undefined && answer.results.length > 0);
+  return answer as ViewAnswer;
 }

@@ -111,6 +111,7 @@ export class CombinedState {
 
   apply(entry: AnyLogEntry, context: ApplyContext<never>): unknown {
     const outcome = this.#apply(entry, context);
+    this.maps.observer?.onEntryEnd();
     this.#followVersion();
     return outcome;
   }

@@ -24,6 +24,12 @@ export function excessAt(changes: number, bytes: number): string | undefined {
   return bytes > entryBytesMax ? `changes ${bytes} bytes` : undefined;
 }
 
+/** Learns of each change to a key that is no job. Its methods are called amid an entry, so they must not throw. */
+export interface ChangeObserver {
+  onChange(address: KeyAddress): void;
+  onEntryEnd(): void;
+}
+
 /** The latest changes of a table, in the order of their versions. */
 export class ChangeHistory {
   /** The changes before the index `#first` are dropped. They leave the array together, because `shift` would move all others each time. */

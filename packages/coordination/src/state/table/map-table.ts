@@ -3,7 +3,7 @@ import { markBinary, markImmutable } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import { LeaseTable } from '@paxakos/leaser';
 import type { LimitUse } from '@paxakos/link';
-import { bytesOf, ChangeHistory, entryChangesMax, excessOf } from '../entries/change-history.ts';
+import { bytesOf, ChangeHistory, type ChangeObserver, entryChangesMax, excessOf } from '../entries/change-history.ts';
 import { bytesOfNumber, isCountable, numberOfBytes, sumOf } from '../entries/counter-bytes.ts';
 import { isAddress, isTransaction } from '../entries/is-transaction.ts';
 import { isSelected, type KeyAddress, type KeyRange, type KeySelection } from '../entries/key-selection.ts';
@@ -101,6 +101,7 @@ export class MapTable {
   readonly ownLimits: OwnLimits;
   /** Called amid an entry, so it must not throw. */
   onJobChange: ((change: MapChange) => void) | undefined;
+  observer: ChangeObserver | undefined;
   /** Exists from the first entry of format 8 on. */
   runs: JobRuns | undefined;
   /** Exists from the first entry of format 9 on. */
@@ -530,6 +531,7 @@ export class MapTable {
     const former = value === undefined ? items.delete(key) : items.set(key, version, lifetime, value);
     if (former === undefined && value === undefined) return;
     this.#version = version;
+    this.observer?.onChange(operation);
     const keyBytes = bytesOf({ map, key });
     if (former !== undefined)
       this.room.add(roomOf(map, former.lifetime !== undefined), -1, -keyBytes - former.valueBytes);

@@ -11,6 +11,8 @@ export const noticeName = 'member';
 export const socketName = 'member.sock';
 /** Through this socket, `paxakos … --data` reaches the admin routes. */
 export const operatorSocketName: string = replicaNames.operatorSocket;
+/** Through this socket, the host invalidates the read caches of the replicas. Another protocol needs another name. */
+export const feedSocketName = 'cache.sock';
 const starterName = replicaNames.starter;
 
 /** What the latest host has published. Later releases may add fields. */

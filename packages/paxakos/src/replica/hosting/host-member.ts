@@ -18,12 +18,12 @@ import { withMember } from '../../member/with-member.ts';
 import { type Admin, loadOperatorAdmin } from '../../preset/load-admin.ts';
 import { type AnyOptions, startMember } from '../../preset/start-node.ts';
 import { release } from '../../release.ts';
+import { FeedServer } from '../cache/feed-server.ts';
 import type { Census } from '../census/census.ts';
 import { announceStart, type OlderReaders, publish } from '../folder/meeting-place.ts';
-import type { OperatorApi } from '../folder/operator-socket.ts';
 import { type Hosted, problemOf, tendFolder } from '../folder/tend-folder.ts';
 import { withLocalProof } from '../local-proof.ts';
-import { MachineBus } from '../machine-bus.ts';
+import { MachineBus, type OperatorApi } from '../machine-bus.ts';
 import type { MemberOptions } from '../replica-options.ts';
 import { isOfModule, mustMakeWay } from './failure-policy.ts';
 import type { TakeoverInput } from './takeover.ts';
@@ -101,9 +101,11 @@ async function outdatedError(node: PaxakosNode): Promise<Error | undefined> {
 }
 
 /** Tells the admin endpoint of the processes of this machine, which may have further maps, and whether other machines can reach it. */
-function sharedMember(hasBus: boolean, census: Census) {
+function sharedMember(hasBus: boolean, census: Census, feeds: FeedServer) {
   const api = { hasBus, processes: () => census.processes };
-  const install = ({ node, openSnapshot }: DecorationHost): typeof api => {
+  const install = (host: DecorationHost): typeof api => {
+    const { node, openSnapshot } = host;
+    feeds.host = host;
     // 0.3 would keep the directory, and answer nobody. But it refuses such a snapshot, and then leaves. The node reports a failed one.
     const store = async (): Promise<void> => (await openSnapshot(node.round)).close();
     census.onOutgrown = () => void store().catch(() => {});
@@ -144,7 +146,8 @@ async function start(
   const onWait = ({ message, reason }: StorageError): void =>
     tell({ type: 'refused', doubt: reason === 'mayBeInUse' ? message : undefined });
   const wait = { signal, onWait, onLock };
-  const decorations = [...(member.decorations ?? []), sharedMember(transport !== undefined, census)];
+  const feeds = new FeedServer(directory);
+  const decorations = [...(member.decorations ?? []), sharedMember(transport !== undefined, census, feeds)];
   const options = {
     ...member,
     ...(features && { features }),
@@ -169,6 +172,7 @@ async function start(
     const olderReaders = (): OlderReaders => (census.hasOlder ? 'present' : expectsOlder ? 'expected' : 'none');
     await publish(directory, notice, olderReaders());
     census.follow(node);
+    await feeds.admit([]);
     await bus.admit(directory, node.admin ?? {});
     return {
       node,
@@ -176,7 +180,7 @@ async function start(
       census,
       olderReaders,
       busOutage: () => bus.outage,
-      readmit: (found) => bus.readmit(directory, node.admin ?? {}, found),
+      readmit: (found) => feeds.admit(found).then(() => bus.readmit(directory, node.admin ?? {}, found)),
     };
   } catch (error) {
     await node.stop().catch(() => {});

@@ -1,19 +1,15 @@
-// The socket through which the command line reaches a host. Only a user who may enter the folder `replicas` can connect.
+// A socket of the host in the folder `replicas`. Only a user who may enter that folder can connect.
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
-import { operatorSocketName, placeSocket, type SocketAddress } from './meeting-place.ts';
+import { placeSocket, type SocketAddress } from './meeting-place.ts';
 
-/** The part of `node.admin` that serves these connections. An older `@paxakos/admin` lacks it. */
-export interface OperatorApi {
-  serveOperator?(this: void, socket: Socket): void;
-}
-
-/** Further connections are closed at once. Each `paxakos locks run` and each watch keeps one open. */
+/** Further connections are closed at once. Each replica, each `paxakos locks run` and each watch keeps one open. */
 const connectionsMax = 2_048;
 
 /** Passes each connection to `serve`, which also ends it. Resolves to a function that stops listening. */
-export async function openOperatorSocket(
+export async function serveSocket(
   directory: string,
+  name: string,
   serve: (socket: Socket) => void,
 ): Promise<() => Promise<void>> {
   const server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, serve);
@@ -32,7 +28,7 @@ export async function openOperatorSocket(
     server.on('error', () => {});
   };
   try {
-    const remove = await placeSocket(directory, listen, operatorSocketName);
+    const remove = await placeSocket(directory, listen, name);
     return () => {
       remove();
       return close();

@@ -1,0 +1,56 @@
+/** The limits of one generation: a number of keys, and the bytes of their names and values. */
+const generationKeysMax = 8_192;
+const generationBytesMax = 2 * 1024 * 1024;
+/** A larger value is not cached, because it would displace too many others. */
+const valueBytesMax = 256 * 1024;
+
+/** What a member has said about a key. */
+export interface CachedItem {
+  readonly slot: number;
+  /** The number of invalidations that had arrived when the request was sent. */
+  readonly askedAt: number;
+  readonly isLinearizable: boolean;
+  readonly version: number;
+  /** `undefined` if the key is absent. */
+  readonly value: Uint8Array | undefined;
+}
+
+/**
+ * Items by the ids of their keys, in bounded memory. New items join the young generation. Once that is full, it replaces the old one. An old
+ * item that is read becomes young again, so those that were used longest ago are dropped.
+ */
+export class CachedItems {
+  #young = new Map<string, CachedItem>();
+  #old = new Map<string, CachedItem>();
+  /** Holds the young values. A value must not keep its whole answer in memory, and a buffer for each one would be slow. */
+  #buffer: Uint8Array | undefined;
+  #bytes = 0;
+
+  get(id: string): CachedItem | undefined {
+    const young = this.#young.get(id);
+    if (young !== undefined) return young;
+    const old = this.#old.get(id);
+    if (old !== undefined) this.set(id, old);
+    return old;
+  }
+
+  /** Stores a copy. */
+  set(id: string, { slot, askedAt, isLinearizable, version, value }: CachedItem): void {
+    const length = value?.length ?? 0;
+    if (length > valueBytesMax) return;
+    const bytes = length + 2 * id.length;
+    if (this.#young.size === generationKeysMax || this.#bytes + bytes > generationBytesMax) this.#age();
+    this.#buffer ??= new Uint8Array(generationBytesMax);
+    const copy = value && this.#buffer.subarray(this.#bytes, this.#bytes + length);
+    copy?.set(value as Uint8Array);
+    this.#bytes += bytes;
+    this.#young.set(id, { slot, askedAt, isLinearizable, version, value: copy });
+  }
+
+  #age(): void {
+    this.#old = this.#young;
+    this.#young = new Map();
+    this.#buffer = undefined;
+    this.#bytes = 0;
+  }
+}

@@ -1,0 +1,160 @@
+import type { DecorationHost, NodeInfo } from '@paxakos/core/contracts';
+import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
+import type { ClientService } from '@paxakos/link';
+import { combinedState } from '../../state/combined/coordinated.ts';
+import type { ChangeObserver } from '../../state/entries/change-history.ts';
+import { idOf, type KeyAddress } from '../../state/entries/key-selection.ts';
+import type { MapTable } from '../../state/table/map-table.ts';
+import {
+  allMark,
+  decodeTracked,
+  endMark,
+  putWords,
+  slotCount,
+  slotOf,
+  type TrackedRequest,
+  type Tracking,
+  withTracking,
+} from '../wire/tracked-query.ts';
+
+/** Returns true only if all bytes are in the receive buffer of the replica when it returns. Must not throw. */
+type Send = (bytes: Uint8Array) => boolean;
+
+interface Reader {
+  readonly feedId: number;
+  readonly send: Send;
+  /** Has a 1 for each slot that the replica has read since the last invalidation of that slot. */
+  readonly isTracked: Uint8Array;
+  /** The slots that the current entry has invalidated. */
+  due: number[];
+}
+
+/** The member's end of the feeds. */
+export interface FeedRegistry {
+  /** Adds the feed of a replica, whose id must be random. Returns a function that removes it. */
+  add(feedId: number, send: Send): () => void;
+}
+
+/** The tracker of each node. `members` is the same object in all layers of a node. */
+const trackers = new WeakMap<object, KeyTracker>();
+
+/** Returns `undefined` if the member has no maps, or has `authorize`. Applications do not need this function. */
+export function feedRegistryOf({ node }: Pick<DecorationHost, 'node'>): FeedRegistry | undefined {
+  return trackers.get(node.members);
+}
+
+/**
+ * Remembers which keys each replica of this machine has read, and tells the replica when they change (decision 52).
+ *
+ * Invariant: if a replica has a tracked answer that differs from the state, an invalidation is in its receive buffer, or that buffer is
+ * full. The tracker restores this before the entry that breaks it returns from `apply`, so before anyone can learn of that entry. It never
+ * waits for a replica. It forgets one whose buffer is full, and tracks none of its later reads.
+ */
+export class KeyTracker implements ChangeObserver, FeedRegistry {
+  readonly #host: DecorationHost;
+  readonly #feeds = new Map<number, Send>();
+  /** The replicas that have made a tracked read. The others cost nothing. */
+  readonly #readers = new Map<number, Reader>();
+  #isDue = false;
+  /** Exists while replicas may rely on this being the only member. */
+  #endSoleWatch: (() => void) | undefined;
+
+  constructor(host: DecorationHost) {
+    this.#host = host;
+    trackers.set(host.node.members, this);
+    for (const type of ['install', 'eject', 'outdated', 'failure'] as const)
+      host.onEvent(type, () => this.#invalidateAll());
+    whenAborted(host.signal, () => {
+      this.#invalidateAll();
+      this.#feeds.clear();
+    });
+  }
+
+  add(feedId: number, send: Send): () => void {
+    if (!this.#host.signal.aborted) this.#feeds.set(feedId, send);
+    return () => this.#remove(feedId);
+  }
+
+  /** Returns a service that answers like the given one, and tracks the keys in the same step. */
+  tracking(service: ClientService): ClientService {
+    return {
+      isBinary: true,
+      isAffectedBy: () => false,
+      prepare: (bytes) => {
+        const tracked = decodeTracked(bytes as Uint8Array);
+        const answer = service.prepare(tracked.request);
+        return (state) => withTracking(this.#track(combinedState(state).maps, tracked), answer(state) as Uint8Array);
+      },
+    };
+  }
+
+  onChange(address: KeyAddress): void {
+    if (this.#readers.size === 0) return;
+    const slot = slotOf(idOf(address));
+    for (const { isTracked, due } of this.#readers.values()) {
+      if (isTracked[slot] === 0) continue;
+      isTracked[slot] = 0;
+      due.push(slot);
+      this.#isDue = true;
+    }
+  }
+
+  onEntryEnd(): void {
+    if (!this.#isDue) return;
+    this.#isDue = false;
+    for (const reader of this.#readers.values()) {
+      if (reader.due.length > 0) this.#send(reader, reader.due);
+      reader.due = [];
+    }
+  }
+
+  #track(table: MapTable, { feedId, isLinearizable, slots }: TrackedRequest): Tracking {
+    const send = this.#feeds.get(feedId);
+    if (send === undefined || (isLinearizable && !this.#watchSole())) return 'none';
+    const reader = this.#readers.get(feedId) ?? { feedId, send, isTracked: new Uint8Array(slotCount), due: [] };
+    this.#readers.set(feedId, reader);
+    table.observer = this;
+    for (const slot of slots) reader.isTracked[slot] = 1;
+    // After a restart, only a linearizable read waits until the state has all that the previous host has acknowledged.
+    return isLinearizable ? 'linearizable' : 'stale';
+  }
+
+  /** Returns true if no other member can commit an entry. As soon as that ends, the tracker invalidates all keys. */
+  #watchSole(): boolean {
+    if (this.#endSoleWatch !== undefined) return true;
+    if (!this.#isSole) return false;
+    let isQueued = false;
+    const check = (): void => {
+      isQueued = false;
+      if (!this.#isSole) this.#invalidateAll();
+    };
+    // The list of members changes at the end of a slice of entries. A new member can vote only after a further entry.
+    this.#endSoleWatch = this.#host.node.on('apply', () => {
+      if (!isQueued) realTime.queueMicrotask(check);
+      isQueued = true;
+    });
+    return true;
+  }
+
+  get #isSole(): boolean {
+    const { node, openRounds } = this.#host;
+    const isAlone = (members: readonly NodeInfo[]): boolean => members.length === 1 && members[0]?.id === node.id;
+    return isAlone(node.members.all) && openRounds().clusters.every(({ members }) => isAlone(members));
+  }
+
+  #invalidateAll(): void {
+    for (const reader of this.#readers.values()) this.#send(reader, [allMark]);
+    this.#readers.clear();
+    this.#endSoleWatch?.();
+    this.#endSoleWatch = undefined;
+  }
+
+  #send({ feedId, send }: Reader, slots: readonly number[]): void {
+    if (!send(putWords(new Uint8Array(2 * slots.length + 2), 0, [...slots, endMark]))) this.#remove(feedId);
+  }
+
+  #remove(feedId: number): void {
+    this.#feeds.delete(feedId);
+    this.#readers.delete(feedId);
+  }
+}

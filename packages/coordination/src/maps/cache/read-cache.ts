@@ -1,0 +1,193 @@
+import { realTime } from '@paxakos/core/plugin-kit';
+import { type ClusterLink, type InvalidationFeed, lacksService, type QueryOptions } from '@paxakos/link';
+import { idOf, type KeyAddress } from '../../state/entries/key-selection.ts';
+import type { MapItem } from '../../state/entries/map-entry.ts';
+import { isLibraryMap } from '../../state/table/map-room.ts';
+import type { ItemSource } from '../map-store.ts';
+import type { KeyResult } from '../wire/key-query.ts';
+import {
+  allMark,
+  encodeTracked,
+  endMark,
+  slotCount,
+  slotOf,
+  trackedServices,
+  trackingOf,
+  wordAt,
+} from '../wire/tracked-query.ts';
+import type { ViewResult } from '../wire/view-query.ts';
+import { type CachedItem, CachedItems } from './cached-items.ts';
+
+/**
+ * If one read of the feed returns this many invalidations or bytes, the buffer of the socket may have been full, and further invalidations
+ * may be lost. That buffer holds over 160 invalidations on Linux, and 8 KiB on macOS.
+ */
+const backlogMax = 32;
+const backlogBytesMax = 4_096;
+
+/** Hits wait for the next turn of the event loop after this many milliseconds. The count serves a test whose clock stands still. */
+const turnMsMax = 1;
+const turnLookUpsMax = 1_024;
+
+/** The result of a look-up: an item, `undefined` for an absent key, or `'miss'`. */
+export type Cached = MapItem | undefined | 'miss';
+
+/** A query for single keys. */
+export interface KeyQuery<Answer> {
+  readonly service: keyof typeof trackedServices;
+  readonly request: Uint8Array;
+  readonly keys: readonly KeyAddress[];
+  readonly options: QueryOptions;
+  /** `results` has those of the first keys. */
+  decode(this: void, bytes: unknown): Answer & { readonly results: readonly (KeyResult | ViewResult)[] };
+}
+
+/** Sends a query that the member does not track. */
+export const fetchKeys = <Answer>(
+  link: ClusterLink,
+  { service, request, options, decode }: KeyQuery<Answer>,
+): Promise<Answer> => link.query(service, request, options).then(({ value }) => decode(value));
+
+interface LoopTurn {
+  readonly startedAt: number;
+  lookUps: number;
+  readonly waiting: (() => void)[];
+}
+
+/** Jobs and schedules change with almost every read, and the changes of jobs are not tracked. */
+const isCacheable = ({ map }: KeyAddress): boolean => !isLibraryMap(map);
+
+/**
+ * Answers the repeated reads of a replica without a message (decision 52). `fetch` asks the member, which from then on tracks these keys, and
+ * `lookUp` returns them until the member invalidates them. Before each hit, the cache reads all that the member has sent.
+ *
+ * An invalidation can overtake the answer that it concerns. So the cache counts invalidations, and an item is valid only if none has named
+ * its slot since its request was sent.
+ */
+export class ReadCache {
+  readonly #link: ClusterLink;
+  readonly #currentFeed: () => InvalidationFeed | undefined;
+  #feed: InvalidationFeed | undefined;
+  #items = new CachedItems();
+  #count = 0;
+  /** The value of `#count` after the last invalidation of each slot, and after the last one of all slots. */
+  readonly #invalidatedAt = new Float64Array(slotCount);
+  #clearedAt = 0;
+  /** Exists from the first hit in a turn of the event loop until the end of that turn. */
+  #turn: LoopTurn | undefined;
+
+  constructor(link: ClusterLink, currentFeed: () => InvalidationFeed | undefined) {
+    this.#link = link;
+    this.#currentFeed = currentFeed;
+  }
+
+  /**
+   * Passes what the keys have at one moment to `use`, or `undefined` if none is cached. Does so at once, unless hits have held the event loop
+   * up. Otherwise, a loop that awaits only hits would never let a timer run.
+   */
+  lookUp(keys: readonly KeyAddress[], isLinearizable: boolean, use: (found?: readonly Cached[]) => void): void {
+    if (this.#follow() === undefined) return use();
+    const items = keys.map((key) => this.#items.get(idOf(key)));
+    if (!items.some((item) => this.#isValid(item, isLinearizable))) return use();
+    const check = (): void => {
+      if (this.#follow()?.catchUp() !== true) return use();
+      use(
+        items.map((item, at) => (this.#isValid(item, isLinearizable) ? itemOf(keys[at] as KeyAddress, item) : 'miss')),
+      );
+    };
+    const turn = this.#turn ?? this.#beginTurn();
+    if (++turn.lookUps > turnLookUpsMax || realTime.now() > turn.startedAt + turnMsMax) turn.waiting.push(check);
+    else check();
+  }
+
+  /** Resolves to `undefined` unless all keys are cached. The others would be of a later moment. */
+  async allOf(keys: readonly KeyAddress[], isLinearizable: boolean): Promise<ItemSource | undefined> {
+    const found = await new Promise<readonly Cached[] | undefined>((use) => this.lookUp(keys, isLinearizable, use));
+    if (found === undefined || found.includes('miss')) return undefined;
+    const items = new Map(keys.map((key, at) => [idOf(key), found[at] as MapItem | undefined]));
+    return { get: (map, key) => items.get(idOf({ map, key })), range: () => [] };
+  }
+
+  /** Sends a query, and keeps its results if the member tracks them. */
+  async fetch<Answer>(query: KeyQuery<Answer>): Promise<Answer> {
+    const { service, request, keys, options, decode } = query;
+    const feed = this.#follow();
+    if (feed === undefined || !keys.some(isCacheable)) return fetchKeys(this.#link, query);
+    const askedAt = this.#count;
+    const ids = keys.map(idOf);
+    const slots = ids.map(slotOf);
+    const tracked = encodeTracked({ feedId: feed.id, isLinearizable: options.mode === 'linearizable', slots, request });
+    let bytes: Uint8Array;
+    try {
+      bytes = (await this.#link.query<Uint8Array>(trackedServices[service], tracked, options)).value;
+    } catch (error) {
+      // Another host has taken over, which is older or has `authorize`.
+      if (!lacksService(error)) throw error;
+      return fetchKeys(this.#link, query);
+    }
+    const [tracking, answer] = [trackingOf(bytes), decode(bytes.subarray(1))];
+    if (tracking === 'none') return answer;
+    const isLinearizable = tracking === 'linearizable';
+    answer.results.forEach((result, at) => {
+      const item = typeof result === 'object' && 'value' in result ? result : undefined;
+      if (
+        (item === undefined && result !== 'absent' && result !== 'longAbsent') ||
+        !isCacheable(keys[at] as KeyAddress)
+      )
+        return;
+      const cached = {
+        slot: slots[at] as number,
+        askedAt,
+        isLinearizable,
+        version: item?.version ?? 0,
+        value: item?.value,
+      };
+      this.#items.set(ids[at] as string, cached);
+    });
+    return answer;
+  }
+
+  /** Returns the current feed. No item outlives the feed under which it was fetched. */
+  #follow(): InvalidationFeed | undefined {
+    const feed = this.#link.closed?.aborted ? undefined : this.#currentFeed();
+    if (feed === this.#feed) return feed;
+    this.#feed = feed;
+    this.#items = new CachedItems();
+    this.#clear();
+    if (feed !== undefined) feed.onBytes = (bytes) => this.#invalidate(bytes);
+    return feed;
+  }
+
+  #isValid(item: CachedItem | undefined, isLinearizable: boolean): item is CachedItem {
+    if (item === undefined || (isLinearizable && !item.isLinearizable)) return false;
+    return item.askedAt >= this.#clearedAt && item.askedAt >= (this.#invalidatedAt[item.slot] as number);
+  }
+
+  #invalidate(bytes: Uint8Array): void {
+    if (bytes.length >= backlogBytesMax || bytes.length % 2 !== 0) return this.#clear();
+    this.#count += 1;
+    for (let at = 0, backlog = 0; at < bytes.length; at += 2) {
+      const word = wordAt(bytes, at);
+      if (word === allMark || (word === endMark && ++backlog === backlogMax)) return this.#clear();
+      if (word < slotCount) this.#invalidatedAt[word] = this.#count;
+    }
+  }
+
+  #clear(): void {
+    this.#count += 1;
+    this.#clearedAt = this.#count;
+  }
+
+  #beginTurn(): LoopTurn {
+    const turn: LoopTurn = { startedAt: realTime.now(), lookUps: 0, waiting: [] };
+    this.#turn = turn;
+    realTime.setImmediate(() => {
+      this.#turn = undefined;
+      for (const check of turn.waiting) check();
+    });
+    return turn;
+  }
+}
+
+const itemOf = ({ map, key }: KeyAddress, { version, value }: CachedItem): MapItem | undefined =>
+  value && { map, key, version, value };

@@ -1,0 +1,79 @@
+import { checkRequest } from '@paxakos/link';
+
+// The bytes with which a member keeps the read cache of a replica up to date.
+//
+// A tracked query wraps a query of `maps/get` or `maps/view`. Its request begins with the id of the replica's feed and with the slots of its
+// keys, and its answer begins with a `Tracking`. On the feed, the member sends invalidations: each is a list of slots, and then `endMark`.
+// All slots and marks have 16 bits. Both sides must compute the same slots, so any change to this file needs new names for the services.
+
+export const trackedServices = { 'maps/get': 'maps/trackedGet', 'maps/view': 'maps/trackedView' } as const;
+
+/** Keys share this many slots. A change of one key invalidates all keys of its slot. */
+export const slotCount = 32_768;
+export const endMark = 0xffff;
+/** Stands for all slots. */
+export const allMark = 0xfffe;
+
+/** Which later reads may use an answer until its slot is invalidated. Each is encoded as its index. */
+const trackings = ['none', 'stale', 'linearizable'] as const;
+export type Tracking = (typeof trackings)[number];
+
+export interface TrackedRequest {
+  readonly feedId: number;
+  readonly isLinearizable: boolean;
+  readonly slots: readonly number[];
+  readonly request: Uint8Array;
+}
+
+const headerBytes = 11;
+
+/** Returns the slot for the `idOf` a key. The hash is FNV-1a. */
+export function slotOf(id: string): number {
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < id.length; at += 1) hash = Math.imul(hash ^ id.charCodeAt(at), 0x01000193);
+  return (hash ^ (hash >>> 15)) & (slotCount - 1);
+}
+
+const scratch = new Uint8Array(8);
+const scratchView = new DataView(scratch.buffer);
+
+export const wordAt = (bytes: Uint8Array, at: number): number =>
+  (bytes[at] as number) | ((bytes[at + 1] as number) << 8);
+
+export function putWords(bytes: Uint8Array, from: number, words: readonly number[]): Uint8Array {
+  let at = from;
+  for (const word of words) {
+    bytes[at++] = word;
+    bytes[at++] = word >>> 8;
+  }
+  return bytes;
+}
+
+export function encodeTracked({ feedId, isLinearizable, slots, request }: TrackedRequest): Uint8Array {
+  const bytes = new Uint8Array(headerBytes + 2 * slots.length + request.length);
+  scratchView.setFloat64(0, feedId);
+  bytes.set(scratch);
+  bytes[8] = Number(isLinearizable);
+  putWords(bytes, 9, [slots.length]);
+  putWords(bytes, headerBytes, slots).set(request, headerBytes + 2 * slots.length);
+  return bytes;
+}
+
+/** Throws an `InvalidError` if the bytes are malformed. */
+export function decodeTracked(bytes: Uint8Array): TrackedRequest {
+  const end = headerBytes + 2 * wordAt(bytes, 9);
+  checkRequest(bytes, bytes.length >= end);
+  for (let at = 0; at < scratch.length; at += 1) scratch[at] = bytes[at] as number;
+  const slots: number[] = [];
+  for (let at = headerBytes; at < end; at += 2) slots.push(wordAt(bytes, at));
+  return { feedId: scratchView.getFloat64(0), isLinearizable: bytes[8] === 1, slots, request: bytes.subarray(end) };
+}
+
+export function withTracking(tracking: Tracking, answer: Uint8Array): Uint8Array {
+  const bytes = new Uint8Array(1 + answer.length);
+  bytes[0] = trackings.indexOf(tracking);
+  bytes.set(answer, 1);
+  return bytes;
+}
+
+export const trackingOf = (answer: Uint8Array): Tracking => trackings[answer[0] as number] ?? 'none';

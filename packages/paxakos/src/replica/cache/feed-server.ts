@@ -1,0 +1,67 @@
+import { randomInt } from 'node:crypto';
+import { writeSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import type { FeedRegistry } from '@paxakos/coordination';
+import type { DecorationHost } from '@paxakos/core';
+import { whenAborted } from '@paxakos/core/plugin-kit';
+import { type ClaimIdentity, localClaimOf } from '@paxakos/storage-fs/shared';
+import { feedSocketName } from '../folder/meeting-place.ts';
+import { serveSocket } from '../folder/serve-socket.ts';
+import { descriptorOf, type FeedGreeting, hasSyncSockets } from './feed-socket.ts';
+
+/** The host's end of the invalidation feeds (decision 52). If it fails, the replicas only read more slowly. */
+export class FeedServer {
+  /** Set while the member starts. */
+  host: DecorationHost | undefined;
+  readonly #directory: string;
+  #stopListening: (() => void) | undefined;
+  #isUnsupported = !hasSyncSockets;
+
+  constructor(directory: string) {
+    this.#directory = directory;
+  }
+
+  /** Listens until the member stops, unless the socket is among the names of the files in the folder. Never rejects. */
+  async admit(names: readonly string[]): Promise<void> {
+    const isInPlace = this.#stopListening !== undefined && names.includes(feedSocketName);
+    if (this.host !== undefined && !this.#isUnsupported && !isInPlace) await this.#listen(this.host).catch(() => {});
+  }
+
+  async #listen(host: DecorationHost): Promise<void> {
+    // Every program imports this file, but only one with locks or maps may load their package.
+    const registry = (await import('@paxakos/coordination')).feedRegistryOf(host);
+    const claim = registry && (await localClaimOf(this.#directory, host.storageHolders?.current ?? ''));
+    this.#isUnsupported = claim === undefined;
+    if (registry === undefined || claim === undefined || host.signal.aborted) return;
+    const close = await serveSocket(this.#directory, feedSocketName, (socket) =>
+      serve(socket, registry, claim, host.signal),
+    );
+    const stop = (): void => void close().catch(() => {});
+    if (host.signal.aborted) return stop();
+    this.#stopListening?.();
+    const unwatch = whenAborted(host.signal, stop);
+    this.#stopListening = () => {
+      unwatch();
+      stop();
+    };
+  }
+}
+
+function serve(socket: Socket, registry: FeedRegistry, claim: ClaimIdentity, stopped: AbortSignal): void {
+  const end = (): void => void socket.destroy();
+  const send = (bytes: Uint8Array): boolean => {
+    try {
+      if (writeSync(descriptorOf(socket), bytes) === bytes.length) return true;
+    } catch {
+      // The replica has ended, or has left so much unread that its buffer is full.
+    }
+    end();
+    return false;
+  };
+  const greeting: FeedGreeting = { id: randomInt(2 ** 48 - 1), claim };
+  const remove = registry.add(greeting.id, send);
+  const unwatch = whenAborted(stopped, end);
+  socket.on('error', end).on('end', end).on('close', remove).on('close', unwatch).resume();
+  if (stopped.aborted) end();
+  else send(Buffer.from(JSON.stringify(greeting)));
+}
