@@ -35,6 +35,8 @@ export interface BenchOptions {
   readonly jobs: boolean;
   /** If true, measures a route of Express with a limiter and a session, beside the Redis stores. */
   readonly stores: boolean;
+  /** If true, measures the first and the repeated reads of a replica, beside Redis. */
+  readonly readCache: boolean;
   /** If true, measures the memory of a busy member. */
   readonly memory: boolean;
   /** If true, measures linearizable reads while the leader appends. */
@@ -51,7 +53,7 @@ export interface BenchOptions {
 
 const known =
   '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, --metrics, --edit-guard, ' +
-  '--one-machine, --overlap, --replicas, --memory, --takeover, --maps, --starts [--all] [--project DIRECTORY], --jobs, --stores, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
+  '--one-machine, --overlap, --replicas, --memory, --takeover, --maps, --starts [--all] [--project DIRECTORY], --jobs, --stores, --read-cache, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
 
 const flags = {
   bus: { type: 'string' },
@@ -67,6 +69,7 @@ const flags = {
   project: { type: 'string' },
   jobs: { type: 'boolean', default: false },
   stores: { type: 'boolean', default: false },
+  'read-cache': { type: 'boolean', default: false },
   memory: { type: 'boolean', default: false },
   takeover: { type: 'boolean', default: false },
   raw: { type: 'boolean', default: false },
@@ -79,7 +82,7 @@ const flags = {
   ...compareFlags,
 } as const;
 
-const aloneKinds = ['one-machine', 'overlap', 'replicas', 'memory', 'takeover', 'maps', 'starts', 'jobs', 'stores'];
+const aloneKinds = ['one-machine', 'overlap', 'replicas', 'memory', 'takeover', 'maps', 'starts', 'jobs', 'stores', 'read-cache'];
 
 function checkAlone(given: readonly string[]): void {
   const kind = aloneKinds.find((name) => given.includes(name));
@@ -140,6 +143,7 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       project: values.project,
       jobs: values.jobs,
       stores: values.stores,
+      readCache: values['read-cache'],
       memory: values.memory,
       reads,
       editGuard: values['edit-guard'],

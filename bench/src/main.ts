@@ -12,6 +12,7 @@ import { printMaps } from './print-maps.ts';
 import { printMetricsCost } from './print-metrics-cost.ts';
 import { printOneMachine } from './print-one-machine.ts';
 import { printOverlap } from './print-overlap.ts';
+import { printReadCache } from './print-read-cache.ts';
 import { printReads } from './print-reads.ts';
 import { printReplicas } from './print-replicas.ts';
 import { printTakeover } from './print-takeover.ts';
@@ -97,6 +98,7 @@ async function main(options: BenchOptions): Promise<void> {
   else if (options.maps) await printMaps(options);
   else if (options.starts) await printStarts(options);
   else if (options.jobs) await printJobs(options);
+  else if (options.readCache) await printReadCache(options);
   else if (options.stores) await printStores(options);
   else if (options.memory) await printMemory(options);
   else if (options.takeover) await printTakeover(options);

@@ -147,7 +147,8 @@ export class BenchReplica extends Coordinator implements Scheduler {
   }
 
   static async start(storage: string): Promise<BenchReplica> {
-    return new BenchReplica(await startReplica({ storage, maps, schedules: true, logger: false }));
+    // The gets repeat 64 keys, and must measure the way to the member.
+    return new BenchReplica(await startReplica({ storage, maps, schedules: true, readCache: false, logger: false }));
   }
 
   async schedule(expression: string): Promise<void> {

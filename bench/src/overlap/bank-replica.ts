@@ -36,7 +36,9 @@ export class BankReplica extends Participant {
 
   static async start(setup: MachineSetup): Promise<BankReplica> {
     const member = new URL('./bank.js', import.meta.url);
-    const replica = await startReplica({ ...setup, member, maps: { bench: true, accounts: true }, logger: false });
+    const maps = { bench: true, accounts: true } as const;
+    // A query is compared with a get that reaches the member.
+    const replica = await startReplica({ ...setup, member, maps, readCache: false, logger: false });
     const append = async (): Promise<unknown> => {
       const entry = { id: randomUUID(), type: 'transfer', from: anyAccount(), to: anyAccount() };
       return (await replica.append(entry)).applied();

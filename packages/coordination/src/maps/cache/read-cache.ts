@@ -48,12 +48,6 @@ export const fetchKeys = <Answer>(
   { service, request, options, decode }: KeyQuery<Answer>,
 ): Promise<Answer> => link.query(service, request, options).then(({ value }) => decode(value));
 
-interface LoopTurn {
-  readonly startedAt: number;
-  lookUps: number;
-  readonly waiting: (() => void)[];
-}
-
 /** Jobs and schedules change with almost every read, and the changes of jobs are not tracked. */
 const isCacheable = ({ map }: KeyAddress): boolean => !isLibraryMap(map);
 
@@ -74,7 +68,7 @@ export class ReadCache {
   readonly #invalidatedAt = new Float64Array(slotCount);
   #clearedAt = 0;
   /** Exists from the first hit in a turn of the event loop until the end of that turn. */
-  #turn: LoopTurn | undefined;
+  #turn: { readonly startedAt: number; lookUps: number } | undefined;
 
   constructor(link: ClusterLink, currentFeed: () => InvalidationFeed | undefined) {
     this.#link = link;
@@ -95,9 +89,12 @@ export class ReadCache {
         items.map((item, at) => (this.#isValid(item, isLinearizable) ? itemOf(keys[at] as KeyAddress, item) : 'miss')),
       );
     };
-    const turn = this.#turn ?? this.#beginTurn();
-    if (++turn.lookUps > turnLookUpsMax || realTime.now() > turn.startedAt + turnMsMax) turn.waiting.push(check);
-    else check();
+    if (this.#turn === undefined) {
+      this.#turn = { startedAt: realTime.now(), lookUps: 1 };
+      this.#afterTurn();
+    } else if (++this.#turn.lookUps > turnLookUpsMax || realTime.now() > this.#turn.startedAt + turnMsMax)
+      return this.#afterTurn(check);
+    check();
   }
 
   /** Resolves to `undefined` unless all keys are cached. The others would be of a later moment. */
@@ -178,14 +175,11 @@ export class ReadCache {
     this.#clearedAt = this.#count;
   }
 
-  #beginTurn(): LoopTurn {
-    const turn: LoopTurn = { startedAt: realTime.now(), lookUps: 0, waiting: [] };
-    this.#turn = turn;
+  #afterTurn(then?: () => void): void {
     realTime.setImmediate(() => {
       this.#turn = undefined;
-      for (const check of turn.waiting) check();
+      then?.();
     });
-    return turn;
   }
 }
 
