@@ -11,7 +11,9 @@ export interface Limit {
   readonly abort: AbortController;
   calls: number;
   sharedUntil: number;
-  timer?: NodeJS.Timeout;
+  /** The time of the first of the open calls, until the timer starts. */
+  startsAt?: number | undefined;
+  timer?: NodeJS.Timeout | undefined;
 }
 
 const newLimit = (): Limit => ({ abort: new AbortController(), calls: 0, sharedUntil: 0 });
@@ -42,17 +44,30 @@ export class CallTimer {
     const { abort, calls, sharedUntil } = this.#latest;
     if (abort.signal.aborted || (calls > 0 && now >= sharedUntil)) this.#latest = newLimit();
     const limit = this.#latest;
-    if (limit.calls++ === 0) this.#start(limit, now);
+    if (limit.calls++ === 0) this.#startSoon(limit, now);
     return limit;
   }
 
   leave(limit: Limit): void {
-    if (--limit.calls === 0) clearInterval(limit.timer);
+    if (--limit.calls > 0) return;
+    clearInterval(limit.timer);
+    limit.timer = undefined;
+  }
+
+  /** A read from the cache of a replica ends before the next tick, and a timer would take as long as that read. */
+  #startSoon(limit: Limit, now: number): void {
+    const isDue = limit.startsAt !== undefined;
+    limit.startsAt = now;
+    limit.sharedUntil = now + this.stepMs * sharedPart;
+    if (isDue) return;
+    process.nextTick(() => {
+      if (limit.calls > 0) this.#start(limit, limit.startsAt as number);
+      limit.startsAt = undefined;
+    });
   }
 
   #start(limit: Limit, since: number): void {
     let [left, blocks, renewals, last] = [this.#steps, 0, this.#renewals, since];
-    limit.sharedUntil = since + this.stepMs * sharedPart;
     limit.timer = setInterval(() => {
       const now = performance.now();
       if (renewals !== this.#renewals) [left, renewals] = [this.#steps, this.#renewals];

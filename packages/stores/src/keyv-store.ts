@@ -80,29 +80,33 @@ class PaxakosKeyvStore implements KeyvStore {
     return this;
   }
 
-  async get<Value>(key: string): Promise<Value | undefined> {
-    return (await this.getMany<Value>([key]))[0];
+  get<Value>(key: string): Promise<Value | undefined> {
+    return this.#read<Value>(key).catch(this.#failRead);
   }
 
   async getMany<Value>(keys: string[]): Promise<(Value | undefined)[]> {
     const values: (Value | undefined)[] = [];
-    const get = (key: string): Promise<Value | undefined> =>
-      this.#map.call(async (signal) => {
-        const found =
-          (await this.#map.get(this.#placeOf(key).mapKey, signal)) ??
-          (await this.#early.get(this.#namespace6, key, signal));
-        return found?.value.value as Value;
-      });
-    try {
-      for (let from = 0; from < keys.length; from += 1_024)
-        values.push(...(await Promise.all(keys.slice(from, from + 1_024).map(get))));
-      return values;
-    } catch (error) {
-      // Keyv 5 would take a failed read for a miss, and tell nobody.
-      if (!this.#isVersion6) for (const listener of this.#listeners) listener(error as Error);
-      throw error;
+    for (let from = 0; from < keys.length; from += 1_024) {
+      const reads = keys.slice(from, from + 1_024).map((key) => this.#read<Value>(key));
+      values.push(...(await Promise.all(reads).catch(this.#failRead)));
     }
+    return values;
   }
+
+  #read<Value>(key: string): Promise<Value | undefined> {
+    return this.#map.call(async (signal) => {
+      const found =
+        (await this.#map.get(this.#placeOf(key).mapKey, signal)) ??
+        (await this.#early.get(this.#namespace6, key, signal));
+      return found?.value.value as Value;
+    });
+  }
+
+  /** Keyv 5 would take a failed read for a miss, and tell nobody. */
+  readonly #failRead = (error: Error): never => {
+    if (!this.#isVersion6) for (const listener of this.#listeners) listener(error);
+    throw error;
+  };
 
   async has(key: string): Promise<boolean> {
     return (await this.get(key)) !== undefined;

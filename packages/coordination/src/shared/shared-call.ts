@@ -19,16 +19,22 @@ export class SharedCall<Result> {
   #reject!: (error: unknown) => void;
   #unwatch: (() => void) | undefined;
 
-  constructor(signal: AbortSignal | undefined) {
+  /** With `watchesLater`, an abort has no effect before `watchSignal` is called. A call that ends at once then needs no listener. */
+  constructor(signal: AbortSignal | undefined, watchesLater = false) {
     this.signal = signal;
     this.result = new Promise((resolve, reject) => {
       this.#resolve = resolve;
       this.#reject = reject;
     });
+    if (!watchesLater) this.watchSignal();
+  }
+
+  watchSignal(): void {
+    const { signal } = this;
     if (signal === undefined) return;
     const aborted = (): AbortedError => new AbortedError(this.effect, signal.reason);
     this.isOver = signal.aborted;
-    // A subclass has no fields yet, so its `reject` must not run.
+    // A subclass may have no fields yet, so its `reject` must not run.
     if (this.isOver) this.#reject(aborted());
     else this.#unwatch = whenAborted(signal, () => this.reject(aborted()));
   }

@@ -4,7 +4,7 @@ import { SharedCall } from '../../shared/shared-call.ts';
 import { readTogether, SharedReads } from '../../shared/shared-reads.ts';
 import type { KeyAddress } from '../../state/entries/key-selection.ts';
 import { batchVersion, type MapItem } from '../../state/entries/map-entry.ts';
-import { fetchKeys, type ReadCache } from '../cache/read-cache.ts';
+import { type Cached, fetchKeys, type ReadCache } from '../cache/read-cache.ts';
 import { decodeResults, encodeKeys, type KeyResult, readKeysMax } from '../wire/key-query.ts';
 import { OldMemberKeys } from './old-member-keys.ts';
 
@@ -16,7 +16,7 @@ class GetCall extends SharedCall<MapItem | undefined> implements KeyAddress {
   readonly key: string;
 
   constructor({ map, key }: KeyAddress, signal: AbortSignal | undefined) {
-    super(signal);
+    super(signal, true);
     this.map = map;
     this.key = key;
   }
@@ -59,11 +59,16 @@ export class KeyFetcher {
   }
 
   #answer(calls: readonly GetCall[]): void {
-    if (this.#cache === undefined) return this.#fetch(calls, this.#isBinary);
-    this.#cache.lookUp(calls, this.#mode === 'linearizable', (found) => {
-      for (const [at, item] of found?.entries() ?? []) if (item !== 'miss') calls[at]?.resolve(item);
-      if (found === undefined || found.includes('miss')) this.#fetch(calls, this.#isBinary);
-    });
+    const use = (found?: readonly Cached[]): void => {
+      calls.forEach((call, at) => {
+        const item = found === undefined ? 'miss' : found[at];
+        if (item === 'miss' || call.signal?.aborted) call.watchSignal();
+        else call.resolve(item);
+      });
+      if (calls.some(({ isOver }) => !isOver)) this.#fetch(calls, this.#isBinary);
+    };
+    if (this.#cache === undefined) use();
+    else this.#cache.lookUp(calls, this.#mode === 'linearizable', use);
   }
 
   #fetch(all: readonly GetCall[], isBinary: boolean): void {

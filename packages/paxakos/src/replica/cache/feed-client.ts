@@ -1,4 +1,4 @@
-import { readSync, statSync } from 'node:fs';
+import { readvSync, statSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { endWithin, realTime, realTimers } from '@paxakos/core/plugin-kit';
@@ -98,7 +98,8 @@ class SocketFeed implements InvalidationFeed {
   #drain(): boolean {
     try {
       for (;;) {
-        const length = readSync(descriptorOf(this.#socket), this.#buffer, 0, readBytes, null);
+        // This function fails sooner than `readSync`.
+        const length = readvSync(descriptorOf(this.#socket), [this.#buffer]);
         if (length === 0) return false;
         this.onBytes(this.#buffer.subarray(0, length));
       }
