@@ -1,5 +1,6 @@
 import { abortedRunMutants } from './aborted-run-mutants.mjs';
 import { adminMutants } from './admin-mutants.mjs';
+import { cacheMutants } from './cache-mutants.mjs';
 import { callMutants } from './call-mutants.mjs';
 import { censusMutants } from './census-mutants.mjs';
 import { claimMutants } from './claim-mutants.mjs';
@@ -71,6 +72,7 @@ export const allMutants = [
   ...recipeMutants,
   ...replicaMutants,
   ...censusMutants,
+  ...cacheMutants,
   ...memberMutants,
   ...callMutants,
   ...versionMutants,

@@ -80,6 +80,12 @@ test('bench: --one-machine has a figure for each feature of each tool', async (t
   t.deepEqual(forms, [...calls, ...calls, 'xxxx', 'xxxx', 'xxxx', 'xxxx', 'x--x', 'x--x']);
 });
 
+test('bench: --read-cache shows first reads apart from repeated ones', async (t) => {
+  const { stdout } = await bench('--read-cache', '--scale', '0.01');
+  for (const row of ['Redis on a Unix socket', 'a first get', 'a repeated get', 'a repeated get of the Keyv store'])
+    t.regex(stdout, new RegExp(`^\\| ${row} +\\| [\\d.,]+ µs `, 'm'));
+});
+
 test('bench: the size of a log includes its folders, but no snapshot, and no zeros at the end of a file', async (t) => {
   await using scope = new Scope();
   await writeFile(join(scope.directory, 'segment'), Uint8Array.of(1, 0, 1, 0, 0));

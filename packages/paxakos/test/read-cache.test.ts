@@ -53,7 +53,7 @@ async function start(t: ExecutionContext, members = ['a']) {
     const before = requests;
     return [(await client.maps.m.get(key, options))?.value, requests === before ? 'hit' : 'miss'];
   };
-  return { network, node, peers, client, feeds, feed: feeds.current, register, unregister, read };
+  return { network, node, peers, client, feeds, feed: feeds.current, register, unregister, read, startMember };
 }
 
 test('H125 read cache: an answer that an invalidation has overtaken is not used again', async (t) => {
@@ -131,6 +131,15 @@ test('H125 read cache: a snapshot, the loss of the state and a stop each invalid
   await read('k', stale);
   await node.stop();
   t.is(feed.unread.length, 1);
+});
+
+test('H125 read cache: linearizable hits end with the first new member', async (t) => {
+  const { node, read, startMember } = await start(t);
+  await node.maps.m.set('k', 1);
+  await read('k');
+  t.deepEqual(await read('k'), [1, 'hit']);
+  await Promise.all([startMember('b'), node.members.add('b')]);
+  t.deepEqual([await read('k'), await read('k'), await read('k', stale), await read('k', stale)].map(([, how]) => how), ['miss', 'miss', 'miss', 'hit']);
 });
 
 test('read cache: it drops the keys that were used longest ago, and keeps no large value', async (t) => {
