@@ -82,7 +82,18 @@ const flags = {
   ...compareFlags,
 } as const;
 
-const aloneKinds = ['one-machine', 'overlap', 'replicas', 'memory', 'takeover', 'maps', 'starts', 'jobs', 'stores', 'read-cache'];
+const aloneKinds = [
+  'one-machine',
+  'overlap',
+  'replicas',
+  'memory',
+  'takeover',
+  'maps',
+  'starts',
+  'jobs',
+  'stores',
+  'read-cache',
+];
 
 function checkAlone(given: readonly string[]): void {
   const kind = aloneKinds.find((name) => given.includes(name));

@@ -14,7 +14,11 @@ export const cacheMutants = [
     cache,
     [
       ['H125 a hit does not read the feed', 'this.#follow()?.catchUp() !== true', 'this.#follow() === undefined'],
-      ['H125 an item counts invalidations only from its answer on', '        askedAt,\n', '        askedAt: this.#count,\n'],
+      [
+        'H125 an item counts invalidations only from its answer on',
+        '        askedAt,\n',
+        '        askedAt: this.#count,\n',
+      ],
       ['H125 a stale read fills the cache for linearizable ones', ' || (isLinearizable && !item.isLinearizable)', ''],
       ['H125 an untracked answer is cached', "if (tracking === 'none') return answer;", ''],
       ['H125 items outlive an invalidation of all keys', 'item.askedAt >= this.#clearedAt && ', ''],
@@ -38,7 +42,11 @@ export const cacheMutants = [
       ['H125 a snapshot invalidates nothing', events, "['eject', 'outdated', 'failure']"],
       ['H125 the loss of the state invalidates nothing', events, "['install', 'outdated', 'failure']"],
       ['H125 a stop invalidates nothing', '      this.#invalidateAll();\n      this.#feeds', '      this.#feeds'],
-      ['H125 a member tracks a feed that has lost an invalidation', 'endMark]))) this.#remove(feedId);', 'endMark])));'],
+      [
+        'H125 a member tracks a feed that has lost an invalidation',
+        'endMark]))) this.#remove(feedId);',
+        'endMark])));',
+      ],
       ['H125 a member of several tracks linearizable reads', ' || (isLinearizable && !this.#watchSole())', ''],
       ['H125 a new member invalidates nothing', 'if (!this.#isSole) this.#invalidateAll();', ''],
     ],
@@ -83,7 +91,12 @@ export const cacheMutants = [
   ...mutantsOf(
     feed,
     [
-      ['H125 the feed of a dead host counts as open', 'if (length === 0) return false;', 'if (length === 0) return true;', 'a kill'],
+      [
+        'H125 the feed of a dead host counts as open',
+        'if (length === 0) return false;',
+        'if (length === 0) return true;',
+        'a kill',
+      ],
       ['H125 a hit does not check the claim', 'this.#drain() && this.#hasClaim()', 'this.#drain()', 'a kill'],
       ['H125 any file with its name counts as the claim', 'ino === this.#claim?.ino && dev', 'dev', 'a kill'],
     ],

@@ -68,13 +68,22 @@ test('H125 read cache: an answer that an invalidation has overtaken is not used 
   feed.catchUp();
   network.resume('x');
   await first;
-  t.deepEqual([await read('k'), await read('k')], [[3, 'miss'], [3, 'hit']]);
+  t.deepEqual(
+    [await read('k'), await read('k')],
+    [
+      [3, 'miss'],
+      [3, 'hit'],
+    ],
+  );
 });
 
 test('H125 read cache: a stale read fetches nothing for a linearizable one', async (t) => {
   const { read } = await start(t);
   const reads = [await read('k', stale), await read('k', stale), await read('k'), await read('k')];
-  t.deepEqual(reads.map(([, how]) => how), ['miss', 'hit', 'miss', 'hit']);
+  t.deepEqual(
+    reads.map(([, how]) => how),
+    ['miss', 'hit', 'miss', 'hit'],
+  );
 });
 
 test('H125 read cache: it keeps nothing from a member that does not know its feed, or from an earlier feed', async (t) => {
@@ -83,9 +92,21 @@ test('H125 read cache: it keeps nothing from a member that does not know its fee
   unregister?.();
   await node.maps.m.set('k', 1);
   feeds.current = new ArrayFeed();
-  t.deepEqual([await read('k'), await read('k')], [[1, 'miss'], [1, 'miss']]);
+  t.deepEqual(
+    [await read('k'), await read('k')],
+    [
+      [1, 'miss'],
+      [1, 'miss'],
+    ],
+  );
   register();
-  t.deepEqual([await read('k'), await read('k')], [[1, 'miss'], [1, 'hit']]);
+  t.deepEqual(
+    [await read('k'), await read('k')],
+    [
+      [1, 'miss'],
+      [1, 'hit'],
+    ],
+  );
 });
 
 for (const [what, perEntry, limit] of [
@@ -139,7 +160,10 @@ test('H125 read cache: linearizable hits end with the first new member', async (
   await read('k');
   t.deepEqual(await read('k'), [1, 'hit']);
   await Promise.all([startMember('b'), node.members.add('b')]);
-  t.deepEqual([await read('k'), await read('k'), await read('k', stale), await read('k', stale)].map(([, how]) => how), ['miss', 'miss', 'miss', 'hit']);
+  t.deepEqual(
+    [await read('k'), await read('k'), await read('k', stale), await read('k', stale)].map(([, how]) => how),
+    ['miss', 'miss', 'miss', 'hit'],
+  );
 });
 
 test('read cache: it drops the keys that were used longest ago, and keeps no large value', async (t) => {

@@ -93,7 +93,9 @@ const steps = cases(
 test.serial('H125: cached reads are linearizable through kills, takeovers and a rollback to 0.7.3', async (t) => {
   const machine = new Machine(t);
   let [host, release] = [await machine.start('present', 'writer'), 'present'];
-  const [blocked] = await Promise.all([machine.gate, undefined].map((gate) => machine.start('present', 'reader', gate)));
+  const [blocked] = await Promise.all(
+    [machine.gate, undefined].map((gate) => machine.start('present', 'reader', gate)),
+  );
   for (const [signal, successor] of steps) {
     let heir = successor === 'command' ? undefined : await machine.start(successor, 'writer');
     if (release === 'present') await machine.waitFor('hits', 20, ({ by, isHit }) => by === blocked.pid && isHit);
@@ -104,7 +106,9 @@ test.serial('H125: cached reads are linearizable through kills, takeovers and a 
     if (heir === undefined) {
       const [from, value] = [now(), now()];
       await execute(process.execPath, [machine.command, 'map', 'set', 'm', 'x', `${value}`, '--data', machine.storage]);
-      writeFileSync(machine.history, `${JSON.stringify({ type: 'write', key: 'x', value, from, to: now() })}\n`, { flag: 'a' });
+      writeFileSync(machine.history, `${JSON.stringify({ type: 'write', key: 'x', value, from, to: now() })}\n`, {
+        flag: 'a',
+      });
       rmSync(machine.gate);
       heir = await machine.start('present', 'writer');
     }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { PaxakosNode } from '@paxakos/core';
 import { freePort } from '@paxakos/servers';
-import { dataFolder, livenessMs, until } from '@paxakos/testing';
+import { dataFolder, livenessMs, type TestEnd, until } from '@paxakos/testing';
 import { install } from '@sinonjs/fake-timers';
 import test, { type ExecutionContext } from 'ava';
 import type * as paxakos from '../../src/index.ts';
@@ -38,7 +38,7 @@ class OtherProcess {
   readonly #folder: string;
   #calls = 0;
 
-  constructor(t: ExecutionContext) {
+  constructor(t: TestEnd) {
     this.#folder = dataFolder(t);
     t.teardown(() => void this.#child.kill('SIGKILL'));
   }
@@ -73,7 +73,13 @@ class OtherProcess {
   openAsNode(storage: string): void {
     this.run(async (kept, directory) => {
       const options = { id: 'a', members: ['a'], transport: 'memory:' };
-      const node = await kept.paxakos.startNode({ ...options, storage: directory, maps: { m: true }, logger: false, storageWaitMs: 600_000 });
+      const node = await kept.paxakos.startNode({
+        ...options,
+        storage: directory,
+        maps: { m: true },
+        logger: false,
+        storageWaitMs: 600_000,
+      });
       Object.assign(kept, { maps: node.maps, stop: () => node.stop() });
     }, storage);
   }
@@ -106,7 +112,7 @@ async function startReader(t: ExecutionContext, storage: string, more: Partial<R
   return reader as Reader;
 }
 
-const valueOf = async ({ maps }: Reader, key: string, options?: paxakos.MapReadOptions): Promise<unknown> =>
+const readValue = async ({ maps }: Reader, key: string, options?: paxakos.MapReadOptions): Promise<unknown> =>
   (await maps.m.get(key, options))?.value;
 
 /** Reads keys until they are cached, which includes the time that the feed needs to connect. */
@@ -117,15 +123,23 @@ function cache({ maps }: Reader, keys: readonly string[], options?: paxakos.MapR
 /** Resolves to `'waits'` if a get has no result without a member. A hit needs at most one further turn. */
 async function valueAtOnce(reader: Reader, key: string): Promise<unknown> {
   const ending = new AbortController();
-  const read = valueOf(reader, key, { signal: ending.signal }).catch(() => 'waits');
+  const read = readValue(reader, key, { signal: ending.signal }).catch(() => 'waits');
   for (let turn = 0; turn < 3; turn += 1) await nextTurn();
   ending.abort();
   return await read;
 }
 
-async function startBoth(t: ExecutionContext, more: Parameters<OtherProcess['host']>[0] | object = {}) {
-  const [storage, host] = [join(dataFolder(t), 'data'), new OtherProcess(t)];
+const ends: (() => unknown)[] = [];
+/** The tests share this process, unless they kill or pause their host. */
+const shared = new OtherProcess({ teardown: (end) => void ends.unshift(end) });
+test.after.always('end the shared process', async () => {
+  for (const end of ends) await end();
+});
+
+async function startBoth(t: ExecutionContext, more: object = {}, host = shared) {
+  const storage = join(dataFolder(t), 'data');
   host.host({ storage, ...more });
+  t.teardown(() => void shared.run(({ stop }) => stop?.()));
   return { storage, host, reader: await startReader(t, storage) };
 }
 
@@ -138,15 +152,15 @@ test.serial('H125 read cache: a repeated read sends no message, and behaves as o
   t.true(await isHit(() => m.get('k', { consistency: 'stale' })));
   t.false(await isHit(() => m.getMany(['k', 'other'])));
   t.true(await isHit(() => m.get('other')));
-  ((await valueOf(reader, 'k')) as { list: number[] }).list.push(2);
+  ((await readValue(reader, 'k')) as { list: number[] }).list.push(2);
   t.deepEqual(await m.getMany(['absent', 'k']), [undefined, { key: 'k', value: { list: [1] }, version: 1 }]);
   await t.throwsAsync(m.get('k', { signal: AbortSignal.abort() }), { code: 'PAXAKOS_ABORTED' });
 
   const validate = (value: unknown) => ({ value: { colour: 'red', ...(value as object) } });
   const checked = await startReader(t, storage, { maps: { m: { '~standard': { version: 1, validate } } } as never });
-  const first = await valueOf(checked, 'k');
+  const first = await readValue(checked, 'k');
   await cache(checked, ['k']);
-  t.deepEqual([first, await valueOf(checked, 'k')], Array(2).fill({ colour: 'red', list: [1] }));
+  t.deepEqual([first, await readValue(checked, 'k')], Array(2).fill({ colour: 'red', list: [1] }));
 
   const plain = await startReader(t, storage, { readCache: false });
   for (let read = 0; read < 3; read += 1) t.false(await isHit(() => plain.maps.m.get('k')));
@@ -188,7 +202,7 @@ test.serial('H125 read cache: each kind of change reaches a blocked reader', asy
   for (const [expected, change] of changes) {
     await cache(reader, ['k', 'steady']);
     host.run(change);
-    t.is(await valueOf(reader, 'k'), expected, String(change));
+    t.is(await readValue(reader, 'k'), expected, String(change));
     t.true(await isHit(() => reader.maps.m.get('steady')));
   }
 
@@ -202,14 +216,17 @@ test.serial('H125 read cache: each kind of change reaches a blocked reader', asy
   host.run(async ({ maps }, all) => {
     for (const key of all) await maps.m.set(key, 7);
   }, keys);
-  t.is(await valueOf(reader, 'many/399'), 7);
+  t.is(await readValue(reader, 'many/399'), 7);
 
   await cache(reader, ['k']);
   const socket = join(storage, 'replicas/cache.sock');
   rmSync(socket);
   host.set('k', 8);
-  t.is(await valueOf(reader, 'k'), 8);
-  await until('the host has put its socket back', () => statSync(socket, { throwIfNoEntry: false })?.isSocket() === true);
+  t.is(await readValue(reader, 'k'), 8);
+  await until(
+    'the host has put its socket back',
+    () => statSync(socket, { throwIfNoEntry: false })?.isSocket() === true,
+  );
   await cache(await startReader(t, storage), ['k']);
 
   await cache(reader, ['j']);
@@ -218,12 +235,12 @@ test.serial('H125 read cache: each kind of change reaches a blocked reader', asy
     const store = keyvStore(maps.m, { whenFull: 'evict' });
     for (let at = 0; await maps.m.getExpiry('j'); at += 1) await store.set(`${at}`, at);
   });
-  t.is(await valueOf(reader, 'j'), undefined);
+  t.is(await readValue(reader, 'j'), undefined);
 });
 
 test.serial('H125 read cache: no read is old after a kill, a stop, or the exchange of the directory', async (t) => {
   const [second, third] = [new OtherProcess(t), new OtherProcess(t)];
-  const { storage, host, reader } = await startBoth(t);
+  const { storage, host, reader } = await startBoth(t, {}, new OtherProcess(t));
   host.set('k', 1);
   await cache(reader, ['k']);
   host.signal('SIGKILL');
@@ -233,27 +250,29 @@ test.serial('H125 read cache: no read is old after a kill, a stop, or the exchan
   second.run(({ stop }) => stop());
 
   second.host({ storage });
-  t.is(await valueOf(reader, 'k'), 2);
+  t.is(await readValue(reader, 'k'), 2);
   await cache(reader, ['k']);
   second.run(({ stop }) => stop());
   third.host({ storage });
   third.set('k', 3);
-  t.is(await valueOf(reader, 'k'), 3);
+  t.is(await readValue(reader, 'k'), 3);
 
   // The log may have an entry that the host has never applied, and that a command shows without taking the directory.
   await cache(reader, ['k']);
   third.signal('SIGKILL');
-  second.run(async (_, path) => {
-    const { connect } = process.getBuiltinModule('node:net');
-    const isRefused = () =>
-      new Promise((resolve) => {
-        const socket = connect(path, () => resolve(!socket.destroy())).on('error', () => resolve(true));
-      });
-    while (!(await isRefused()));
-  }, join(storage, 'holder.sock'));
+  second.run(
+    async (_, path) => {
+      const { connect } = process.getBuiltinModule('node:net');
+      const isRefused = () =>
+        new Promise((resolve) => {
+          const socket = connect(path, () => resolve(!socket.destroy())).on('error', () => resolve(true));
+        });
+      while (!(await isRefused()));
+    },
+    join(storage, 'holder.sock'),
+  );
   t.is(await valueAtOnce(reader, 'k'), 'waits');
 
-  const fourth = new OtherProcess(t);
   second.host({ storage });
   await cache(reader, ['k']);
   second.signal('SIGSTOP');
@@ -261,8 +280,8 @@ test.serial('H125 read cache: no read is old after a kill, a stop, or the exchan
   // The new directory gets a claim with the name of the old one.
   const [claim = ''] = readdirSync(storage).filter((name) => /^claim-\d+$/.test(name));
   renameSync(storage, `${storage}.old`);
-  fourth.openAsNode(storage);
-  fourth.set('k', 4);
+  shared.openAsNode(storage);
+  shared.set('k', 4);
   copyFileSync(join(`${storage}.old`, claim), join(storage, claim));
   t.is(await valueAtOnce(reader, 'k'), 'waits');
 });
@@ -274,32 +293,39 @@ test.serial('H125 read cache: authorize judges each read', async (t) => {
   await t.throwsAsync(reader.maps.m.get('k'), { code: 'PAXAKOS_FORBIDDEN' });
 });
 
-test.serial('H125 read cache: once the cluster has grown, it serves only stale reads, also through a snapshot', async (t) => {
-  const addresses = await Promise.all(['a', 'b', 'c'].map(async (id) => `${id}@127.0.0.1:${await freePort()}`));
-  const [transport, peers, stale] = [`tcp://${addresses.join()}`, new OtherProcess(t), { consistency: 'stale' } as const];
-  const { host, reader } = await startBoth(t, { id: 'a', members: ['a'], transport });
-  host.set('k', 1);
-  await cache(reader, ['k']);
-  peers.run(async (kept, bus) => {
-    const options = { members: ['a'], transport: bus, storage: false, maps: { m: true }, logger: false } as const;
-    const [node] = await Promise.all(['b', 'c'].map((id) => kept.paxakos.startNode({ ...options, id })));
-    Object.assign(kept, { node, maps: node?.maps });
-  }, transport);
-  host.run(({ node }) => node.members.add('b').then(() => node.members.add('c')));
-  peers.run(async ({ maps, node }) => {
-    while (node.members.all.length < 3 || node.participation.type === 'passive')
-      await new Promise((resolve) => setTimeout(resolve, 10));
-    await maps.m.set('other', 0);
-  });
-  for (let read = 0; read < 3; read += 1) t.false(await isHit(() => reader.maps.m.get('k')));
+test.serial(
+  'H125 read cache: once the cluster has grown, it serves only stale reads, also through a snapshot',
+  async (t) => {
+    const addresses = await Promise.all(['a', 'b', 'c'].map(async (id) => `${id}@127.0.0.1:${await freePort()}`));
+    const [transport, peers, stale] = [
+      `tcp://${addresses.join()}`,
+      new OtherProcess(t),
+      { consistency: 'stale' } as const,
+    ];
+    const { host, reader } = await startBoth(t, { id: 'a', members: ['a'], transport });
+    host.set('k', 1);
+    await cache(reader, ['k']);
+    peers.run(async (kept, bus) => {
+      const options = { members: ['a'], transport: bus, storage: false, maps: { m: true }, logger: false } as const;
+      const [node] = await Promise.all(['b', 'c'].map((id) => kept.paxakos.startNode({ ...options, id })));
+      Object.assign(kept, { node, maps: node?.maps });
+    }, transport);
+    host.run(({ node }) => node.members.add('b').then(() => node.members.add('c')));
+    peers.run(async ({ maps, node }) => {
+      while (node.members.all.length < 3 || node.participation.type === 'passive')
+        await new Promise((resolve) => setTimeout(resolve, 10));
+      await maps.m.set('other', 0);
+    });
+    for (let read = 0; read < 3; read += 1) t.false(await isHit(() => reader.maps.m.get('k')));
 
-  await cache(reader, ['k'], stale);
-  t.false(await isHit(() => reader.maps.m.get('k')));
-  host.run(({ node }) => node.eject(new Error('a test')));
-  peers.set('k', 2);
-  host.run(({ maps }) => maps.m.getExpiry('k'));
-  t.is(await valueOf(reader, 'k', stale), 2);
-  await cache(reader, ['k'], stale);
-  host.set('k', 3);
-  t.is(await valueOf(reader, 'k', stale), 3);
-});
+    await cache(reader, ['k'], stale);
+    t.false(await isHit(() => reader.maps.m.get('k')));
+    host.run(({ node }) => node.eject(new Error('a test')));
+    peers.set('k', 2);
+    host.run(({ maps }) => maps.m.getExpiry('k'));
+    t.is(await readValue(reader, 'k', stale), 2);
+    await cache(reader, ['k'], stale);
+    host.set('k', 3);
+    t.is(await readValue(reader, 'k', stale), 3);
+  },
+);

@@ -1,8 +1,8 @@
 import { readvSync, statSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { endWithin, realTime, realTimers } from '@paxakos/core/plugin-kit';
 import type { InvalidationFeed } from '@paxakos/coordination';
+import { endWithin, realTime, realTimers } from '@paxakos/core/plugin-kit';
 import { replicaNames, withShortPath } from '@paxakos/storage-fs/shared';
 import { feedSocketName } from '../folder/meeting-place.ts';
 import { descriptorOf, type FeedGreeting } from './feed-socket.ts';
