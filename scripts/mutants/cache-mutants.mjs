@@ -31,7 +31,7 @@ export const cacheMutants = [
   ...mutantsOf(
     cache,
     [
-      ['H125 a run of hits never yields', 'return this.#afterTurn(check);', 'return check();', 'a repeated read'],
+      ['H125 a run of hits never yields', 'void this.#turn.waiting.push(check)', 'check()', 'a repeated read'],
       ['H125 getMany takes a miss for a hit', " || found.includes('miss')", '', 'a repeated read'],
     ],
     real,
@@ -47,8 +47,8 @@ export const cacheMutants = [
         'endMark]))) this.#remove(feedId);',
         'endMark])));',
       ],
-      ['H125 a member of several tracks linearizable reads', ' || (isLinearizable && !this.#watchSole())', ''],
-      ['H125 a new member invalidates nothing', 'if (!this.#isSole) this.#invalidateAll();', ''],
+      ['H125 a member with a bus tracks linearizable reads', ' || (isLinearizable && !this.isIsolated)', ''],
+      ['H125 the append of a decoration resolves before its invalidation', 'this.#feeds.size > 0', 'false'],
     ],
     quick,
   ),
@@ -87,6 +87,11 @@ export const cacheMutants = [
       ['H125 the cache keeps a large value', 'if (length > valueBytesMax) return;', ''],
     ],
     quick,
+  ),
+  ...mutantsOf(
+    'packages/paxakos/src/replica/cache/feed-server.ts',
+    [['H125 a member with a bus counts as isolated', '!this.#hasBus', 'true', 'has grown']],
+    real,
   ),
   ...mutantsOf(
     feed,

@@ -104,7 +104,7 @@ const layerOf = (folder) => folder && (layers[folder] ?? 4);
 /** Within `state` and `maps`, a folder imports only from folders with a lower number. */
 const innerLayers = {
   state: { entries: 0, items: 1, jobs: 1, table: 2, combined: 3 },
-  maps: { wire: 0, schemas: 0, expiry: 0, calls: 1, transactions: 2, watches: 2, member: 3, remote: 3 },
+  maps: { wire: 0, schemas: 0, expiry: 0, cache: 1, calls: 1, transactions: 2, watches: 2, member: 3, remote: 3 },
 };
 const innerFolderOf = (path = '') =>
   /^packages\/coordination\/src\/(state|maps)\/([\w-]+)\//.exec(path)?.slice(1) ?? [];

@@ -1,6 +1,6 @@
 // Goal: the read cache stays right if messages race or get lost (H125), and its memory has a bound. Method: a client whose feed is an array,
 // so that the test decides when an invalidation arrives. `faults/read-cache.test.ts` uses real processes and sockets.
-import { feedRegistryOf, type InvalidationFeed } from '@paxakos/coordination';
+import { type FeedRegistry, feedRegistryOf, type InvalidationFeed } from '@paxakos/coordination';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
@@ -37,7 +37,9 @@ async function start(t: ExecutionContext, members = ['a']) {
   };
   const [node, ...peers] = await Promise.all([startMember('a'), ...members.slice(1).map(startMember)]);
   const feeds = { current: new ArrayFeed() };
-  const register = () => feedRegistryOf({ node } as never)?.add(feeds.current.id, feeds.current.send);
+  const registry = feedRegistryOf({ node } as never) as FeedRegistry;
+  registry.isIsolated = peers.length === 0;
+  const register = () => registry.add(feeds.current.id, feeds.current.send);
   const unregister = register();
   const parts = partsOf('x');
   let requests = 0;
@@ -53,7 +55,7 @@ async function start(t: ExecutionContext, members = ['a']) {
     const before = requests;
     return [(await client.maps.m.get(key, options))?.value, requests === before ? 'hit' : 'miss'];
   };
-  return { network, node, peers, client, feeds, feed: feeds.current, register, unregister, read, startMember };
+  return { network, node, peers, client, feeds, feed: feeds.current, register, unregister, read };
 }
 
 test('H125 read cache: an answer that an invalidation has overtaken is not used again', async (t) => {
@@ -89,7 +91,7 @@ test('H125 read cache: a stale read fetches nothing for a linearizable one', asy
 test('H125 read cache: it keeps nothing from a member that does not know its feed, or from an earlier feed', async (t) => {
   const { node, feeds, read, register, unregister } = await start(t);
   await read('k');
-  unregister?.();
+  unregister();
   await node.maps.m.set('k', 1);
   feeds.current = new ArrayFeed();
   t.deepEqual(
@@ -154,16 +156,25 @@ test('H125 read cache: a snapshot, the loss of the state and a stop each invalid
   t.is(feed.unread.length, 1);
 });
 
-test('H125 read cache: linearizable hits end with the first new member', async (t) => {
-  const { node, read, startMember } = await start(t);
-  await node.maps.m.set('k', 1);
+test('H125 read cache: a member that other nodes can reach serves only stale reads from it', async (t) => {
+  const { read } = await start(t, ['a', 'b']);
+  const reads = [await read('k'), await read('k'), await read('k', stale), await read('k', stale)];
+  t.deepEqual(reads.map(([, how]) => how), ['miss', 'miss', 'miss', 'hit']);
+});
+
+test('H125 read cache: an entry that a member appends itself is invalidated first, even if the state lags', async (t) => {
+  const { node, feed, read } = await start(t);
   await read('k');
-  t.deepEqual(await read('k'), [1, 'hit']);
-  await Promise.all([startMember('b'), node.members.add('b')]);
-  t.deepEqual(
-    [await read('k'), await read('k'), await read('k', stale), await read('k', stale)].map(([, how]) => how),
-    ['miss', 'miss', 'miss', 'hit'],
-  );
+  // This ends each slice of entries, so that the next entry waits for a later turn.
+  node.on('apply', () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 6));
+  const change = (key: string) => {
+    const operations = [{ map: 'm', key, value: new TextEncoder().encode('1') }];
+    return node.append({ id: key, type: 'map/transact', conditions: [], operations } as never, { ordered: false });
+  };
+  const others = ['1', '2', '3'].map(change);
+  await change('k');
+  t.is(feed.unread.length, 1);
+  await Promise.all(others);
 });
 
 test('read cache: it drops the keys that were used longest ago, and keeps no large value', async (t) => {

@@ -11,8 +11,6 @@ export interface Limit {
   readonly abort: AbortController;
   calls: number;
   sharedUntil: number;
-  /** The time of the first of the open calls, until the timer starts. */
-  startsAt?: number | undefined;
   timer?: NodeJS.Timeout | undefined;
 }
 
@@ -56,13 +54,9 @@ export class CallTimer {
 
   /** A read from the cache of a replica ends before the next tick, and a timer would take as long as that read. */
   #startSoon(limit: Limit, now: number): void {
-    const isDue = limit.startsAt !== undefined;
-    limit.startsAt = now;
     limit.sharedUntil = now + this.stepMs * sharedPart;
-    if (isDue) return;
     process.nextTick(() => {
-      if (limit.calls > 0) this.#start(limit, limit.startsAt as number);
-      limit.startsAt = undefined;
+      if (limit.calls > 0 && limit.timer === undefined) this.#start(limit, now);
     });
   }
 

@@ -168,8 +168,12 @@ export class DatedMap<Value extends Dated> {
 
   /** Many keys take longer than the time limit, which therefore starts anew whenever the cluster answers a read. */
   async #deleteAll(prefix: string, signal: AbortSignal): Promise<void> {
+    // A replica may answer `get` from its cache. A member that is too old for `getExpiry` serves no cache.
+    const get = (): Promise<unknown> => this.#map.get(prefix, { signal });
+    const unlessTooOld = (error: unknown): Promise<unknown> =>
+      codeOf(error) === 'PAXAKOS_UPGRADE' ? get() : Promise.reject(error);
     const ask = (): void =>
-      void this.#map.get(prefix, { signal }).then(
+      void (this.#map.getExpiry?.(prefix, { signal }).catch(unlessTooOld) ?? get()).then(
         () => this.#timer.renew(),
         () => {},
       );

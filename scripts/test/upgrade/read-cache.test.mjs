@@ -5,14 +5,15 @@ import { execFileSync, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { cases, dataFolder, execute, inTime, isVerifying, until } from '@paxakos/testing';
 import test from 'ava';
 import { startReplica } from 'paxakos';
-import { isLinearizable } from '../../../packages/simulator/dist/browser.js';
-import { registerModel } from '../../../packages/simulator/dist/index.js';
+import { root } from '../../bootstrap.mjs';
 import { installRelease, releasesWith } from '../../releases/releases.mjs';
 
+const simulator = (file) => import(pathToFileURL(join(root, 'packages/simulator/dist', file)));
+const [{ isLinearizable }, { registerModel }] = await Promise.all(['browser.js', 'index.js'].map(simulator));
 const program = fileURLToPath(new URL('./register-process.mjs', import.meta.url));
 const now = () => Number(process.hrtime.bigint() / 1_000n);
 

@@ -91,7 +91,7 @@ export interface ReplicaOptions<Values = object, Inputs = object>
   readonly canHost?: boolean;
   /**
    * Answers a repeated `get` or `getMany` of unchanged keys without a message, and with the same consistency. The cache holds up to 16,384
-   * keys and 4 MiB. If the cluster has several members, it serves only reads with `consistency: 'stale'`.
+   * keys and 4 MiB. If the member has a `transport`, it serves only reads with `consistency: 'stale'`.
    * @defaultValue `true`
    */
   readonly readCache?: boolean;

@@ -13,6 +13,7 @@ import test, { type ExecutionContext } from 'ava';
 import type * as paxakos from '../../src/index.ts';
 import { type Replica, type ReplicaOptions, startReplica } from '../../src/index.ts';
 import type * as stores from '../../src/stores.ts';
+import { keyvStore } from '../../src/stores.ts';
 
 type Reader = Replica<{ m: unknown }>;
 
@@ -155,6 +156,10 @@ test.serial('H125 read cache: a repeated read sends no message, and behaves as o
   ((await readValue(reader, 'k')) as { list: number[] }).list.push(2);
   t.deepEqual(await m.getMany(['absent', 'k']), [undefined, { key: 'k', value: { list: [1] }, version: 1 }]);
   await t.throwsAsync(m.get('k', { signal: AbortSignal.abort() }), { code: 'PAXAKOS_ABORTED' });
+  const ending = new AbortController();
+  const aborted = [m.get('k', { signal: ending.signal }), m.getMany(['k'], { signal: ending.signal })];
+  ending.abort();
+  await Promise.all(aborted.map((read) => t.throwsAsync(read, { code: 'PAXAKOS_ABORTED' })));
 
   const validate = (value: unknown) => ({ value: { colour: 'red', ...(value as object) } });
   const checked = await startReader(t, storage, { maps: { m: { '~standard': { version: 1, validate } } } as never });
@@ -274,9 +279,12 @@ test.serial('H125 read cache: no read is old after a kill, a stop, or the exchan
   t.is(await valueAtOnce(reader, 'k'), 'waits');
 
   second.host({ storage });
-  await cache(reader, ['k']);
+  const prefix = 'keyv "":';
+  await cache(reader, ['k', prefix]);
   second.signal('SIGSTOP');
   t.is(await valueAtOnce(reader, 'k'), 3);
+  // No hit may count as a sign that the member is still at work.
+  await t.throwsAsync(keyvStore(reader.maps.m, { timeoutMs: 200 }).clear(), { code: 'PAXAKOS_ABORTED' });
   // The new directory gets a claim with the name of the old one.
   const [claim = ''] = readdirSync(storage).filter((name) => /^claim-\d+$/.test(name));
   renameSync(storage, `${storage}.old`);
@@ -304,7 +312,8 @@ test.serial(
     ];
     const { host, reader } = await startBoth(t, { id: 'a', members: ['a'], transport });
     host.set('k', 1);
-    await cache(reader, ['k']);
+    await cache(reader, ['k'], stale);
+    for (let read = 0; read < 3; read += 1) t.false(await isHit(() => reader.maps.m.get('k')));
     peers.run(async (kept, bus) => {
       const options = { members: ['a'], transport: bus, storage: false, maps: { m: true }, logger: false } as const;
       const [node] = await Promise.all(['b', 'c'].map((id) => kept.paxakos.startNode({ ...options, id })));

@@ -1,5 +1,5 @@
-import type { DecorationHost, NodeInfo } from '@paxakos/core/contracts';
-import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
+import type { Commit, DecorationHost } from '@paxakos/core/contracts';
+import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClientService } from '@paxakos/link';
 import { combinedState } from '../../state/combined/coordinated.ts';
 import type { ChangeObserver } from '../../state/entries/change-history.ts';
@@ -31,6 +31,11 @@ interface Reader {
 
 /** The member's end of the feeds. */
 export interface FeedRegistry {
+  /**
+   * Set this only if the member has no bus. Linearizable reads are tracked only then, because any other node, even one that is no member,
+   * could apply an entry and show its result before this member does.
+   */
+  isIsolated: boolean;
   /** Adds the feed of a replica, whose id must be random. Returns a function that removes it. */
   add(feedId: number, send: Send): () => void;
 }
@@ -51,19 +56,26 @@ export function feedRegistryOf({ node }: Pick<DecorationHost, 'node'>): FeedRegi
  * waits for a replica. It forgets one whose buffer is full, and tracks none of its later reads.
  */
 export class KeyTracker implements ChangeObserver, FeedRegistry {
+  isIsolated = false;
   readonly #host: DecorationHost;
   readonly #feeds = new Map<number, Send>();
   /** The replicas that have made a tracked read. The others cost nothing. */
   readonly #readers = new Map<number, Reader>();
   #isDue = false;
-  /** Exists while replicas may rely on this being the only member. */
-  #endSoleWatch: (() => void) | undefined;
 
   constructor(host: DecorationHost) {
     this.#host = host;
     trackers.set(host.node.members, this);
     for (const type of ['install', 'eject', 'outdated', 'failure'] as const)
       host.onEvent(type, () => this.#invalidateAll());
+    // An append resolves at its commit, and the state may lag. A decoration must not report its change while replicas have the old value.
+    const untilApplied = async (commit: Commit<unknown>): Promise<Commit<unknown>> => {
+      if (this.#feeds.size > 0) await commit.applied().catch(() => {});
+      return commit;
+    };
+    host.aroundAppend((next) => (entry, options) => next(entry, options).then(untilApplied), {
+      skips: (type) => !type.startsWith('map/'),
+    });
     whenAborted(host.signal, () => {
       this.#invalidateAll();
       this.#feeds.clear();
@@ -110,7 +122,7 @@ export class KeyTracker implements ChangeObserver, FeedRegistry {
 
   #track(table: MapTable, { feedId, isLinearizable, slots }: TrackedRequest): Tracking {
     const send = this.#feeds.get(feedId);
-    if (send === undefined || (isLinearizable && !this.#watchSole())) return 'none';
+    if (send === undefined || (isLinearizable && !this.isIsolated)) return 'none';
     const reader = this.#readers.get(feedId) ?? { feedId, send, isTracked: new Uint8Array(slotCount), due: [] };
     this.#readers.set(feedId, reader);
     table.observer = this;
@@ -119,34 +131,9 @@ export class KeyTracker implements ChangeObserver, FeedRegistry {
     return isLinearizable ? 'linearizable' : 'stale';
   }
 
-  /** Returns true if no other member can commit an entry. As soon as that ends, the tracker invalidates all keys. */
-  #watchSole(): boolean {
-    if (this.#endSoleWatch !== undefined) return true;
-    if (!this.#isSole) return false;
-    let isQueued = false;
-    const check = (): void => {
-      isQueued = false;
-      if (!this.#isSole) this.#invalidateAll();
-    };
-    // The list of members changes at the end of a slice of entries. A new member can vote only after a further entry.
-    this.#endSoleWatch = this.#host.node.on('apply', () => {
-      if (!isQueued) realTime.queueMicrotask(check);
-      isQueued = true;
-    });
-    return true;
-  }
-
-  get #isSole(): boolean {
-    const { node, openRounds } = this.#host;
-    const isAlone = (members: readonly NodeInfo[]): boolean => members.length === 1 && members[0]?.id === node.id;
-    return isAlone(node.members.all) && openRounds().clusters.every(({ members }) => isAlone(members));
-  }
-
   #invalidateAll(): void {
     for (const reader of this.#readers.values()) this.#send(reader, [allMark]);
     this.#readers.clear();
-    this.#endSoleWatch?.();
-    this.#endSoleWatch = undefined;
   }
 
   #send({ feedId, send }: Reader, slots: readonly number[]): void {

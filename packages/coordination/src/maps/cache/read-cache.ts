@@ -68,7 +68,7 @@ export class ReadCache {
   readonly #invalidatedAt = new Float64Array(slotCount);
   #clearedAt = 0;
   /** Exists from the first hit in a turn of the event loop until the end of that turn. */
-  #turn: { readonly startedAt: number; lookUps: number } | undefined;
+  #turn: { readonly startedAt: number; lookUps: number; readonly waiting: (() => void)[] } | undefined;
 
   constructor(link: ClusterLink, currentFeed: () => InvalidationFeed | undefined) {
     this.#link = link;
@@ -89,11 +89,9 @@ export class ReadCache {
         items.map((item, at) => (this.#isValid(item, isLinearizable) ? itemOf(keys[at] as KeyAddress, item) : 'miss')),
       );
     };
-    if (this.#turn === undefined) {
-      this.#turn = { startedAt: realTime.now(), lookUps: 1 };
-      this.#afterTurn();
-    } else if (++this.#turn.lookUps > turnLookUpsMax || realTime.now() > this.#turn.startedAt + turnMsMax)
-      return this.#afterTurn(check);
+    if (this.#turn === undefined) this.#beginTurn();
+    else if (++this.#turn.lookUps > turnLookUpsMax || realTime.now() > this.#turn.startedAt + turnMsMax)
+      return void this.#turn.waiting.push(check);
     check();
   }
 
@@ -175,10 +173,13 @@ export class ReadCache {
     this.#clearedAt = this.#count;
   }
 
-  #afterTurn(then?: () => void): void {
+  /** All waiting look-ups share one callback, and so the time of the next turn. */
+  #beginTurn(): void {
+    const waiting: (() => void)[] = [];
+    this.#turn = { startedAt: realTime.now(), lookUps: 1, waiting };
     realTime.setImmediate(() => {
       this.#turn = undefined;
-      then?.();
+      for (const check of waiting) check();
     });
   }
 }

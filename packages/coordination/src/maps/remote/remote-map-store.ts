@@ -78,7 +78,7 @@ export class RemoteMapStore implements MapStore {
     const mode = modeOf(consistency);
     const cache = isCacheable ? this.#cache : undefined;
     const cached = cache && (await cache.allOf(expected, mode === 'linearizable'));
-    if (cached !== undefined) return fn(cached);
+    if (cached !== undefined && !signal?.aborted) return fn(cached);
     const fetcher = new ViewFetcher(this.#link, { mode, signal }, cache);
     return await new FetchedKeys(fetcher, isShared).lookUp(fn, expected, call);
   }

@@ -14,10 +14,12 @@ export class FeedServer {
   /** Set while the member starts. */
   host: DecorationHost | undefined;
   readonly #directory: string;
+  readonly #hasBus: boolean;
   #stopListening: (() => void) | undefined;
   #isUnsupported = !hasSyncSockets;
 
-  constructor(directory: string) {
+  constructor(directory: string, hasBus: boolean) {
+    this.#hasBus = hasBus;
     this.#directory = directory;
   }
 
@@ -33,6 +35,7 @@ export class FeedServer {
     const claim = registry && (await localClaimOf(this.#directory, host.storageHolders?.current ?? ''));
     this.#isUnsupported = claim === undefined;
     if (registry === undefined || claim === undefined || host.signal.aborted) return;
+    registry.isIsolated = !this.#hasBus;
     const close = await serveSocket(this.#directory, feedSocketName, (socket) =>
       serve(socket, registry, claim, host.signal),
     );

@@ -146,7 +146,7 @@ async function start(
   const onWait = ({ message, reason }: StorageError): void =>
     tell({ type: 'refused', doubt: reason === 'mayBeInUse' ? message : undefined });
   const wait = { signal, onWait, onLock };
-  const feeds = new FeedServer(directory);
+  const feeds = new FeedServer(directory, transport !== undefined);
   const decorations = [...(member.decorations ?? []), sharedMember(transport !== undefined, census, feeds)];
   const options = {
     ...member,
