@@ -159,7 +159,10 @@ test('H125 read cache: a snapshot, the loss of the state and a stop each invalid
 test('H125 read cache: a member that other nodes can reach serves only stale reads from it', async (t) => {
   const { read } = await start(t, ['a', 'b']);
   const reads = [await read('k'), await read('k'), await read('k', stale), await read('k', stale)];
-  t.deepEqual(reads.map(([, how]) => how), ['miss', 'miss', 'miss', 'hit']);
+  t.deepEqual(
+    reads.map(([, how]) => how),
+    ['miss', 'miss', 'miss', 'hit'],
+  );
 });
 
 test('H125 read cache: an entry that a member appends itself is invalidated first, even if the state lags', async (t) => {
