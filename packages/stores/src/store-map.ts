@@ -20,7 +20,6 @@ export interface StoreMap {
   increment(key: string, by: number, options: Abortable & { ttlMs: number; keepTtl: boolean }): Promise<number>;
   delete(keys: { readonly prefix: string }, options: Abortable): Promise<number>;
   delete(key: string, options: Abortable & { if?: number | undefined }): Promise<void>;
-  getExpiry?(key: string, options: Abortable): Promise<object | undefined>;
   getLimits?(options: Abortable): Promise<object | undefined>;
   setLimits?(limits: { keysMax: number; bytesMax: number }, options: Abortable): Promise<void>;
   setDefaultLimits?(limits: { keysMax: number; bytesMax: number; evicts: boolean }, options: Abortable): Promise<void>;

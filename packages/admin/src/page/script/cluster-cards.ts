@@ -9,8 +9,10 @@ import { currentView } from './view.ts';
 /** The headline for each problem that keeps a healthy cluster from looking green. */
 const stuckTitles: Readonly<Record<string, string>> = {
   jobsFailed: 'Jobs have failed',
+  jobsHanging: 'Work is stuck',
   jobsPaused: 'Jobs are paused',
   jobsReplaced: 'Work is stuck',
+  runsAbandoned: 'Work is stuck',
   workOverdue: 'Work is stuck',
 };
 
