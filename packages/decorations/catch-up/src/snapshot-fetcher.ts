@@ -18,9 +18,12 @@ import { isWorthLeaving, TransferPace } from './transfer-pace.ts';
 const silencesMax = 4;
 /** After this many `pending` answers, the node asks another peer. */
 const pendingMax = 30;
-/** The same for a peer that is only compared. The transfer rests meanwhile, and the snapshot may be ready at the next comparison. */
+/**
+ * The same limit for a peer whose speed is only being measured. It is low, because the transfer pauses meanwhile. The snapshot may be ready at the
+ * next measurement.
+ */
 const comparedPendingMax = 2;
-/** The answer to a search counts as a round trip for this many milliseconds. */
+/** An answer to `find` that takes longer than this many milliseconds is not counted as a round trip. */
 const tripMsMax = 5_000;
 
 /** The progress of a snapshot transfer. */
@@ -69,14 +72,23 @@ interface Transfer {
   result: { readonly error?: unknown } | undefined;
 }
 
-/** Fetches a snapshot from a peer, chunk by chunk. The node installs each chunk as it arrives. */
+/**
+ * Fetches a snapshot from a peer, chunk by chunk. The node installs each chunk as it arrives.
+ *
+ * Each `attempt` sends `find` to all known peers, `open` to the peer with the best offer, and then `want` for a window of chunks. A failed attempt
+ * keeps its transfer, so that the next attempt can resume it. Call `forget` once no snapshot is needed. Invariant: there is at most one transfer,
+ * and all its chunks belong to one `SnapshotName`.
+ */
 export class SnapshotFetcher {
   readonly #parts: SnapshotFetcherParts;
   #transfer: Transfer | undefined;
   /** The peers that served damaged snapshots. Their offers are used only if there are no others. */
   readonly #blamed = new Set<NodeId>();
   #nonce = 0;
-  /** The recent searches. `host.pace` is not enough: the only peer with a state may be the slowest one, or no member. */
+  /**
+   * The recent `find` requests, for measuring round trips. `host.pace` is not enough: the only peer with a state may be the slowest peer, or may
+   * not be a member.
+   */
   #searches: readonly { readonly nonce: number; readonly at: number }[] = [];
   readonly #trip = new Estimate();
   #pace = new TransferPace();
@@ -91,7 +103,7 @@ export class SnapshotFetcher {
     return Math.max(pace.roundTripMs, this.#trip.longestMs(clock.now()));
   }
 
-  /** Measures the answer to a search, even if it has come too late. */
+  /** Measures the round trip of a `find` request, even if its answer came after the timeout. */
   noteAnswer(peer: NodeId, nonce: number): void {
     const { clock, pace } = this.#parts.host;
     const now = clock.now();
@@ -265,7 +277,7 @@ export class SnapshotFetcher {
     while (!incoming.isComplete && transfer.result === undefined) {
       const bytesLeft = name.length - incoming.received;
       slowRate ??= this.#pace.takeSlowRate(bytesLeft);
-      // A comparison would lose the chunks that are in flight.
+      // Measures other peers only while no chunk is in flight, because the measurement would discard arriving chunks.
       if (slowRate !== undefined && asked.size === 0) {
         const faster = await this.#fasterSource(source, slowRate, bytesLeft);
         if (faster !== undefined) return faster;
@@ -287,7 +299,7 @@ export class SnapshotFetcher {
         report();
         silences = 0;
       } else if (answer?.type === 'chunk' && askedTwice > 0) {
-        // A slow link that still carries copies is not silent.
+        // A duplicate of a chunk that was requested twice shows that the link is slow, not dead. So it does not count as a timeout.
         askedTwice -= 1;
       } else if (asked.size > 0) {
         if (host.clock.now() < until) continue;
@@ -303,24 +315,27 @@ export class SnapshotFetcher {
     return this.#isInstalled(peer, transfer);
   }
 
-  /** Tries up to two other peers. The transfer keeps what has arrived, so a comparison costs only its own time. */
+  /** Measures up to two other peers, and returns one that is much faster. The current transfer keeps its progress meanwhile. */
   async #fasterSource(present: Source, rate: number, bytesLeft: number): Promise<Source | undefined> {
     const others = (await this.#offers()).filter(({ peer }) => peer.id !== present.peer.id);
     for (const { peer } of others.slice(0, 2)) {
       const atLeast = this.#parts.neededRound();
       if (atLeast === undefined) break;
-      // A snapshot beyond `snapshotBytesMax` is no reason to interrupt the present one.
+      // `#open` throws if the other peer's snapshot exceeds `snapshotBytesMax`. That must not interrupt the current transfer.
       const source = await this.#open(peer, atLeast, comparedPendingMax).catch(() => undefined);
       if (source === undefined) continue;
       const other = { rate: await this.#rateOf(source), bytesLeft: source.name.length };
       if (!isWorthLeaving({ rate, bytesLeft }, other)) continue;
-      // A sample is not thawed. If this node is the slow one, the present peer is just as fast with a sample.
+      // A measurement discards its chunks, while a transfer also thaws them. This node may be the bottleneck, so measure the current peer in the
+      // same way.
       if (isWorthLeaving({ rate: await this.#rateOf(present), bytesLeft }, other)) return source;
     }
     return undefined;
   }
 
-  /** Fetches and discards ever more chunks, and returns the best rate. A full window at once would clog a slow link of this node. */
+  /**
+   * Measures a peer: fetches and discards 1, 2, 4, … chunks, and returns the best rate. A full window at once would clog a slow link of this node.
+   */
   async #rateOf({ chunkBytes, name, peer }: Source): Promise<number> {
     const { answerMs, chunksInFlightMax, host, send } = this.#parts;
     let best = 0;

@@ -121,7 +121,8 @@ export class SnapshotProvider {
   /** Returns true if this node is as up to date as it can get, so that it can serve snapshots. */
   #canServe(atLeast: number): boolean {
     const { node, signal } = this.#parts.host;
-    // A node that is cut off may have the only state from which a majority can recover. So may one whose gap only that majority can fill.
+    // A node that is cut off or stalled serves too, because it may have the only state from which a majority can recover. A stalled node may need
+    // that majority to fill its gap.
     const isUpToDate = ['following', 'leading', 'cutOff'].includes(node.status) || this.#parts.isStalled?.() === true;
     return isUpToDate && node.round >= atLeast && !signal.aborted;
   }
@@ -231,7 +232,7 @@ export class SnapshotProvider {
     });
   }
 
-  /** Sends the requested chunks, taking turns between the peers. Lets other work run after every few chunks. */
+  /** Sends the requested chunks, round robin over the peers. Lets other work run after every few chunks. */
   async #send(): Promise<void> {
     if (this.#isSending) return;
     this.#isSending = true;

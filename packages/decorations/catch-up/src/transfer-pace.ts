@@ -1,22 +1,25 @@
-/** The pace of a transfer is first judged after this many milliseconds. A transfer that will end within twice this time is left alone. */
+/** The speed of a transfer is first checked after this many milliseconds. No other peer is tried if the transfer will end within twice this time. */
 const patienceMs = 5_000;
 /** Another peer must be this many times as fast. A smaller difference may be noise. */
 const fasterMin = 3;
 
-/** Decides when a transfer is compared with other peers, and whether one of them is worth a new beginning. Rates are bytes per millisecond. */
+/** Decides when a slow transfer should measure the speed of other peers. Rates are bytes per millisecond. */
 export class TransferPace {
-  /** Doubles with each comparison. So comparisons cost little, and a transfer ends even if the peers take turns at being faster. */
+  /**
+   * The time until the next measurement. It doubles each time, so that measurements cost little, and a transfer ends even if the fastest peer keeps
+   * changing.
+   */
   #patienceMs = patienceMs;
   #waitedMs = 0;
   #bytes = 0;
 
-  /** Notes that the node has waited for its peer, and what has arrived. */
+  /** Adds time spent waiting for the peer, and bytes received from it. */
   note(waitedMs: number, bytes: number): void {
     this.#waitedMs += waitedMs;
     this.#bytes += bytes;
   }
 
-  /** Returns the recent rate if a comparison is due. */
+  /** Returns the recent rate if the transfer is so slow that other peers should be measured now. Otherwise, returns `undefined`. */
   takeSlowRate(bytesLeft: number): number | undefined {
     if (this.#waitedMs < this.#patienceMs) return undefined;
     const rate = this.#bytes / this.#waitedMs;
