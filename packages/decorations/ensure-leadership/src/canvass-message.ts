@@ -23,8 +23,8 @@ export interface Answer {
   /** The id of the question. */
   readonly id: number;
   /**
-   * How often the sender has asked the leader in vain, from 0 to 3. The value 4 means three misses and no bid in progress, so nobody needs
-   * to wait for the sender's last bid.
+   * The number of the sender's questions that the leader has not answered, from 0 to 3. The value 4 means three misses and no bid in progress, so
+   * nobody needs to wait for the sender's last bid.
    */
   readonly misses: number;
   /** The members from the sender to the leader, both included; empty if the sender does not know that it reaches one. */

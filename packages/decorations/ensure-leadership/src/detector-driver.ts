@@ -20,15 +20,15 @@ import { probeVersion } from './probe-message.ts';
 import { ReadProxy } from './read-proxy.ts';
 import { SurveyDriver } from './survey-driver.ts';
 
-/** What a driver needs of the options. */
+/** The options that the driver uses. */
 export interface DetectorDriverParts extends GivenTimes {
-  /** An interval that the user has set bounds the time until a bid, whatever the links lose. */
+  /** True if the user has set `intervalMs`. Packet loss then does not lengthen the time until a bid. */
   readonly isIntervalGiven: boolean;
   readonly dependsOnState: boolean;
   readonly entry: (() => AnyLogEntry) | undefined;
 }
 
-/** The number of questions whose answers are recognised. */
+/** The number of recent questions whose send times are kept. Answers to older questions are ignored. */
 const sentMax = 128;
 const applied: DetectorInput = { type: 'applied' };
 
@@ -108,7 +108,7 @@ export class DetectorDriver {
     });
     for (const type of ['init', 'install'] as const)
       onEvent(type, () => this.#step({ type: 'started', draw: random() }));
-    // The turns depend on the voters, which are unknown before the founding.
+    // The times at which this node checks the leader depend on the voters, which are unknown before the founding.
     onEvent('activate', () => this.#timer.arm());
     onEvent('statusChange', ({ from }) => {
       if (from === 'leading') this.#timer.arm();
@@ -119,7 +119,10 @@ export class DetectorDriver {
     for (const effect of this.#detector.step(input, this.#host.clock.now())) this.#perform(effect);
   }
 
-  /** Core calls this in the middle of its own step, which an effect of the detector may have started. The detector's step has ended then. */
+  /**
+   * Asks the detector whether core may bid. An effect of the detector can cause this call, but the detector is not re-entered: effects run after
+   * its step has returned.
+   */
   #guard(since: number, hasAnswered: (member: NodeId) => boolean): BidVerdict {
     for (const effect of this.#detector.step({ type: 'mayBid', since, hasAnswered }, this.#host.clock.now())) {
       if (effect.type === 'verdict') return effect.verdict;

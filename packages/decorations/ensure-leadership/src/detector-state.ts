@@ -1,12 +1,13 @@
-// The states of the failure detector. A node is in one state of `Contact` and one of `Turn`. docs/liveness.md shows the transitions.
+// The states of the failure detector. It has two state machines: `Contact` says whether this node reaches the leader, and `Turn` schedules the
+// checks of an idle cluster. docs/liveness.md shows the transitions.
 import type { NodeId } from '@paxakos/core/contracts';
 import type { Answer } from './canvass-message.ts';
 
-/** The questions of a node, from the first one until the leader answers. */
+/** One series of questions that this node sends to find the leader. It lasts until the leader answers. */
 export interface Inquiry {
   /** The time of the first question. */
   readonly since: number;
-  /** The node that had last led at that time. */
+  /** The last known leader at the time of the first question. */
   readonly leader: NodeId | undefined;
   /** The last answer of each other voter, and the time at which it arrived. */
   readonly answers: Map<NodeId, Answer & { readonly at: number }>;
@@ -36,19 +37,22 @@ export function inquiring(inquiry: Inquiry, path: readonly NodeId[] | undefined,
   return path === undefined ? { name: 'asking', inquiry } : { name: 'detour', inquiry, path };
 }
 
-/** A time without entries, in which the nodes take turns. Each applied entry starts it anew, so the object is changed and not replaced. */
+/**
+ * A period without entries, in which the nodes take turns to check the leader. Each applied entry restarts the period, so the object is mutated to
+ * avoid an allocation.
+ */
 export interface QuietPeriod {
   since: number;
-  /** The time of this node's last turn in this period. */
+  /** The last time in this period at which this node checked the leader. */
   turnAt: number;
 }
 
-/** What this node does so that a cluster without appends gets a leader too. */
+/** The state of this node's periodic check of the leader. The check ensures that even a cluster without appends has a leader. */
 export type Turn =
   | { readonly name: 'unstarted' }
-  /** This node waits for its next turn. */
+  /** This node waits until its next check is due. */
   | { readonly name: 'waiting'; readonly quiet: QuietPeriod }
-  /** This node has asked in its turn, and waits for a sign of the leader. */
+  /** This node has asked for the leader, and waits for an answer, a heartbeat or a commit. */
   | { readonly name: 'checking'; readonly quiet: QuietPeriod }
-  /** No sign has come, so this node appends an entry. Core bids for that entry once the contact is `vacant`. */
+  /** The leader has stayed silent, so this node appends an entry. Core bids for leadership once the `Contact` is `vacant`. */
   | { readonly name: 'appending' };

@@ -1,7 +1,7 @@
 import type { BidVerdict, EventOfType, NodeId, NodeInfo, PaxakosEvent, RoundNum } from '@paxakos/core/contracts';
 import type { Answer, Question } from './canvass-message.ts';
 
-/** The figures from which all time limits follow, in milliseconds. */
+/** The base values from which all timeouts are computed, in milliseconds. */
 export interface Timing {
   readonly intervalMs: number;
   /** The time that an answer needs on this network. */
@@ -10,14 +10,14 @@ export interface Timing {
   readonly commitMs: number;
 }
 
-/** What the failure detector reads of its node. No value changes during a step. */
+/** The values that the failure detector reads from its node. No value changes during a step. */
 export interface NodeView extends Timing {
   readonly id: NodeId;
   /** The node that last led, as far as this node knows. */
   readonly leader: NodeId | undefined;
   readonly committed: RoundNum;
   readonly hasMandate: boolean;
-  /** True while the status is `leading`. A leader that is cut off has a mandate, but takes turns like a follower. */
+  /** True while the status is `leading`. A leader that is cut off has a mandate, but checks for a leader as a follower does. */
   readonly isLeading: boolean;
   readonly isBidding: boolean;
   /** True if this node has never voted, and knows of no commit. */
@@ -28,18 +28,18 @@ export interface NodeView extends Timing {
   readonly mayAppend: boolean;
   /** The voters of the next round, who decide an election. */
   readonly voters: readonly NodeInfo[];
-  /** The voters of the last round of the window, who take turns. */
+  /** The voters of the last round of the window. They take turns to check the leader. */
   readonly latestVoters: readonly NodeInfo[];
   /** Returns true if a member is not known to answer questions. A leader of such a release answers only with a heartbeat. */
   isOlder(member: NodeId): boolean;
   readsProbes(member: NodeId): boolean;
 }
 
-/** What the failure detector reads of the survey of the links. */
+/** The results of the `LinkSurvey` that the failure detector uses. */
 export interface Findings {
   /** Returns true while this node must not bid, because it has given up the leadership for a node with better links. */
   isStandingAside(now: number): boolean;
-  /** Returns the silence that lost messages explain, in milliseconds. */
+  /** Returns the extra time to wait for the leader because of packet loss, in milliseconds. */
   lossMs(now: number): number;
 }
 
@@ -70,13 +70,13 @@ export type DetectorEffect =
   /** Passes the commits after the round `committed` on to a member, for `forMs` milliseconds. */
   | { readonly type: 'feed'; readonly to: NodeInfo; readonly committed: RoundNum; readonly forMs: number }
   | { readonly type: 'detour'; readonly path: readonly NodeId[] | undefined }
-  /** Tells the operator about a detour that lasts. */
+  /** Warns the operator that this node has reached the leader only through other members for some time. */
   | { readonly type: 'warn'; readonly path: readonly NodeId[] }
-  /** Appends an entry, so that core wants to bid. */
+  /** Appends an entry, which makes core try to bid for leadership. */
   | { readonly type: 'append' }
   /** Starts a survey of the links, because messages seem to get lost. */
   | { readonly type: 'survey' }
-  /** Makes core ask again, if a bid waits. */
+  /** Makes core send `mayBid` again, if it has a bid waiting for permission. */
   | { readonly type: 'reconsider' }
   | { readonly type: 'verdict'; readonly verdict: BidVerdict }
   /** `dueAt` may have moved earlier. With `isLazy`, the timer is set only after the entries that are being applied. */

@@ -11,27 +11,39 @@ export const questions = 3;
 export const stepMsMax = 100;
 /** After this long without an answer, a node asks less often, and reports its detour. */
 const lastingMs = 3_000;
-/** The number of pauses of this process in a row that excuse the leader. Without a limit, a busy process would never elect one. */
+/**
+ * A pause of this process restarts the leader's timeout, but at most this many times in a row. Without a limit, a busy process would never start an
+ * election.
+ */
 export const pausesMax = 3;
 /**
  * The number of intervals, or of commit times if these are longer, for which a leader may leave a proposal open. After that, its heartbeats
  * no longer count. The number doubles with each leader that commits nothing, because a large entry takes a long time on a slow network.
  */
 export const patienceMin = 4;
-/** The number of bids in a row that get time to win. Without a limit, a candidate that cannot win would prevent any election. */
+/**
+ * The number of consecutive bids of other nodes for which this node postpones its own. Without a limit, a candidate that cannot win would prevent
+ * any election.
+ */
 export const bidsMax = 3;
-/** The longest time that a bid gets on a fast network, because calls wait for as long as a failed bid counts. */
+/**
+ * The longest time that this node waits for another node's bid on a fast network. It is short, because appends stall for this long if that bid
+ * fails.
+ */
 const electionMsMax = 500;
-/** The fraction of the interval over which the nodes' first turns are spread. */
+/** The fraction of the interval over which the nodes' first checks of the leader are spread. */
 const spread = 0.75;
 
-/** The silence after which a node appends in its turn. */
+/** The time that a check waits for the leader. After that, the node appends an entry to start an election. */
 export const checkMs = ({ intervalMs }: Timing): number => intervalMs / 2;
 
-/** The silence that counts as one miss. All `questions` fit into `checkMs`. */
+/** The time without an answer that counts as one missed question. All `questions` fit into `checkMs`. */
 export const stepMs = (timing: Timing): number => Math.min(checkMs(timing) / questions, stepMsMax);
 
-/** Returns the number of misses in a silence. One that is almost complete counts, because the timers of two nodes differ a little. */
+/**
+ * Converts a time without an answer into a number of missed questions. An almost complete step counts, because the timers of two nodes differ a
+ * little.
+ */
 export const missesIn = (timing: Timing, silenceMs: number): number =>
   Math.min(Math.max(Math.floor(silenceMs / stepMs(timing) + 0.25), 0), questions);
 
@@ -39,52 +51,62 @@ export const missesIn = (timing: Timing, silenceMs: number): number =>
 export const gapMs = (timing: Timing, since: number, askedAt: number): number =>
   Math.max(stepMs(timing) * (askedAt > since + lastingMs ? questions : 1), timing.answerMs / 8);
 
-/** The time for which a message of another node describes the present. That node may ask at its slowest rate, and lose two messages. */
+/**
+ * The time until another node's question or answer is considered stale. It allows for that node asking at its slowest rate, and losing two
+ * messages.
+ */
 export const freshMs = ({ answerMs }: Timing): number => Math.max(stepMsMax * questions, answerMs / 8) * questions;
 
-/** Returns the time at which a detour is no longer a passing fault, if the first question was asked at `since`. */
+/** Returns the time at which a detour has lasted long enough for a warning, if the first question was asked at `since`. */
 export const warnAt = ({ answerMs }: Timing, since: number): number => since + answerMs * 4 + lastingMs;
 
 /** A timer that is later than this shows that the process was paused. */
 export const pauseMs = ({ intervalMs }: Timing): number => intervalMs / 4;
 
-/** The time between two turns of a node in an idle cluster. A busy node asks no more often. */
+/** The time between two checks of the leader by one node in an idle cluster. A node in a busy cluster asks no more often. */
 export const cycleMs = ({ intervalMs }: Pick<Timing, 'intervalMs'>): number => intervalMs * 2;
 
-/** The time that a candidate gets to win: for its promise, that of its voters, and its first entry. Another bid would only depose it. */
+/**
+ * The time that a candidate gets to win an election. It covers three writes: the candidate's own promise, the voters' promises, and the first
+ * entry. An earlier rival bid would only depose the candidate.
+ */
 export const electionMs = ({ commitMs, intervalMs }: Timing): number =>
   Math.max(Math.min(intervalMs / 6, electionMsMax), commitMs * 3);
 
-/** The time between two probes. The probes that are counted then cover 1.3 s. */
+/** The time between two probes. The 32 probes over which losses are counted then span 1.3 s. */
 export const probeMs = 40;
-/** The time for which a node sends probes after an invitation. It is enough to replace all the probes that were counted before. */
+/**
+ * The time for which a node sends probes after another node has invited it to. It is longer than the window of counted probes, so no old counts
+ * remain.
+ */
 export const invitedMs = 1_500;
-/** The time for which a node invites the others, so that a lost probe does not matter. */
+/** The time for which a node's probes carry an invitation. Several probes carry it, so one lost probe does not matter. */
 export const invitingMs = 200;
-/** The time for which a probe describes a link. Even one that loses 90 % of its messages rarely stays silent for longer. */
+/** A link counts as silent this long after its last probe. Even a link that loses 90 % of its messages rarely stays silent for longer. */
 export const heardMs = 2_000;
-/** The time after a survey in which a sign of loss starts no other one, so that a network with a few losses is not flooded. */
+/** The cool-down after a survey. Signs of loss start no new survey during it, so that probes do not flood a network with a few losses. */
 export const restMs = 3_000;
 /** The time between two surveys of a node with lossy links. */
 export const recheckMs = 10_000;
 /**
- * The longest time for which a node that has yielded leaves the election to the others. Their master leases must end within it, and one of
- * them may first need a snapshot, which takes many round trips over the lossy links.
+ * The longest time for which a node does not bid after it has stepped down because of lossy links. The master leases of the other nodes must end
+ * within it, and the successor may first need a snapshot, which takes many round trips over the lossy links.
  */
 export const holdMs = ({ answerMs }: Timing): number => Math.max(30_000, answerMs * 30);
-/** After this long, an earlier yield of a node no longer delays the next one. */
+/** If a node has not stepped down for this long, `proofMs` starts again from its lowest value. */
 export const yieldsKeptMs = 600_000;
-/** The longest silence that losses excuse, so that a dead leader is replaced on any network. */
+/** The upper limit of the extra wait for packet loss, so that a dead leader is replaced on any network. */
 const lossMsMax = 8_000;
 
 /**
- * Returns the time for which a node's links must be much worse. It is longer than the counted probes cover, so one short outage proves
- * nothing. It doubles with each recent yield, up to five times: if the load of a leader causes the losses, each successor would yield too.
+ * Returns how long a leader's links must stay much worse than another voter's before the leader steps down. The time exceeds the window of counted
+ * probes, so one short outage is not enough. It doubles with each recent step-down, up to five times: if the load of leading causes the losses,
+ * each successor would step down too.
  */
 export const proofMs = ({ answerMs }: Timing, yields: number): number =>
   (invitedMs + answerMs * 2) * 2 ** Math.min(yields, 5);
 
-/** Returns the silence that a living leader exceeds once in 10,000 times, if each link loses this share of its messages. */
+/** Returns a timeout that a live leader exceeds only once in 10,000 times, if each link loses this share of its messages. */
 export const lossMs = (timing: Timing, share: number): number =>
   Math.min((stepMs(timing) * Math.log(1e-4)) / Math.log(1 - (1 - share) ** 2), lossMsMax);
 

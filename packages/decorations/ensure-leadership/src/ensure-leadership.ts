@@ -55,7 +55,7 @@ export function ensureLeadership<S = unknown, const E extends AnyLogEntry = neve
       const check = (value: unknown): number => checkedMs('ensureLeadership.intervalMs', value);
       const interval = host.setting('intervalMs', intervalMs, intervalMsDefault, check);
       const isIntervalGiven = options.intervalMs !== undefined;
-      // An interval that the user has set bounds the time until a bid.
+      // If the user has set the interval, slow round trips may add at most a quarter of it to the time until a bid.
       const answerMs = (): number =>
         Math.min(host.pace.roundTripMs * 1.25, isIntervalGiven ? interval() / 4 : Number.POSITIVE_INFINITY);
       const dependsOnState = typeof intervalMs === 'function';

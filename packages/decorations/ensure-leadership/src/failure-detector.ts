@@ -26,8 +26,12 @@ const noEffects: readonly DetectorEffect[] = [];
 const nobody = (): boolean => false;
 
 /**
- * Decides when a node asks for the leader, takes a detour, and may bid. It asks until the leader answers. If the leader does not, the other
- * voters ask it too, and report what they find: this is the pre-vote. The detector is pure: it takes an input and returns effects.
+ * Decides when the leader counts as failed, so that this node may bid. A broken link of one node must not depose a working leader.
+ *
+ * The node repeats its question until the leader answers. If the answer is overdue, the other voters ask the leader too, and report the result (a
+ * pre-vote). If one of them reaches the leader, this node routes through that voter (a detour). If a majority misses the leader, core may bid.
+ *
+ * The detector is pure. Call `step` with each input, carry out the returned effects, and pass the input `time` at `dueAt`.
  */
 export class FailureDetector {
   contact: Contact = following;
@@ -35,13 +39,16 @@ export class FailureDetector {
   readonly #node: NodeView;
   readonly #findings: Findings;
   readonly #signs: LeaderSigns;
-  /** A random number from 0 to 1, which chooses the moment of this node's turn. */
+  /** A random number from 0 to 1, which chooses the moment at which this node checks the leader. */
   #draw: number;
-  /** The time of the last question, or at which a busy node last found that it needs none. */
+  /** The time of the last question. In a busy cluster, also the last time at which this node decided that no question was needed. */
   #askedAt = longAgo;
-  /** The last answer of a leader. One of an older release takes no calls through a peer. */
+  /** The last answer from a leader. `isOlder` marks a leader of an older release, which accepts no calls that a peer forwards. */
   #reached: { readonly leader: NodeId; readonly at: number; readonly isOlder: boolean } | undefined;
-  /** The period in which other nodes have missed the leader. Only an answer of the leader within it tells them anything. */
+  /**
+   * The period in which other nodes have said that the leader is overdue. This node offers them a path only if the leader has answered it during
+   * this period.
+   */
   #doubted = { from: longAgo, until: longAgo };
   /** The time and the effects of the current step. Most steps are for an applied entry, have no effect, and must allocate nothing. */
   #now = longAgo;
@@ -79,7 +86,7 @@ export class FailureDetector {
     const { since, turnAt } = turn.quiet;
     if (this.#isCheckOpen) return Math.max(this.#silentSince, turnAt) + checkMs(node);
     const parts = { node, voters: node.latestVoters, intervalMs: node.intervalMs, draw: this.#draw };
-    // Without the margin, rounding could yield the turn that has just been taken.
+    // Without the margin, a rounding error could schedule the check that has just been made.
     return since + turnMs(parts, turnAt - since + 0.001);
   }
 
@@ -106,7 +113,7 @@ export class FailureDetector {
     }
   }
 
-  /** The question comes first, because it notices a pause of this process, which postpones the end of a turn. */
+  /** Handles a due question before a due check. `#askAgain` detects a pause of this process, and such a pause extends the timeout of the check. */
   #onTime(armedFor: number): void {
     const questionDueAt = this.#questionDueAt;
     if (this.#now >= questionDueAt) this.#askAgain(Math.max(questionDueAt, armedFor));
@@ -118,7 +125,7 @@ export class FailureDetector {
     this.#effects.push(effect);
   }
 
-  // What follows from the state. Nothing in this part changes it.
+  // Values derived from the state. Nothing in this section changes the state.
 
   /** The time by which the leader should have answered; infinite if no question is open. */
   get #overdueAt(): number {
@@ -128,17 +135,20 @@ export class FailureDetector {
     return from + this.#node.answerMs + this.#findings.lossMs(this.#now);
   }
 
-  /** The time from which the silence counts. It does not count while a candidate may still win. */
+  /** The time from which the leader counts as silent. It is postponed while a candidate may still win an election. */
   get #silentSince(): number {
     return Math.max(this.#overdueAt, this.#signs.electingUntil);
   }
 
-  /** The number of questions since the last sign of a working leader. */
+  /** The number of missed questions since the last sign of a working leader. */
   get #misses(): number {
     return missesIn(this.#node, this.#now - this.#silentSince);
   }
 
-  /** The number of questions that the leader has not answered. It may send heartbeats meanwhile, if only the way to it is cut. */
+  /**
+   * The number of questions that the leader has not answered. Unlike `#misses`, it ignores heartbeats, which still arrive if only the direction
+   * towards the leader is broken.
+   */
   get #unanswered(): number {
     return missesIn(this.#node, this.#now - ((this.contact.inquiry?.since ?? never) + this.#node.answerMs));
   }
@@ -151,12 +161,15 @@ export class FailureDetector {
     return this.#node.mayAsk && !this.#node.hasMandate;
   }
 
-  /** Returns true if this node and a majority of the voters miss the leader. An older voter cannot say so, and only has to answer. */
+  /**
+   * Returns true if this node and a majority of the voters miss the leader. A voter of an older release cannot report that, so it counts if it is
+   * reachable.
+   */
   #isVacant(hasAnswered: (member: NodeId) => boolean): boolean {
     const node = this.#node;
     const { voters } = node;
     const { inquiry } = this.contact;
-    // A detour makes the voters ask all the time, so that one of their questions is bound to get lost.
+    // During a detour, the voters ask the leader constantly, so some question will get lost. One miss is then not enough.
     const needed = inquiry?.hadDetour ? questions : 1;
     const missing = voters.filter(({ id }) => {
       const answer = inquiry?.answers.get(id);
@@ -166,12 +179,13 @@ export class FailureDetector {
     return isAlone || (missing.length * 2 > voters.length && this.#misses >= needed);
   }
 
-  /** Returns the `misses` of an answer to a member. */
+  /** Returns the value of `misses` for this node's answer to a member. */
   #missesFor(member: NodeId): number {
     const misses = this.#misses;
-    // A candidate that a majority wanted is about to lead.
+    // If a majority has approved this node's bid, report no misses, so that no rival starts another election.
     if (this.#node.isBidding) return this.contact.name === 'vacant' ? 0 : misses;
-    // The candidate need not be protected from itself. It may be waiting for an earlier bid of this node, and must learn that there is none.
+    // Answers to the last candidate ignore the grace period of its own bid. That candidate may be waiting for an earlier bid of this node, and must
+    // learn that this bid is over.
     const isCandidate = member === this.#signs.candidate;
     const isIdle = (isCandidate ? missesIn(this.#node, this.#now - this.#overdueAt) : misses) === questions;
     return isIdle ? questions + 1 : misses;
@@ -186,7 +200,7 @@ export class FailureDetector {
     this.#emit({ type: 'wake' });
   }
 
-  /** Starts a new quiet period, and with it a new schedule of this node's turns. */
+  /** Starts a new quiet period, which restarts the schedule of this node's checks. */
   #rest(): void {
     const { turn } = this;
     if (turn.name !== 'waiting' && turn.name !== 'checking') return;
@@ -243,7 +257,8 @@ export class FailureDetector {
     }
     this.#chooseDetour(inquiry);
     this.#ask(this.#unanswered > 0 ? 'overdue' : 'again');
-    // The leader is heard, but three questions have failed, and no voter does better. Or the losses that excuse it may have ended.
+    // Suspect packet loss if the leader's messages arrive, but three questions went unanswered, and no voter offers a detour. Also measure again
+    // while losses lengthen the timeout, because they may have ended.
     const isHeard = this.#signs.heardAt > inquiry.since && this.#node.leader === inquiry.leader;
     const isLossy = isHeard && this.#unanswered === questions && this.contact.path === undefined;
     if (isLossy || this.#findings.lossMs(this.#now) > 0) this.#emit({ type: 'survey' });
@@ -277,7 +292,7 @@ export class FailureDetector {
   }
 
   #onReached(leader: NodeId, isOlder: boolean): void {
-    // The heartbeat that comes with the answer has not counted, so the leader is stuck or replaced.
+    // A leader sends a heartbeat with its answer. If `#signs` did not accept that heartbeat, the leader is stuck or has been replaced.
     if (this.#signs.aliveAt < this.#now - stepMs(this.#node)) return;
     this.#reached = { leader, at: this.#now, isOlder };
     this.#follow();
@@ -290,26 +305,28 @@ export class FailureDetector {
     const { inquiry, path } = this.contact;
     const isVacant = this.#isVacant(hasAnswered) && !this.#findings.isStandingAside(this.#now);
     if (inquiry !== undefined) this.#enter(inquiring(inquiry, path, isVacant));
-    // A voter that cannot answer questions may well have a leader, which this node must not come to refuse (H56).
+    // `'vacant'` requires a majority without voters of older releases. Such a voter cannot report misses, and may still follow a working leader,
+    // which this node must not lock out with a promise (H56).
     if (isVacant) return this.#isVacant(nobody) ? 'vacant' : 'free';
     this.#inquire();
     const isLed = path !== undefined || (this.#signs.aliveAt >= since && node.leader !== node.id);
     return isLed ? 'led' : 'unknown';
   }
 
-  // The news from the log and from other nodes.
+  // The handlers for applied entries and for messages from other nodes.
 
   #onApplied(): void {
     const { turn } = this;
     const node = this.#node;
     const now = this.#now;
     if (turn.name === 'unstarted') return;
-    // While the log is idle, this node's turns are far apart. After an entry, the next one is due earlier.
+    // While the log is idle, this node's checks are far apart. After an entry, the next check is due earlier.
     if (turn.name !== 'appending' && turn.quiet.turnAt > turn.quiet.since) this.#emit({ type: 'wake', isLazy: true });
     this.#rest();
     if (this.contact.name !== 'following' || now < this.#askedAt + cycleMs(node)) return;
     this.#askedAt = now;
-    // A busy node asks only if the entries do not come from the leader, or if it needs to know why they are slow.
+    // In a busy cluster, ask only if the leader itself has been silent, or if commits are slow. The answer then shows whether the network is the
+    // cause.
     if (this.#signs.aliveAt < now - node.intervalMs || node.commitMs > stepMsMax) this.#inquire();
   }
 
@@ -340,7 +357,7 @@ export class FailureDetector {
     if (via === node.id) this.#emit({ type: 'feed', to: from, committed, forMs: freshMs(node) });
     const reached = this.#unanswered < questions && now <= this.#doubted.until ? this.#reached : undefined;
     const isReached = reached !== undefined && reached.at >= this.#doubted.from;
-    // The sender could not use an older leader, and a node that cannot ask knows of none.
+    // Offer no path if the leader has an older release, which accepts no forwarded calls, or if this node cannot ask for the leader.
     if ((isReached && reached.isOlder) || !this.#mayAsk) return answer(questions, []);
     const rest = isReached ? [reached.leader] : this.contact.path;
     answer(this.#missesFor(from.id), rest && rest.length < hopsMax ? [node.id, ...rest] : []);
@@ -349,7 +366,7 @@ export class FailureDetector {
   #onAnswer({ answer, askedAt, from }: InputOf<'answer'>): void {
     if (answer.misses > questions) this.#signs.noteIdle(from, askedAt);
     if (answer.path.length === 1 && from === this.#node.leader) {
-      // The leader answers every question, so the first one or its answer was lost.
+      // The leader answers every question. This answer is to a repeated question, so the first question or its answer was lost.
       const open = this.contact.inquiry;
       if (open?.leader === from && askedAt > open.since) this.#emit({ type: 'survey' });
       this.#onReached(from, false);

@@ -4,11 +4,11 @@ import { bidsMax, cycleMs, electionMs, longAgo, patienceMin } from './detector-t
 
 const isSame = (a: CoordNum, b: CoordNum | undefined): boolean => a.counter === b?.counter && a.node === b.node;
 
-/** The failure detector's memory of leaders and candidates: the signs that a leader works, or is about to. */
+/** Records the recent messages of leaders and candidates. They show the failure detector that a leader works, or that an election is in progress. */
 export class LeaderSigns {
   /** The time of the last commit, or of the last heartbeat of a leader that is not stuck. */
   aliveAt: number = longAgo;
-  /** The time of the leader's last message. Even one that shows no progress renews a master lease. */
+  /** The time of the leader's last message. Even a message that shows no progress renews a master lease. */
   heardAt: number = longAgo;
   readonly #node: NodeView;
   /** The first proposal since the last commit. */
@@ -16,7 +16,7 @@ export class LeaderSigns {
   #patience = patienceMin;
   /** The last bid of another node. */
   #bid: CoordNum | undefined;
-  /** The time of the last bid that got time to win, and the number of bids in a row. */
+  /** The time of the last bid that made this node postpone its own, and the number of consecutive bids. */
   #bidAt = longAgo;
   #bids = 0;
   #hasBidFailed = false;
@@ -42,7 +42,7 @@ export class LeaderSigns {
       this.#bid = number;
       return;
     }
-    // A leader that hears only a minority may not know of its successor.
+    // Ignore a former leader. If it hears only a minority, it may not know that it has been replaced.
     if (number.node !== node.leader) return;
     this.heardAt = at;
     const open = this.#open;
@@ -62,7 +62,7 @@ export class LeaderSigns {
     this.#bidAt = longAgo;
   }
 
-  /** Records that a member had no bid when it answered a question from the time `askedAt`. An earlier bid of it can no longer win. */
+  /** Records that a member had no bid when it answered a question from the time `askedAt`. An earlier bid of that member can no longer win. */
   noteIdle(member: NodeId, askedAt: number): void {
     if (member === this.#bid?.node && askedAt >= this.#bidAt) this.#hasBidFailed = true;
   }

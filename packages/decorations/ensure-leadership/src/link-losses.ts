@@ -6,17 +6,17 @@ interface Peer {
   /** The last probe, and the time at which it arrived. */
   readonly probe: Probe;
   readonly at: number;
-  /** Bit `n` is set if the probe `n` places before the last one has not arrived. */
+  /** Bit `n` is set if the probe with the number `probe.number - n` has not arrived. */
   readonly gaps: number;
 }
 
 /** How the links of a node compare with those of the others. A *loss* is the number of lost probes of a link, in both directions together. */
 export interface Comparison {
-  /** The loss of the worst link that this node needs for a majority; `undefined` if no other voter probes. */
+  /** The loss of the worst link that this node needs to reach a majority over its best links; `undefined` if no other voter sends probes. */
   readonly own: number | undefined;
-  /** The same loss, if a silent link counts as losing everything. */
+  /** Like `own`, but a silent link counts as losing all probes. */
   readonly ownMax: number;
-  /** The other voter for which that loss is least; `undefined` if no other voter is known to reach a majority. */
+  /** The other voter that reaches a majority with the least loss; `undefined` if no other voter is known to reach a majority. */
   readonly best: { readonly id: NodeId; readonly loss: number } | undefined;
   /** The loss of the best link between any two voters; `undefined` if no link is measured. */
   readonly least: number | undefined;
@@ -34,7 +34,7 @@ export class LinkLosses {
 
   note(from: NodeId, probe: Probe, at: number): void {
     const known = this.#peers.get(from);
-    // A number from far back is that of a restarted process.
+    // A much lower number means that the sender has restarted, so its history is discarded.
     const peer = known !== undefined && probe.number > known.probe.number - probesCounted ? known : undefined;
     const ahead = probe.number - (peer?.probe.number ?? 0);
     if (ahead > 0) {

@@ -17,7 +17,7 @@ import {
 import { type Comparison, LinkLosses } from './link-losses.ts';
 import { type Probe, probesCounted } from './probe-message.ts';
 
-/** What a survey reads of its node. */
+/** The values that a survey reads from its node. */
 export type SurveyView = Pick<
   NodeView,
   'id' | 'leader' | 'hasMandate' | 'mayAppend' | 'voters' | 'answerMs' | 'intervalMs' | 'commitMs' | 'readsProbes'
@@ -40,26 +40,38 @@ interface Probing {
   dueAt: number;
   until: number;
   invitesUntil: number;
-  /** For how long this node's links have been much worse. It grows with each probe, so a pause of the process adds nothing. */
+  /**
+   * For how long this node's links have been much worse than another voter's. The time is counted in sent probes, so a pause of the process adds
+   * nothing.
+   */
   worseMs: number;
 }
 
 type Activity = { readonly name: 'resting'; readonly since: number } | Probing;
 
-/** `lossy`: another voter has much better links. `yielded`: so this node has given up the leadership, and no other node has led since. */
+/**
+ * The quality of this node's links. `lossy`: another voter has much better links. `yielded`: this node has stepped down for that reason, and no
+ * other node has led since.
+ */
 type Standing = 'sound' | 'lossy' | 'yielded';
 
-/** A link with this loss fails a quarter of its round trips, and is bad. Below half of it, a link is good. */
+/**
+ * A link that loses this many probes fails a quarter of its round trips, and counts as bad. A link that loses less than half as many counts as
+ * good.
+ */
 const badLoss = probesCounted / 4;
-/** The factor by which a node must lose more than another one, beyond `badLoss`. Chance does not make equal links differ so much. */
+/**
+ * A node's links are much worse if their loss is at least `badLoss` plus this multiple of another voter's loss. Equal links do not differ so much
+ * by chance.
+ */
 const muchWorse = 3;
 
 const shareOf = (loss: number): number => loss / (probesCounted * 2);
 
 /**
- * Finds out whether a leader loses far more messages than another voter would. The failure detector cannot tell, because each message that
- * gets through ends a silence. After a sign of loss, all voters exchange probes for a while, and a much worse leader steps down by itself.
- * So no voter has to break the promise of a master lease. The survey is pure: it takes an input and returns effects.
+ * Finds out whether a leader loses far more messages than another voter would. The failure detector cannot tell, because each message that gets
+ * through resets its timeout. After a sign of loss, all voters exchange probes for a while, and a much worse leader steps down by itself. So no
+ * voter has to break the promise of a master lease. The survey is pure: it takes an input and returns effects.
  */
 export class LinkSurvey {
   standing: Standing = 'sound';
@@ -69,7 +81,7 @@ export class LinkSurvey {
   #number = 0;
   /** The time at which another voter last had much better links. */
   #outdoneAt = longAgo;
-  /** How often this node has yielded recently, when it last did, and until when it may stand aside. */
+  /** How often this node has stepped down recently, when it last did, and until when it may refrain from bidding. */
   #yields = { count: 0, at: longAgo, holdsUntil: longAgo };
   /** The loss of the best link in the cluster, and the time at which it was measured. */
   #least = { loss: 0, at: longAgo };
@@ -78,20 +90,23 @@ export class LinkSurvey {
     this.#node = node;
   }
 
-  /** The time at which the survey needs the input `time`. A lossy node probes again and again, to notice its repair. */
+  /** The time at which the survey needs the input `time`. A node with lossy links repeats the survey, to notice when they are repaired. */
   get dueAt(): number {
     const activity = this.#activity;
     if (activity.name === 'probing') return activity.dueAt;
     return this.standing === 'sound' ? never : activity.since + recheckMs;
   }
 
-  /** Returns true while this node leaves the election to a better one. That node may be unable to lead, so the time is limited. */
+  /**
+   * Returns true while this node refrains from bidding, so that a node with better links can win. That node may be unable to lead, so the time is
+   * limited.
+   */
   isStandingAside(now: number): boolean {
     const hasYielded = this.standing === 'yielded' && this.#node.leader === this.#node.id;
     return hasYielded && now < this.#yields.holdsUntil && now <= this.#outdoneAt + heardMs;
   }
 
-  /** Returns the silence that losses explain if all links are bad. Another leader would be no better then. */
+  /** Returns the extra time to wait for the leader if all links in the cluster lose messages. Another leader would be no better then. */
   lossMs(now: number): number {
     const { at, loss } = this.#least;
     return loss < badLoss / 2 || now > at + restMs + heardMs ? 0 : lossMs(this.#node, shareOf(loss));
@@ -103,12 +118,13 @@ export class LinkSurvey {
     if (input.type === 'probe') {
       if (!node.voters.some(({ id }) => id === input.from)) return [];
       this.#losses.note(input.from, input.probe, now);
-      // Few invitations reach a bad leader, and few of its own reach the others. So it needs none, and the others repeat its own.
+      // A leader with bad links loses most invitations in both directions. So the leader joins on any probe, and the other voters repeat its
+      // invitations.
       const { isInviting } = input.probe;
       if (isInviting && input.from === node.leader) this.#invite(now);
       else if (isInviting || node.hasMandate) this.#join(now);
     } else if (input.type === 'suspicion') {
-      // A figure that delays elections must be checked at once, because the losses may have ended.
+      // While measured losses delay elections, skip the cool-down and measure again, because the losses may have ended.
       const isRested = activity.name === 'resting' && now >= activity.since + restMs;
       if (isRested || this.lossMs(now) > 0) this.#invite(now);
     } else if (activity.name === 'resting') this.#invite(now);
@@ -140,12 +156,12 @@ export class LinkSurvey {
     return [{ type: 'probe', to, probe }, ...verdict];
   }
 
-  /** Changes the standing. */
+  /** Updates `standing` from a comparison of the links. Returns the effect `yield` if this node should step down. */
   #judge(probing: Probing, { best, least, own, ownMax }: Comparison, now: number): readonly SurveyEffect[] {
     const node = this.#node;
     const wasLastLeader = node.leader === node.id;
     if (least !== undefined) this.#least = { loss: least, at: now };
-    // If the better nodes were gone before they had had their time, they have not failed to lead, and get another chance when they are back.
+    // If the better nodes went silent before `holdsUntil`, they had no fair chance to lead. So this node may step down again when they return.
     const wasCutShort = this.#outdoneAt + heardMs < Math.min(now, this.#yields.holdsUntil);
     if (this.standing === 'yielded' && (!wasLastLeader || wasCutShort)) this.standing = 'lossy';
     if (own === undefined || best === undefined || own < badLoss + best.loss * muchWorse) {
@@ -155,7 +171,8 @@ export class LinkSurvey {
     }
     this.#outdoneAt = now;
     probing.worseMs += probeMs;
-    // The survey must go on until it has a result. A node that has yielded and leads again is the only one that can, and stays.
+    // Keep inviting until the survey has a result. If this node has stepped down and was elected again, no other node can lead, so it stays the
+    // leader.
     const mayYield = wasLastLeader && this.standing !== 'yielded';
     if (this.standing === 'sound' || mayYield || this.isStandingAside(now)) this.#invite(now);
     const count = now < this.#yields.at + yieldsKeptMs ? this.#yields.count : 0;

@@ -14,18 +14,19 @@ export class LogFeed {
     this.#bids = bids;
   }
 
-  /** Feeds a member for `forMs` milliseconds. It has the log up to the round `committed`. */
+  /** Forwards commits to a member for `forMs` milliseconds. The member has the log up to the round `committed`. */
   add(member: NodeInfo, committed: RoundNum, forMs: number): void {
     const { clock, node } = this.#host;
     if (!node.members.all.some(({ id }) => id === member.id)) return;
     if (this.#readers.size === 0) this.#sent = node.committed;
-    // The entries may be on their way to a known reader. If they were lost, the last one makes it fetch the others.
+    // For a member that is already being fed, earlier entries may be in flight, so send only the last entry. If they were lost, the member sees the
+    // gap, and fetches them.
     const from = this.#readers.has(member.id) ? node.committed : committed + 1;
     this.#readers.set(member.id, { member, until: clock.now() + forMs });
     if (committed < node.committed) this.#bids.shareLog(member, from);
   }
 
-  /** Sends the new entries at the end of this turn. */
+  /** Sends the new entries at the end of this turn of the event loop. */
   sendSoon(): void {
     if (this.#readers.size === 0 || this.#isDue) return;
     this.#isDue = true;

@@ -2,14 +2,14 @@ import type { NodeId } from '@paxakos/core/contracts';
 import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
 import { idBytesMax } from './canvass-message.ts';
 
-/** The version of the format `ensureLeadership` that adds probes. The messages of the canvass keep their version. */
+/** The version of the format `ensureLeadership` that adds probes. The messages in `canvass-message.ts` keep their version. */
 export const probeVersion = 3;
 /** The number of a sender's last probes from which its losses are counted. They are the bits of one integer. */
 export const probesCounted = 32;
 
-/** Measures the link from its sender, by the gaps between the numbers that arrive. Unlike a time limit, a gap cannot be a delay. */
+/** Measures packet loss: the receiver counts the gaps in the sequence numbers. Unlike a timeout, this does not mistake a delay for a loss. */
 export interface Probe {
-  /** Counts the probes of the sender's process. */
+  /** The sequence number of the probe within the sender's process. */
   readonly number: number;
   /** True if the receivers should send probes too. */
   readonly isInviting: boolean;

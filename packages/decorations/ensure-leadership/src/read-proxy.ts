@@ -4,14 +4,17 @@ import type { ReadMessage } from './canvass-message.ts';
 /** The maximum number of reads in progress for other members. Further requests are dropped, and their senders repeat them. */
 const readsMax = 256;
 
-/** Lets a node that reaches no majority read linearizably: the next member towards the leader reads, and names the round that it has seen. */
+/**
+ * Lets a node that reaches no majority read linearizably. The next member on its path to the leader performs a read, and returns the round of that
+ * read.
+ */
 export class ReadProxy {
   readonly #host: DecorationHost;
   readonly #bids: GuardedBids;
   readonly #send: (member: NodeInfo, message: ReadMessage) => void;
   /** The requests in progress, so that a repeated one starts no further read. */
   readonly #reads = new Set<string>();
-  /** Only a query that is repeated needs help. */
+  /** The highest read query so far. A query goes to the proxy only when core repeats it, because the first attempt got no majority. */
   #lastQuery = 0;
 
   constructor(host: DecorationHost, bids: GuardedBids, send: (member: NodeInfo, message: ReadMessage) => void) {
