@@ -19,9 +19,8 @@ const foundBy: ReadonlySet<string> = new Set(['PAXAKOS_LOST', 'PAXAKOS_CONVERGED
 const missedBy: ReadonlySet<string> = new Set(['PAXAKOS_NO_QUORUM', 'PAXAKOS_ABORTED', 'PAXAKOS_OVERLOADED']);
 
 /**
- * Tries for up to `limitMs`, which may grow meanwhile, to reach a majority. If the node leads, it appends `entry`, or a no-op. Otherwise, it only
- * asks the other nodes for their progress. The append is not retried and starts no election. Resolves immediately if the node
- * stops.
+ * Tries for up to `limitMs`, a limit that may grow meanwhile, to reach a majority. If the node leads, it appends `entry`, or a no-op. Otherwise, it
+ * only asks the other nodes for their progress. The append is not retried and starts no election. Resolves immediately if the node stops.
  */
 export function findMajority(
   host: DecorationHost,

@@ -2,12 +2,11 @@ import type { AnyLogEntry, DecorationHost, DueTimer, EventOfType, Pace, PaxakosE
 import type { Connectivity } from './connectivity.ts';
 import { findMajority } from './find-majority.ts';
 
-/** The dependencies of a sender. */
 export interface HeartbeatSenderParts {
   readonly interval: () => number;
   /** The interval between a leader's heartbeats. Default: `interval`. */
   readonly ofLeader: (() => number) | undefined;
-  /** Lengthens the waits for answers. Its figures are 0 if the user has set the interval. */
+  /** The measured latencies, which lengthen the waits for answers. They are 0 if the user has set the interval. */
   readonly pace: Pick<Pace, 'roundTripMs' | 'roundMs' | 'syncMs'>;
   readonly dependsOnState: boolean;
   readonly entry: (() => AnyLogEntry) | undefined;
@@ -151,7 +150,7 @@ export class HeartbeatSender {
     this.#proposedAt = never;
     const wasInDoubt = this.#isInDoubt;
     this.#isInDoubt = false;
-    // A doubt causes only one further search. A leader whose appends fail at once would otherwise search without a pause.
+    // An unclear result causes only one further search. Otherwise, a leader whose appends fail at once would search in a tight loop.
     if (isAble) this.#search(!wasInDoubt && (status === 'leading' || this.#host.mandate() !== undefined));
   }
 
@@ -176,7 +175,7 @@ export class HeartbeatSender {
     const { entry, interval, pace } = this.#parts;
     const from = clock.now();
     this.#isSearching = true;
-    // The entry of a leader may wait for slow disks, but only if a heartbeat shows that the network is not the cause.
+    // The leader's no-op gets extra time for slow disks, but only if a majority answers this heartbeat, which shows that the network works.
     if (pace.roundMs * 3 > interval() * searchMax) this.#host.sendHeartbeat();
     const isSupported = (): boolean => (this.#host.mandate()?.supportedAt ?? Number.NEGATIVE_INFINITY) >= from;
     const answerMs = (): number => (isSupported() ? pace.roundMs : this.#tripMs);
