@@ -65,7 +65,7 @@ export class HandOver {
     try {
       await this.#gate.close(this.#stepMs());
       this.#checkLeading();
-      // A removed node never bids, and this one would vote for no other until the time is up.
+      // The successor may have been removed meanwhile. It would then never bid, and this node would refuse all other candidates until the timeout.
       if (!this.#successors.voters.some(({ id }) => id === successor.id))
         throw new TransferError(`"${successor.id}" is no longer a voter`);
       await this.#appoint(successor);
@@ -82,7 +82,7 @@ export class HandOver {
     const { node, stepDown } = this.#host;
     const limitMs = this.#stepMs() + this.#leaseMs();
     this.#successors.appointed = successor.id;
-    // A leader with master leases would otherwise renew them, and the voters would never elect the successor.
+    // A leader with master leases would otherwise renew the leases, and the voters would never elect the successor.
     stepDown();
     await waitUntil(this.#host, {
       isMet: () => node.leader !== node.id,

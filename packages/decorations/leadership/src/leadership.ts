@@ -38,7 +38,7 @@ interface Leases {
   readonly leaseMs: number;
 }
 
-/** The part of `ensureLeadership` that says whether this node would give up the leadership again. */
+/** The part of `ensureLeadership` that says whether this node has lossy links. Such a node would soon step down again. */
 interface Links {
   readonly hasLossyLinks?: boolean;
 }

@@ -124,7 +124,7 @@ export class Successors {
       await waitUntil(this.#host, { isMet: isSettled, subscribe: (check) => node.on('directive', check), limitMs });
     // If a third node has become the leader, another bid would only depose it.
     const retry: RetryPolicy = (context) => (isSettled() ? undefined : this.#retry(context));
-    // The former leader reports a failure, because it sees that this node does not lead.
+    // The error can be ignored: the former leader sees that this node does not lead, and reports the failure.
     if (!isSettled()) await appendNoop({ retry }).catch(() => {});
     this.appointed = undefined;
   }
