@@ -61,8 +61,8 @@ export interface TakeLeaseOptions {
    */
   readonly value?: unknown;
   /**
-   * Called whenever the waiting call's place in line changes. Place 1 means that the call is next. If the call is waiting for several
-   * leases, the place furthest back is reported.
+   * Called whenever the waiting call's position in the queue changes. Position 1 means that the call is next. If the call is waiting for several
+   * leases, the position furthest back is reported.
    */
   readonly onPlace?: (place: number) => void;
   /**
@@ -84,7 +84,8 @@ export interface TakeLeaseOptions {
    */
   readonly holdMsMax?: number;
   /**
-   * If the process dies, its restart does not free the lease, which expires instead. For work that another process does under it.
+   * If true, a restart after a crash does not free the lease, which must expire instead. Use this if the work under the lease runs in another
+   * process, which may survive the crash.
    * @defaultValue false
    */
   readonly outlivesProcess?: boolean;

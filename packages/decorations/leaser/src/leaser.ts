@@ -41,12 +41,12 @@ import type { LeaseTable } from './table/lease-table.ts';
 /** The API of this decoration: `node.leaser`. */
 export interface LeaserApi {
   /**
-   * Takes a lease, or several leases at once. If others hold one of them, the call waits in line. It gets either all of its leases
-   * or none. They are extended automatically until they are released or lost. `caller` is for packages that run functions under leases.
+   * Takes a lease, or several leases at once. If others hold one of them, the call waits in a queue. It gets either all of its leases or none. They
+   * are extended automatically until they are released or lost. `caller` is for packages that run functions under leases.
    *
    * @throws `LeaseTimeoutError` (`PAXAKOS_LEASE_TIMEOUT`) if the lease could not be acquired within `waitMs`. Its `reason` says why.
    * @throws `LeaseTableFullError` (`PAXAKOS_LEASE_TABLE_FULL`) if the lease table is full.
-   * @throws `AbortedError` (`PAXAKOS_ABORTED`) if `signal` is aborted. The claim may stay in line until the node has withdrawn it.
+   * @throws `AbortedError` (`PAXAKOS_ABORTED`) if `signal` is aborted. The claim may stay in the queue until the node has withdrawn it.
    * @throws `StoppedError` (`PAXAKOS_STOPPED`) if the node has stopped, `InvalidError` (`PAXAKOS_INVALID`) if an argument is
    * invalid, and any `AppendError` that retries cannot resolve.
    */
@@ -56,9 +56,9 @@ export interface LeaserApi {
 }
 
 /**
- * Creates a decoration that lets a node take leases. A table in the state records them. By default, each lease has one holder at a
- * time. Other calls wait for it in line. Each holder has a fencing token, and tokens always increase. The leaser also clears the leases
- * of nodes that have died.
+ * Creates a decoration that lets a node take leases. A table in the state records them. By default, each lease has one holder at a time. Other
+ * calls wait for it in a queue. Each holder has a fencing token, and tokens always increase. The leaser also clears the leases of nodes that have
+ * died.
  *
  * @returns The decoration. Its API is `node.leaser`.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
@@ -89,12 +89,16 @@ export function leaser<S>(
 
 const lookEveryMs = 5;
 
+/**
+ * Takes leases for a member. Each call becomes a claim in a `SessionKeeper`, one keeper for each duration. This class passes applied entries,
+ * snapshots, ejections and the stop of the node on to the keepers. A keeper exists only while it has claims.
+ */
 class Leaser implements LeaserApi {
   readonly #host: DecorationHost<AnyLogEntry>;
   readonly #options: CheckedLeaserOptions;
   readonly #durationMs: () => number;
   readonly #parts: { table(this: void): LeaseTable | undefined } & SessionKeeperParts;
-  /** This node's sessions, indexed by id, and by what their claims have in common. */
+  /** This node's sessions, indexed by id, and by the pair of `durationMs` and `outlivesProcess`. */
   readonly #sessions = new Map<string, SessionKeeper>();
   readonly #byKind = new Map<string, SessionKeeper>();
   /** The sessions that have ended, but whose removal is still in flight. */
@@ -103,7 +107,7 @@ class Leaser implements LeaserApi {
   readonly #handOver: SessionHandOver;
   readonly #grace: StopGrace;
   readonly #former: FormerSessions;
-  /** The beginning of all ids of this run. */
+  /** The prefix of all ids that this run of the node creates. */
   readonly #prefix: string;
   readonly #note: string;
   #ids = 0;
@@ -164,7 +168,7 @@ class Leaser implements LeaserApi {
     onEvent('eject', ({ reason }) => this.#each((session) => session.onEject(reason)));
     onEvent('install', () => this.#onInstall());
     onEvent('failure', ({ error }) => this.#close({ ...leaseEnds.failed, cause: error }));
-    // The holders' own timers end the wait. This limit only guards against a fault in them.
+    // The grace timers of the holders end the wait. The limit passed here only guards against a bug in those timers.
     host.beforeStop(() => this.#grace.run(() => [...this.#sessions.values()], leaseEnds.nodeStops), 2 * longGraceMsMax);
     signal.addEventListener('abort', () => this.#close(leaseEnds.nodeStops), { once: true });
   }
@@ -182,7 +186,7 @@ class Leaser implements LeaserApi {
           keeper = this.#begin(durationMs, suffix);
           return keeper;
         });
-        // A lease that has already ended may have a release in flight.
+        // Throws if the lease has already ended. Its release may then be in flight, so it must not be handed to the caller.
         lease.check();
         keeper.abandon();
         return { session: keeper.session, token: lease.token };
@@ -298,7 +302,7 @@ class Leaser implements LeaserApi {
   #close(end: LeaseEnd): void {
     const sessions = [...this.#sessions.keys(), ...this.#ending];
     this.#each((session) => session.close(end, new StoppedError('takeLease')));
-    // An early program expects the leases of a stopped node to last until its releaser clears them.
+    // A program written for the early release expects the leases of a stopped node to last until a releaser clears them.
     if (this.#host.isEarly && releasersTables.has(this.#parts.table() as LeaseTable)) return;
     for (const session of sessions) this.#handOver.announce(session);
   }

@@ -6,13 +6,13 @@ import { lifeNote } from './table/claim-notes.ts';
 import type { LeaseTable } from './table/lease-table.ts';
 
 /**
- * Leases for a holder outside the cluster. No node renews such a lease, or frees it when it stops. The holder renews it through any member,
- * which costs one entry each time. A cluster has room for about 2,048 holders and waiters of this kind.
+ * Leases for a holder outside the cluster. No node renews such a lease, or frees it when it stops. The holder renews it through any member, which
+ * costs one entry each time. A cluster supports about 2,048 holders and waiters of this kind.
  *
  * Plugins find this object at a member's `leaser` or `locks`, under `Symbol.for('paxakos.portable')`. Applications do not need it.
  */
 export interface PortableLeases {
-  /** Waits in line, and rejects, as `takeLease` does. Only `renew` tells for how long the lease is valid. */
+  /** Waits for the lease, and rejects, as `takeLease` does. Call `renew` to learn for how long the lease is valid. */
   take(
     name: string,
     options?: Pick<TakeLeaseOptions, 'durationMs' | 'waitMs' | 'signal' | 'limit' | 'label' | 'onPlace'>,
@@ -35,13 +35,16 @@ interface PortableParts {
   readonly driftMax: number;
   nextId(): string;
   table(): LeaseTable | undefined;
-  /** Takes a lease in a session of its own whose id has this suffix, and stops keeping that session. */
+  /** Takes a lease in a new session whose id has this suffix. This node then stops renewing that session. */
   takeAlone(name: string, options: TakeLeaseOptions, suffix: string): Promise<{ session: string; token: number }>;
 }
 
-/** Marks the sessions that a caller may end. A node would not notice the end of its own session in time. */
+/** Marks portable sessions. Callers may renew or end only these: if a caller ended a node's own session, the node would not notice in time. */
 const suffix = '@portable';
-/** Half of the table's sessions remain for members and clients. Further calls reject with a `LeaseTableFullError`. */
+/**
+ * The limit of portable sessions, so that half of the table's sessions remain for members and clients. Beyond it, `take` rejects with a
+ * `LeaseTableFullError`.
+ */
 const sessionsMax = 2_048;
 
 function partsOf(id: string): { readonly session: string; readonly token: number } {
@@ -69,11 +72,12 @@ export function portableLeases({ node }: DecorationHost<AnyLogEntry>, parts: Por
     async renew(id, signal) {
       const { session, token } = partsOf(id);
       await apply('lease/extend', session, signal);
-      // A revocation that the table does not show now is later than the renewal, and so runs out later (H26).
+      // If the table shows no revocation now, any revocation comes after this renewal in the log. Its countdown then ends after the validity that
+      // is returned here (H26).
       const table = parts.table();
       if (table?.revokedOf(session) !== undefined) return 'revoked';
       const [claim = ''] = table?.claimsOf(session) ?? [];
-      // A late copy of an entry can make an expired claim again, with another token.
+      // A delayed duplicate of an entry can recreate an expired claim, but with another token.
       if (table?.find(claim)?.token !== token) return 'gone';
       return Math.floor((table.session(session)?.durationMs ?? 0) * (1 - parts.driftMax));
     },

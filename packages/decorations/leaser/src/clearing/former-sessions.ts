@@ -4,7 +4,7 @@ import type { EndEntry, LeaseSession } from '../table/lease-entry.ts';
 import type { LeaseTable } from '../table/lease-table.ts';
 
 const lookEveryMs = 200;
-/** The number of looks while the node is up to date. A session that reaches the table even later expires like any other. */
+/** The number of checks of the table while the node is up to date. A former session that reaches the table even later expires like any other. */
 const looksMax = 300;
 /** The maximum length of a storage holder's id that fits into the id of a session. */
 const holderIdLengthMax = 256;
@@ -17,7 +17,7 @@ const retry = backoff({ elapsedMsMax: 1_000 });
  * has ended. The node's id proves nothing: a process on a copy of the storage has the same id as the original, which may still run.
  */
 export class FormerSessions {
-  /** The end of the id of each session of this run. */
+  /** The suffix of the ids of all sessions of this run. */
   readonly suffix: string;
   readonly #host: DecorationHost;
   readonly #nextId: () => string;
@@ -55,13 +55,13 @@ export class FormerSessions {
       const commit = await this.#host.node.append(entry, { retry });
       await commit.applied();
     } catch {
-      // The next look tries again.
+      // The next check tries again.
     }
     this.#ending.delete(session);
   }
 }
 
-/** The length keeps one id from being the end of another. */
+/** The length prefix ensures that one holder's suffix never matches the end of another holder's suffix. */
 function suffixOf(holder: string | undefined): string | undefined {
   return holder === undefined || holder.length > holderIdLengthMax ? undefined : `@${holder.length}:${holder}`;
 }

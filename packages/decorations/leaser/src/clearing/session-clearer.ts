@@ -69,7 +69,7 @@ export class SessionClearer {
     });
   }
 
-  /** Looks at the table, and reports the first of several errors in a row. */
+  /** Checks the table. If several checks in a row throw, only the first error is reported. */
   #check(isInTime: boolean): void {
     try {
       withState(this.#host, (state) => {
@@ -101,7 +101,7 @@ export class SessionClearer {
     for (const session of this.#timer.takeOverdue(behindMs, staggerMs, countMax)) void this.#clear(session, isLeading);
   }
 
-  /** Returns the position of this node among the members, counted from 1. The nodes that do not lead take turns in this order. */
+  /** Returns the position of this node among the members, counted from 1. The nodes that do not lead try to clear a session in this order. */
   #turn(): number {
     const { id, members } = this.#host.node;
     const place = members.all.findIndex((member) => member.id === id);

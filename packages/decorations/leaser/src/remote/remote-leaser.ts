@@ -27,10 +27,10 @@ export class RemoteLeaser {
   readonly #majority: MajorityWatch;
   readonly #lag: Lag = {};
   readonly #format: RemoteFormat = { allowsBatches: false };
-  /** The appends that end sessions and have no result yet. */
+  /** The `lease/end` appends that are in flight. */
   readonly #ending = new Set<Promise<unknown>>();
   readonly #lifeNote: string;
-  /** One session for each duration in use, and for each end of its id. */
+  /** The sessions, keyed by duration and id suffix. */
   readonly #sessions = new Map<string, RemoteSession>();
   #ids = 0;
 

@@ -41,12 +41,12 @@ export interface RemoteTable {
   reportTrouble?(trouble: CommunicatorTrouble): void;
 }
 
-/** What a process knows about the members. It outlasts the sessions. */
+/** Whether the members read batches. All sessions of a process share this object, so the value survives them. */
 export interface RemoteFormat {
   allowsBatches: boolean;
 }
 
-/** While no claim waits, a session asks for changes only after this many milliseconds. So a short hold costs no query. */
+/** While no claim waits, a session asks for changes only after this many milliseconds. So a lock that is held briefly costs no query. */
 const quietMs = 100;
 
 /** Connects a session keeper to a table in another process. The keeper reads a mirror of its claims instead of the table. */
@@ -134,7 +134,7 @@ export class RemoteSession {
       });
   }
 
-  /** Waits for a report that has a change. Replaces an earlier request if that has not asked for places. */
+  /** Long-polls for a report with a change. Replaces a pending request if queue positions are needed, and that request did not ask for them. */
   async #follow(): Promise<void> {
     const withPlaces = this.#onPlaces.size > 0;
     if (this.#isOver || this.#mirror.session() === undefined) return;

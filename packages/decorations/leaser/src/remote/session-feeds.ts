@@ -6,7 +6,7 @@ import { LeaseFormat } from '../table/lease-format.ts';
 import type { LeaseTable } from '../table/lease-table.ts';
 import { placeMark, reportedClaim, type SessionReport, type SessionRequest } from './session-report.ts';
 
-/** A feed ends once it has this many changes more than its session has claims. A report of all claims is then shorter. */
+/** A feed is dropped once its changes outnumber the session's claims by this many. A full report is then shorter than the changes. */
 const spareChanges = 2_048;
 
 /** The changes of one session, numbered from 1. */
@@ -14,17 +14,17 @@ interface Feed {
   /** No other feed of any member has this id. */
   readonly id: string;
   last: number;
-  /** The changes up to this number are forgotten. */
+  /** The changes up to this number were acknowledged by the client, and have been deleted. */
   forgotten: number;
   /** The number of the last change of each claim, in ascending order. */
   readonly changes: Map<string, number>;
-  /** The claims whose places are watched. */
+  /** The claims whose queue positions are watched. */
   readonly placed: Set<string>;
 }
 
 /**
- * Reports the claims of sessions to processes that have no table. It remembers which claims have changed, so that the size of a report
- * follows the changes, and not the claims. This memory is no part of the state: without it, the next report lists all claims.
+ * Reports the claims of sessions to processes that have no table. A feed for each session records which claims have changed, so that a report lists
+ * only those. The feeds are local, and not part of the replicated state. If a feed is lost, the next report lists all claims.
  */
 export class SessionFeeds {
   readonly format: LeaseFormat;
@@ -47,7 +47,7 @@ export class SessionFeeds {
       });
   }
 
-  /** Calls `listener` if a request for the session may no longer have to wait. Returns a function that removes the listener. */
+  /** Calls `listener` when the session changes, so that a waiting request can be tried again. Returns a function that removes the listener. */
   onChange(session: string, listener: () => void): () => void {
     const listeners = this.#listeners.get(session) ?? new Set();
     this.#listeners.set(session, listeners.add(listener));
@@ -120,7 +120,7 @@ export class SessionFeeds {
     this.#places.look(table, table.changed);
   }
 
-  /** Watches the place of a claim if it waits, and ends the watch otherwise. */
+  /** Watches the queue position of a waiting claim. Stops watching a claim that no longer waits. */
   #watchPlace(table: LeaseTable, session: string, feed: Feed, claim: string): void {
     const found = table.find(claim);
     if (found === undefined || found.token !== undefined) {

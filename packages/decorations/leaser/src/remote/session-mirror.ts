@@ -9,8 +9,8 @@ interface MirroredClaim {
 }
 
 /**
- * The claims of one session, according to reports and to the outcomes of its batches. The mirror lists exactly the claims that the session
- * had in the mirror's round, and never goes back to an earlier round. A claim that it lists as waiting may have been granted.
+ * A client's copy of the claims of one session, built from reports and from the outcomes of its batches. The mirror lists exactly the claims that
+ * the session had in the mirror's round, and never goes back to an earlier round. A claim that it lists as waiting may have been granted.
  */
 export class SessionMirror implements SessionView {
   #round: RoundNum = 0;
@@ -27,7 +27,7 @@ export class SessionMirror implements SessionView {
     return this.#waiting > 0;
   }
 
-  /** Takes over a report unless it is outdated. Returns the ids of the claims that may have changed. */
+  /** Applies a report, unless it is older than the mirror. Returns the ids of the claims that may have changed. */
   update(
     round: RoundNum,
     { summary, claims, removed, revoked, cursor = '', renewal }: SessionReport,
@@ -60,7 +60,7 @@ export class SessionMirror implements SessionView {
     [previous, renewal, size, ...results]: BatchOutcome,
   ): boolean {
     if (round <= this.#round) return true;
-    // No outcome shows that a revoked claim is gone.
+    // The outcome of a batch does not show whether a revoked claim is gone, so a report is needed.
     if (this.#revoked !== undefined) return false;
     if (previous === undefined || previous !== this.#renewal) return false;
     const gone = released.filter((claim) => this.#ids.has(claim));

@@ -3,7 +3,7 @@ import type { LeaseTable } from '../table/lease-table.ts';
 /** Asks for the claims of one lease session. */
 export interface SessionRequest {
   readonly session: string;
-  /** If true, the report contains the places of waiting claims. */
+  /** If true, the report contains the queue positions of waiting claims. */
   readonly withPlaces: boolean;
   /** The summary of an earlier report. If it is set, the answer waits until the summary differs. */
   readonly seen?: string;
@@ -31,7 +31,7 @@ export interface SessionReport {
   readonly allowsBatches?: boolean;
 }
 
-/** Ends the id of a claim whose place is wanted. So every member knows that, and no request has to list such claims. */
+/** The suffix of a claim id whose caller wants queue positions. Every member can see the suffix, so no request has to list such claims. */
 export const placeMark = '+';
 
 export function reportedClaim(table: LeaseTable, claim: string, withPlace: boolean): SessionReport['claims'][number] {

@@ -5,7 +5,7 @@ import type { Lease } from '../lease.ts';
 import type { ClaimRequest } from '../table/lease-entry.ts';
 import { type LeaseEnd, leaseEnds } from './lease-end.ts';
 
-/** The session of a lease, as the lease sees it. */
+/** The part of a `SessionKeeper` that a lease uses. */
 export interface HandleSession {
   readonly holder: NodeId;
   readonly clock: Clock;
@@ -14,17 +14,17 @@ export interface HandleSession {
   readonly leftMs: number;
   /** Ends all leases of the session if it has expired. A timer does this, too, but may be late. */
   lookAtClock(): void;
-  /** Winds a lease down against the will of its holder, and reports that. */
+  /** Ends a lease that was revoked or held for too long: starts its grace period, and reports the loss. */
   cutShort(handle: LeaseHandle, end: LeaseEnd): void;
   /** Called once the holder has given up the lease. Resolves when the claim is removed, or when that has taken too long. */
   onReleased(handle: LeaseHandle): Promise<void>;
 }
 
-/** The origin of a call. It lets the holder of a lease take further ones during the grace of a stop. */
+/** The origin of a call. It lets the holder of a lease take further ones during the grace period of a stop. */
 export interface LeaseCaller {
   /** The leases under which the calling code runs. */
   readonly within: readonly Lease[];
-  /** Returns true if the calls of this lease's holder have the lease in their `within`. */
+  /** Returns true if calls that the holder of this lease makes can be recognised, because they list the lease in `within`. */
   isTraced(lease: Lease): boolean;
 }
 
@@ -44,21 +44,27 @@ export interface TakeLeaseCall {
 /** The time that a holder has after `onGraceEnd`, in milliseconds. */
 const lastWriteMs = 2_000;
 
-/** One claim of this node, from the call to `takeLease` until the lease has ended. */
+/**
+ * One claim of this node, from the call to `takeLease` until the lease has ended.
+ *
+ * The phase goes from `waiting` to `held` (`grant`) to `over` (`release` or `lose`), or from `waiting` to `over` (`refuse`). `windDown` starts a
+ * grace period: the holder sees the lease as ended, but the claim is still renewed. Invariant: once `isHeld` has changed from true to false, it
+ * stays false.
+ */
 export class LeaseHandle implements Lease {
   readonly request: ClaimRequest;
-  /** Set once the lease winds down: the time on the node's clock at which it is released. */
+  /** Set when the grace period starts: the time on the node's clock at which that period ends. */
   graceEndsAt: number | undefined;
   readonly #session: HandleSession;
   readonly #call: TakeLeaseCall;
-  /** Created on demand, like the error, because both cost more than the rest of a short hold. */
+  /** The abort controller and the error are created lazily, because they cost more than taking and releasing a lock. */
   #lost: AbortController | undefined;
   #error: LeaseLostError | undefined;
   #phase: 'waiting' | 'held' | 'over' = 'waiting';
   #token = 0;
-  /** The reason why the holder must no longer use the lease. While the lease winds down, its phase is still `'held'`. */
+  /** The reason why the holder must no longer use the lease. During the grace period, its phase is still `'held'`. */
   #end: LeaseEnd | undefined;
-  /** The time at which the lease would have expired when it ended. */
+  /** The value of `expiresAt` at the moment when the lease ended. */
   #expiredAt: number | undefined;
   #released: Promise<void> | undefined;
   #woundDown: Promise<void> | undefined;

@@ -4,14 +4,17 @@ import type { Clock } from '@paxakos/core/contracts';
 export type MajorityProbe = (waitMs: number, signal: AbortSignal) => Promise<boolean>;
 
 const tickMs = 200;
-/** A call fails after this many ticks without an answer. Time is counted in ticks, so that a paused process does not blame the cluster. */
+/**
+ * A call fails after this many ticks without an answer. Time is counted in ticks, so that a paused process does not mistake its own pause for an
+ * outage.
+ */
 const silentTicksMax = 9;
 /** The first probe begins at the first tick, and must end before the last one. */
 const probeMs = 1_500;
 
 /**
- * Tells an outage from a slow cluster, for calls that wait only for the answer to their claim. A commit may be slow because of a disk or
- * an election, but the members then still answer probes. A call that ends within a tick causes no probe.
+ * Distinguishes an outage from a slow cluster, for calls with `waitMs: 0`. A commit may be slow because of a disk or an election, but the members
+ * then still answer probes. A call that ends within a tick causes no probe.
  */
 export class MajorityWatch {
   readonly #clock: Clock;

@@ -1,23 +1,26 @@
 import type { LeaseClaim } from '../table/lease-entry.ts';
 import type { LeaseTable } from '../table/lease-table.ts';
 
-/** A claim whose place is watched. */
+/** A claim whose queue position is watched. */
 interface WatchedClaim {
   readonly claim: string;
-  /** For each lease, the place of the claim in its line. Empty while the claim does not wait in the table. */
+  /** The claim's position in the queue of each of its leases. Empty while the claim does not wait in the table. */
   readonly places: Map<string, number>;
-  /** The last place that was reported. */
+  /** The last position that was reported. */
   place: number;
   readonly onPlace: (place: number) => void;
 }
 
-/** Reports the places of waiting claims. The work for an entry follows the number of watched claims that it moves. */
+/**
+ * Reports the queue positions of waiting claims to their `onPlace` callbacks. Call `watch` for a claim, `look` after each lease entry, and finally
+ * `unwatch`. The work for an entry is proportional to the number of watched claims that move.
+ */
 export class PlaceWatch {
   readonly #watched = new Map<string, WatchedClaim>();
-  /** For each lease, the watched claims in the order of its line. A claim that is no longer watched stays until the line moves. */
+  /** For each lease, the watched claims in queue order. A claim that is no longer watched is removed lazily, when the queue moves. */
   readonly #lines = new Map<string, WatchedClaim[]>();
 
-  /** Calls `onPlace` whenever the place of a claim changes, from the next time that the claim is passed to `look`. */
+  /** Calls `onPlace` whenever the position of a claim changes, from the next time that the claim is passed to `look`. */
   watch(claim: string, onPlace: (place: number) => void): void {
     this.#watched.set(claim, { claim, places: new Map(), place: 0, onPlace });
   }
@@ -47,7 +50,7 @@ export class PlaceWatch {
     }
   }
 
-  /** Called after the node has skipped entries. */
+  /** Recomputes all positions. Call it after a snapshot has been installed, because the node has skipped entries. */
   lookAtAll(table: LeaseTable): void {
     this.#lines.clear();
     for (const { places } of this.#watched.values()) places.clear();
@@ -57,7 +60,10 @@ export class PlaceWatch {
     );
   }
 
-  /** Updates the places from the end of a line. If a claim has kept its place, all claims ahead of it have kept theirs. */
+  /**
+   * Updates the positions, starting at the back of a queue. Stops at the first claim that has not moved, because no claim ahead of it has moved
+   * either.
+   */
   #moveUp(table: LeaseTable, name: string, moved: Set<WatchedClaim>): void {
     const line = this.#lines.get(name);
     if (line === undefined) return;
@@ -77,7 +83,7 @@ export class PlaceWatch {
     if (line.length === 0) this.#lines.delete(name);
   }
 
-  /** Adds a claim to the end of a line if it waits. Returns false if it belongs further ahead. */
+  /** Appends a waiting claim to a queue. Returns false if the claim belongs further ahead, so that the queue must be sorted. */
   #join(table: LeaseTable, name: string, watched: WatchedClaim): boolean {
     const place = table.placeOf(name, watched.claim);
     if (place === 0) return true;

@@ -31,8 +31,8 @@ class ReleaseGroup {
 }
 
 /**
- * The claims that a session no longer needs. One group of them is in flight at a time, and all later ones share the next entry. If an
- * append fails, its claims are released at the next renewal, or cleared after the session has expired.
+ * The claims that a session no longer needs. One group of claims is in flight at a time, and all claims released meanwhile share the next entry. If
+ * an append fails, its claims are released at the next renewal, or cleared after the session has expired.
  */
 export class ReleaseQueue {
   readonly #clock: Clock;
@@ -66,14 +66,17 @@ export class ReleaseQueue {
     });
   }
 
-  /** Lets `append` put the queued claims into an entry that makes others. If that entry fails, they get one of their own. */
+  /**
+   * Lets `append` piggyback the queued releases on a batch that makes new claims. If that batch fails, the releases are sent in an entry of their
+   * own.
+   */
   sendWith(append: (released: readonly string[]) => Promise<unknown>): void {
     const group = (this.#next?.claims.size ?? 0) > batchClaimsMax ? undefined : this.#take();
     const commit = append([...(group?.claims ?? [])]);
     if (group !== undefined) commit.then(group.settle, () => this.#release(group).then(group.settle));
   }
 
-  /** If claims are queued, removes the whole session instead of them. */
+  /** If releases are queued, appends one `lease/end` for the whole session instead. */
   endSession(): void {
     const group = this.#take();
     if (group !== undefined) this.#appender.end(group.limit.signal).then(group.settle, group.settle);

@@ -35,7 +35,7 @@ export interface SessionKeeperParts {
   ): Promise<Commit<unknown>>;
   /** Returns true if the members read batches. */
   isBatching(this: void): boolean;
-  /** Returns true once the node stops, and no grace is left. From then on, no call gets a lease. */
+  /** Returns true once the node is stopping, and all grace periods have ended. From then on, no call gets a lease. */
   isStopping(this: void): boolean;
   /** Returns true if the claim that holds this lease is being removed, because its process is gone. */
   isFreeing?(this: void, name: string): boolean;
@@ -53,9 +53,12 @@ const renewalsMax = 2;
  * Maintains one lease session. The keeper makes all of this node's claims that share a duration, and renews them with a single entry every
  * `durationMs / 3` milliseconds, or more often if the cluster is slow.
  *
- * Only one entry that makes claims is in flight at a time. Calls that arrive in the meantime share the next entry. So the claims are
- * made in the order of the calls, even if appends fail, and many calls need only a few entries. A batch also carries the releases of
- * its turn. Other releases do not wait for it.
+ * Only one entry that makes claims is in flight at a time. Calls that arrive in the meantime share the next entry. So the claims are made in the
+ * order of the calls, even if appends fail, and many calls need only a few entries. A batch also carries the releases that are queued when it is
+ * sent. Other releases do not wait for that batch.
+ *
+ * The owner calls `take` for each new claim, `onOwnEntry` for each applied entry of this session, and `onChange` for each claim that an entry has
+ * changed. Invariant: a lease is held only while the table lists its claim with a token, and the session has not expired on this process's clocks.
  */
 export class SessionKeeper implements HandleSession {
   readonly session: string;
@@ -92,7 +95,8 @@ export class SessionKeeper implements HandleSession {
     this.#retry = (attempt) => {
       const { code } = attempt.error;
       if (code === 'PAXAKOS_NO_QUORUM') this.#lastError = attempt.error;
-      // A full queue could otherwise refuse each release, but admit the renewal before it, and the lease would never end.
+      // Retry an overload after a random delay. Otherwise, a full append queue could always admit the renewal and refuse the release after it, and
+      // the lease would never end.
       return code === 'PAXAKOS_OVERLOADED' ? (attempt.random() * durationMs) / 10 : retry(attempt);
     };
     this.#validity = new SessionValidity(parts.clock, durationMs * (1 - parts.driftMax));
@@ -156,7 +160,10 @@ export class SessionKeeper implements HandleSession {
     });
   }
 
-  /** A lease counts as held only if the table shows the claim waiting, and the cluster still answers. */
+  /**
+   * Returns the error for a call that timed out. The error blames another holder only if the table shows the claim waiting, and the cluster still
+   * answers.
+   */
   #timeout({ claim, names }: ClaimRequest, waitMs: number): LeaseTimeoutError {
     const table = this.#parts.table();
     const found = table?.find(claim);
@@ -170,7 +177,7 @@ export class SessionKeeper implements HandleSession {
     return unansweredError(names, waitMs, this.#lastError);
   }
 
-  /** Deferred, so that all calls of this turn share an entry. */
+  /** Deferred, so that all calls of this turn of the event loop share an entry. */
   #flushSoon(): void {
     if (this.#isFlushDue) return;
     this.#isFlushDue = true;
@@ -229,7 +236,7 @@ export class SessionKeeper implements HandleSession {
     return batchEntry(id, { session, holder, durationMs, released, claims });
   }
 
-  /** A renewal alone is no batch, because its type shows that it changes no claim, and so wakes no watch. */
+  /** A plain renewal is never sent as a batch. The type `lease/extend` shows that no claim changes, so the entry wakes no watcher. */
   #extension(session: string): LeaseEntry {
     return { id: this.#parts.nextId(), type: 'lease/extend', version: 1, session };
   }
@@ -238,7 +245,10 @@ export class SessionKeeper implements HandleSession {
     if (isPermanent(error)) this.refuseAll(error);
   };
 
-  /** Extends a session that does not exist. That takes as long as a renewal, but keeps no claim alive. */
+  /**
+   * Measures whether a renewal would be answered in time, by extending a session that does not exist. That takes as long as a renewal, but keeps no
+   * claim alive.
+   */
   #probe(): void {
     const dueAt = this.clock.now() + this.durationMs * (1 - this.#parts.driftMax);
     void this.#append(this.#extension(this.#parts.nextId()), this.#onExtensionFailed, () => {
@@ -276,7 +286,7 @@ export class SessionKeeper implements HandleSession {
     const committing = this.#parts.append(entry, { retry: this.#retry, signal });
     committing
       .then((commit) => {
-        // An abort would cost more than the rest of a short hold.
+        // Drop the controller of a finished append, because aborting it would cost more than taking and releasing a lock.
         renewal.controller = undefined;
         return commit.applied();
       })
@@ -287,13 +297,17 @@ export class SessionKeeper implements HandleSession {
       });
     // An old append is aborted only after the next one has started, so that a bid for leadership is not interrupted.
     this.#renewals.push(renewal);
-    // Earlier renewals must not shorten the time that each one gets: a client cannot count an aborted renewal.
+    // If renewals are more frequent, allow more in flight, so that each still gets the same time before it is aborted. On a client, an aborted
+    // renewal does not extend the session.
     const inFlightMax = Math.round((renewalsMax * this.durationMs) / 3 / this.#intervalMs);
     while (this.#renewals.length > inFlightMax) this.#renewals.shift()?.controller?.abort();
     return committing;
   }
 
-  /** A slow cluster needs about five writes to replace its leader. Earlier renewals leave time for that, at up to thrice the load. */
+  /**
+   * The time between renewals. A slow cluster needs about five writes to replace its leader, so the interval shrinks to leave time for that, down
+   * to a third of its usual value.
+   */
   get #intervalMs(): number {
     const { durationMs } = this;
     return Math.min(durationMs / 3, Math.max(durationMs / 9, durationMs / 2 - this.#validity.renewalMs * 5));
@@ -347,7 +361,7 @@ export class SessionKeeper implements HandleSession {
         this.#refuse(handle, new LeaseTimeoutError(names, 0));
     }
     if (unused.length > 0) void this.#release(unused);
-    // Each new claim postpones `renew`, so a busy session would keep a claim whose release has failed for ever.
+    // Sweep here too, because each new claim postpones `renew`. Otherwise, a busy session would keep a claim forever if its release has failed.
     if (this.#handles.size > 0 && this.clock.now() >= this.#sweptAt + this.durationMs / 3) this.#releaseUnused();
     this.#flush();
   }
@@ -360,13 +374,14 @@ export class SessionKeeper implements HandleSession {
     const isRevoked = table.revokedOf(this.session)?.has(claim) === true;
     if (found !== undefined || isRevoked) this.#queue.delete(handle);
     if (isRevoked) {
-      // A call that still waits joins the line again once the claim has expired. A release could arrive after that, and remove a holder.
+      // Only a held lease is ended here. A call that still waits queues again once the revoked claim has expired. It sends no release, which could
+      // arrive after that and remove the new claim.
       this.cutShort(handle, leaseEnds.revoked);
     } else if (handle.phase === 'held' && found?.token !== handle.token) {
       this.#lose(table.session(this.session) === undefined ? this.holding : [handle], leaseEnds.cleared);
     } else if (found === undefined) {
       if (this.#queue.has(handle)) return;
-      // The claim was cleared while it waited, so it joins the line again.
+      // The claim was cleared while it waited, so it is queued again.
       this.#queue.addAgain(handle);
       this.#flushSoon();
     } else if (handle.phase === 'waiting' && found.token !== undefined) {
@@ -401,7 +416,7 @@ export class SessionKeeper implements HandleSession {
     this.#validity.forget();
   }
 
-  /** Ends all waiting calls but those that `spares` selects, and withdraws their claims. */
+  /** Rejects all waiting calls, except those for which `spares` returns true, and withdraws their claims. */
   refuseAll(error: unknown, spares?: (caller: LeaseCaller | undefined) => boolean): void {
     for (const handle of this.#handles.values()) if (!spares?.(handle.caller)) this.#refuse(handle, error);
   }
@@ -434,14 +449,14 @@ export class SessionKeeper implements HandleSession {
     });
   }
 
-  /** The claims that hold their leases, also those that wind down. */
+  /** The claims that hold their leases, including those in their grace period. */
   get holding(): readonly LeaseHandle[] {
     return [...this.#handles.values()].filter(({ phase }) => phase === 'held');
   }
 
   /** Ends leases that are lost together. Their signals are aborted only after all of them have ended. */
   #lose(handles: readonly LeaseHandle[], end: LeaseEnd): void {
-    // A holder that was told to end its work loses nothing.
+    // Do not report leases that are already in their grace period: their holders know that they have ended.
     const lost = end.reason === 'lost' ? handles.flatMap(({ hasEnded, names }) => (hasEnded ? [] : names)) : [];
     for (const handle of handles) handle.lose(end);
     for (const handle of handles) this.#forget(handle);
@@ -460,7 +475,7 @@ export class SessionKeeper implements HandleSession {
     if (isPlaced || isInFlight) void this.#release([handle.request.claim]);
   }
 
-  /** Stops keeping the session, but leaves its holders in the table. */
+  /** Stops renewing the session, but leaves its claims in the table. */
   abandon(): void {
     this.#lose(this.holding, leaseEnds.released);
     this.#flush();

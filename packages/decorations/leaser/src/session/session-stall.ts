@@ -1,16 +1,19 @@
 import type { Clock, CommunicatorTrouble } from '@paxakos/core/contracts';
 import { lockList } from './lease-end.ts';
 
-/** What the sessions of one process know about its lag. Without it, a caller that gives up and asks again would escape each stall. */
+/**
+ * Shared by all sessions of a process, so that a new session inherits a stall. Otherwise, a caller could bypass the stall by giving up and calling
+ * again.
+ */
 export interface Lag {
-  /** True while this process has had no answer in time. */
+  /** True from the start of a stall until an entry of this process is answered in time. */
   isOn?: boolean;
-  /** For how many milliseconds its earlier sessions have waited for one. The time between sessions is no lag. */
+  /** The milliseconds that earlier sessions have spent in this stall. The time between sessions does not count. */
   waitedMs?: number;
   isReported?: boolean;
 }
 
-/** A session that ends with an entry that has had no answer for this many milliseconds shows a lag. */
+/** If a session ends while its entry has been unanswered for this many milliseconds, the next session starts stalled. */
 const lagMsMin = 500;
 
 /**
@@ -21,7 +24,10 @@ const lagMsMin = 500;
 export class SessionStall {
   readonly #clock: Clock;
   readonly #lag: Lag;
-  /** The last entry that renews the session, until any such entry is answered, or this one is known to have had no effect. */
+  /**
+   * The id of the last renewal, and the time since which renewals have been unanswered. Cleared by a timely answer, or if this renewal certainly
+   * had no effect.
+   */
   #open: { readonly id: string; readonly since: number } | undefined;
   #since: number | undefined;
 
@@ -44,7 +50,7 @@ export class SessionStall {
     if (this.#open?.id === id) this.#open = undefined;
   }
 
-  /** Called when a renewal is due, and the session is not valid. */
+  /** Called when a renewal is due while the session is not valid. Starts a stall if an earlier renewal is still unanswered. */
   suspect(): void {
     this.#since ??= this.#open?.since;
     this.#lag.isOn ||= this.isOn;
@@ -67,7 +73,7 @@ export class SessionStall {
     if (this.#since !== undefined) this.#lag.waitedMs = this.#clock.now() - this.#since;
   }
 
-  /** Returns a warning once in each lag, when it has lasted for a duration. */
+  /** Returns a warning once per stall, after the stall has lasted for `durationMs`. */
   trouble(durationMs: number, names: () => readonly string[]): CommunicatorTrouble | undefined {
     const ms = Math.round(this.#clock.now() - (this.#since ?? Number.POSITIVE_INFINITY));
     if (ms < durationMs || this.#lag.isReported) return undefined;

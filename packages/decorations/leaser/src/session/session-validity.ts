@@ -59,7 +59,7 @@ export class SessionValidity {
   #now(): Moment {
     const own = this.#clock.now();
     const wall = this.#clock.wallNow?.();
-    // A leap of a test's fake time is no suspension: no member counts it towards the session.
+    // Subtract jumps of a test's fake clock. They are not a suspension, and no member counts them towards the session's expiry.
     return { own, wall: wall === undefined ? own : wall - fakeTime.leapedMs() };
   }
 

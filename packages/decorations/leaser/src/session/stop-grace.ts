@@ -9,8 +9,8 @@ const holdersIn = (sessions: readonly SessionKeeper[]): LeaseHandle[] =>
   sessions.flatMap(({ holding }) => holding.filter(({ hasGrace }) => hasGrace));
 
 /**
- * Lets the holders that have a `graceMs` end their work when the process stops. Their work may need further leases, but nothing that
- * it does prolongs the stop beyond the longest grace that had begun.
+ * Lets the holders that have a `graceMs` end their work when the process stops. That work may take further leases, but these never extend the stop
+ * beyond the longest grace period of the original holders.
  */
 export class StopGrace {
   readonly #clock: Clock;
@@ -27,7 +27,10 @@ export class StopGrace {
     return this.#hasBegun && this.#awaited.size === 0;
   }
 
-  /** Returns false if a new call must be refused. If the calls of a holder cannot be told from others, each call may be its own. */
+  /**
+   * Returns false if a new call must be refused. Holders in their grace period may take further leases. If the calls of such a holder cannot be
+   * recognised, any call may be from that holder, and is admitted.
+   */
   admits(caller: LeaseCaller | undefined): boolean {
     if (!this.#hasBegun || this.#isInGrace(caller)) return true;
     return caller !== undefined && [...this.#awaited].some((holder) => !caller.isTraced(holder));
@@ -37,7 +40,7 @@ export class StopGrace {
     return caller?.within.some((lease) => this.#awaited.has(lease)) ?? false;
   }
 
-  /** Resolves once each holder has released or lost its lease, or has had its time. `sessions` returns those that exist at the moment. */
+  /** Resolves once each holder has released or lost its lease, or its grace period has ended. `sessions` returns the current sessions. */
   async run(sessions: () => readonly SessionKeeper[], end: LeaseEnd): Promise<void> {
     this.#hasBegun = true;
     const now = this.#clock.now();
@@ -46,14 +49,16 @@ export class StopGrace {
     const ends = new Map<Lease, number>(holders.map((each) => [each, each.graceEndsAt ?? now + each.graceMs]));
     const cancels: (() => void)[] = [];
     for (const holder of holders) {
-      // The short grace of an inner lease would cut the long one of its job short. So it begins later, and both end together.
+      // If a lease was taken inside another one, its shorter grace period would abort the outer job too early. So the inner period starts later,
+      // and both end together.
       const outerEnd = Math.max(...(holder.caller?.within ?? []).map((outer) => ends.get(outer) ?? now));
       const delayMs = holder.graceEndsAt === undefined ? outerEnd - (ends.get(holder) as number) : 0;
       if (delayMs > 0) cancels.push(this.#clock.after(delayMs, () => void holder.windDown(end)));
       else this.#awaited.add(holder);
     }
     const refuse = (): void => {
-      // Such a claim could get its leases meanwhile, and would keep them from the other nodes until the stop ends.
+      // Reject the waiting calls of other callers. They could get their leases during the grace period, and would block other nodes until the stop
+      // ends.
       for (const session of sessions()) session.refuseAll(new StoppedError('takeLease'), (by) => this.#isInGrace(by));
     };
     refuse();
@@ -65,7 +70,7 @@ export class StopGrace {
     await this.#windDownWithin(endsAt - this.#clock.now(), holdersIn(sessions()), end);
   }
 
-  /** Gives the rest of the time to the functions that a job has begun, but not awaited. */
+  /** Gives the remaining time to leases that are still held, because a job started a function under them without awaiting it. */
   async #windDownWithin(ms: number, holders: readonly LeaseHandle[], end: LeaseEnd): Promise<void> {
     if (holders.length === 0) return;
     const pauses = new WorkPauses(this.#clock);

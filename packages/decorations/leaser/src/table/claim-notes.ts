@@ -1,7 +1,7 @@
 import { type Clock, InvalidError } from '@paxakos/core/contracts';
 import type { LeaseClaim } from './lease-entry.ts';
 
-/** With the escapes, a label and the other parts of an id fit into 1,024 characters. */
+/** The longest label. Even with every character escaped, an id with such a label fits into 1,024 characters. */
 const labelLengthMax = 128;
 
 /** Returns a label. Throws an `InvalidError` unless it is a line of 1 to 128 characters. */
@@ -12,8 +12,8 @@ export function checkedLabel(option: string, label: unknown): string {
 }
 
 /**
- * Returns the text that puts a label into the id of a session or a claim. Every release stores ids, so a label needs no format. A slash
- * would change the owner that the id names.
+ * Returns the text that puts a label into the id of a session or a claim. Every release stores ids, so labels need no new format version. Slashes
+ * are escaped, because they would change the owner that the id names.
  */
 export function labelNote(label: string | undefined): string {
   return label === undefined ? '' : `~${label.replace(/[%/~]/g, (mark) => `%${mark.charCodeAt(0).toString(16)}`)}~`;
@@ -24,10 +24,10 @@ export function sessionNote(note: string, clock: Clock): string {
   return note === '' ? '' : `${note}${wallMsOf(clock)}`;
 }
 
-/** Returns the end of the ids of the sessions that end with the death of this process. */
+/** Returns the id suffix of the sessions that a member may end once it has proof that this process is dead. */
 export const lifeNote = (lifeMark: string): string => `@life:${lifeMark}`;
 
-/** Returns the time from which ages are counted, in whole milliseconds. */
+/** Returns the current time in whole milliseconds, from the wall clock if there is one. The ages of claims are computed from such times. */
 export function wallMsOf(clock: Clock): number {
   return Math.floor(clock.wallNow?.() ?? clock.now());
 }

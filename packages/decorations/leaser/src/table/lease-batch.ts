@@ -60,7 +60,7 @@ export function batchEntry(id: string, { session, holder, durationMs, released, 
   return { id, type: 'lease/batch', bytes: writer.copy() };
 }
 
-/** Writes the length of the beginning that `id` shares with `base`, and then the rest of `id`. */
+/** Writes the length of the prefix that `id` shares with `base`, and then the rest of `id`. */
 function writeId(id: string, base: string): void {
   let shared = 0;
   while (shared < id.length && id.charCodeAt(shared) === base.charCodeAt(shared)) shared += 1;
@@ -85,7 +85,7 @@ export function decodeLeaseBatch(bytes: unknown): LeaseBatch | undefined {
     if (error instanceof MalformedError) return undefined;
     throw error;
   } finally {
-    // The bytes may be a view of a large frame.
+    // Release the bytes, because they may be a view that keeps a large frame in memory.
     reader.open(noBytes);
   }
 }

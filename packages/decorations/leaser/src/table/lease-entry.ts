@@ -18,7 +18,7 @@ export interface LeaseClaim {
   readonly value?: unknown;
   /** The `at` of the entry that has made or granted the claim, if that entry has one. */
   readonly since?: number;
-  /** Exists if the claim is revoked. It keeps its leases until its process releases it, or can no longer believe that it holds them. */
+  /** Set if the claim is revoked. The claim keeps its leases until its process releases it, or until they must have expired for that process. */
   readonly revocation?: number;
   /** @deprecated Use `names`. */
   readonly name?: EarlyValue;
@@ -53,8 +53,8 @@ export type TakeResult = LeaseClaim | 'busy' | 'full';
 export const revokeVersion = 3;
 
 /**
- * A lease entry. `version` is the version of its format, by default 1. A node becomes outdated at a version that it does not know. In
- * version 3, `at` is the time on the wall clock of the member that appends the entry, in milliseconds. Only ages depend on it.
+ * A lease entry. `version` is the version of its format, by default 1. A node becomes outdated at a version that it does not know. In version 3,
+ * `at` is the time on the wall clock of the member that appends the entry, in milliseconds. It is used only to show the ages of claims.
  */
 type VersionedEntry<Type extends string, Fields extends object, Outcome> = LogEntry<
   Type,

@@ -7,19 +7,19 @@ export class LeaseLine {
   readonly waiters: Set<string> = new Set();
   /** The limits of the holders, and the number of holders that have each limit. */
   readonly #limits = new Map<number, number>();
-  /** Created when a place is first asked for. */
+  /** Created lazily, on the first call to `placeOf`. */
   #index: PlaceIndex | undefined;
 
   get isEmpty(): boolean {
     return this.holders.size === 0 && this.waiters.size === 0;
   }
 
-  /** The next claim in line. */
+  /** The first waiter. */
   get next(): string | undefined {
     return this.waiters.values().next().value;
   }
 
-  /** Returns 1 for the next claim in line, and 0 for a claim that does not wait. */
+  /** Returns the position of a claim: 1 for the first waiter, and 0 for a claim that does not wait. */
   placeOf(claim: string): number {
     this.#index ??= new PlaceIndex(this.waiters);
     return this.#index.placeOf(claim);

@@ -34,7 +34,7 @@ const outcomeTextMax = 4_194_304;
 const sessionsMax = 4_096;
 /** The longest duration that timers support, in milliseconds. */
 const durationMsMax = 2 ** 31 - 1;
-/** Leaves as many safe integers for later tokens. */
+/** The limit of `raiseTokens`. It leaves 2^52 safe integers for later tokens. */
 const raisedMax = 2 ** 52;
 
 /** The result of `LeaseTable.freeze`. It is plain data that every codec can encode. */
@@ -145,7 +145,7 @@ export class LeaseTable {
     return first === undefined ? undefined : this.#early(this.#claims.get(first) as LeaseClaim);
   }
 
-  /** Returns the claims waiting for a lease, starting with the next in line. */
+  /** Returns the claims waiting for a lease, in queue order. */
   waitersFor(name: string): readonly LeaseClaim[] {
     return this.#all(this.#lines.get(name)?.waiters).map((claim) => this.#early(claim));
   }
@@ -171,7 +171,7 @@ export class LeaseTable {
     this.#onName = listener;
   }
 
-  /** Returns the place of a claim in the line for a lease: 1 if it is next, and 0 if it does not wait there. */
+  /** Returns the position of a claim in the queue for a lease: 1 if it is next, and 0 if it does not wait there. */
   placeOf(name: string, claim: string): number {
     return this.#lines.get(name)?.placeOf(claim) ?? 0;
   }
@@ -202,7 +202,10 @@ export class LeaseTable {
     return this.#revoked.get(session);
   }
 
-  /** Returns all that expires: the sessions, and for each revoked claim a session that has its id and is never renewed. */
+  /**
+   * Returns everything that can expire: the sessions, and a pseudo-session for each revoked claim. A pseudo-session has the id of its claim, and is
+   * never renewed.
+   */
   *expiring(): IterableIterator<LeaseSession> {
     yield* this.sessions();
     for (const [session, claims] of this.#revoked)
@@ -296,7 +299,8 @@ export class LeaseTable {
       if (typeof result !== 'object') return result;
       return result.session === session ? (result.token ?? 0) : 'busy';
     });
-    // A state may leave a table that has issued no number out of its frozen form. Such a table must remember nothing.
+    // A state may omit an unused table (`#last` is 0) from its snapshots. So an unused table must not record the version, which a restore would
+    // lose.
     if (this.#last > 0) this.#entryVersion = Math.max(this.#entryVersion, batchVersion);
     return [previous, this.session(session)?.renewal ?? 0, this.claimsOf(session).size, ...results];
   }
@@ -375,12 +379,12 @@ export class LeaseTable {
   }
 
   #end(session: string): boolean {
-    // The order decides the tokens of the successors, and a snapshot does not keep that of the set.
+    // Sort the revoked claims. The order of removal decides the tokens of the next holders, and a snapshot does not preserve the order of this set.
     const revoked = [...(this.revokedOf(session) ?? [])].sort();
     return this.#remove([...this.claimsOf(session), ...revoked]) > 0;
   }
 
-  /** Marks holders. They stay in their lines, because they may not have noticed yet (H26). */
+  /** Marks holders as revoked. They keep their leases for now, because their processes may not have noticed yet (H26). */
   #revoke({ name, tokenMin, tokenMax }: RevokeEntry): number {
     if (typeof tokenMin !== 'number' || typeof tokenMax !== 'number') return 0;
     for (const claim of this.holdersOf(name)) {
@@ -408,7 +412,7 @@ export class LeaseTable {
     if (this.#sessions.get(session)?.claims.size === 0 && !this.#revoked.has(session)) this.#sessions.delete(session);
   }
 
-  /** Adds a claim to its session and to the line for each of its leases. Also updates them when a waiting claim is granted. */
+  /** Adds a claim to its session and to the queue of each of its leases. Also updates them when a waiting claim is granted. */
   #add(claim: LeaseClaim): void {
     if (!this.#claims.has(claim.claim)) this.#places += claim.names.length;
     this.#keep(claim);
@@ -420,7 +424,7 @@ export class LeaseTable {
     }
   }
 
-  /** Removes claims, and grants their leases to the next claims in line. Returns the number of claims that existed. */
+  /** Removes claims, and grants their leases to the next waiters. Returns the number of claims that existed. */
   #remove(claims: Iterable<string>): number {
     const names: string[] = [];
     for (const id of claims) {
@@ -444,13 +448,13 @@ export class LeaseTable {
     return removed;
   }
 
-  /** Grants these leases to the next claims in line, as far as the limits permit. */
+  /** Grants these leases to the next waiters, as far as the limits permit. */
   #promote(names: string[]): void {
     for (const name of names) {
       const next = this.#claims.get(this.#lines.get(name)?.next ?? '');
       if (next === undefined || !next.names.every((each) => this.#isNext(each, next))) continue;
       this.#enter({ ...next, token: this.#next() });
-      // These leases may be shared, so the next claim in each line may be grantable too.
+      // These leases may be shared, so the next claim in each queue may be grantable too.
       names.push(...next.names);
     }
   }

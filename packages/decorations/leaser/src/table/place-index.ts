@@ -1,4 +1,4 @@
-/** Counts the waiters ahead of a claim in logarithmic time. Each waiter has a slot in a Fenwick tree, in the order of the line. */
+/** Counts the waiters ahead of a claim in logarithmic time. Each waiter has a slot in a Fenwick tree, in queue order. */
 export class PlaceIndex {
   readonly #slots = new Map<string, number>();
   /** The item of a slot counts the waiters in the `slot & -slot` slots that end with it. Slots begin at 1. */

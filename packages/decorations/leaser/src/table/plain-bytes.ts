@@ -9,7 +9,7 @@ import { depthMax } from './plain-copy.ts';
 
 /** The first byte of each value. These numbers are part of the format. */
 const tags = { null: 0, false: 1, true: 2, count: 3, float: 4, text: 5, bytes: 6, array: 7, object: 8 } as const;
-/** A value of 1,024 characters has fewer items in each of its lists. */
+/** The limit of items in an array or object. A value whose JSON has at most 1,024 characters cannot reach it. */
 const itemsMax = 1_024;
 
 /** Writes a result of `plainCopy`. Strings are written as code units, because UTF-8 would change a lone surrogate. */
@@ -54,7 +54,7 @@ export function readPlain(reader: ByteReader, depth = 0): unknown {
   return Object.fromEntries(readList(reader, itemsMax, () => [readCodeUnits(reader), readPlain(reader, depth + 1)]));
 }
 
-/** Reads a number of up to `countMax`, and then that many items. */
+/** Reads a count of at most `countMax`, and then that many items. */
 export function readList<Item>(reader: ByteReader, countMax: number, read: () => Item): Item[] {
   const count = reader.count(1);
   if (count > countMax) throw new MalformedError('a list is too long');
