@@ -17,7 +17,10 @@ function framesOf(error: unknown): string {
   }
 }
 
-/** Returns an error and its causes with their stacks, as the lines after a message. Each is indented, so that none passes for a message. */
+/**
+ * Returns an error and its causes with their stacks, as the lines after a message. Each line is indented, so that it cannot be mistaken for a log
+ * message.
+ */
 export function detailsOf(error: unknown): string {
   const errors = new Set([error]);
   for (const each of errors) for (const cause of causesOf(each)) if (errors.size < errorsMax) errors.add(cause);

@@ -4,12 +4,12 @@ import { type ProblemLog, shapeOf } from './problem-log.ts';
 interface Watched {
   /** The problem is logged once it has lasted this many milliseconds. Starts and restarts cause shorter ones. */
   readonly graceMs: number;
-  /** Once logged, the problem ends only after this many milliseconds without it. A measurement near its limit comes and goes. */
+  /** Once logged, the problem ends only after this many milliseconds without it. This prevents flapping if a measurement is near its threshold. */
   readonly calmMs?: number;
   readonly ended: string;
 }
 
-/** Events report the other problems at once. */
+/** The problems that this watch logs. The other problems are logged at once, from events. */
 const watched: Readonly<Partial<Record<HealthProblemCode, Watched>>> = {
   noStorage: { graceMs: 0, ended: '' },
   unfounded: { graceMs: 7_000, ended: 'all founders have met' },
@@ -33,7 +33,7 @@ const watched: Readonly<Partial<Record<HealthProblemCode, Watched>>> = {
   blockedLoop: { graceMs: 0, calmMs: 20_000, ended: 'the event loop is no longer blocked' },
 };
 
-/** These problems hide whether single members are down. */
+/** While one of these problems is open, `health()` does not show whether single members are down. */
 const hiding: ReadonlySet<HealthProblemCode> = new Set(['unfounded', 'unjoined', 'occupied', 'noMajority']);
 
 /** The intervals of the watch, in milliseconds. A check sends one message to each member, so it is rare while nothing seems wrong. */
@@ -41,7 +41,7 @@ const lookMs = 500;
 const calmCheckMs = 15_000;
 const slowCheckMs = 4_000;
 const answerMs = 1_000;
-/** Checks are more frequent if a round takes this many milliseconds, or if a look is this late. */
+/** Checks are more frequent if a round takes this many milliseconds, or if the watch's timer is this late. */
 const slowMs = 300;
 /** A problem that lasts is logged again after this many milliseconds. */
 const remindMs = 600_000;
@@ -68,7 +68,7 @@ export class HealthWatch {
   constructor(host: DecorationHost, log: ProblemLog) {
     this.#host = host;
     this.#log = log;
-    // The other members may stop at the same time, and a stop can take seconds.
+    // End the checks when the stop begins. The other members may stop at the same time, which would cause false warnings during a long stop.
     host.beforeStop(() => {
       this.#isStopping = true;
     });
@@ -99,7 +99,7 @@ export class HealthWatch {
       waitMs: answerMs + Math.round(2 * (pace.roundTripMs || pace.roundMs)),
     });
     if (this.#isStopping || node.status === 'failed') return;
-    // While a node catches up, a later round may make it a member.
+    // While a node catches up, a later round may add it as a member. So restart the grace period whenever the node makes progress.
     const joining = this.#open.get('notMember');
     if (joining !== undefined && round !== this.#round) joining.since = this.#checkedAt;
     this.#round = round;
@@ -108,7 +108,7 @@ export class HealthWatch {
       if (details.some((problem) => problem.code === code)) continue;
       if (loggedAt !== undefined && clock.now() < seenAt + (watched[code]?.calmMs ?? 0)) continue;
       this.#open.delete(code);
-      // A warning, so that whoever saw the problem also sees its end.
+      // The end is logged as a warning, so that whoever saw the problem also sees its end.
       if (loggedAt !== undefined && !(isHidden && ['memberDown', 'unjoined', 'voterBehind'].includes(code)))
         this.#log.always('warn', watched[code]?.ended ?? '', { code: `${code}Ended` });
     }

@@ -44,22 +44,25 @@ function over(levels: readonly Level[], write: (level: Level, fields: Fields, me
   return Object.fromEntries(methods) as Logger;
 }
 
-/** For a logger that takes no fields, and so would lose `err`. */
+/** Formats a line for a logger that takes no fields. The text includes a job's error, which would otherwise be lost. */
 const plainTextOf = ({ node, err, isThrown }: Fields, message: string): string =>
   `[${node}] ${message}${isThrown ? detailsOf(err) : ''}`;
 
-/** A console would interpret a % in the message. */
+/** The line is passed through `%s`, because a console would interpret a % in it. */
 const overConsole = (consoleOf: () => Console, levels: readonly Level[]): Logger =>
   over(levels, (level, fields, message) =>
     consoleOf()[level]('%s', `paxakos ${level} ${plainTextOf(fields, message)}`),
   );
 
-/** With two arguments, winston drops the fields if the message has a %. Its JSON shows nothing of a nested error. */
+/**
+ * Passes one object, because with two arguments winston drops the fields if the message has a %. The stack is added, because winston's JSON omits a
+ * nested error.
+ */
 const overWinston = (logger: Winston): Logger =>
   over(allLevels, (level, fields, message) =>
     logger[level]?.({ ...fields, message, ...(fields.err instanceof Error && { stack: fields.err.stack }) }),
   );
 
-/** NestJS takes a further argument for a context, or for another message. */
+/** Passes only the text, because NestJS treats a further argument as a context, or as another message. */
 const overNest = (logger: Nest): Logger =>
   over(allLevels, (level, fields, message) => logger[level === 'info' ? 'log' : level]?.(plainTextOf(fields, message)));

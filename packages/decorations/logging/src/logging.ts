@@ -33,7 +33,7 @@ export function logging(
     needs: { catchUp: optional<object>() },
     install(host): object {
       if (options.logger === false) {
-        // The node prints what has no listener.
+        // Add empty listeners, because the node itself prints these events if they have no listener.
         for (const type of ['hookError', 'trouble'] as const) host.onEvent(type, () => {});
         return { logAction: () => {} };
       }

@@ -5,9 +5,9 @@ import { type Logger, type LoggerOption, loggerOf } from './logger.ts';
 
 /** The same line is logged at most once in this many milliseconds. Lines that differ only in their numbers count as the same. */
 const repeatMs = 60_000;
-/** The maximum number of lines of one level within `repeatMs`. Anyone on the bus can cause different ones by inventing ids. */
+/** The maximum number of lines of one level within `repeatMs`. Anyone on the bus can cause distinct lines by inventing ids. */
 const linesMax = 60;
-/** The same for the actions of operators, which have a count of their own, so that neither kind of line keeps out the other. */
+/** The same limit for the actions of operators. They are counted separately, so that neither kind of line can suppress the other. */
 const actionsMax = 600;
 /** The maximum length of a line, in characters. */
 const lineLengthMax = 2_000;
@@ -79,11 +79,11 @@ export class ProblemLog {
     return omitted === 0 ? '' : ` (repeated lines left out before this one: ${omitted})`;
   }
 
-  /** Logs a message whose rate the caller limits. */
+  /** Logs a message without a rate limit. The caller must limit the rate. */
   always(level: LogLevel, message: string, { code, peer, err, isThrown }: LogDetails): void {
     const fields = { node: this.#node, code, ...(peer !== undefined && { peer }), ...(err !== undefined && { err }) };
     const line = lineOf(message, err);
-    // An unknown logger may take its first argument for the message.
+    // An unknown logger may treat its first argument as the message, so the fields convert to the text of the line.
     Object.defineProperty(fields, 'toString', { value: () => `[${this.#node}] ${line}` });
     Object.defineProperty(fields, 'isThrown', { value: isThrown });
     try {
@@ -93,7 +93,7 @@ export class ProblemLog {
     }
   }
 
-  /** Logs a `hookError` event. An error of the library is seldom the fault of the function that it has passed through. */
+  /** Logs a `hookError` event. If the error comes from the library, the line does not blame the application's function. */
   hookError(hook: string, error: unknown): void {
     const isOwn = isPaxakosError(error) && error.code !== 'PAXAKOS_INVALID';
     const effect = hook.endsWith('state.freeze')
@@ -105,7 +105,7 @@ export class ProblemLog {
     this.limited('error', line, { code: 'hookError', err: error });
   }
 
-  /** Logs a `trouble` event. Trouble that a restart of a peer causes is no warning. */
+  /** Logs a `trouble` event. Routine trouble, as during the restart of a peer, is logged below the level `warn`. */
   trouble(trouble: CommunicatorTrouble): void {
     const { type, peer, reason, isHarmless, isRefusal, isUnprotected, error, isThrown } = trouble;
     const details = { code: type, peer, err: error, isThrown };
@@ -125,7 +125,7 @@ export class ProblemLog {
   }
 }
 
-/** A long message is cut before its causes are. */
+/** Appends the causes of the error to the message. If the line is too long, the message is truncated, and the causes are kept. */
 function lineOf(message: string, error: unknown): string {
   const causes = causesText(escapeText(message, lineLengthMax), error);
   return escapeText(message, Math.max(lineLengthMax / 4, lineLengthMax - causes.length)) + causes;
