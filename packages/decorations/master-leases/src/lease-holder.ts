@@ -14,7 +14,6 @@ import { grantOf } from './grant.ts';
 /** The time over which the rate of a clock is measured, as a multiple of the lease duration. */
 const spanLeases = 64;
 
-/** The dependencies of a lease holder. */
 export interface LeaseHolderParts {
   readonly self: { readonly id: NodeId; readonly incarnation: IncarnationId };
   readonly time: DualClock;

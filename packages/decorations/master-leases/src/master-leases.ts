@@ -154,7 +154,8 @@ function leasingVoter(
         ownUntil = momentAfter(time.now(), leaseMsMax);
         return vote;
       }
-      // A slow link can deliver the heartbeats of a dead leader for a long time. Their renewals would keep this node's own bid from winning.
+      // Grant no lease while this node bids. A slow link can deliver the heartbeats of a dead leader for a long time, and the renewed leases would
+      // block this node's own bid.
       const masterLease = isBidding() ? undefined : grantor.grant(proposal.number);
       if (masterLease === undefined && vote.data === undefined) return vote;
       const data: GrantingData = {
