@@ -2,8 +2,8 @@ import type { AnyLogEntry } from '@paxakos/core/contracts';
 import { checkedSchemas, validated } from './entry-schemas.ts';
 
 /**
- * Returns a function for each type, which returns an entry as its schema makes it, or throws an `InvalidError`. A member with a definition
- * uses them instead of the decoration. Applications do not need this function.
+ * Returns a validator for each entry type. A validator returns the entry as its schema has transformed it, or throws an `InvalidError`. A member
+ * from `defineMember` uses these validators instead of the decoration. Applications do not need this function.
  */
 export function entryChecks(
   byType: object,
