@@ -15,7 +15,7 @@ interface SpanPlan<Result> {
   readonly attributes: Attributes;
   /** True if the span begins a trace, whichever span is active. */
   readonly isRoot?: boolean;
-  /** True if the work is a function of the application, which decides what its own errors say. */
+  /** True if the work is a function of the application. The messages of its errors are then recorded in the span. */
   readonly runsUserCode?: boolean;
   readonly ofResult?: (result: Result) => Attributes;
 }
@@ -50,7 +50,7 @@ export class Spans {
         'paxakos.schedule.triggered': operation.isTriggered,
         'paxakos.token': operation.token,
       };
-      // A run begins in a timer, whose context may be that of any earlier request.
+      // A run starts a new trace, because it begins in a timer whose context may be that of any earlier request.
       return this.#inSpan(work, { name: 'paxakos.schedule.run', attributes, isRoot: true, runsUserCode: true });
     }
     const attributes = { 'paxakos.lock.names': [...operation.names] };
