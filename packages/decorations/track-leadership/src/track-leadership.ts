@@ -95,7 +95,7 @@ class Tracker {
     return !this.#isStarted || (status !== 'following' && status !== 'leading');
   }
 
-  /** True if a refresh would find no news, as after nearly every message of a working leader. */
+  /** True if a refresh would change nothing. That is the case after nearly every message of a working leader. */
   get #isSteady(): boolean {
     if (!this.lax.isSteady || !this.strict.isSteady) return false;
     const { clusters } = this.#host.openRounds();
@@ -139,7 +139,7 @@ class Tracker {
     const { clock, node } = this.#host;
     const isOwn = number.node === node.id && node.status === 'leading';
     if (isOwn) this.#own = number;
-    // Within a run, only the first round can bring a new leader.
+    // In a run of consecutive commits under one number, only the first commit can change the leader.
     const isInRun = this.#isRefreshing && number === this.#committedUnder;
     this.#committedUnder = number;
     this.#note(number, round, round, isOwn && !isInRun ? clock.now() : undefined);

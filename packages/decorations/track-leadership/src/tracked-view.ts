@@ -35,7 +35,7 @@ export class TrackedView implements LeadershipView {
     return this.leaderOf(this.#nextRound);
   }
 
-  /** True if the last range has no end, and nothing has changed since `refresh`. Only other clusters can then bring news. */
+  /** True if the last range has no end, and nothing has changed since `refresh`. Only a change of members can then change the view. */
   get isSteady(): boolean {
     return !this.#isChanged && !this.#wasSuspended && this.#endBefore === Number.POSITIVE_INFINITY;
   }
