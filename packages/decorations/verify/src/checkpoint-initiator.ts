@@ -8,7 +8,6 @@ import { never } from '@paxakos/core/plugin-kit';
 const aheadMin = 2;
 const aheadMax = 64;
 
-/** The dependencies of an initiator. */
 export interface CheckpointInitiatorParts {
   readonly host: DecorationHost;
   /** Announces a checkpoint to all nodes, including this one. Returns false if the round cannot be a checkpoint. */

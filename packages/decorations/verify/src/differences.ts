@@ -18,8 +18,8 @@ export class Differences {
   #findings = new Map<NodeId, Finding>();
 
   /**
-   * Notes the digests of a checkpoint that does not prove this node's state. A voter that has not answered keeps its earlier finding.
-   * `reportAt` leaves the silent voters time to decide the matter.
+   * Records the comparisons of a checkpoint that did not confirm this node's state. A voter that has not answered keeps its earlier result. A
+   * difference is reported only from `reportAt` on, so that late answers can still form a majority.
    */
   note(votes: DigestVotes, round: RoundNum, reportAt: number): void {
     for (const [id, differs] of votes.answers(round)) {
@@ -32,7 +32,7 @@ export class Differences {
     }
   }
 
-  /** Forgets the findings up to a round, because it has proven this node's state. Without a round, forgets all. */
+  /** Forgets the comparisons up to a round in which this node's state was confirmed. Without a round, forgets all. */
   clear(through: RoundNum = Number.POSITIVE_INFINITY): void {
     this.#findings = new Map([...this.#findings].filter(([, { round }]) => round > through));
   }

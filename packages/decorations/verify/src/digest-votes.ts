@@ -11,15 +11,15 @@ const nodesMax = 256;
 const blank: Digest = '';
 
 /**
- * The result of a checkpoint. `'equal'`: a majority has this node's state, and it needs no unconfirmed copy, or no voter can differ.
- * `'diverged'`: a majority has a different state, even without such copies. `'undecided'`: no state has such a majority. `'open'`: answers
+ * The result of a checkpoint. `'equal'`: a majority has this node's state. Unconfirmed copies count only if all voters have answered and none
+ * differs. `'diverged'`: a majority has a different state, not counting such copies. `'undecided'`: no state has such a majority. `'open'`: answers
  * are missing.
  */
 export type Verdict = 'equal' | 'diverged' | 'undecided' | 'open';
 
 interface Vote {
   readonly digest: Digest;
-  /** True if the state is an unconfirmed copy. It only repeats the opinion of its source. */
+  /** True if the state came from a peer's snapshot, and has not been confirmed since. Its digest is no independent evidence. */
   readonly isCopy: boolean;
 }
 
@@ -136,7 +136,7 @@ export class DigestVotes {
     });
   }
 
-  /** Returns true if no voter that is still silent could put this node's state in doubt. */
+  /** Returns true if this node's state is confirmed, whatever the silent voters would answer. */
   isProven(round: RoundNum): boolean {
     const own = this.#own.get(round);
     return own !== undefined && (this.#hasOriginals(own, round, own.digest) || this.isUnopposed(round));

@@ -19,8 +19,8 @@ interface Job {
 }
 
 /**
- * Computes digests of the state. The digest of a small state is ready immediately. A large state is encoded in slices, and the nodes
- * take turns.
+ * Computes digests of the state. The digest of a small state is ready immediately. A large state is encoded in slices, and the nodes start one
+ * after another.
  */
 export class Digester {
   readonly #host: DecorationHost;
@@ -32,7 +32,7 @@ export class Digester {
   #next: Job | undefined;
   /** The time that this node spent on the last digest of a large state, excluding pauses, in milliseconds. */
   workMs = 0;
-  /** The time that the last such digest seemed to take. A long one counts only if it recurs: the process may have been paused. */
+  /** The raw measurement for the last such digest. `workMs` accepts a long time only if it occurs twice, because the process may have been paused. */
   #measuredMs = 0;
 
   constructor(host: DecorationHost, own: OwnDigest) {
@@ -125,7 +125,7 @@ export class Digester {
     const { clock, reportError } = this.#host;
     const begunAt = clock.now();
     while (this.#running === job && !job.prepare()) await this.#pauses.pause(0);
-    // Entries have waited for this long, so the time counts as work.
+    // The preparation has held up entries, so its time counts as work.
     let workMs = clock.now() - begunAt;
     await this.#pauses.pause(this.#turnMs());
     const slices = new WorkSlices(this.#pauses);
@@ -148,7 +148,7 @@ export class Digester {
     return undefined;
   }
 
-  /** Returns the delay until this node's turn, so that the nodes do not all work at the same time. */
+  /** Returns this node's delay before it encodes a large state. The delays are staggered, so that the nodes do not all work at the same time. */
   #turnMs(): number {
     const { members, id } = this.#host.node;
     const turn = members.all

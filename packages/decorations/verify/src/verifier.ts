@@ -48,7 +48,14 @@ interface Comparison {
   readonly at: number;
 }
 
-/** Compares this node's state with the other nodes' states at checkpoints. */
+/**
+ * Compares this node's state with the other nodes' states at checkpoints, and ejects it if it has diverged.
+ *
+ * At a checkpoint, `Digester` hashes the state, and this class sends the digest to the other members. `DigestVotes` evaluates each digest that
+ * arrives, and silent voters are asked again. A state that was installed from a snapshot is a *copy*: it would repeat an error of its source, so it
+ * is no independent vote until it is confirmed. Invariant: a state is ejected only if a majority of the voters, not counting copies, has one other
+ * digest for the same round.
+ */
 export class Verifier {
   readonly #host: DecorationHost;
   readonly #options: CheckedVerifyOptions;
@@ -87,9 +94,9 @@ export class Verifier {
   #rechecked: Comparison;
   #comparison: Comparison | undefined;
   #hasRefusedAlone = false;
-  /** The time at which a peer without a state last said that it reaches a majority. */
+  /** The time at which a peer without a state last sent `connected`, to say that it reaches a majority. */
   #peerConnectedAt = Number.NEGATIVE_INFINITY;
-  /** The peers to which this node is about to say the same. */
+  /** The peers that will get `connected` if the running health check finds a majority. */
   readonly #awaitingHealth = new Set<NodeId>();
   /** A round whose entry no peer retains. */
   #stranded: RoundNum = 0;
@@ -196,7 +203,8 @@ export class Verifier {
       if (first === undefined || votes.opponents(first.round).length > 0) return false;
       if (this.#host.clock.now() < first.at + this.#answerMs() + this.#settings.answerMs()) return false;
       isAlone = !votes.isAnswered(first.round);
-      // A node that hears no majority serves only if a peer hears one. It refuses once, so that the peer first tries the other nodes.
+      // A node that reaches no majority serves only if a peer reaches one. Even then, this node refuses once, so that the peer first tries the
+      // other nodes.
       return !isAlone || (this.#hasRefusedAlone && this.#peerConnectedAt >= first.at);
     });
     this.#hasRefusedAlone = isAlone && !mayServe;
@@ -224,7 +232,7 @@ export class Verifier {
       const until = clock.now() + this.#answerMs();
       while (!isEnough(seen) && !isOver() && clock.now() < until) {
         await this.#pause(Math.min(until - clock.now(), this.#settings.answerMs()));
-        // Without a checkpoint, nobody needs the extra time for a large digest.
+        // If the first request has produced no checkpoint, retry now. The extra wait is only for large digests.
         if (tries === 0 && node.round === before && !this.#digester.isBusy) break;
       }
     }
@@ -246,7 +254,7 @@ export class Verifier {
 
   #compare(round: RoundNum, digest: Digest, asks: boolean): void {
     this.#comparison = { round, at: this.#host.clock.now() };
-    // A copy that the digests so far prove is then sent as an original.
+    // Check for a confirmation first. If the digests so far confirm a copy, its digest is no longer sent as that of a copy.
     this.#noteProof(round);
     this.#sendDigest(this.#others(), round, digest, asks);
     this.#judge(round);
@@ -320,7 +328,7 @@ export class Verifier {
     this.#wakeAll();
   }
 
-  /** Notes what a checkpoint shows that has not proven the state. */
+  /** Records agreement and differences for a checkpoint that has not confirmed the state. */
   #noteDoubt(round: RoundNum): void {
     const votes = this.#digestVotes;
     const isAgreed = votes.isAgreed(round);
@@ -329,7 +337,7 @@ export class Verifier {
     if (isAgreed || isOpposed) this.#lastDoubted = Math.max(this.#lastDoubted, round);
     const isComplete = votes.silent(round).length === 0;
     this.#differences.note(votes, round, this.#host.clock.now() + (isComplete ? 0 : this.#answerMs()));
-    // `#ask` reports an open checkpoint when it gives up on it.
+    // An open checkpoint is not reported here, because `#ask` reports it after the last attempt.
     if (isComplete && isOpposed && !this.#open.has(round)) this.#undecided(round);
   }
 
@@ -467,7 +475,7 @@ export class Verifier {
     const current = to.filter(({ id }) => this.#format.readBy(id) >= messageVersion);
     const earlier = to.filter((peer) => !current.includes(peer));
     this.#send({ type: 'copy', round, digest, asks }, current);
-    // An earlier release would count the digest as a second opinion.
+    // Older releases get `blank`, because they would count the digest of a copy as an independent vote.
     this.#send({ type: 'blank', round }, earlier);
   }
 
