@@ -86,7 +86,7 @@ export class PeerState {
     return true;
   }
 
-  /** Keeps a frame until the peer is ready. Returns how many older frames were dropped because they had expired or to make room. */
+  /** Keeps a frame until the peer is ready. Returns how many older frames were dropped because they had expired or to free space. */
   hold(frame: Uint8Array, now: number): number {
     this.#held.push({ frame, heldAt: now });
     this.#heldBytes += frame.byteLength + heldFrameBytes;

@@ -3,7 +3,7 @@ import type { NodeId, NodeInfo } from '@paxakos/core/contracts';
 import { type PeerSession, PeerState } from './peer-state.ts';
 import { ReplayWindow } from './replay-window.ts';
 
-/** Twice the clients of a member. */
+/** Twice the maximum number of clients of a member. */
 const peersMax = 8_192;
 /** The maximum size of the frames that wait for all peers together. Beyond it, the peer that has waited longest loses its frames. */
 const heldBytesMax = 64 * 1024 * 1024;

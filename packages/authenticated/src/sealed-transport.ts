@@ -42,7 +42,7 @@ const handshakeRetryMs = 100;
 /** After this many ms of silence from a peer, this node asks whether the peer is still running. */
 const silentMs = 500;
 
-/** A peer that has not answered for this many ms, while unreadable frames keep arriving, is taken for their sender. */
+/** If a peer has not answered for this many ms while unreadable frames keep arriving, it is reported as their likely sender. */
 const unansweredMs = 2_000;
 
 const unknownKey =
@@ -65,6 +65,7 @@ export interface SealedTransportParts {
 
 type Deliver = (frame: Uint8Array, sender?: NodeId) => void;
 
+/** The transport that `authenticated` returns. The comment at the top of this file explains the protocol. */
 export class SealedTransport implements AuthenticatedTransport {
   readonly #inner: Transport;
   readonly #parts: SealedTransportParts;
@@ -73,7 +74,7 @@ export class SealedTransport implements AuthenticatedTransport {
   readonly #peers = new PeerTable(({ id }, count) =>
     this.#trouble.dropped(id, count, 'the peer has not answered the handshake in time'),
   );
-  /** The last frame whose key or format did not fit. Such a frame does not name its sender. */
+  /** The last frame with an unknown key or format. Such a frame does not name its sender. */
   #unreadable: { readonly reason: string; readonly at: number } | undefined;
   #createKeyring: KeyringFactory | undefined;
   #keyring: Keyring | undefined;
@@ -90,7 +91,7 @@ export class SealedTransport implements AuthenticatedTransport {
     this.#parts = parts;
     inner.onTrouble?.((trouble) => {
       if (trouble.isUnprotected === true) return;
-      // A new connection also ends a refusal of this wrapper, which is then reported again if it recurs.
+      // A new connection also clears a refusal that this wrapper has reported. If the refusal recurs, it is reported again.
       if (trouble.type !== 'reconnected' || !this.#trouble.reconnected(trouble.peer)) this.#trouble.report(trouble);
     });
   }
@@ -258,7 +259,7 @@ export class SealedTransport implements AuthenticatedTransport {
     const shared = this.#keyring?.openingKey(frame.keyId);
     if (shared === undefined) return this.#refuse('foreign', unknownKey, proven);
     const session = this.#peers.session(frame.sessionName);
-    // Otherwise, the holder of a replaced key could continue its session under the id of the new key.
+    // A session is bound to its key id. Otherwise, the holder of a replaced key could continue its session under the id of the new key.
     if (session !== undefined && session.keyId !== shared.id) return this.#reject('forged');
     if (session === undefined) {
       // Anyone can make up a session id. Checking the id is much cheaper than deriving the session key.
@@ -329,7 +330,7 @@ export class SealedTransport implements AuthenticatedTransport {
     this.#refuse('foreign', reason, sender);
   }
 
-  /** Rejects a frame that a wrong setting explains. `sender` is known only if the inner transport proves it. */
+  /** Rejects and reports a frame whose likely cause is a misconfiguration. `sender` is known only if the inner transport proves it. */
   #refuse(cause: keyof RejectedFrames, reason: string, sender: NodeId | undefined): void {
     this.#rejected[cause] += 1;
     this.#unreadable = { reason, at: this.#parts.now() };
