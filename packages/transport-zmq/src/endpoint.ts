@@ -1,7 +1,7 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { cleanSetting, hasInvisible, readHost, showText } from '@paxakos/settings';
 
-/** Returns an endpoint as ZeroMQ expects it. The scheme of a bus address, such as `zmq+tcp`, stands for that of the endpoint. */
+/** Returns an endpoint as ZeroMQ expects it. The scheme of a bus address, such as `zmq+tcp`, becomes `tcp` or `ipc`. */
 export function cleanEndpoint(endpoint: string): string {
   return cleanSetting(String(endpoint)).replace(
     /^(?:zmq\+)?(tcp|ipc):/i,
@@ -18,6 +18,6 @@ export function checkedEndpoint(option: string, address: unknown): string {
   const [, place] = /^tcp:\/\/(?:[^;]*;)?(.*?)\/?$/s.exec(endpoint) ?? [];
   if (place !== undefined && readHost(place)?.port !== undefined) return endpoint.replace(/\/$/, '');
   if (/^(ipc|inproc):\/\/./.test(endpoint) && !hasInvisible(endpoint)) return endpoint;
-  // The address of a broker may stand here by mistake.
+  // Hide any credentials in the message, because the URL of a broker may have been passed by mistake.
   throw new InvalidError(option, address, remedy, `is ${showText(address.replace(/^(.*?:\/\/)?.*@/s, '$1…@'))}`);
 }

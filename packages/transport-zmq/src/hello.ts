@@ -19,7 +19,7 @@ export interface Hello {
   readonly to: NodeId;
   /** The endpoint at which the sender listens. */
   readonly endpoint: string;
-  /** The node that the receiver expects at the endpoint of the sender, if that is another node. Otherwise empty. */
+  /** Set if the receiver has dialled the sender's endpoint, but expected another node there: the id of that node. Otherwise empty. */
   readonly mistakenFor: NodeId;
 }
 

@@ -45,7 +45,7 @@ export class NamedEndpoint {
     this.#parts = parts;
   }
 
-  /** Asks the resolver, unless an earlier question is still open. Each question occupies a thread of Node.js. */
+  /** Resolves the name, unless a lookup is already in progress. Each lookup occupies a thread of Node.js's pool. */
   resolve(): void {
     if (this.#isResolving) return;
     this.#isResolving = true;
@@ -95,7 +95,7 @@ export class NamedEndpoint {
   #onError({ code, message }: NodeJS.ErrnoException): void {
     if (this.#state !== 'down') return;
     this.#parts.onError(`cannot resolve ${this.#host} (${code ?? message}): start the node, or correct its address`);
-    // If an address is known, an attempt is under way, and its failure leads to the next question.
+    // If an address is known, a connection attempt is under way, and its failure triggers the next lookup.
     if (this.current === undefined) this.noteDown();
   }
 

@@ -26,7 +26,7 @@ export interface PeerConnectionOptions {
   readonly proof?: Uint8Array;
 }
 
-/** What all connections of a transport share. */
+/** The parts that all connections of a transport share. */
 export interface PeerConnectionParts {
   readonly limits: Pick<
     ResolvedZmqOptions,
@@ -212,7 +212,7 @@ export class PeerConnection {
         break;
       case 'handshake:error:other': {
         this.#brokenHandshakes += 1;
-        // Without CURVE, the cause may also be a proxy in front of a node that is down.
+        // A broken handshake counts as a refusal only with CURVE. Without it, the cause may be a proxy in front of a node that is down.
         const isRefusal = this.#proof.length > 0 && this.#brokenHandshakes >= brokenHandshakesMax;
         const reason = isRefusal
           ? 'the peer ends each handshake: check its key in curve.peers, and that it uses curve'

@@ -5,9 +5,15 @@ import type { Hello } from './hello.ts';
 
 /** The maximum number of peers whose hellos are remembered, because a stranger can invent ids. */
 const peersMax = 256;
-/** The interval at which the refusals of connected peers are renewed, in milliseconds. The reporter ends one that does not recur. */
+/**
+ * The interval at which the refusals of connected peers are reported again, in milliseconds. `TroubleReporter` clears a refusal that does not
+ * recur.
+ */
 const renewMs = 5_000;
-/** The time for which a peer that listens at another port must stay out of reach before its address counts as wrong, in milliseconds. */
+/**
+ * If a peer's hello names another port than this node dials, and the peer stays unreachable for this many milliseconds, its address is reported as
+ * wrong.
+ */
 const misplacedMs = 2_000;
 
 const addressRemedy = 'give each node its own address, and the same one on all nodes';
@@ -22,7 +28,7 @@ export interface PeerReportsParts {
   greetAgain(peer: NodeId): void;
 }
 
-/** A node that is expected at the address of another one. The address may be corrected while all nodes run, so this knowledge ages. */
+/** Records that a node was expected at another node's address. The record expires, because the address may be corrected while all nodes run. */
 interface MixUp {
   readonly id: NodeId;
   readonly at: number;
@@ -39,7 +45,10 @@ interface Findings {
   unreached?: { readonly endpoint: string; readonly at: number } | undefined;
 }
 
-/** Reports the trouble of each peer, from the events of its connection and from hellos. ZeroMQ connects to whoever listens. */
+/**
+ * Reports the problems of each peer, from the events of its connection and from hellos. ZeroMQ connects to any process that listens, so only hellos
+ * reveal a wrong node or cluster.
+ */
 export class PeerReports {
   readonly #parts: PeerReportsParts;
   readonly #findings = new Map<NodeId, Findings>();
@@ -61,7 +70,7 @@ export class PeerReports {
     findings.unreached = isUp(from) ? undefined : { endpoint, at };
     findings.cluster = cluster === this.#parts.cluster ? undefined : cluster;
     if (to !== self) {
-      // Two nodes that mistake each other must not answer each other forever.
+      // Limit the rate of replies. Otherwise, two nodes with wrong addresses for each other would exchange hellos forever.
       const isDue = recent(findings.expects, renewMs / 2) === undefined;
       findings.expects = { id: to, at };
       if (isDue) this.#parts.greetAgain(from);
@@ -125,7 +134,7 @@ export class PeerReports {
     for (const [peer, { occupant }] of this.#findings) {
       if (!this.#parts.isUp(peer)) continue;
       this.#report(peer);
-      // If the other node still listens there, it says so again.
+      // Send another hello. If the wrong node still listens at that address, its reply renews the record.
       if (recent(occupant) !== undefined) this.#parts.greetAgain(peer);
     }
   }

@@ -56,7 +56,7 @@ export interface ZmqTransportOptions {
   /**
    * The maximum number of connections to peers. At this limit, a new connection replaces an unused one, or the oldest one if all
    * are in use. At most 256 connections to peers that are down are kept.
-   * @defaultValue 4,352, which leaves room for all clients of a member
+   * @defaultValue 4,352, which is enough for all clients of a member
    */
   readonly peersMax?: number;
   /**

@@ -62,12 +62,13 @@ export function listedZmqTransport(options: ZmqTransportOptions, listed: readonl
 /** The largest `heartbeatTimeToLive` that the ZeroMQ protocol allows, in ms. */
 const heartbeatTimeToLiveMax = 6_553_599;
 
-/** The minimum time between two rounds of early connection attempts, in ms. Anyone who can connect to this node can cause a round. */
+/** The minimum time between two calls of `retryNow` for all connections, in ms. Anyone who can connect to this node can trigger them. */
 const earlyRetryMs = 100;
 
 /** The maximum number of connections to peers that are down. Each of them keeps trying, and clients that have left never return. */
 const downMax = 256;
 
+/** The ZeroMQ transport: one `ListeningSocket` for all incoming frames, and a `PeerConnection` for each receiver, created by the first `send`. */
 class Zmq implements ZmqTransport {
   readonly frameBytesMax: number;
   readonly #options: ResolvedZmqOptions;
@@ -105,7 +106,7 @@ class Zmq implements ZmqTransport {
   checkedAddress(node: NodeInfo): string | undefined {
     const used = this.#options.addressOf(node);
     const endpoint = checkedEndpoint(`address of ${showText(node.id)}`, used);
-    // A node whose list lacks this one calls it at its own address.
+    // Also check the node's own `address`, because a peer whose list lacks the node dials that address.
     if (this.#listed !== undefined && node.address !== undefined)
       return checkedEndpoint(`address of ${showText(node.id)}`, node.address);
     // If `addressOf` does not simply return the address, the address may have any form.
@@ -114,7 +115,7 @@ class Zmq implements ZmqTransport {
 
   addressesOf(nodes: readonly NodeInfo[]): readonly NodeInfo[] {
     const all = nodes.concat(this.#listed?.map((id) => ({ id })) ?? []);
-    // With a list, a node whose own list lacks one of these calls it at its own address.
+    // With a list, also return the nodes' own addresses, because a peer whose list lacks a node dials that address.
     const found = this.#listed === undefined ? [] : [...nodes];
     for (const node of all) {
       const address = this.#addressOf(node);
@@ -290,7 +291,7 @@ class Zmq implements ZmqTransport {
       // (libzmq issue 4364).
       heartbeatInterval: heartbeatMs,
       heartbeatTimeout: heartbeatMsMax,
-      // The next probe is due only after the interval.
+      // The next probe is due only after the interval, so the receiver must wait for the interval plus the timeout.
       heartbeatTimeToLive: Math.min(heartbeatMs + heartbeatMsMax, heartbeatTimeToLiveMax),
     };
     if (curve === undefined) return { socket };
