@@ -11,7 +11,7 @@ export interface EarlyFiles {
   readonly records: readonly Uint8Array[];
 }
 
-/** A place in the log: the numbers of a segment, of a frame and of a record. */
+/** A position in the log: the numbers of a segment, a frame and a record. */
 interface Place {
   segment: number;
   frame: number;
@@ -87,7 +87,7 @@ async function readSnapshot(path: string): Promise<SnapshotFile> {
 /** Collects the records of consecutive segments. */
 class LogReader {
   readonly records: Uint8Array[] = [];
-  /** The place at which the log continues. */
+  /** The position of the next frame to read. */
   readonly place: Place;
   readonly #position: number;
   #logId: Buffer | undefined;
@@ -116,7 +116,8 @@ class LogReader {
       this.#take(frame);
       at += frame.length;
     }
-    // A frame was written only after the previous one was durable, so a crash can damage only the last one.
+    // A valid frame header after this point means corruption. Each frame was written only after the previous one was durable, so a crash can damage
+    // only the last frame.
     for (at = file.indexOf('PxFr', at); at >= 0; at = file.indexOf('PxFr', at + 1))
       if (isFrameHeader(file, at, seed)) throw unreadable(path, `records are missing before byte ${at}`);
   }

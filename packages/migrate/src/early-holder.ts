@@ -4,7 +4,10 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { StorageError } from '@paxakos/core/contracts';
 
-/** The text of a claim. A field is empty if the system of the holder did not provide it. */
+/**
+ * The content of a `claim-N` file, which identifies the process that holds a directory. A field is empty if that process's system did not provide
+ * it.
+ */
 interface EarlyClaim {
   readonly pid: number;
   readonly startTime: string;
@@ -59,7 +62,10 @@ function exists(pid: number): boolean {
   }
 }
 
-/** A holder that had the program `flock` has locked the file `lock`. That also reveals a holder in another container. */
+/**
+ * Returns true if a process has locked the file `lock`. A node did so if the program `flock` was installed. This also detects a node in another
+ * container.
+ */
 async function isLocked(directory: string): Promise<boolean> {
   const file = await open(join(directory, 'lock'), 'r').catch(() => undefined);
   if (file === undefined) return false;

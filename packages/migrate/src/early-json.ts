@@ -5,7 +5,7 @@ export function decodeEarlyJson(bytes: Uint8Array): unknown {
   return text.includes('$bytes') ? restored(value) : value;
 }
 
-/** `{ $bytes }` stands for bytes. A key of the application that looks like this one has an additional `$`. */
+/** Turns each `{ $bytes }` back into bytes. If a key of the application looks like `$bytes`, it was escaped with an additional `$`. */
 function restored(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(restored);

@@ -47,7 +47,7 @@ const recordTypes = {
   bind: 8,
 } as const;
 
-/** All that one directory knows. */
+/** Everything that is stored in one node's directory. */
 export class EarlyNode {
   readonly directory: string;
   cluster = '';
@@ -137,7 +137,7 @@ export class EarlyNode {
     for (const [index, entry] of entries.entries()) this.accepted.set(from + index, { number, entry });
   }
 
-  /** A commit names only a number, so it concerns the entries that were accepted under this number. */
+  /** A commit record contains only a coordination number, so it commits the entries that were accepted under this number. */
   #commit(number: CoordNum, from: RoundNum, to: RoundNum): void {
     for (let round = from; round <= to; round += 1) {
       const vote = this.accepted.get(round);

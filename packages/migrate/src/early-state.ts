@@ -114,7 +114,9 @@ export class ReplayedState {
     this.#state = this.#factory.thaw(converted as never);
   }
 
-  /** An early node kept the previous values if the state named invalid ones. */
+  /**
+   * Reads the members and the concurrency from the state. If they are invalid, keeps the previous values, as an early node did, and returns false.
+   */
   #readMembers(): boolean {
     try {
       const members = this.#state

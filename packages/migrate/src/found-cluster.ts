@@ -18,7 +18,7 @@ import type { RecoveredState } from './recover-state.ts';
 
 type NameMembers = LogEntry<'paxakos/migrate', { members: readonly NodeInfo[] }>;
 
-/** Carries the encoded state of the application, so that the founders share one copy of it. */
+/** A placeholder for the application's state. The codec supplies the encoded state, so that the founders share one copy of it. */
 interface Carrier {
   apply(entry: NameMembers, context: ApplyContext): void;
   freeze(): null;
@@ -37,7 +37,7 @@ export async function foundCluster(recovered: RecoveredState, directoryOf: (id: 
   try {
     for (const { id } of voters) nodes.push(await startFounder(recovered, id, network, directoryOf(id)));
     await until(nodes, (node) => node.participation.type === 'active' && node.round >= round);
-    // A member that has never started must not count for majorities, so it cannot be a founder.
+    // Add the remaining members now. A member that has never started must not count for majorities, so it could not be a founder.
     if (JSON.stringify(members) !== JSON.stringify(voters)) {
       const commit = await (nodes[0] as Founder).append({ id: 'members', type: 'paxakos/migrate', members });
       await until(nodes, (node) => node.round >= commit.round);
@@ -83,7 +83,7 @@ function startFounder(
     transport: network.transport(id),
     storage: fsStorage({ directory: pathToFileURL(directory) }),
     starting: { as: 'founder', ...(round > 0 && { snapshot: encodeBackup(recovered) }) },
-    // No other cluster can answer on this network.
+    // No other cluster can answer on this network, so the founders need not wait.
     tuning: { foundingDelayMs: 1 },
   }).start();
 }

@@ -85,7 +85,7 @@ function checkOptions(options: MigrateOptions): void {
     throw new InvalidError('codec', codec, 'pass { encode, decode }, as the old program did');
 }
 
-/** An id is any text, so it must not become a path. */
+/** Returns the directory name for a node. An id can be any text, so it is escaped. */
 function nameOf(id: NodeId): string {
   return encodeURIComponent(id).replace(/^\./, '%2E');
 }

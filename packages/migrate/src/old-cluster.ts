@@ -15,7 +15,7 @@ export interface Choice {
   readonly isRecorded: boolean;
 }
 
-/** The directories of one cluster. Together, they take the place of the promises that a new leader would collect (rule P5). */
+/** The directories of one cluster. Together, they replace the promises that a new leader would collect (rule P5). */
 export class OldCluster {
   readonly name: string;
   readonly founding: Founding;
@@ -24,7 +24,7 @@ export class OldCluster {
   /** The last round of which any directory has an entry, or 0. */
   readonly lastRound: RoundNum = 0;
   readonly #nodes: readonly EarlyNode[];
-  /** Also contains the nodes that know no founding. They have never voted, which is an answer too. */
+  /** All nodes, including those that know no founding. Such a node has never voted, so it counts as a voter that has accepted nothing. */
   readonly #witnesses: readonly EarlyNode[];
   readonly #covered = new Set<Epoch>();
 
@@ -73,7 +73,7 @@ export class OldCluster {
     return { entry: highest?.entry, isRecorded: false };
   }
 
-  /** Throws if the missing voters of an epoch are a majority. They could have committed entries of which no directory knows. */
+  /** Throws if the missing voters of an epoch are a majority. They could have committed entries that none of the given directories contains. */
   checkCovered(round: RoundNum, epoch: Epoch): void {
     if (this.#covered.has(epoch)) return;
     const voters = epoch.members.map(({ id }) => id);

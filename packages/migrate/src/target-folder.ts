@@ -4,13 +4,13 @@ import { basename, dirname, join, resolve, sep } from 'node:path';
 import { InvalidError } from '@paxakos/core/contracts';
 import { giveToOwner, makeDirectory } from '@paxakos/storage-fs/shared';
 
-/** Describes the result in a finished folder. No directory of a node begins with a dot. */
+/** The file that describes the result in a finished folder. It cannot clash with a node's directory, whose name never begins with a dot. */
 const receiptName = '.migration.json';
 
 /** The folder for the new directories. It appears complete or not at all, because it is filled under another name. */
 export class TargetFolder {
   readonly path: string;
-  /** An old directory. Under sudo, its owner gets the new ones. */
+  /** One of the old directories. If the migration runs under sudo, the owner of this directory becomes the owner of the new ones. */
   readonly #former: string | undefined;
 
   private constructor(path: string, former: string | undefined) {
@@ -67,7 +67,7 @@ export class TargetFolder {
     return false;
   }
 
-  /** Deletes what killed runs have left. Renames it first, so that a run that is still active cannot finish a half-deleted folder. */
+  /** Deletes the temporary folders of killed runs. Each is renamed first, so that a run that is still active cannot publish a half-deleted folder. */
   async #removeDrafts(): Promise<void> {
     const prefix = `.${basename(this.path)}.migrating-`;
     for (const name of await readdir(dirname(this.path))) {
