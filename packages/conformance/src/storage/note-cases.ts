@@ -2,7 +2,7 @@ import type { Storage } from '@paxakos/core/contracts';
 import { bytesOf, expect, isSame } from '../transport/expect.ts';
 import { recordOf, type StorageCaseTable, type StorageHarness, snapshotOf } from './storage-harness.ts';
 
-/** Notes are optional. But a node trusts a storage that has `writeNote`, and then keeps some facts nowhere else. */
+/** Returns true if the storage supports notes. They are optional, but if a storage has `writeNote`, a node stores some facts only in notes. */
 function hasNotes(storage: Storage): boolean {
   const writes = storage.writeNote !== undefined;
   expect(writes === (storage.readNote !== undefined), 'a storage has both writeNote and readNote, or neither');

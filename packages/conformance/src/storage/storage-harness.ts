@@ -69,7 +69,7 @@ export class StorageHarness implements AsyncDisposable {
     if (this.#hasFailed) await this.fixture.failWrites?.(false);
     for (const storage of this.#storages) {
       const closed = storage.close();
-      // A storage whose write has failed cannot make its records durable, and may say so again.
+      // After a failed write, `close` may reject too, because the storage cannot make its records durable.
       await (this.#hasFailed ? closed.catch(() => {}) : closed);
     }
     await this.fixture[Symbol.asyncDispose]();
