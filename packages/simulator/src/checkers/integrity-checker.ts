@@ -9,7 +9,9 @@ export class IntegrityChecker implements Checker {
   readonly #log: InferredLog;
   readonly #reportViolation: ReportViolation;
   readonly #appended = new Map<string, AnyLogEntry>();
-  /** The entries of decorations, in each form. If a client repeats an append at another member, that member may add other details. */
+  /**
+   * Every variant of each entry that a decoration has appended. If a client repeats an append at another member, that member may add other details.
+   */
   readonly #offered = new Map<string, AnyLogEntry[]>();
   readonly #places = new Map<string, RoundNum>();
   #checked: RoundNum = 0;

@@ -33,7 +33,10 @@ export class InvariantsChecker implements Checker {
   readonly #conflicts = new Map<NodeId, Set<string>>();
   #isIntruded = false;
   #hasOtherFormat = false;
-  /** Catch-up fetches a snapshot for these, which they must refuse if it contains an entry that their code does not handle. */
+  /**
+   * The lives with old code that have ejected their state. They fetch a snapshot, and must refuse it if it contains an entry that their code does
+   * not handle.
+   */
   readonly #ejectedWithOldCode = new Set<Life>();
 
   constructor(reportViolation: ReportViolation) {

@@ -8,9 +8,9 @@ export class OneLifeChecker implements Checker {
   readonly name = 'one life';
   readonly #reportViolation: ReportViolation;
   readonly #voters = new Map<IncarnationId, Life>();
-  /** These have halted for good, and answer no challenge. To the others, a copy of such a disk is a restart. */
+  /** The lives that have halted permanently, and answer no challenge. To the other nodes, a process on a copy of such a disk looks like a restart. */
   readonly #failed = new Set<Life>();
-  /** These have promised or accepted. A life that has only abstained or rejected may halt in favour of its copy. */
+  /** The lives that have promised or accepted. A life that has only abstained or rejected may halt in favour of its copy. */
   readonly #bound = new Set<Life>();
 
   constructor(reportViolation: ReportViolation) {

@@ -1,6 +1,6 @@
-// Replay: the log that a start replays does not grow with the age of a node. A life that has replayed twice the log after which a snapshot is
-// due, and three times the size of its snapshot, begins to store a snapshot before it applies a further entry. This also holds if every life is too
-// short for a snapshot of its own.
+// Replay: the log that a node replays at startup does not grow with the node's age. If the replayed log exceeds both twice `snapshotEveryBytes` and
+// three times the size of the snapshot, the node begins a snapshot before it applies a further entry. This also holds if no single life writes
+// enough to trigger a snapshot.
 import type { DurableRecord } from '@paxakos/core/protocol';
 import type { Life } from '../engine/life.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
@@ -16,7 +16,7 @@ export class ReplayChecker implements Checker {
   readonly name = 'replay';
   readonly #snapshotEveryBytes: number;
   readonly #reportViolation: ReportViolation;
-  /** The lives that have not been judged yet. */
+  /** The lives that have not been checked yet. */
   readonly #starts = new WeakMap<Life, Start>();
 
   constructor(snapshotEveryBytes: number, reportViolation: ReportViolation) {
@@ -34,7 +34,7 @@ export class ReplayChecker implements Checker {
     if (type === 'restored') start.snapshotBytes = observation.bytes ?? 0;
     else if (type === 'recovered') for (const record of observation.records) start.entryBytes += entryBytesOf(record);
     else if (type === 'running') start.isRunning = true;
-    // A life that gets its state from a peer had none of which it could have taken a snapshot.
+    // Skip a life that stores a snapshot, or that gets its state from a peer. The latter had no state from which to take a snapshot.
     else if (type === 'saving' || (type === 'thawed' && start.isRunning)) this.#starts.delete(life);
     else if (type === 'applied' && start.isRunning) this.#judge(life, start);
   }

@@ -12,7 +12,7 @@ export function startClientProcesses(world: SimulatedEnvironment, hasFaults: boo
   for (const id of ['client-1', 'client-2']) new ClientProcess(world, id).begin(hasFaults);
 }
 
-/** A process on the bus that is not a node. It has faults of its own, so the plan of a seed is the same with and without it. */
+/** A process on the bus that is not a node. Its faults are drawn separately, so it does not change the fault plan of a seed. */
 class ClientProcess {
   readonly #world: SimulatedEnvironment;
   readonly #id: string;

@@ -198,7 +198,8 @@ export class Host {
   #redeploy(life: Life, afterMs: number): void {
     this.#world.scheduler.after(afterMs, () => {
       if (!life.isAlive || this.#world.isOver) return;
-      // Before the founding, a stop has no final snapshot. A founder without a disk would forget its part, which no fault may cause either.
+      // Postpone the restart of a node without a disk until the cluster is founded. Before that, a stop has no final snapshot, so the founder would
+      // lose its data. Faults avoid this too.
       const wouldForget = this.isVolatile && !this.#world.log.isFoundedIn(this.#world.plan.founders);
       if (this.processStatus === 'starting' || wouldForget) this.#redeploy(life, restartAfterMs);
       else this.stop(0);

@@ -18,7 +18,7 @@ export class IncarnationTracker {
   readonly #world: TrackedWorld;
   /** The nodes that are being removed, or whose removal may have succeeded. */
   readonly #leaving: NodeId[] = [];
-  /** The learners that an entry of the application may turn into voters. Unlike `promote`, it does not ask whether they still run. */
+  /** The learners that an entry of the application may turn into voters. Unlike `promote`, such an entry does not check that they still run. */
   readonly #admitted = new Set<NodeId>();
 
   constructor(world: TrackedWorld) {
@@ -51,7 +51,10 @@ export class IncarnationTracker {
     return undefined;
   }
 
-  /** Records that the application is about to name a voter. Returns false if that is a learner whose lost data would cost the majority. */
+  /**
+   * Records that the application is about to make a node a voter. Returns false if the node is a learner that has lost its data, and the cluster
+   * would then lack an intact majority.
+   */
   beginAdmission(id: NodeId): boolean {
     const isLearner = this.#world.log.model?.members.some((member) => member.id === id && member.votes === false);
     if (isLearner !== true || this.#admitted.has(id)) return true;
@@ -70,7 +73,10 @@ export class IncarnationTracker {
     return this.#isIntact(known, undefined);
   }
 
-  /** Returns true if these nodes need no others: they are a majority of intact voters in each round that none of them has stored as committed. */
+  /**
+   * Returns true if these nodes can commit on their own: they are a majority of intact voters in each round that none of them has stored as
+   * committed.
+   */
   canCommit(hosts: readonly Host[]): boolean {
     const ids = hosts.map(({ id }) => id);
     if (!this.#world.log.isFoundedIn(this.#world.plan.founders)) return false;

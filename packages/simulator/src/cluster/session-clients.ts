@@ -98,7 +98,7 @@ export class SessionClients {
         void this.#attempt(ticketed, leader).then((isCommitted) => isCommitted && committed.push(ticketed));
       }
     }
-    // These entries lie on both sides of the limit.
+    // Repeat a sample of the first entries. The nodes have forgotten some of their tickets, and still remember others.
     for (const ticketed of committed.slice(0, 4 * floodPendingMax)) {
       if (!this.#random.chance(0.05)) continue;
       this.#earlier.push(ticketed);

@@ -50,7 +50,7 @@ export class SimulatedNetwork {
   /** The processes that receive frames for each id. There can be several if another process runs under the same id. */
   readonly #receivers = new Map<string, readonly Receiver[]>();
   readonly #cuts = new Map<string, number>();
-  /** The shares of frames that individual link directions lose, instead of the weather's. */
+  /** The loss rates of individual link directions. They override the loss rate of `weather`. */
   readonly #losses = new Map<string, number>();
   readonly #kept: Flight[] = [];
   /** One queue per link direction, for links whose bandwidth has ever been limited. */

@@ -7,7 +7,7 @@ type Way = readonly [from: string, to: string];
 const fates = ['is dead', 'flaps', 'hears nobody', 'reaches nobody', 'has cut links', 'has lossy links'] as const;
 type Fate = (typeof fates)[number];
 
-/** Consecutive seeds take turns in both lists. Any 90 of them have each combination, with an odd and with an even seed. */
+/** The seed selects one item from each of these two lists. Any 90 consecutive seeds cover each combination, with an odd and with an even seed. */
 const slowParts = ['nothing', 'nothing', 'links', 'disks', 'both'] as const;
 const settings = [
   'leader link',
@@ -20,10 +20,13 @@ const settings = [
   'lossy leader',
   'lossy network',
 ] as const;
-/** The share of their frames that all links of a lossy network lose. */
+/** The loss rate of every link in the setting `lossy network`. */
 const networkLoss = 0.05;
 
-/** The faults that stay for good: slow disks and slow or lossy links everywhere, and dead nodes and broken links outside a majority. */
+/**
+ * The permanent faults of a run with `heals: 'majority'`: slow disks and slow or lossy links anywhere, and dead nodes and broken links outside the
+ * majority.
+ */
 export class Hardship {
   readonly #world: World;
   readonly #random: SeededRandom;
@@ -32,7 +35,7 @@ export class Hardship {
   readonly #roundTripMs: number;
   #texts: string[] = [];
   readonly #flapping = new Map<Host, () => void>();
-  /** True if the faults must strike a cluster that has a leader. */
+  /** True if these faults may begin only once the cluster has a leader. */
   readonly needsLeader: boolean;
   /** The node whose links lose most of their frames, while all other nodes and links are intact. It must not stay the leader. */
   lossyLeader: Host | undefined;
@@ -48,17 +51,17 @@ export class Hardship {
     this.needsLeader = this.#setting === 'leader link' || this.strikesLeader || hasLaggards || random.chance(0.25);
   }
 
-  /** True if the majority should do without the leader. */
+  /** True if the chosen majority should exclude the leader. */
   get strikesLeader(): boolean {
     return this.#setting === 'lossy leader';
   }
 
-  /** True if the majority should include the leader. A leader is never behind. */
+  /** True if the chosen majority should include the leader. The other nodes must lag, and a leader never does. */
   get keepsLeader(): boolean {
     return this.#setting === 'laggards';
   }
 
-  /** The time that the slowness adds to one round. */
+  /** The time that slow disks and links add to one round, in ms. */
   get roundMs(): number {
     return this.#syncMs + this.#roundTripMs;
   }
@@ -75,13 +78,13 @@ export class Hardship {
     if (this.#setting === 'lossy network') return this.#spoilAllLinks();
     if (this.#setting === 'laggards') return this.#holdBack(others);
     for (const host of others) this.#strike(host, this.#setting === 'mixed' ? this.#random.pick(fates) : this.#setting);
-    // A restart erases all that the nodes have learned about each other.
+    // Sometimes restart the majority, so that its nodes forget all that they have learned about each other.
     if (!this.#random.chance(0.25)) return;
     for (const host of majority) host.crash(false);
     this.#note('the majority restarts');
   }
 
-  /** Stops renewing the faults, so that `endFaults` ends them. */
+  /** Stops the flapping, and lets dead nodes start again. `endFaults` ends the other faults. */
   end(): void {
     for (const cancel of this.#flapping.values()) cancel();
     for (const host of this.#world.hosts) host.isDead = false;
@@ -107,7 +110,7 @@ export class Hardship {
     this.#note('slow round trips', `round trips take ${this.#roundTripMs} ms`);
   }
 
-  /** The leader or the follower may belong to the majority, but not both. */
+  /** Cuts the link between the leader and one follower. Exactly one of the two belongs to the majority. */
   #cutLeaderLink(majority: readonly Host[]): void {
     const { leader, memberHosts, network } = this.#world;
     if (leader === undefined) return;

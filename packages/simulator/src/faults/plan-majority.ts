@@ -3,7 +3,10 @@ import type { Fault } from './fault.ts';
 import { type Plan, type PlanLimits, planOf } from './plan.ts';
 import { planFaults } from './plan-faults.ts';
 
-/** These faults need an operator afterwards, or shrink the window until a slow cluster needs minutes for its queue. */
+/**
+ * The faults that a majority plan omits. They need an operator afterwards, or shrink the window until a slow cluster needs minutes to drain its
+ * queue.
+ */
 const leftOut: ReadonlySet<Fault['kind']> = new Set<Fault['kind']>([
   'clone',
   'second',
@@ -33,8 +36,8 @@ const smallSizes = {
 } as const;
 
 /**
- * Returns the plan of a seed after whose faults only a majority heals. It sets no time limit of the nodes. The faults fall into the second
- * half of the time, so that the log grows first. In odd seeds, one node misses that growth.
+ * Returns the plan for a run with `heals: 'majority'`. The nodes keep their default timeouts. The faults happen in the second half of the time, so
+ * that the log grows first. In odd seeds, one node is down while the log grows.
  */
 export function majorityPlanOf(seed: number, limits: PlanLimits): Plan {
   const random = new SeededRandom(seed, 'majority plan');

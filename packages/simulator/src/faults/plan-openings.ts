@@ -22,8 +22,8 @@ interface OpeningSettings {
 }
 
 /**
- * Scripted faults that come before the random ones. Some branches need several faults in the right order on a calm cluster. Chance arranges
- * that in about one seed of 100, so a campaign that must reach these branches would often fail although nothing is wrong.
+ * Scripted faults that come before the random ones. Some branches need several faults in the right order on a calm cluster. Random faults produce
+ * that order in about one seed of 100, so a campaign that must reach these branches would often fail although nothing is wrong.
  */
 export interface Opening {
   /** The time by which the random faults are postponed, in simulated milliseconds. */
@@ -46,8 +46,8 @@ const repeated = (count: number, faultOf: (index: number) => Fault): Fault[] =>
   Array.from({ length: count }, (_, index) => faultOf(index));
 
 /**
- * The nodes declare their versions, and refuse the new type of entry while one has old code. They do so only before the first use of the
- * type, so that node has old code from the start. Later it misses more than its peers retain, and an operator sends it a snapshot.
+ * The nodes declare their versions, and refuse the new type of entry while one has old code. They refuse only before the first use of the type, so
+ * the node `c` has old code from the start. Later `c` misses more entries than its peers retain, and an operator sends it a snapshot.
  */
 const declaredVersions: Opening = {
   forMs: 7_000,
@@ -70,7 +70,7 @@ const declaredVersions: Opening = {
   ],
 };
 
-/** A node with old code meets the new type of entry. Then each fault that does not end by itself begins. */
+/** A node with old code receives the new type of entry. Then each kind of lasting fault begins. */
 const lastingFaults: Opening = {
   forMs: 7_000,
   settings: { ...calmCluster, statesVersions: false, appendsPerSecond: 80, fillingBytesMax: 4_000 },
@@ -134,8 +134,8 @@ const largeState: Opening = {
 };
 
 /**
- * The openings by the remainder of their seeds modulo 64. Each has two, so 250 consecutive seeds play it at least six times. The remainders
- * avoid the other special plans, the first 40 seeds, which must detect the mutants, and the seeds that once revealed a bug.
+ * The openings, keyed by the seed modulo 64. Each opening has two keys, so it occurs at least six times in 250 consecutive seeds. The keys avoid
+ * other special plans, the first 40 seeds (which must detect the mutants), and seeds that once revealed a bug.
  */
 const openings: ReadonlyMap<number, Opening> = new Map([
   [42, declaredVersions],

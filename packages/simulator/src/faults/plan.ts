@@ -73,7 +73,10 @@ const flooded = { window: 64, fillingBytesMax: 1, segmentBytes: 262_144, snapsho
 const hasShortLives = (seed: number, profile: ProfileName): boolean => profile !== 'none' && seed % 32 === 19;
 const lifeMs = 250;
 const terse = { appendsPerSecond: 80, snapshotEveryBytes: 6_000, fillingBytesMax: 1 } as const;
-/** Half of these seeds have many snapshots instead, of a state that shares objects with them, and takes two slices to encode. */
+/**
+ * Half of the seeds with short lives use these settings instead. They cause many snapshots of a state that shares objects with its frozen form, and
+ * takes two slices to encode.
+ */
 const sharing = { ...terse, burstMax: 4, pages: 4, fillingBytesMax: 60_000 } as const;
 
 /** Returns the plan of a seed. */
@@ -138,8 +141,8 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
 }
 
 /**
- * A disk is rolled back only if its node has voted for a new leader since the copy, and the others can spare it. Where leaders are stable,
- * chance hardly arranges that. So one seed in 32 opens with 6 calm seconds, in which a blackout forces an election.
+ * A disk is rolled back only if its node has voted for a new leader since the copy, and the cluster can survive the loss of its data. With stable
+ * leaders, that rarely happens by chance. So one seed in 32 opens with 6 calm seconds, in which a blackout forces an election.
  */
 function rollBackOf(
   seed: number,
@@ -147,7 +150,7 @@ function rollBackOf(
   profile: ProfileName,
 ): Opening | undefined {
   if (profile === 'none' || seed % 32 !== 14 || founders.length < 3 || volatile.length > 0) return undefined;
-  // One of the two nodes may become the leader.
+  // Try two nodes, because one of them may become the leader, whose disk is not rolled back.
   const copies = founders.slice(-2).map((node): Fault => ({ at: 1_000, kind: 'rollBack', node, backMs: 4_000 }));
   return { forMs: 6_000, faults: [...copies, { at: 1_100, kind: 'blackout', downMs: 50 }] };
 }

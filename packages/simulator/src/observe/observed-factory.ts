@@ -43,7 +43,8 @@ function observed(
   return withOverrides(inner, {
     apply,
     entryTypes: entryTypes?.filter((type) => type !== unknownType),
-    // A node warns that it ignores a `cluster()` without parameters, but here the simulation follows it.
+    // A node warns if its state has a `cluster()` without parameters, which it ignores. The simulation does follow that method, so add a parameter
+    // to avoid the warning.
     ...(typeof cluster === 'function' && {
       cluster: (first?: unknown, ...rest: unknown[]) => cluster.call(inner, first, ...rest),
     }),

@@ -17,7 +17,7 @@ interface ModelSession {
   readonly numbers: number[];
   /** Every number that has ever taken effect. */
   readonly used: Set<number>;
-  /** The greatest of them. */
+  /** The greatest number in `used`. */
   last: number;
   acknowledged: number;
   /** The greatest number that the session has dropped. */
@@ -26,9 +26,9 @@ interface ModelSession {
 
 /** A simple model of sessions. It decides from the log alone which entries with tickets take effect. */
 export class SessionModel {
-  /** The session that appended longest ago comes first. */
+  /** The sessions, the least recently used one first. */
   readonly #sessions = new Map<string, ModelSession>();
-  /** The latest beginning of an expired session. */
+  /** The greatest `since` of any expired session. */
   #expiredSince = -1;
   #tickets = 0;
 

@@ -21,7 +21,10 @@ export interface DriveContext extends NodeContext {
   readonly signal: AbortSignal;
   /** Returns true once the faults have ended. */
   isHealed(this: void): boolean;
-  /** With `heals: 'majority'`, returns true for a node of that majority, once all its members have appended. A fake may leave it out. */
+  /**
+   * With `heals: 'majority'`, returns true for a node of that majority, once all its members have appended. A test double of this context may omit
+   * it.
+   */
   isInMajority?(this: void): boolean;
   /** Reports that a property of the application does not hold. The run fails. */
   reportViolation(this: void, problem: string): void;

@@ -110,7 +110,8 @@ export interface SimulationOptions<S extends AnyState = AnyState, Apis extends o
    */
   readonly heals?: 'all' | 'majority';
   /**
-   * With `heals: 'majority'`, the other nodes reach the majority well, but hear it on slow or late links. So they stay behind.
+   * With `heals: 'majority'`, the other nodes send to the majority normally, but receive its messages over slow or delayed links. So they stay
+   * behind.
    * @defaultValue false
    */
   readonly laggards?: boolean;
@@ -258,7 +259,7 @@ function testbedOf(founders: readonly NodeInfo[], concurrency: number, pages: nu
 
 const digestOfTestbed = ({ digest }: TestbedState): string => digest;
 
-/** Returns true for the testbed with the default cluster, faults and load. The seeds of any other run keep their plans. */
+/** Returns true for the testbed with the default cluster, faults and load. Only such runs get scripted openings. */
 function isDefaultRun<S extends AnyState, Apis extends object>(options: SimulationOptions<S, Apis>): boolean {
   const {
     appendsPerSecond,

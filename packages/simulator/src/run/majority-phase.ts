@@ -30,7 +30,7 @@ export class MajorityPhase {
   async run(): Promise<number | undefined> {
     const world = this.#world;
     world.isHealed = true;
-    // A change of the members that is still under way can outvote the chosen nodes. Another majority then takes their place.
+    // A membership change that is still in progress can leave the chosen nodes without a majority. The loop then chooses again.
     while (world.violation === undefined) {
       this.#hardship.end();
       world.majority = [];
@@ -42,7 +42,7 @@ export class MajorityPhase {
     return undefined;
   }
 
-  /** A founding needs all founders, and some faults need a leader. In those cases, all nodes run until then. */
+  /** Runs all nodes until the cluster is founded, and has a leader if the faults need one. Resolves to false if that fails. */
   async #becomesReady(): Promise<boolean> {
     const world = this.#world;
     const from = world.scheduler.now;
@@ -62,11 +62,11 @@ export class MajorityPhase {
     return true;
   }
 
-  /** Returns random nodes that can commit, and that cannot spare any of them. */
+  /** Returns a random minimal set of nodes that can commit. */
   #choose(): readonly Host[] {
     const { hosts, incarnations, leader } = this.#world;
     const order = [...this.#random.sample(hosts, hosts.length)];
-    // The last nodes stay. A majority has the most work if it needs those that are furthest behind.
+    // Nodes are dropped from the front, so this order keeps those that are furthest behind. That is the hardest case for a majority.
     if (this.#random.chance(0.5)) order.sort((a, b) => b.safelyCommitted - a.safelyCommitted);
     if (this.#hardship.strikesLeader) order.sort((a, b) => Number(b === leader) - Number(a === leader));
     if (this.#hardship.keepsLeader) order.sort((a, b) => Number(a === leader) - Number(b === leader));
@@ -87,11 +87,13 @@ export class MajorityPhase {
     world.onObservation = (observation) => watch.see(observation);
     for (let checks = 1; (await this.#pass()) && world.incarnations.canCommit(majority); checks += 1) {
       const problem = watch.look();
-      // Until then, a voter may be catching up, and the others commit only through a node outside, or not at all.
+      // Publish the majority only once all its members have appended. Before that, a voter may be catching up, and the others commit only with an
+      // outside node, or not at all.
       if (watch.levelAfterMs !== undefined) world.majority = majority.map(({ id }) => id);
       if (problem !== undefined) world.reportViolation('liveness', `${problem} (${setting})`);
       else if (watch.isOver) return watch.levelAfterMs;
-      // The other nodes append too, because an append can cause a bid. By chance alone, a node could stay idle beyond its limit.
+      // The other nodes append too, because an append can cause a bid. Every 12th check appends on all nodes, so that none stays idle beyond its
+      // time limit by chance.
       for (const host of world.memberHosts)
         if (this.#random.chance(0.25) || checks % 12 === 0) void this.#appendAt(host, watch);
     }

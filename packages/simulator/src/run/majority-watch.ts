@@ -1,5 +1,5 @@
-// A connected majority commits: each of its members appends again and again. Once it has settled, it has at most 4 elections a minute.
-// A leader with lossy links gives way to it.
+// The liveness rules for a connected majority: each of its members keeps committing appends. Once it has settled, it has at most 4 elections a
+// minute. A leader with lossy links steps down.
 import type { Host } from '../cluster/host.ts';
 import type { World } from '../cluster/world.ts';
 import { describeNumber } from '../observe/describe.ts';
@@ -13,17 +13,17 @@ function limitsFor(
   roundMs: number,
 ): Readonly<Record<'firstAppendMs' | 'nextAppendMs' | 'settleMs' | 'yieldMs', number>> {
   return {
-    // This may need a start, an election and a snapshot.
+    // The time until the first append, which may need a start, an election and a snapshot.
     firstAppendMs: 60_000 + 30 * roundMs,
     nextAppendMs: 15_000 + 10 * roundMs,
-    // The time between the first appends and the minute that is judged.
+    // The time from the first appends until the minute in which elections are counted.
     settleMs: 5_000 + 5 * roundMs,
-    // The time from the first appends until a leader with lossy links is gone for good.
+    // The time from the first appends until a leader with lossy links must have stepped down.
     yieldMs: 10_000 + 10 * roundMs,
   };
 }
 
-/** Judges one majority, from the moment at which it has healed. */
+/** Checks the liveness of one majority, from the moment at which it has healed. */
 export class MajorityWatch {
   readonly #world: World;
   readonly #majority: readonly Host[];
