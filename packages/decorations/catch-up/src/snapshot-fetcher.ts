@@ -183,8 +183,8 @@ export class SnapshotFetcher {
     const has = ({ held, peer }: Offer): boolean =>
       sameName(held, transfer?.incoming.name) || peer.id === transfer?.peer;
     return (fit.length > 0 ? fit : offers)
-      .map((offer) => ({ ...offer, has: has(offer), lot: this.#parts.host.random() }))
-      .sort((a, b) => Number(b.has) - Number(a.has) || b.round - a.round || a.lot - b.lot);
+      .map((offer) => ({ ...offer, has: has(offer), tieBreaker: this.#parts.host.random() }))
+      .sort((a, b) => Number(b.has) - Number(a.has) || b.round - a.round || a.tieBreaker - b.tieBreaker);
   }
 
   /** Asks a peer to prepare a snapshot. Returns `undefined` if its chunks cannot be fetched. */
@@ -251,7 +251,7 @@ export class SnapshotFetcher {
   }
 
   /** Returns false if this node has caught up without the snapshot. */
-  #isOfUse({ round }: SnapshotName): boolean {
+  #isStillNeeded({ round }: SnapshotName): boolean {
     const { host, neededRound } = this.#parts;
     return neededRound() !== undefined && (host.node.status === 'disoriented' || round > host.node.round);
   }
@@ -290,7 +290,7 @@ export class SnapshotFetcher {
       const since = host.clock.now();
       const mail = await mailbox.next(Math.max(1, until - since));
       if (asked.size > 0) this.#pace.note(host.clock.now() - since, 0);
-      if (!this.#isOfUse(name) || host.signal.aborted) return false;
+      if (!this.#isStillNeeded(name) || host.signal.aborted) return false;
       const answer = mail?.sender.id === peer.id ? mail.message : undefined;
       if (answer?.type === 'gone' && sameName(answer.name, name)) return false;
       if (answer?.type === 'chunk' && sameName(answer.name, name) && incoming.add(answer.index, answer.bytes)) {
@@ -357,7 +357,7 @@ export class SnapshotFetcher {
     this.#transfer = undefined;
     if (!('error' in result)) return true;
     // The snapshot may have become too old while it was being fetched. The peer is not to blame for that.
-    if (host.signal.aborted || !this.#isOfUse(incoming.name) || !isPaxakosError(result.error, 'PAXAKOS_SNAPSHOT'))
+    if (host.signal.aborted || !this.#isStillNeeded(incoming.name) || !isPaxakosError(result.error, 'PAXAKOS_SNAPSHOT'))
       return false;
     this.#blamed.add(peer.id);
     host.reportError(`snapshot of ${peer.id}`, result.error);
@@ -367,7 +367,7 @@ export class SnapshotFetcher {
   /** Returns the next matching message from a peer, or `undefined` if none arrives in time. */
   async #answer(
     peer: NodeInfo,
-    isSuch: (message: CatchUpMessage) => boolean,
+    matches: (message: CatchUpMessage) => boolean,
     timeoutMs: number,
   ): Promise<CatchUpMessage | undefined> {
     const { host, mailbox, neededRound } = this.#parts;
@@ -376,7 +376,7 @@ export class SnapshotFetcher {
       const leftMs = until - host.clock.now();
       if (leftMs <= 0 || host.signal.aborted || neededRound() === undefined) return undefined;
       const mail = await mailbox.next(leftMs);
-      if (mail !== undefined && mail.sender.id === peer.id && isSuch(mail.message)) return mail.message;
+      if (mail !== undefined && mail.sender.id === peer.id && matches(mail.message)) return mail.message;
     }
   }
 

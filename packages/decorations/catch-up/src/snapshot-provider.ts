@@ -61,7 +61,7 @@ export class SnapshotProvider {
   #isPreparing = false;
   #preparedAt = Number.NEGATIVE_INFINITY;
   #isSending = false;
-  #endTurn = (): void => {};
+  #endYield = (): void => {};
   #cancelExpiry: (() => void) | undefined;
   /** The first round after the last damaged snapshot in the storage. Earlier snapshots are not served. */
   #undamagedFrom: RoundNum = 0;
@@ -78,7 +78,7 @@ export class SnapshotProvider {
     this.#era += 1;
     this.#hold([]);
     this.#chunkRequests.clear();
-    this.#endTurn();
+    this.#endYield();
     this.#cancelExpiry?.();
     this.#cancelExpiry = undefined;
     for (const { peer, nonce } of this.#waiting.values()) this.#refuse(peer, nonce);
@@ -202,12 +202,12 @@ export class SnapshotProvider {
   }
 
   /** Resolves in a later turn of the event loop, so that other work can run first. */
-  #turn(): Promise<void> {
+  #yield(): Promise<void> {
     const { clock, signal } = this.#parts.host;
     if (signal.aborted) return Promise.resolve();
     return new Promise((resolve) => {
       const cancel = clock.after(0, resolve);
-      this.#endTurn = () => {
+      this.#endYield = () => {
         cancel();
         resolve();
       };
@@ -246,7 +246,7 @@ export class SnapshotProvider {
       }
       // This loop pauses even if there are no more requests. Otherwise, a peer that always requests the next chunk immediately
       // would keep this node from its other work.
-      await this.#turn();
+      await this.#yield();
     }
     this.#isSending = false;
   }

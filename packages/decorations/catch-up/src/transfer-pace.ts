@@ -31,11 +31,11 @@ export class TransferPace {
   }
 }
 
-interface Prospect {
+interface TransferEstimate {
   readonly rate: number;
   readonly bytesLeft: number;
 }
 
 /** Returns true if the other peer is much faster, and would send its whole snapshot in half of the remaining time. */
-export const isWorthLeaving = (present: Prospect, other: Prospect): boolean =>
+export const isWorthLeaving = (present: TransferEstimate, other: TransferEstimate): boolean =>
   other.rate > fasterMin * present.rate && 2 * (other.bytesLeft / other.rate) < present.bytesLeft / present.rate;
