@@ -11,7 +11,7 @@ import type {
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { isEntryRefusal, markedVersionOf } from '@paxakos/core/plugin-kit';
 import { type Answer, decodeCanvass, encodeCanvass, type Question } from './canvass-message.ts';
-import type { DetectorEffect, DetectorInput, Findings } from './detector-terms.ts';
+import type { DetectorEffect, DetectorInput, SurveyResults } from './detector-terms.ts';
 import { FailureDetector } from './failure-detector.ts';
 import { LinkSurvey } from './link-survey.ts';
 import { LogFeed } from './log-feed.ts';
@@ -57,11 +57,11 @@ export class DetectorDriver {
     this.#entry = parts.entry;
     this.#survey = new LinkSurvey(view);
     this.#surveyDriver = new SurveyDriver(host, format, this.#survey);
-    const findings: Findings = {
+    const surveyResults: SurveyResults = {
       isStandingAside: (now) => this.#survey.isStandingAside(now),
       lossMs: (now) => (parts.isIntervalGiven ? 0 : this.#survey.lossMs(now)),
     };
-    this.#detector = new FailureDetector(view, findings, host.random());
+    this.#detector = new FailureDetector(view, surveyResults, host.random());
     this.#bids = host.guardBids((since, hasAnswered) => this.#guard(since, hasAnswered));
     this.#feed = new LogFeed(host, this.#bids);
     this.#timer = host.dueTimer(

@@ -36,7 +36,7 @@ export interface NodeView extends Timing {
 }
 
 /** The results of the `LinkSurvey` that the failure detector uses. */
-export interface Findings {
+export interface SurveyResults {
   /** Returns true while this node must not bid, because it has given up the leadership for a node with better links. */
   isStandingAside(now: number): boolean;
   /** Returns the extra time to wait for the leader because of packet loss, in milliseconds. */

@@ -1,7 +1,7 @@
 import type { BidVerdict, NodeId } from '@paxakos/core/contracts';
 import { hopsMax, type Question } from './canvass-message.ts';
 import { type Contact, following, type Inquiry, inquiring, type Turn } from './detector-state.ts';
-import type { DetectorEffect, DetectorInput, Directive, Findings, NodeView } from './detector-terms.ts';
+import type { DetectorEffect, DetectorInput, Directive, NodeView, SurveyResults } from './detector-terms.ts';
 import {
   checkMs,
   cycleMs,
@@ -37,7 +37,7 @@ export class FailureDetector {
   contact: Contact = following;
   turn: Turn = { name: 'unstarted' };
   readonly #node: NodeView;
-  readonly #findings: Findings;
+  readonly #survey: SurveyResults;
   readonly #signs: LeaderSigns;
   /** A random number from 0 to 1, which chooses the moment at which this node checks the leader. */
   #draw: number;
@@ -54,9 +54,9 @@ export class FailureDetector {
   #now = longAgo;
   #effects: DetectorEffect[] | undefined;
 
-  constructor(node: NodeView, findings: Findings, draw: number) {
+  constructor(node: NodeView, survey: SurveyResults, draw: number) {
     this.#node = node;
-    this.#findings = findings;
+    this.#survey = survey;
     this.#signs = new LeaderSigns(node);
     this.#draw = draw;
   }
@@ -132,7 +132,7 @@ export class FailureDetector {
     const { inquiry } = this.contact;
     if (inquiry === undefined) return never;
     const from = Math.max(inquiry.since, this.#signs.aliveAt, inquiry.resumedAt);
-    return from + this.#node.answerMs + this.#findings.lossMs(this.#now);
+    return from + this.#node.answerMs + this.#survey.lossMs(this.#now);
   }
 
   /** The time from which the leader counts as silent. It is postponed while a candidate may still win an election. */
@@ -261,7 +261,7 @@ export class FailureDetector {
     // while losses lengthen the timeout, because they may have ended.
     const isHeard = this.#signs.heardAt > inquiry.since && this.#node.leader === inquiry.leader;
     const isLossy = isHeard && this.#unanswered === questions && this.contact.path === undefined;
-    if (isLossy || this.#findings.lossMs(this.#now) > 0) this.#emit({ type: 'survey' });
+    if (isLossy || this.#survey.lossMs(this.#now) > 0) this.#emit({ type: 'survey' });
     this.#emit({ type: 'reconsider' });
   }
 
@@ -303,7 +303,7 @@ export class FailureDetector {
     // A new cluster has no leader to protect.
     if (node.isNew) return 'free';
     const { inquiry, path } = this.contact;
-    const isVacant = this.#isVacant(hasAnswered) && !this.#findings.isStandingAside(this.#now);
+    const isVacant = this.#isVacant(hasAnswered) && !this.#survey.isStandingAside(this.#now);
     if (inquiry !== undefined) this.#enter(inquiring(inquiry, path, isVacant));
     // `'vacant'` requires a majority without voters of older releases. Such a voter cannot report misses, and may still follow a working leader,
     // which this node must not lock out with a promise (H56).

@@ -53,7 +53,7 @@ type Activity = { readonly name: 'resting'; readonly since: number } | Probing;
  * The quality of this node's links. `lossy`: another voter has much better links. `yielded`: this node has stepped down for that reason, and no
  * other node has led since.
  */
-type Standing = 'sound' | 'lossy' | 'yielded';
+type LinkQuality = 'sound' | 'lossy' | 'yielded';
 
 /**
  * A link that loses this many probes fails a quarter of its round trips, and counts as bad. A link that loses less than half as many counts as
@@ -74,7 +74,7 @@ const shareOf = (loss: number): number => loss / (probesCounted * 2);
  * voter has to break the promise of a master lease. The survey is pure: it takes an input and returns effects.
  */
 export class LinkSurvey {
-  standing: Standing = 'sound';
+  standing: LinkQuality = 'sound';
   readonly #node: SurveyView;
   readonly #losses = new LinkLosses();
   #activity: Activity = { name: 'resting', since: longAgo };
