@@ -6,7 +6,7 @@ import { isEntryRefusal, never, TimeLimit } from '@paxakos/core/plugin-kit';
  * The result of a search for a majority. `'found'`: a majority answered. `'none'`: no majority answered in time. `'unclear'`: neither is
  * certain.
  */
-export type MajorityFinding = 'found' | 'none' | 'unclear';
+export type MajoritySearchResult = 'found' | 'none' | 'unclear';
 
 /** The number of requests that a non-leader sends. There are several, so that a single lost message does not matter. */
 const asks = 3;
@@ -26,7 +26,7 @@ export function findMajority(
   host: DecorationHost,
   limitMs: () => number,
   entry: (() => AnyLogEntry) | undefined,
-): Promise<MajorityFinding> {
+): Promise<MajoritySearchResult> {
   const { clock, node, signal } = host;
   // The status of a leader that is cut off is not `leading`.
   const wasLeading = node.status === 'leading' || host.mandate() !== undefined;
@@ -34,11 +34,11 @@ export function findMajority(
   const ending = new AbortController();
   return new Promise((resolve) => {
     const cancels: (() => void)[] = [];
-    const end = (finding: MajorityFinding): void => {
+    const end = (searchResult: MajoritySearchResult): void => {
       for (const cancel of cancels) cancel();
       signal.removeEventListener('abort', onStop);
       ending.abort();
-      resolve(finding);
+      resolve(searchResult);
     };
     const onStop = (): void => end('unclear');
     const ask = async (): Promise<void> => {
@@ -66,22 +66,22 @@ async function appended(
   { appendNoop, node, reportError }: DecorationHost,
   entry: (() => AnyLogEntry) | undefined,
   options: AppendOptions,
-): Promise<MajorityFinding | 'committed'> {
-  const told = (append: Promise<Commit<unknown>>): Promise<MajorityFinding | 'committed'> =>
-    append.then(() => 'committed', findingOf);
-  if (entry === undefined) return told(appendNoop(options));
+): Promise<MajoritySearchResult | 'committed'> {
+  const classified = (append: Promise<Commit<unknown>>): Promise<MajoritySearchResult | 'committed'> =>
+    append.then(() => 'committed', resultOf);
+  if (entry === undefined) return classified(appendNoop(options));
   try {
     await node.append(entry(), options);
     return 'committed';
   } catch (error) {
-    if (isPaxakosError(error) && !isEntryRefusal(error)) return findingOf(error);
+    if (isPaxakosError(error) && !isEntryRefusal(error)) return resultOf(error);
     // An invalid entry must not stop the heartbeats: a no-op replaces it.
     reportError('entry', error);
-    return told(appendNoop(options));
+    return classified(appendNoop(options));
   }
 }
 
-function findingOf(error: unknown): MajorityFinding {
+function resultOf(error: unknown): MajoritySearchResult {
   const { code } = error as { readonly code: string };
   if (foundBy.has(code)) return 'found';
   return missedBy.has(code) ? 'none' : 'unclear';

@@ -56,7 +56,7 @@ export class HeartbeatSender {
    * True if this node led when the last search began, and the search had no clear result. Another node may already be leading, even though
    * this node's status has not changed yet.
    */
-  #isInDoubt = false;
+  #isLeadershipUnclear = false;
 
   constructor(host: DecorationHost, connectivity: Connectivity, parts: HeartbeatSenderParts) {
     this.#host = host;
@@ -112,7 +112,7 @@ export class HeartbeatSender {
     if (this.#connectivity.isCutOff && this.#ledAt > this.#searchedAt) return this.#ledAt;
     // Heartbeats that this node sent as leader prove nothing unless a majority answered them.
     const heardAt = Math.max(this.#ledAt, this.#connectivity.lastAliveAt ?? this.#appliedAt);
-    const since = this.#isInDoubt ? heardAt : Math.max(this.#searchedAt, heardAt);
+    const since = this.#isLeadershipUnclear ? heardAt : Math.max(this.#searchedAt, heardAt);
     return Math.min(since + ms * silenceMax, this.#proposedAt + Math.max(ms * openMax, this.#parts.pace.roundMs * 2));
   }
 
@@ -148,10 +148,10 @@ export class HeartbeatSender {
     }
     this.#searchedAt = now;
     this.#proposedAt = never;
-    const wasInDoubt = this.#isInDoubt;
-    this.#isInDoubt = false;
+    const wasUnclear = this.#isLeadershipUnclear;
+    this.#isLeadershipUnclear = false;
     // An unclear result causes only one further search. Otherwise, a leader whose appends fail at once would search in a tight loop.
-    if (isAble) this.#search(!wasInDoubt && (status === 'leading' || this.#host.mandate() !== undefined));
+    if (isAble) this.#search(!wasUnclear && (status === 'leading' || this.#host.mandate() !== undefined));
   }
 
   #send(now: number): void {
@@ -170,7 +170,7 @@ export class HeartbeatSender {
     return now < this.#unansweredSince + this.#answerMs;
   }
 
-  #search(mayDoubt: boolean): void {
+  #search(mayRepeat: boolean): void {
     const { clock, signal } = this.#host;
     const { entry, interval, pace } = this.#parts;
     const from = clock.now();
@@ -179,13 +179,13 @@ export class HeartbeatSender {
     if (pace.roundMs * 3 > interval() * searchMax) this.#host.sendHeartbeat();
     const isSupported = (): boolean => (this.#host.mandate()?.supportedAt ?? Number.NEGATIVE_INFINITY) >= from;
     const answerMs = (): number => (isSupported() ? pace.roundMs : this.#tripMs);
-    void findMajority(this.#host, () => Math.max(interval() * searchMax, answerMs() * 3), entry).then((finding) => {
+    void findMajority(this.#host, () => Math.max(interval() * searchMax, answerMs() * 3), entry).then((result) => {
       this.#isSearching = false;
       this.#unansweredSince = never;
       if (signal.aborted) return;
-      if (finding === 'found') this.#connectivity.alive(clock.now());
-      else if (finding === 'none' && this.#appliedAt < from) this.#connectivity.lost();
-      else this.#isInDoubt = mayDoubt;
+      if (result === 'found') this.#connectivity.alive(clock.now());
+      else if (result === 'none' && this.#appliedAt < from) this.#connectivity.lost();
+      else this.#isLeadershipUnclear = mayRepeat;
       this.#timer.arm();
     });
   }
