@@ -198,7 +198,7 @@ export const lockMutants = [
   ),
   ...mutantsOf(
     'packages/decorations/leaser/src/session/session-keeper.ts',
-    [['H119 a process that is behind keeps renewing', 'if (!this.#isGood) this.#stall.suspect();', '', 'stay behind']],
+    [['H119 a process that is behind keeps renewing', 'if (!this.#isValid) this.#stall.suspect();', '', 'stay behind']],
     ['../tests/integration', 'campaigns/majority'],
   ),
   ...mutantsOf(

@@ -10,7 +10,7 @@ export const revocationMutants = [
   ...mutantsOf(
     `${leaser}/table/lease-table.ts`,
     [
-      ['H26 a revocation frees the lock at once', 'this.#keep(revoked);', 'this.#remove([claim.claim]);'],
+      ['H26 a revocation frees the lock at once', 'this.#store(revoked);', 'this.#remove([claim.claim]);'],
       [
         'H26 a revocation is hidden from a client of the first release',
         'this.#sessions.get(claim.session)?.claims.delete(claim.claim);',

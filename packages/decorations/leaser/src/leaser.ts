@@ -29,7 +29,7 @@ import { type LeaseEnd, leaseEnds } from './session/lease-end.ts';
 import type { LeaseCaller } from './session/lease-handle.ts';
 import { MajorityWatch } from './session/majority-watch.ts';
 import { ownEntryOf } from './session/own-entry.ts';
-import { PlaceWatch } from './session/place-watch.ts';
+import { PositionWatch } from './session/position-watch.ts';
 import { SessionKeeper, type SessionKeeperParts } from './session/session-keeper.ts';
 import { StopGrace } from './session/stop-grace.ts';
 import { checkedTable, checkState, withState } from './table/checked-table.ts';
@@ -87,7 +87,7 @@ export function leaser<S>(
   });
 }
 
-const lookEveryMs = 5;
+const checkEveryMs = 5;
 
 /**
  * Takes leases for a member. Each call becomes a claim in a `SessionKeeper`, one keeper for each duration. This class passes applied entries,
@@ -103,7 +103,7 @@ class Leaser implements LeaserApi {
   readonly #byKind = new Map<string, SessionKeeper>();
   /** The sessions that have ended, but whose removal is still in flight. */
   readonly #ending = new Set<string>();
-  readonly #places = new PlaceWatch();
+  readonly #positions = new PositionWatch();
   readonly #handOver: SessionHandOver;
   readonly #grace: StopGrace;
   readonly #former: FormerSessions;
@@ -111,7 +111,7 @@ class Leaser implements LeaserApi {
   readonly #prefix: string;
   readonly #note: string;
   #ids = 0;
-  #lookedAt = Number.NEGATIVE_INFINITY;
+  #checkedAt = Number.NEGATIVE_INFINITY;
   #unlisten: (() => void) | undefined;
 
   constructor(host: DecorationHost<AnyLogEntry>, options: CheckedLeaserOptions) {
@@ -215,16 +215,16 @@ class Leaser implements LeaserApi {
     if (signal?.aborted) throw new AbortedError('none', signal.reason);
     const claim = this.#parts.nextId() + labelNote(options.label);
     const request = claimRequest(names, claim, options);
-    if (options.onPlace !== undefined) this.#watchPlace(claim, options.onPlace);
+    if (options.onPlace !== undefined) this.#watchPosition(claim, options.onPlace);
     try {
       return await sessionFor(durationMs).take(request, options, caller);
     } finally {
-      this.#places.unwatch(claim);
+      this.#positions.unwatch(claim);
     }
   }
 
-  #watchPlace(claim: string, onPlace: (place: number) => void): void {
-    this.#places.watch(claim, (place) => {
+  #watchPosition(claim: string, onPlace: (place: number) => void): void {
+    this.#positions.watch(claim, (place) => {
       try {
         onPlace(place);
       } catch (error) {
@@ -268,12 +268,12 @@ class Leaser implements LeaserApi {
     return table;
   }
 
-  /** Checks for expired leases, but at most once every `lookEveryMs`, because there may be many entries. */
-  #lookAtClock(): void {
+  /** Checks for expired leases, but at most once every `checkEveryMs`, because there may be many entries. */
+  #checkExpiry(): void {
     const now = this.#host.clock.now();
-    if (now < this.#lookedAt + lookEveryMs) return;
-    this.#lookedAt = now;
-    this.#each((session) => session.lookAtClock());
+    if (now < this.#checkedAt + checkEveryMs) return;
+    this.#checkedAt = now;
+    this.#each((session) => session.checkExpiry());
   }
 
   /**
@@ -281,21 +281,21 @@ class Leaser implements LeaserApi {
    * blocked.
    */
   readonly #onApply = ({ entry, outcome }: Extract<PaxakosEvent, { type: 'apply' }>): void => {
-    this.#lookAtClock();
+    this.#checkExpiry();
     if (entry === undefined || !entry.type.startsWith('lease/')) return;
     const table = this.#table();
     if (table === undefined) return;
     const own = entry.id.startsWith(this.#prefix) ? ownEntryOf(entry as LeaseEntry, outcome) : undefined;
     if (own !== undefined) this.#sessions.get(own.session)?.onOwnEntry(own, table);
     for (const { session, claim } of table.changed) this.#sessions.get(session)?.onChange(claim, table);
-    this.#places.look(table, table.changed);
+    this.#positions.update(table, table.changed);
   };
 
   #onInstall(): void {
     const table = this.#table();
     if (table === undefined) return;
     this.#each((session) => session.onInstall(table));
-    this.#places.lookAtAll(table);
+    this.#positions.updateAll(table);
   }
 
   /** Ends all leases, and then tells the other nodes, so that the next waiters get the leases immediately. */

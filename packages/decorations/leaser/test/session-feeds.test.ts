@@ -5,7 +5,7 @@ import { seeded } from '@paxakos/testing';
 import test from 'ava';
 import { type BatchOutcome, type LeaseBatch, LeaseTable, SessionFeeds } from '../src/index.ts';
 import { SessionMirror } from '../src/remote/session-mirror.ts';
-import { PlaceWatch } from '../src/session/place-watch.ts';
+import { PositionWatch } from '../src/session/position-watch.ts';
 import { batchEntry } from '../src/table/lease-batch.ts';
 import { entryOf, release } from './lease-entries.ts';
 
@@ -75,11 +75,11 @@ class RandomTable {
   }
 }
 
-test('PlaceWatch: reports the true place of each watched claim after every entry', (t) => {
+test('PositionWatch: reports the true place of each watched claim after every entry', (t) => {
   for (let seed = 0; seed < 10; seed += 1) {
     const world = new RandomTable(seed);
     const { table } = world;
-    const watch = new PlaceWatch();
+    const watch = new PositionWatch();
     const places = new Map<string, number>();
     for (let step = 0; step < 200; step += 1) {
       world.step();
@@ -88,8 +88,8 @@ test('PlaceWatch: reports the true place of each watched claim after every entry
         places.set(claim, 0);
         watch.watch(claim, (place) => places.set(claim, place));
       }
-      if (step % 50 === 49) watch.lookAtAll(table);
-      else watch.look(table, [...table.changed, ...added]);
+      if (step % 50 === 49) watch.updateAll(table);
+      else watch.update(table, [...table.changed, ...added]);
       const waiting = [...places].filter(([claim]) => world.placeOf(claim) > 0);
       t.deepEqual(
         waiting,

@@ -3,9 +3,9 @@ import { backoff } from '@paxakos/core/plugin-kit';
 import type { EndEntry, LeaseSession } from '../table/lease-entry.ts';
 import type { LeaseTable } from '../table/lease-table.ts';
 
-const lookEveryMs = 200;
+const checkEveryMs = 200;
 /** The number of checks of the table while the node is up to date. A former session that reaches the table even later expires like any other. */
-const looksMax = 300;
+const checksMax = 300;
 /** The maximum length of a storage holder's id that fits into the id of a session. */
 const holderIdLengthMax = 256;
 const retry = backoff({ elapsedMsMax: 1_000 });
@@ -32,12 +32,12 @@ export class FormerSessions {
     this.suffix = suffixOf(current) ?? '';
     this.#ended = suffixOf(ended);
     if (this.#ended === undefined) return;
-    let looks = 0;
+    let checks = 0;
     // The node may learn of the last entries of its former run only after it has caught up.
     host.poll(() => {
       for (const session of table()?.sessions() ?? []) this.endIfFormer(session);
-      if (host.node.status === 'leading' || host.node.status === 'following') looks += 1;
-      return looks < looksMax ? lookEveryMs : undefined;
+      if (host.node.status === 'leading' || host.node.status === 'following') checks += 1;
+      return checks < checksMax ? checkEveryMs : undefined;
     });
   }
 

@@ -91,7 +91,7 @@ export class SessionClearer {
     if (this.#decoration === 'releaser') releasersTables.add(table);
     else if (releasersTables.has(table)) return;
     const isLeading = node.status === 'leading';
-    const behindMs = marginMs + (isLeading ? 0 : staggerMs * this.#turn());
+    const behindMs = marginMs + (isLeading ? 0 : staggerMs * this.#rank());
     this.#timer.watch(table.expiring());
     // If this check is late or the node lags, the node may not have applied the latest renewals yet.
     if (!isInTime || node.status === 'lagging') return;
@@ -102,10 +102,10 @@ export class SessionClearer {
   }
 
   /** Returns the position of this node among the members, counted from 1. The nodes that do not lead try to clear a session in this order. */
-  #turn(): number {
+  #rank(): number {
     const { id, members } = this.#host.node;
-    const place = members.all.findIndex((member) => member.id === id);
-    return 1 + (place < 0 ? members.all.length : place);
+    const index = members.all.findIndex((member) => member.id === id);
+    return 1 + (index < 0 ? members.all.length : index);
   }
 
   async #clear({ session, renewal }: LeaseSession, isLeading: boolean): Promise<void> {

@@ -35,7 +35,7 @@ export class SessionHandOver {
       if (format.accepts(sender.id, markedVersionOf(bytes))) this.#receive(sender.id, bytes);
     });
     const dueAt = (): number => Math.min(Number.POSITIVE_INFINITY, ...this.#ended.values());
-    this.#timer = host.dueTimer(dueAt, () => this.#look());
+    this.#timer = host.dueTimer(dueAt, () => this.#endDue());
   }
 
   /** Tells the other members that a session of this node has ended. */
@@ -50,16 +50,16 @@ export class SessionHandOver {
     if (this.#table()?.session(session)?.holder !== sender || this.#ended.has(session)) return;
     const { clock, node } = this.#host;
     const voters = node.members.all.filter(({ id, votes }) => votes !== false && id !== sender).map(({ id }) => id);
-    const place = voters.indexOf(node.id);
-    if (place < 0) return;
+    const index = voters.indexOf(node.id);
+    if (index < 0) return;
     // If the sender was the leader, the first of the remaining voters acts immediately.
-    const turn = node.status === 'leading' ? 0 : place + (node.leader === sender ? 0 : 1);
-    this.#ended.set(session, clock.now() + turn * staggerMs);
-    this.#look();
+    const rank = node.status === 'leading' ? 0 : index + (node.leader === sender ? 0 : 1);
+    this.#ended.set(session, clock.now() + rank * staggerMs);
+    this.#endDue();
     this.#timer.arm();
   }
 
-  #look(): void {
+  #endDue(): void {
     const now = this.#host.clock.now();
     for (const [session, at] of this.#ended) {
       if (at > now) continue;

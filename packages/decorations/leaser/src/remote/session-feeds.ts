@@ -1,6 +1,6 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
 import { randomId } from '@paxakos/core/plugin-kit';
-import { PlaceWatch } from '../session/place-watch.ts';
+import { PositionWatch } from '../session/position-watch.ts';
 import { checkedTable, withState } from '../table/checked-table.ts';
 import { LeaseFormat } from '../table/lease-format.ts';
 import type { LeaseTable } from '../table/lease-table.ts';
@@ -19,7 +19,7 @@ interface Feed {
   /** The number of the last change of each claim, in ascending order. */
   readonly changes: Map<string, number>;
   /** The claims whose queue positions are watched. */
-  readonly placed: Set<string>;
+  readonly watched: Set<string>;
 }
 
 /**
@@ -33,7 +33,7 @@ export class SessionFeeds {
   /** Only sessions in the table have a feed. */
   readonly #feeds = new Map<string, Feed>();
   readonly #listeners = new Map<string, Set<() => void>>();
-  readonly #places = new PlaceWatch();
+  readonly #positions = new PositionWatch();
   #unlisten: (() => void) | undefined;
 
   /** Must be called while a decoration is installed. */
@@ -92,12 +92,12 @@ export class SessionFeeds {
       last: 0,
       forgotten: 0,
       changes: new Map(),
-      placed: new Set(),
+      watched: new Set(),
     };
     this.#feeds.set(session, feed);
     const marked = [...table.claimsOf(session)].filter((claim) => claim.endsWith(placeMark));
-    for (const claim of marked) this.#watchPlace(table, session, feed, claim);
-    this.#places.look(
+    for (const claim of marked) this.#watchPosition(table, session, feed, claim);
+    this.#positions.update(
       table,
       marked.flatMap((claim) => table.find(claim) ?? []),
     );
@@ -113,21 +113,21 @@ export class SessionFeeds {
       const feed = this.#feeds.get(session);
       if (feed === undefined) continue;
       this.#note(session, feed, claim);
-      if (claim.endsWith(placeMark)) this.#watchPlace(table, session, feed, claim);
+      if (claim.endsWith(placeMark)) this.#watchPosition(table, session, feed, claim);
       const { size } = table.claimsOf(session);
       if (size === 0 || feed.changes.size > size + spareChanges) this.#end(session);
     }
-    this.#places.look(table, table.changed);
+    this.#positions.update(table, table.changed);
   }
 
   /** Watches the queue position of a waiting claim. Stops watching a claim that no longer waits. */
-  #watchPlace(table: LeaseTable, session: string, feed: Feed, claim: string): void {
+  #watchPosition(table: LeaseTable, session: string, feed: Feed, claim: string): void {
     const found = table.find(claim);
     if (found === undefined || found.token !== undefined) {
-      if (feed.placed.delete(claim)) this.#places.unwatch(claim);
-    } else if (!feed.placed.has(claim)) {
-      feed.placed.add(claim);
-      this.#places.watch(claim, () => this.#note(session, feed, claim));
+      if (feed.watched.delete(claim)) this.#positions.unwatch(claim);
+    } else if (!feed.watched.has(claim)) {
+      feed.watched.add(claim);
+      this.#positions.watch(claim, () => this.#note(session, feed, claim));
     }
   }
 
@@ -139,7 +139,7 @@ export class SessionFeeds {
   }
 
   #end(session: string): void {
-    for (const claim of this.#feeds.get(session)?.placed ?? []) this.#places.unwatch(claim);
+    for (const claim of this.#feeds.get(session)?.watched ?? []) this.#positions.unwatch(claim);
     this.#feeds.delete(session);
     if (this.#feeds.size > 0) return;
     this.#unlisten?.();

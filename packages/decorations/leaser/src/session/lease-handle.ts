@@ -13,7 +13,7 @@ export interface HandleSession {
   readonly expiresAt: number;
   readonly leftMs: number;
   /** Ends all leases of the session if it has expired. A timer does this, too, but may be late. */
-  lookAtClock(): void;
+  checkExpiry(): void;
   /** Ends a lease that was revoked or held for too long: starts its grace period, and reports the loss. */
   cutShort(handle: LeaseHandle, end: LeaseEnd): void;
   /** Called once the holder has given up the lease. Resolves when the claim is removed, or when that has taken too long. */
@@ -99,14 +99,14 @@ export class LeaseHandle implements Lease {
   }
 
   get signal(): AbortSignal {
-    this.#session.lookAtClock();
+    this.#session.checkExpiry();
     this.#lost ??= new AbortController();
     this.reportLoss();
     return this.#lost.signal;
   }
 
   get isHeld(): boolean {
-    this.#session.lookAtClock();
+    this.#session.checkExpiry();
     return this.#phase === 'held' && this.#end === undefined;
   }
 
@@ -147,7 +147,7 @@ export class LeaseHandle implements Lease {
 
   readonly release = (options?: { readonly signal?: AbortSignal }): Promise<void> => {
     if (this.#released === undefined) {
-      this.#session.lookAtClock();
+      this.#session.checkExpiry();
       const wasHeld = this.#phase === 'held';
       this.lose(leaseEnds.released);
       this.#released = wasHeld ? this.#session.onReleased(this) : Promise.resolve();
@@ -199,7 +199,7 @@ export class LeaseHandle implements Lease {
    * `graceMs`. Resolves once the lease is released or lost.
    */
   async windDown(end: LeaseEnd): Promise<void> {
-    this.#session.lookAtClock();
+    this.#session.checkExpiry();
     if (this.#phase !== 'held') return;
     this.graceEndsAt ??= this.#session.clock.now() + this.#call.graceMs;
     this.#woundDown ??= new Promise((resolve) => {

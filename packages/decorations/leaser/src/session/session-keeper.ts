@@ -78,7 +78,7 @@ export class SessionKeeper implements HandleSession {
   #isFlushDue = false;
   #isOver = false;
   /** True if the session was renewed and has not expired. Otherwise, none of its claims counts as held. */
-  #isGood = false;
+  #isValid = false;
   #cancelRenewal = (): void => {};
   #cancelExpiry = (): void => {};
   /** The error of the last attempt to append, unless a renewal has succeeded since. */
@@ -167,9 +167,9 @@ export class SessionKeeper implements HandleSession {
   #timeout({ claim, names }: ClaimRequest, waitMs: number): LeaseTimeoutError {
     const table = this.#parts.table();
     const found = table?.find(claim);
-    const isInLine = (found !== undefined && found.token === undefined) || table?.revokedOf(this.session)?.has(claim);
+    const isWaiting = (found !== undefined && found.token === undefined) || table?.revokedOf(this.session)?.has(claim);
     if (
-      isInLine &&
+      isWaiting &&
       this.leftMs > 0 &&
       this.#validity.unansweredMs < Math.max(unansweredMsMax, this.#validity.renewalMs * 2)
     )
@@ -315,9 +315,9 @@ export class SessionKeeper implements HandleSession {
 
   /** Renews the session. Also resends any claims that are not in the table yet, because their entry may be too old. */
   renew(): void {
-    this.lookAtClock();
+    this.checkExpiry();
     if (this.#handles.size === 0) return;
-    if (!this.#isGood) this.#stall.suspect();
+    if (!this.#isValid) this.#stall.suspect();
     if (!this.#stall.isOn) this.#taking = undefined;
     if (this.#stall.isOn) this.#probe();
     else if (this.#queue.size > 0) this.#sendClaims();
@@ -328,15 +328,15 @@ export class SessionKeeper implements HandleSession {
 
   /** Called when the node has applied an entry that renews this session. `results` has one item for each of its `claims`. */
   onOwnEntry({ id, claims, results }: OwnEntry, table: SessionView): void {
-    this.lookAtClock();
+    this.checkExpiry();
     // A malformed entry has no results. It does not renew the session in the table, so it must not extend the leases.
     const isIgnored = results.length < claims.length;
     const isRenewal = !isIgnored && this.#validity.applied(id);
     if (isRenewal) this.#lastError = undefined;
     const isInTime = isRenewal && this.leftMs > 0;
     const hasStalled = isInTime && this.#stall.answered();
-    if (isInTime && !this.#isGood) {
-      this.#isGood = true;
+    if (isInTime && !this.#isValid) {
+      this.#isValid = true;
       this.#watchExpiry();
       this.#compare(table);
     }
@@ -385,9 +385,9 @@ export class SessionKeeper implements HandleSession {
       this.#queue.addAgain(handle);
       this.#flushSoon();
     } else if (handle.phase === 'waiting' && found.token !== undefined) {
-      this.lookAtClock();
+      this.checkExpiry();
       // If the session has expired, the claim holds its leases only after the next renewal.
-      if (this.#isGood && !this.#parts.isStopping()) handle.grant(found.token);
+      if (this.#isValid && !this.#parts.isStopping()) handle.grant(found.token);
     }
   }
 
@@ -404,7 +404,7 @@ export class SessionKeeper implements HandleSession {
 
   /** Called after a snapshot has been installed. The node may have skipped entries that affect this session. */
   onInstall(table: SessionView): void {
-    this.lookAtClock();
+    this.checkExpiry();
     this.#compare(table);
     this.renew();
   }
@@ -412,7 +412,7 @@ export class SessionKeeper implements HandleSession {
   /** Called when the node has lost its state. */
   onEject(reason: unknown): void {
     this.#lose(this.holding, { ...leaseEnds.ejected, cause: reason });
-    this.#isGood = false;
+    this.#isValid = false;
     this.#validity.forget();
   }
 
@@ -432,9 +432,9 @@ export class SessionKeeper implements HandleSession {
     this.#flush();
   }
 
-  lookAtClock(): void {
-    if (!this.#isGood || this.leftMs > 0) return;
-    this.#isGood = false;
+  checkExpiry(): void {
+    if (!this.#isValid || this.leftMs > 0) return;
+    this.#isValid = false;
     const expired = this.holding;
     const end = isPaxakosError(this.#lastError, 'PAXAKOS_EXILED') ? leaseEnds.removed : leaseEnds.expired;
     this.#lose(expired, { ...end, cause: this.#lastError });
@@ -444,8 +444,8 @@ export class SessionKeeper implements HandleSession {
   /** Checks the clock when the session is due to expire, unless the session is renewed first. */
   #watchExpiry(): void {
     this.#cancelExpiry = this.#parts.clock.after(Math.max(0, this.leftMs), () => {
-      this.lookAtClock();
-      if (this.#isGood) this.#watchExpiry();
+      this.checkExpiry();
+      if (this.#isValid) this.#watchExpiry();
     });
   }
 
@@ -467,12 +467,12 @@ export class SessionKeeper implements HandleSession {
   /** Ends a waiting call with an error, and withdraws its claim. */
   #refuse(handle: LeaseHandle, error: unknown): void {
     if (handle.phase !== 'waiting') return;
-    const isPlaced = !this.#queue.has(handle);
+    const isInTable = !this.#queue.has(handle);
     handle.refuse(error);
     this.#forget(handle);
     // If the session still has other claims, an in-flight claim is released later, once it reaches the table.
     const isInFlight = this.#taking !== undefined && this.#handles.size === 0;
-    if (isPlaced || isInFlight) void this.#release([handle.request.claim]);
+    if (isInTable || isInFlight) void this.#release([handle.request.claim]);
   }
 
   /** Stops renewing the session, but leaves its claims in the table. */

@@ -23,16 +23,16 @@ const sentMax = 10;
  */
 export class SessionValidity {
   readonly #clock: Clock;
-  readonly #goodMs: number;
+  readonly #validMs: number;
   readonly #sent = new Map<string, Moment>();
   readonly #renewal = new Estimate();
   #until = distantPast;
   #unansweredSince: number | undefined;
 
-  /** `goodMs` is the session's duration minus the possible clock drift. */
-  constructor(clock: Clock, goodMs: number) {
+  /** `validMs` is the session's duration minus the possible clock drift. */
+  constructor(clock: Clock, validMs: number) {
     this.#clock = clock;
-    this.#goodMs = goodMs;
+    this.#validMs = validMs;
   }
 
   /** The end of the session, in milliseconds on the node's clock. */
@@ -80,8 +80,8 @@ export class SessionValidity {
     this.#renewal.note(now - sentAt.own, now);
     this.#unansweredSince = undefined;
     this.#until = {
-      own: Math.max(this.#until.own, sentAt.own + this.#goodMs),
-      wall: Math.max(this.#until.wall, sentAt.wall + this.#goodMs),
+      own: Math.max(this.#until.own, sentAt.own + this.#validMs),
+      wall: Math.max(this.#until.wall, sentAt.wall + this.#validMs),
     };
     return true;
   }

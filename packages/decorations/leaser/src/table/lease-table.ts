@@ -25,10 +25,10 @@ import {
   type TakeEntry,
   type TakeResult,
 } from './lease-entry.ts';
-import { LeaseLine } from './lease-line.ts';
+import { LeaseQueue } from './lease-queue.ts';
 
 /** The maximum number of claims in a table. A claim for several leases counts once for each of them. */
-const placesMax = 65_536;
+const claimsMax = 65_536;
 /** An entry is ignored if the names in its outcome would have more characters. Each node may have to encode the outcome. */
 const outcomeTextMax = 4_194_304;
 const sessionsMax = 4_096;
@@ -69,10 +69,10 @@ export class LeaseTable {
   /** All claims by their ids, in the order in which they were made. */
   readonly #claims = new Map<string, LeaseClaim>();
   readonly #sessions = new Map<string, Session>();
-  readonly #lines = new Map<string, LeaseLine>();
+  readonly #queues = new Map<string, LeaseQueue>();
   /** The revoked claims of the sessions that have any. */
   readonly #revoked = new Map<string, Set<string>>();
-  #places = 0;
+  #claimCount = 0;
   #changed: LeaseClaim[] = [];
   /** The time of the entry that is being applied. */
   #at: number | undefined;
@@ -129,30 +129,30 @@ export class LeaseTable {
   /** Shows how full the table is. */
   get limits(): Readonly<Record<'lock_claims' | 'lock_sessions', { readonly used: number; readonly max: number }>> {
     return {
-      lock_claims: { used: this.#places, max: placesMax },
+      lock_claims: { used: this.#claimCount, max: claimsMax },
       lock_sessions: { used: this.#sessions.size, max: sessionsMax },
     };
   }
 
   /** Returns the claims that hold a lease, the earliest one first. */
   holdersOf(name: string): readonly LeaseClaim[] {
-    return this.#all(this.#lines.get(name)?.holders);
+    return this.#all(this.#queues.get(name)?.holders);
   }
 
   /** Returns the claim that holds a lease, or the earliest one if there are several. */
   holderOf(name: string): LeaseClaim | undefined {
-    const first = this.#lines.get(name)?.holders.values().next().value;
+    const first = this.#queues.get(name)?.holders.values().next().value;
     return first === undefined ? undefined : this.#early(this.#claims.get(first) as LeaseClaim);
   }
 
   /** Returns the claims waiting for a lease, in queue order. */
   waitersFor(name: string): readonly LeaseClaim[] {
-    return this.#all(this.#lines.get(name)?.waiters).map((claim) => this.#early(claim));
+    return this.#all(this.#queues.get(name)?.waiters).map((claim) => this.#early(claim));
   }
 
   /** Returns the number of claims that wait for a lease, and the first `countMax` of them. */
   lineOf(name: string, countMax: number): { readonly length: number; readonly first: readonly LeaseClaim[] } {
-    const waiters = this.#lines.get(name)?.waiters ?? new Set();
+    const waiters = this.#queues.get(name)?.waiters ?? new Set();
     const first: string[] = [];
     for (const claim of waiters) {
       if (first.length >= countMax) break;
@@ -163,7 +163,7 @@ export class LeaseTable {
 
   /** Returns the names of the leases that have a claim, in no particular order. */
   names(): IterableIterator<string> {
-    return this.#lines.keys();
+    return this.#queues.keys();
   }
 
   /** Sets the one function that is called when a lease gets its first claim, or loses its last one. It must not throw. */
@@ -173,7 +173,7 @@ export class LeaseTable {
 
   /** Returns the position of a claim in the queue for a lease: 1 if it is next, and 0 if it does not wait there. */
   placeOf(name: string, claim: string): number {
-    return this.#lines.get(name)?.placeOf(claim) ?? 0;
+    return this.#queues.get(name)?.positionOf(claim) ?? 0;
   }
 
   /** Returns a claim by its id, whether it holds its leases or is still waiting. */
@@ -339,11 +339,11 @@ export class LeaseTable {
     const known = this.#claims.get(claim);
     if (known !== undefined) return known;
     const isFree = names.every((name) => {
-      const line = this.#lines.get(name);
-      return line === undefined || (line.waiters.size === 0 && line.admits(limit));
+      const leaseQueue = this.#queues.get(name);
+      return leaseQueue === undefined || (leaseQueue.waiters.size === 0 && leaseQueue.admits(limit));
     });
     if (!isFree && !queue) return 'busy';
-    if (this.#places + names.length > placesMax) return 'full';
+    if (this.#claimCount + names.length > claimsMax) return 'full';
     // No spread, because V8 would create a hidden class for each claim. The order of the keys shows in snapshots.
     const made: { -readonly [Key in keyof LeaseClaim]: LeaseClaim[Key] } = { names, claim, session, holder, limit };
     if (value !== undefined) made.value = value;
@@ -392,7 +392,7 @@ export class LeaseTable {
       if (revocation !== undefined || !(token >= tokenMin && token <= tokenMax)) continue;
       const revoked = { ...claim, revocation: this.#next() };
       this.#sessions.get(claim.session)?.claims.delete(claim.claim);
-      this.#keep(revoked);
+      this.#store(revoked);
       this.#changed.push(revoked);
       this.#entryVersion = revokeVersion;
     }
@@ -400,7 +400,7 @@ export class LeaseTable {
   }
 
   /** Stores a claim, and adds it to its session. */
-  #keep(claim: LeaseClaim): void {
+  #store(claim: LeaseClaim): void {
     const { claim: id, session } = claim;
     this.#claims.set(id, claim);
     if (claim.revocation === undefined) this.#sessions.get(session)?.claims.add(id);
@@ -414,13 +414,13 @@ export class LeaseTable {
 
   /** Adds a claim to its session and to the queue of each of its leases. Also updates them when a waiting claim is granted. */
   #add(claim: LeaseClaim): void {
-    if (!this.#claims.has(claim.claim)) this.#places += claim.names.length;
-    this.#keep(claim);
+    if (!this.#claims.has(claim.claim)) this.#claimCount += claim.names.length;
+    this.#store(claim);
     for (const name of claim.names) {
-      const line = this.#lines.get(name) ?? new LeaseLine();
-      if (line.isEmpty) this.#onName?.(name, true);
-      this.#lines.set(name, line);
-      line.add(claim);
+      const leaseQueue = this.#queues.get(name) ?? new LeaseQueue();
+      if (leaseQueue.isEmpty) this.#onName?.(name, true);
+      this.#queues.set(name, leaseQueue);
+      leaseQueue.add(claim);
     }
   }
 
@@ -431,15 +431,15 @@ export class LeaseTable {
       const claim = this.#claims.get(id);
       if (claim === undefined) continue;
       this.#claims.delete(id);
-      this.#places -= claim.names.length;
+      this.#claimCount -= claim.names.length;
       this.#changed.push(claim);
       this.#sessions.get(claim.session)?.claims.delete(id);
       this.#revoked.get(claim.session)?.delete(id);
       this.#forgetIfEmpty(claim.session);
       for (const name of claim.names) {
-        const line = this.#lines.get(name);
-        line?.remove(claim);
-        if (line?.isEmpty && this.#lines.delete(name)) this.#onName?.(name, false);
+        const leaseQueue = this.#queues.get(name);
+        leaseQueue?.remove(claim);
+        if (leaseQueue?.isEmpty && this.#queues.delete(name)) this.#onName?.(name, false);
         names.push(name);
       }
     }
@@ -451,7 +451,7 @@ export class LeaseTable {
   /** Grants these leases to the next waiters, as far as the limits permit. */
   #promote(names: string[]): void {
     for (const name of names) {
-      const next = this.#claims.get(this.#lines.get(name)?.next ?? '');
+      const next = this.#claims.get(this.#queues.get(name)?.next ?? '');
       if (next === undefined || !next.names.every((each) => this.#isNext(each, next))) continue;
       this.#enter({ ...next, token: this.#next() });
       // These leases may be shared, so the next claim in each queue may be grantable too.
@@ -460,8 +460,8 @@ export class LeaseTable {
   }
 
   #isNext(name: string, { claim, limit }: LeaseClaim): boolean {
-    const line = this.#lines.get(name);
-    return line?.next === claim && line.admits(limit);
+    const leaseQueue = this.#queues.get(name);
+    return leaseQueue?.next === claim && leaseQueue.admits(limit);
   }
 
   #next(): number {

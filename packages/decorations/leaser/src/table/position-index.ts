@@ -1,5 +1,5 @@
 /** Counts the waiters ahead of a claim in logarithmic time. Each waiter has a slot in a Fenwick tree, in queue order. */
-export class PlaceIndex {
+export class PositionIndex {
   readonly #slots = new Map<string, number>();
   /** The item of a slot counts the waiters in the `slot & -slot` slots that end with it. Slots begin at 1. */
   readonly #tree: number[] = [0];
@@ -27,7 +27,7 @@ export class PlaceIndex {
   }
 
   /** Returns 1 for the first waiter, and 0 for a claim that does not wait. */
-  placeOf(claim: string): number {
+  positionOf(claim: string): number {
     return this.#count(0, this.#slots.get(claim) ?? 0);
   }
 

@@ -1,14 +1,14 @@
 import type { LeaseClaim } from './lease-entry.ts';
-import { PlaceIndex } from './place-index.ts';
+import { PositionIndex } from './position-index.ts';
 
 /** The claims on one lease, by id: its holders and its waiters. Both groups are in creation order. */
-export class LeaseLine {
+export class LeaseQueue {
   readonly holders: Set<string> = new Set();
   readonly waiters: Set<string> = new Set();
   /** The limits of the holders, and the number of holders that have each limit. */
   readonly #limits = new Map<number, number>();
-  /** Created lazily, on the first call to `placeOf`. */
-  #index: PlaceIndex | undefined;
+  /** Created lazily, on the first call to `positionOf`. */
+  #index: PositionIndex | undefined;
 
   get isEmpty(): boolean {
     return this.holders.size === 0 && this.waiters.size === 0;
@@ -20,9 +20,9 @@ export class LeaseLine {
   }
 
   /** Returns the position of a claim: 1 for the first waiter, and 0 for a claim that does not wait. */
-  placeOf(claim: string): number {
-    this.#index ??= new PlaceIndex(this.waiters);
-    return this.#index.placeOf(claim);
+  positionOf(claim: string): number {
+    this.#index ??= new PositionIndex(this.waiters);
+    return this.#index.positionOf(claim);
   }
 
   /** Returns true if one more claim, with this limit, may hold the lease. */
@@ -39,20 +39,20 @@ export class LeaseLine {
       this.#index?.add(claim);
       return;
     }
-    this.#leave(claim);
+    this.#removeWaiter(claim);
     this.holders.add(claim);
     this.#limits.set(limit, (this.#limits.get(limit) ?? 0) + 1);
   }
 
   remove({ claim, limit }: LeaseClaim): void {
-    this.#leave(claim);
+    this.#removeWaiter(claim);
     if (!this.holders.delete(claim)) return;
     const others = (this.#limits.get(limit) ?? 0) - 1;
     if (others > 0) this.#limits.set(limit, others);
     else this.#limits.delete(limit);
   }
 
-  #leave(claim: string): void {
+  #removeWaiter(claim: string): void {
     if (!this.waiters.delete(claim)) return;
     this.#index?.remove(claim);
     if (this.#index?.isSparse) this.#index = undefined;
