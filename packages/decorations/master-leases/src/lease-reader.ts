@@ -14,7 +14,7 @@ import type { LeaseHolder } from './lease-holder.ts';
 export type ReaderHost = Pick<DecorationHost, 'node' | 'clock' | 'mandate' | 'openRounds'>;
 
 /** This node's leadership and lease. */
-interface Standing {
+interface LeaseStatus {
   /** The time left until a majority's promise not to vote for other candidates expires, in milliseconds; 0 or less without a lease. */
   readonly forMs: number;
   /** The last round in which earlier leaders may have committed an entry. */
@@ -26,7 +26,7 @@ interface Standing {
  * Returns true if this node has applied all rounds up to `committed`, and all rounds in which an earlier leader may have
  * committed an entry.
  */
-function isCaughtUp({ applied, inherited }: Standing, committed: RoundNum): boolean {
+function isCaughtUp({ applied, inherited }: LeaseStatus, committed: RoundNum): boolean {
   return applied >= committed && applied >= inherited;
 }
 
@@ -42,12 +42,12 @@ export class LeaseReader {
 
   /** Returns the time left before another node could lead, in milliseconds; 0 without a lease. */
   remainingMs(isLax: boolean): number {
-    const standing = this.#standing(isLax);
-    return typeof standing === 'string' ? 0 : Math.max(0, standing.forMs);
+    const lease = this.#leaseStatus(isLax);
+    return typeof lease === 'string' ? 0 : Math.max(0, lease.forMs);
   }
 
   /** Returns this node's leadership and lease, or the reason why this node cannot read even with a valid lease. */
-  #standing(isLax: boolean): Standing | LeaseRefusal {
+  #leaseStatus(isLax: boolean): LeaseStatus | LeaseRefusal {
     const mandate = this.#host.mandate();
     if (mandate === undefined || this.#host.node.status !== 'leading') return 'notLeading';
     const open = this.#host.openRounds();
@@ -64,12 +64,12 @@ export class LeaseReader {
    * Returns this node's leadership and lease. Throws a `LeaseError` if the lease has ended, because another node may then commit
    * entries.
    */
-  #check(isLax: boolean, late: LeaseRefusal): Standing {
-    const standing = this.#standing(isLax);
+  #check(isLax: boolean, late: LeaseRefusal): LeaseStatus {
+    const lease = this.#leaseStatus(isLax);
     const { node } = this.#host;
-    if (typeof standing === 'string') throw new LeaseError(standing, node.leader);
-    if (standing.forMs <= 0) throw new LeaseError(late, node.leader);
-    return standing;
+    if (typeof lease === 'string') throw new LeaseError(lease, node.leader);
+    if (lease.forMs <= 0) throw new LeaseError(late, node.leader);
+    return lease;
   }
 
   /**
@@ -84,10 +84,10 @@ export class LeaseReader {
     const { committed } = this.#host.openRounds();
     const { signal } = options;
     for (;;) {
-      const standing = this.#check(isLax, 'noMajority');
-      if (isCaughtUp(standing, committed)) break;
+      const lease = this.#check(isLax, 'noMajority');
+      if (isCaughtUp(lease, committed)) break;
       if (signal?.aborted) throw new AbortedError('none', signal.reason);
-      await this.#change(standing.forMs, signal);
+      await this.#change(lease.forMs, signal);
     }
     let isSameTurn = true;
     const read = (state: unknown, round: RoundNum): Result => {
