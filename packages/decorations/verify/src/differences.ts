@@ -3,7 +3,7 @@ import { DivergedError } from '@paxakos/errors';
 import type { DigestVotes } from './digest-votes.ts';
 
 /** The latest comparison with one voter. */
-interface Finding {
+interface VoterComparison {
   readonly round: RoundNum;
   /** The time from which the difference is reported; `undefined` if the voter had the same state, or none. */
   readonly reportAt: number | undefined;
@@ -15,7 +15,7 @@ const remedy =
 
 /** The voters whose state differs from that of this node, while no majority of independent states tells which is right. */
 export class Differences {
-  #findings = new Map<NodeId, Finding>();
+  #comparisons = new Map<NodeId, VoterComparison>();
 
   /**
    * Records the comparisons of a checkpoint that did not confirm this node's state. A voter that has not answered keeps its earlier result. A
@@ -23,9 +23,9 @@ export class Differences {
    */
   note(votes: DigestVotes, round: RoundNum, reportAt: number): void {
     for (const [id, differs] of votes.answers(round)) {
-      const before = this.#findings.get(id);
+      const before = this.#comparisons.get(id);
       if (before !== undefined && before.round > round) continue;
-      this.#findings.set(id, {
+      this.#comparisons.set(id, {
         round,
         reportAt: differs ? Math.min(reportAt, before?.reportAt ?? reportAt) : undefined,
       });
@@ -34,14 +34,14 @@ export class Differences {
 
   /** Forgets the comparisons up to a round in which this node's state was confirmed. Without a round, forgets all. */
   clear(through: RoundNum = Number.POSITIVE_INFINITY): void {
-    this.#findings = new Map([...this.#findings].filter(([, { round }]) => round > through));
+    this.#comparisons = new Map([...this.#comparisons].filter(([, { round }]) => round > through));
   }
 
   problem(now: number): DecorationProblem | undefined {
-    const differing = [...this.#findings].filter(([, { reportAt }]) => reportAt !== undefined && reportAt <= now);
+    const differing = [...this.#comparisons].filter(([, { reportAt }]) => reportAt !== undefined && reportAt <= now);
     if (differing.length === 0) return undefined;
     const ids = differing.map(([id]) => id).sort();
-    const round = Math.max(...differing.map(([, finding]) => finding.round));
+    const round = Math.max(...differing.map(([, comparison]) => comparison.round));
     const message = `the state of this node differs from that of ${ids.join(', ')} in round ${round}, and no majority of independent states tells which is right`;
     return { code: 'statesDiffer', message, remedy };
   }

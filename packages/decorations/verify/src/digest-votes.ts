@@ -15,7 +15,7 @@ const blank: Digest = '';
  * differs. `'diverged'`: a majority has a different state, not counting such copies. `'undecided'`: no state has such a majority. `'open'`: answers
  * are missing.
  */
-export type Verdict = 'equal' | 'diverged' | 'undecided' | 'open';
+export type CheckpointResult = 'equal' | 'diverged' | 'undecided' | 'open';
 
 interface Vote {
   readonly digest: Digest;
@@ -89,7 +89,7 @@ export class DigestVotes {
     return voters.filter((id) => id !== this.#self && this.#others.get(id)?.has(round) !== true);
   }
 
-  judge(round: RoundNum): Verdict {
+  judge(round: RoundNum): CheckpointResult {
     const own = this.#own.get(round);
     if (own === undefined) return 'open';
     const { length } = own.voters;

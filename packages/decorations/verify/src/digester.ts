@@ -127,7 +127,7 @@ export class Digester {
     while (this.#running === job && !job.prepare()) await this.#pauses.pause(0);
     // The preparation has held up entries, so its time counts as work.
     let workMs = clock.now() - begunAt;
-    await this.#pauses.pause(this.#turnMs());
+    await this.#pauses.pause(this.#staggerMs());
     const slices = new WorkSlices(this.#pauses);
     try {
       while (this.#running === job) {
@@ -149,12 +149,12 @@ export class Digester {
   }
 
   /** Returns this node's delay before it encodes a large state. The delays are staggered, so that the nodes do not all work at the same time. */
-  #turnMs(): number {
+  #staggerMs(): number {
     const { members, id } = this.#host.node;
-    const turn = members.all
+    const rank = members.all
       .map((member) => member.id)
       .sort()
       .indexOf(id);
-    return Math.max(0, turn) * this.workMs * 2;
+    return Math.max(0, rank) * this.workMs * 2;
   }
 }
