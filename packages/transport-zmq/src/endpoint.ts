@@ -15,8 +15,8 @@ export function checkedEndpoint(option: string, address: unknown): string {
   if (typeof address !== 'string') throw new InvalidError(option, address, remedy);
   const endpoint = cleanEndpoint(address);
   // ZeroMQ allows a source address before a semicolon.
-  const [, place] = /^tcp:\/\/(?:[^;]*;)?(.*?)\/?$/s.exec(endpoint) ?? [];
-  if (place !== undefined && readHost(place)?.port !== undefined) return endpoint.replace(/\/$/, '');
+  const [, hostAndPort] = /^tcp:\/\/(?:[^;]*;)?(.*?)\/?$/s.exec(endpoint) ?? [];
+  if (hostAndPort !== undefined && readHost(hostAndPort)?.port !== undefined) return endpoint.replace(/\/$/, '');
   if (/^(ipc|inproc):\/\/./.test(endpoint) && !hasInvisible(endpoint)) return endpoint;
   // Hide any credentials in the message, because the URL of a broker may have been passed by mistake.
   throw new InvalidError(option, address, remedy, `is ${showText(address.replace(/^(.*?:\/\/)?.*@/s, '$1…@'))}`);

@@ -14,7 +14,7 @@ const renewMs = 5_000;
  * If a peer's hello names another port than this node dials, and the peer stays unreachable for this many milliseconds, its address is reported as
  * wrong.
  */
-const misplacedMs = 2_000;
+const wrongPortMs = 2_000;
 
 const addressRemedy = 'give each node its own address, and the same one on all nodes';
 
@@ -34,7 +34,7 @@ interface MixUp {
   readonly at: number;
 }
 
-interface Findings {
+interface PeerProblems {
   /** The name of the peer's cluster, if it differs. */
   cluster?: string | undefined;
   /** The node that listens at the address of the peer. */
@@ -51,7 +51,7 @@ interface Findings {
  */
 export class PeerReports {
   readonly #parts: PeerReportsParts;
-  readonly #findings = new Map<NodeId, Findings>();
+  readonly #problems = new Map<NodeId, PeerProblems>();
   readonly #renewal = setInterval(() => this.#renew(), renewMs).unref();
 
   constructor(parts: PeerReportsParts) {
@@ -60,65 +60,65 @@ export class PeerReports {
 
   /** Returns the other node that a peer expects at the endpoint of this node, or an empty text. */
   mistakenBy(peer: NodeId): NodeId {
-    return recent(this.#findings.get(peer)?.expects) ?? '';
+    return recent(this.#problems.get(peer)?.expects) ?? '';
   }
 
   noteHello({ cluster, from, to, endpoint, mistakenFor }: Hello): void {
     const { self, isUp, trouble } = this.#parts;
-    const findings = this.#findingsOf(from);
+    const problems = this.#problemsOf(from);
     const at = performance.now();
-    findings.unreached = isUp(from) ? undefined : { endpoint, at };
-    findings.cluster = cluster === this.#parts.cluster ? undefined : cluster;
+    problems.unreached = isUp(from) ? undefined : { endpoint, at };
+    problems.cluster = cluster === this.#parts.cluster ? undefined : cluster;
     if (to !== self) {
       // Limit the rate of replies. Otherwise, two nodes with wrong addresses for each other would exchange hellos forever.
-      const isDue = recent(findings.expects, renewMs / 2) === undefined;
-      findings.expects = { id: to, at };
+      const isDue = recent(problems.expects, renewMs / 2) === undefined;
+      problems.expects = { id: to, at };
       if (isDue) this.#parts.greetAgain(from);
     }
     if (mistakenFor !== '') {
-      this.#findingsOf(mistakenFor).occupant = { id: from, at };
+      this.#problemsOf(mistakenFor).occupant = { id: from, at };
       this.#report(mistakenFor);
     }
     if (!this.#report(from) && isUp(from)) trouble.reconnected(from);
   }
 
   noteUp(peer: NodeId): void {
-    const findings = this.#findings.get(peer);
-    if (findings !== undefined) findings.unreached = undefined;
+    const problems = this.#problems.get(peer);
+    if (problems !== undefined) problems.unreached = undefined;
     if (!this.#report(peer)) this.#parts.trouble.reconnected(peer);
   }
 
   /** Forgets the hellos of a peer that has stopped or moved. */
   forget(peer: NodeId): void {
-    this.#findings.delete(peer);
+    this.#problems.delete(peer);
   }
 
   /** Reports that a peer cannot be reached at `dialled`. */
   noteDown(peer: NodeId, dialled: string, reason: string, isRefusal: boolean): void {
-    const { endpoint = dialled, at = 0 } = this.#findings.get(peer)?.unreached ?? {};
-    const isMisplaced = !isRefusal && performance.now() - at >= misplacedMs && portOf(endpoint) !== portOf(dialled);
-    const misplaced = `${showText(peer)} listens at ${showText(endpoint)}, but this node expects it at ${showText(dialled)}: ${addressRemedy}`;
-    this.#parts.trouble.disconnected(peer, isMisplaced ? misplaced : reason, { isRefusal: isRefusal || isMisplaced });
+    const { endpoint = dialled, at = 0 } = this.#problems.get(peer)?.unreached ?? {};
+    const isWrongPort = !isRefusal && performance.now() - at >= wrongPortMs && portOf(endpoint) !== portOf(dialled);
+    const wrongPort = `${showText(peer)} listens at ${showText(endpoint)}, but this node expects it at ${showText(dialled)}: ${addressRemedy}`;
+    this.#parts.trouble.disconnected(peer, isWrongPort ? wrongPort : reason, { isRefusal: isRefusal || isWrongPort });
   }
 
   close(): void {
     clearInterval(this.#renewal);
   }
 
-  #findingsOf(peer: NodeId): Findings {
-    const findings = this.#findings.get(peer) ?? {};
-    this.#findings.set(peer, findings);
-    if (this.#findings.size > peersMax) this.#findings.delete(this.#findings.keys().next().value as NodeId);
-    return findings;
+  #problemsOf(peer: NodeId): PeerProblems {
+    const problems = this.#problems.get(peer) ?? {};
+    this.#problems.set(peer, problems);
+    if (this.#problems.size > peersMax) this.#problems.delete(this.#problems.keys().next().value as NodeId);
+    return problems;
   }
 
   /** Reports what is wrong with a peer. Returns false if nothing is. */
   #report(peer: NodeId): boolean {
-    const findings = this.#findings.get(peer) ?? {};
-    const [expected, occupant] = [recent(findings.expects), recent(findings.occupant)];
+    const problems = this.#problems.get(peer) ?? {};
+    const [expected, occupant] = [recent(problems.expects), recent(problems.occupant)];
     const reasons: string[] = [];
-    if (findings.cluster !== undefined) {
-      const names = `${showText(peer)} has ${showText(findings.cluster)}, and this node has ${showText(this.#parts.cluster)}`;
+    if (problems.cluster !== undefined) {
+      const names = `${showText(peer)} has ${showText(problems.cluster)}, and this node has ${showText(this.#parts.cluster)}`;
       reasons.push(
         `the two nodes belong to clusters with different names (${names}): give all nodes the same cluster option`,
       );
@@ -131,7 +131,7 @@ export class PeerReports {
   }
 
   #renew(): void {
-    for (const [peer, { occupant }] of this.#findings) {
+    for (const [peer, { occupant }] of this.#problems) {
       if (!this.#parts.isUp(peer)) continue;
       this.#report(peer);
       // Send another hello. If the wrong node still listens at that address, its reply renews the record.

@@ -19,7 +19,7 @@ const isAdmittedIn = new Map<string, (publicKey: string) => boolean>();
 let reply: Reply | undefined;
 let domainsMade = 0;
 /** Opening and closing the authenticator must not overlap, so each operation waits for this promise. */
-let turn: Promise<void> = Promise.resolve();
+let lastOperation: Promise<void> = Promise.resolve();
 
 /**
  * Opens a ZAP (ZeroMQ Authentication Protocol) domain and returns its name. Until `closeZapDomain` is called for the domain, `isAdmitted`
@@ -29,9 +29,9 @@ export async function openZapDomain(isAdmitted: (publicKey: string) => boolean):
   domainsMade += 1;
   const domain = `paxakos-${domainsMade}`;
   isAdmittedIn.set(domain, isAdmitted);
-  turn = turn.catch(() => {}).then(openReply);
+  lastOperation = lastOperation.catch(() => {}).then(openReply);
   try {
-    await turn;
+    await lastOperation;
   } catch (cause) {
     isAdmittedIn.delete(domain);
     throw new TransportError('cannot start the authenticator that checks CURVE keys', { cause });
@@ -42,8 +42,8 @@ export async function openZapDomain(isAdmitted: (publicKey: string) => boolean):
 /** Closes a ZAP domain. If no other domain is open, also closes the authenticator. */
 export async function closeZapDomain(domain: string): Promise<void> {
   isAdmittedIn.delete(domain);
-  turn = turn.catch(() => {}).then(closeReply);
-  await turn;
+  lastOperation = lastOperation.catch(() => {}).then(closeReply);
+  await lastOperation;
 }
 
 async function openReply(): Promise<void> {

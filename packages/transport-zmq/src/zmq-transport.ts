@@ -262,7 +262,7 @@ class Zmq implements ZmqTransport {
 
   #connect(id: NodeId, endpoint: string, outdated: PeerConnection | undefined): PeerConnection {
     if (outdated !== undefined) this.#disconnect(id, outdated);
-    else this.#makeRoom();
+    else this.#evictIfFull();
     const connection = new PeerConnection(id, endpoint, this.#parts as PeerConnectionParts);
     this.#connections.set(id, connection);
     return connection;
@@ -322,7 +322,7 @@ class Zmq implements ZmqTransport {
     }
   }
 
-  #makeRoom(): void {
+  #evictIfFull(): void {
     const { peersMax } = this.#options;
     if (this.#connections.size < Math.min(peersMax, downMax)) return;
     const all = [...this.#connections];
