@@ -12,7 +12,7 @@ export interface EarlyFiles {
 }
 
 /** A position in the log: the numbers of a segment, a frame and a record. */
-interface Place {
+interface LogPosition {
   segment: number;
   frame: number;
   sequence: number;
@@ -23,7 +23,7 @@ interface SnapshotFile {
   readonly logId: Buffer;
   /** The number of the first record that the snapshot does not cover. */
   readonly position: number;
-  readonly beginning: Place;
+  readonly beginning: LogPosition;
 }
 
 const segmentHeaderBytes = 512;
@@ -59,12 +59,12 @@ export async function readEarlyFiles(directory: string): Promise<EarlyFiles> {
     );
   const snapshot = newest === 0 ? undefined : await readSnapshot(join(directory, `snapshot-${padded(newest)}.snap`));
   const log = new LogReader(snapshot);
-  for (let number = log.place.segment; number <= Math.max(lastSegment, log.place.segment); number += 1) {
+  for (let number = log.cursor.segment; number <= Math.max(lastSegment, log.cursor.segment); number += 1) {
     const name = `log-${padded(number)}.seg`;
     if (!names.includes(name)) throw unreadable(join(directory, name), 'this segment is missing');
     log.read(join(directory, name), number, await readFile(join(directory, name)));
   }
-  if (log.place.sequence < (snapshot?.position ?? 1)) throw unreadable(directory, 'the log ends before its snapshot');
+  if (log.cursor.sequence < (snapshot?.position ?? 1)) throw unreadable(directory, 'the log ends before its snapshot');
   return { snapshot: snapshot?.bytes, records: log.records };
 }
 
@@ -88,12 +88,12 @@ async function readSnapshot(path: string): Promise<SnapshotFile> {
 class LogReader {
   readonly records: Uint8Array[] = [];
   /** The position of the next frame to read. */
-  readonly place: Place;
+  readonly cursor: LogPosition;
   readonly #position: number;
   #logId: Buffer | undefined;
 
   constructor(snapshot: SnapshotFile | undefined) {
-    this.place = { segment: 1, frame: 1, sequence: 1, ...snapshot?.beginning };
+    this.cursor = { segment: 1, frame: 1, sequence: 1, ...snapshot?.beginning };
     this.#position = snapshot?.position ?? 1;
     this.#logId = snapshot?.logId;
   }
@@ -107,7 +107,7 @@ class LogReader {
     const seed = crc32(file.subarray(16, 24), crc32(this.#logId));
     let at = segmentHeaderBytes;
     // A segment after the end of the log was created in advance, and has no frames.
-    while (number === this.place.segment && this.#isNext(file, at, seed)) {
+    while (number === this.cursor.segment && this.#isNext(file, at, seed)) {
       const frame = file.subarray(at, at + frameHeaderBytes + integerAt(file, at + 24));
       if (frame.readUInt32LE(8) !== crc32(frame.subarray(frameHeaderBytes), seed)) {
         at += frameHeaderBytes;
@@ -123,7 +123,7 @@ class LogReader {
   }
 
   #isNext(file: Buffer, at: number, seed: number): boolean {
-    const { frame, sequence } = this.place;
+    const { frame, sequence } = this.cursor;
     return isFrameHeader(file, at, seed) && integerAt(file, at + 32) === frame && integerAt(file, at + 40) === sequence;
   }
 
@@ -132,12 +132,12 @@ class LogReader {
     let start = frameHeaderBytes + count * tableEntryBytes;
     for (let index = 0; index < count; index += 1) {
       const end = start + frame.readUInt32LE(frameHeaderBytes + index * tableEntryBytes);
-      if (this.place.sequence + index >= this.#position) this.records.push(new Uint8Array(frame.subarray(start, end)));
+      if (this.cursor.sequence + index >= this.#position) this.records.push(new Uint8Array(frame.subarray(start, end)));
       start = end;
     }
-    this.place.frame += 1;
-    this.place.sequence += count;
-    if (frame.readUInt32LE(12) === sealKind) this.place.segment += 1;
+    this.cursor.frame += 1;
+    this.cursor.sequence += count;
+    if (frame.readUInt32LE(12) === sealKind) this.cursor.segment += 1;
   }
 }
 

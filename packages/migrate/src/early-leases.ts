@@ -49,7 +49,7 @@ const isText = (value: unknown): boolean => typeof value === 'string' && value !
  */
 export class EarlyLeases {
   #last: number;
-  readonly #lines = new Map<string, Claim[]>();
+  readonly #queues = new Map<string, Claim[]>();
   readonly #claims = new Map<string, Claim>();
 
   constructor({ last, claims }: EarlyFrozenLeases = { last: 0, claims: [] }) {
@@ -63,16 +63,16 @@ export class EarlyLeases {
 
   /** Applies an entry. Returns the fields with which an entry of the same type has the same effect on today's table. */
   apply(entry: EarlyLeaseEntry): object {
-    const line = this.#lines.get(entry.name) ?? [];
-    if (entry.type === 'lease/take') return this.#take(entry, line);
-    const found = line.find((each, at) => {
+    const leaseQueue = this.#queues.get(entry.name) ?? [];
+    if (entry.type === 'lease/take') return this.#take(entry, leaseQueue);
+    const found = leaseQueue.find((each, at) => {
       if (entry.type === 'lease/extend') return at === 0 && each.token === entry.token;
       return entry.type === 'lease/release' ? each.claim === entry.claim : each.extension === entry.extension;
     });
     if (found === undefined) return noEffect;
     const fields = { session: found.session, claims: [found.id], renewal: found.extension };
     if (entry.type === 'lease/extend') found.extension = this.#next();
-    else this.#remove(found, line);
+    else this.#remove(found, leaseQueue);
     return fields;
   }
 
@@ -96,15 +96,15 @@ export class EarlyLeases {
     return { version: 1, last: this.#last, sessions, claims };
   }
 
-  #take({ name, claim, holder, durationMs, queue }: EarlyLeaseEntry, line: readonly Claim[]): object {
+  #take({ name, claim, holder, durationMs, queue }: EarlyLeaseEntry, leaseQueue: readonly Claim[]): object {
     const isDuration = typeof durationMs === 'number' && durationMs > 0 && durationMs <= durationMsMax;
     if (![name, claim, holder].every(isText) || !isDuration) return noEffect;
-    const known = line.find((each) => each.claim === claim);
+    const known = leaseQueue.find((each) => each.claim === claim);
     if (known !== undefined) {
       known.extension = this.#next();
       return { session: known.session, holder: known.holder, durationMs: known.durationMs, claims: [] };
     }
-    if ((line.length > 0 && queue !== true) || this.size >= claimsMax) return noEffect;
+    if ((leaseQueue.length > 0 && queue !== true) || this.size >= claimsMax) return noEffect;
     const { id, session } = this.#add({ name, claim, holder, durationMs, extension: this.#next() });
     this.#grantFirst(name);
     return { session, claims: [{ names: [name], claim: id, limit: 1, queue: true }] };
@@ -114,22 +114,22 @@ export class EarlyLeases {
     // The table never uses a number twice. The id of an early claim had to be unique only for its lease.
     const session = `early/${early.extension}`;
     const claim = { ...early, session, id: this.#claims.has(early.claim) ? session : early.claim };
-    const line = this.#lines.get(claim.name) ?? [];
-    line.push(claim);
-    this.#lines.set(claim.name, line);
+    const leaseQueue = this.#queues.get(claim.name) ?? [];
+    leaseQueue.push(claim);
+    this.#queues.set(claim.name, leaseQueue);
     this.#claims.set(claim.id, claim);
     return claim;
   }
 
-  #remove(claim: Claim, line: Claim[]): void {
-    line.splice(line.indexOf(claim), 1);
+  #remove(claim: Claim, leaseQueue: Claim[]): void {
+    leaseQueue.splice(leaseQueue.indexOf(claim), 1);
     this.#claims.delete(claim.id);
-    if (line.length === 0) this.#lines.delete(claim.name);
+    if (leaseQueue.length === 0) this.#queues.delete(claim.name);
     this.#grantFirst(claim.name);
   }
 
   #grantFirst(name: string): void {
-    const first = this.#lines.get(name)?.[0];
+    const first = this.#queues.get(name)?.[0];
     if (first !== undefined) first.token ??= this.#next();
   }
 
