@@ -12,7 +12,7 @@ export class HonestyChecker implements Checker {
   /** The ids of the entries whose last append failed with the effect `'none'`. */
   readonly #denied = new Set<string>();
   /** The rounds of committed entries, by entry id. */
-  readonly #placed = new Map<string, number>();
+  readonly #rounds = new Map<string, number>();
   /** For each entry id, the number of appends that have not failed without effect. */
   readonly #open = new Map<string, number>();
   #checked = 0;
@@ -28,7 +28,7 @@ export class HonestyChecker implements Checker {
       this.#checked += 1;
       const id = model.entries[this.#checked]?.id;
       if (id === undefined) continue;
-      this.#placed.set(id, this.#checked);
+      this.#rounds.set(id, this.#checked);
       if (this.#denied.has(id)) this.#reportViolation(`${id} is committed, although its append failed without effect`);
     }
     if (observation.type === 'invoked') {
@@ -45,7 +45,7 @@ export class HonestyChecker implements Checker {
     const open = (this.#open.get(id) ?? 1) - 1;
     this.#open.set(id, open);
     if (open > 0) return;
-    const round = this.#placed.get(id) ?? this.#chosenIn(id);
+    const round = this.#rounds.get(id) ?? this.#chosenIn(id);
     if (round !== undefined)
       this.#reportViolation(`${id} failed without effect (${settled.code}), but is in round ${round}`);
     if (settled.isFinal) this.#denied.add(id);

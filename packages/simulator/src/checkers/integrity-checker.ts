@@ -13,7 +13,7 @@ export class IntegrityChecker implements Checker {
    * Every variant of each entry that a decoration has appended. If a client repeats an append at another member, that member may add other details.
    */
   readonly #offered = new Map<string, AnyLogEntry[]>();
-  readonly #places = new Map<string, RoundNum>();
+  readonly #rounds = new Map<string, RoundNum>();
   #checked: RoundNum = 0;
 
   constructor(log: InferredLog, reportViolation: ReportViolation) {
@@ -37,19 +37,19 @@ export class IntegrityChecker implements Checker {
     while (this.#checked < model.applied) {
       this.#checked += 1;
       const entry = model.entries[this.#checked];
-      if (entry !== undefined) this.#place(this.#checked, entry);
+      if (entry !== undefined) this.#checkEntry(this.#checked, entry);
     }
   }
 
-  #place(round: RoundNum, entry: AnyLogEntry): void {
+  #checkEntry(round: RoundNum, entry: AnyLogEntry): void {
     const appended = this.#appended.get(entry.id);
     const forms = appended === undefined ? this.#offered.get(entry.id) : [appended];
     if (forms === undefined) this.#reportViolation(`round ${round} contains ${entry.id}, which was never appended`);
     else if (!forms.some((form) => sameFields(form, entry)))
       this.#reportViolation(`${entry.id} in round ${round} differs from the entry that was appended`);
-    const before = this.#places.get(entry.id);
+    const before = this.#rounds.get(entry.id);
     if (before !== undefined) this.#reportViolation(`${entry.id} is in rounds ${before} and ${round}`);
-    this.#places.set(entry.id, round);
+    this.#rounds.set(entry.id, round);
   }
 }
 

@@ -2,28 +2,28 @@ import type { FileSystem, OpenFile } from '@paxakos/storage-fs/file-system';
 
 /** Wraps a file system. `onError` receives each error's code before the error reaches the caller. */
 export function watchedFiles(files: FileSystem, onError: (code: string | undefined) => void): FileSystem {
-  const told = (error: unknown): never => {
+  const report = (error: unknown): never => {
     onError((error as { code?: string } | undefined)?.code);
     throw error;
   };
   const watched = async (path: string, how: 'read' | 'write' | 'create'): Promise<OpenFile> => {
-    const file = await files.open(path, how).catch(told);
+    const file = await files.open(path, how).catch(report);
     return {
-      read: (target, position) => file.read(target, position).catch(told),
-      write: (buffers, position) => file.write(buffers, position).catch(told),
-      sync: () => file.sync().catch(told),
-      length: () => file.length().catch(told),
-      close: () => file.close().catch(told),
+      read: (target, position) => file.read(target, position).catch(report),
+      write: (buffers, position) => file.write(buffers, position).catch(report),
+      sync: () => file.sync().catch(report),
+      length: () => file.length().catch(report),
+      close: () => file.close().catch(report),
     };
   };
   return {
-    makeDirectory: (path) => files.makeDirectory(path).catch(told),
-    list: (path) => files.list(path).catch(told),
+    makeDirectory: (path) => files.makeDirectory(path).catch(report),
+    list: (path) => files.list(path).catch(report),
     open: watched,
-    rename: (from, to) => files.rename(from, to).catch(told),
-    remove: (path) => files.remove(path).catch(told),
-    syncDirectory: (path) => files.syncDirectory(path).catch(told),
-    lock: (directory, onLost) => files.lock(directory, onLost).catch(told),
+    rename: (from, to) => files.rename(from, to).catch(report),
+    remove: (path) => files.remove(path).catch(report),
+    syncDirectory: (path) => files.syncDirectory(path).catch(report),
+    lock: (directory, onLost) => files.lock(directory, onLost).catch(report),
     uniqueId: () => files.uniqueId(),
     atEndOfTurn: (callback) => files.atEndOfTurn(callback),
   };

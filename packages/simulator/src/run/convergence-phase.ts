@@ -10,7 +10,7 @@ import type { Nemesis } from '../faults/nemesis.ts';
  * A node that has lost its disk needs 5 s more. If another process has taken a node's id, that node needs 30 s more, because the library
  * waits that long.
  */
-const levelWithinMs = 60_000;
+const recoveryWithinMs = 60_000;
 /**
  * The time within which `unmetCondition` must return `undefined`, in ms. An application may have leases and timers that the
  * simulator does not know about.
@@ -30,9 +30,9 @@ export class ConvergencePhase {
   readonly #done = new Set<string>();
   readonly #trying = new Set<string>();
   /** True once the cluster has recovered. Later appends by the application may cause nodes to fall behind again. */
-  #wasLevel = false;
+  #hasRecovered = false;
   /** The time at which all conditions were met for the first time. */
-  #levelAt: number | undefined;
+  #recoveredAt: number | undefined;
 
   constructor(world: World, nemesis: Nemesis) {
     this.#world = world;
@@ -55,8 +55,8 @@ export class ConvergencePhase {
       await world.scheduler.runUntil(world.scheduler.now + checkEveryMs);
       if (world.violation !== undefined) return undefined;
       const unmet = this.#firstUnmetCondition();
-      if (unmet === undefined) return (this.#levelAt ?? world.scheduler.now) - from;
-      const boundMs = this.#wasLevel ? completeWithinMs : levelWithinMs;
+      if (unmet === undefined) return (this.#recoveredAt ?? world.scheduler.now) - from;
+      const boundMs = this.#hasRecovered ? completeWithinMs : recoveryWithinMs;
       if (world.scheduler.now - from > boundMs) {
         if (!isHealable) return undefined;
         world.reportViolation('liveness', `${boundMs} ms after the faults ended: ${unmet}`);
@@ -162,10 +162,10 @@ export class ConvergencePhase {
     const round = log.model.applied;
     const behind = members.find(({ node }) => node?.round !== round);
     if (behind !== undefined) return `${behind.id} is at round ${behind.node?.round}, but the log is at ${round}`;
-    this.#wasLevel = true;
+    this.#hasRecovered = true;
     const { application } = this.#world.checked;
     const unmet = application.unmetCondition?.() ?? application.lacking?.();
-    if (unmet === undefined) this.#levelAt ??= this.#world.scheduler.now;
+    if (unmet === undefined) this.#recoveredAt ??= this.#world.scheduler.now;
     return unmet ?? this.#duplicated(members);
   }
 
