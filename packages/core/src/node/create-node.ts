@@ -85,12 +85,15 @@ export function createNode<S extends AnyState>(
   options: Omit<NodeOptions<S>, 'members' | 'starting'> & NoInfer<LenientOptions<S>>,
 ): NodeBuilder<S, object> {
   const checked = checkedOptions(options as unknown as NodeOptions<AnyState>);
-  // Only data could excuse an ambiguous name, so a node that cannot have any is refused at once.
+  // Checks the names at once if the node can have no stored data, because only stored data could justify an ambiguous name.
   if (!options.storage && checked.early === undefined && !('snapshot' in checked.starting)) withNames(checked, {});
   return new CoreNodeBuilder<S, object>(checked, []);
 }
 
-/** The start goes on, because programs with different decorations may share an environment. */
+/**
+ * Returns a warning about flags that match no decoration. They are no error, because programs with different decorations may
+ * share an environment.
+ */
 function unknownFlagsWarning(flags: Readonly<Record<string, boolean>>, names: readonly string[]): string | undefined {
   const unknown = Object.keys(flags).filter((flag) => !names.includes(flag));
   if (unknown.length === 0) return undefined;

@@ -79,7 +79,7 @@ export class CoreDecorationHost implements DecorationHost {
   constructor(core: NodeCore, layer: DecorationLayer) {
     this.#core = core;
     this.#layer = layer;
-    // The renewal of a lock must not wait for the entries of the application.
+    // The appends of decorations bypass the send queue, so that a lock renewal does not wait for the application's entries.
     this.node = new RunningNode(core, (entry, options) => layer.below(entry, outsideLine(options)), layer.read);
     this.keepOrder = layer.keepOrder;
     this.uses = layer.uses as never;
@@ -313,7 +313,7 @@ export class CoreDecorationHost implements DecorationHost {
       try {
         again(await fn());
       } catch (error) {
-        // The stop rejects the calls that `fn` waits for.
+        // An error after the stop is expected, because the stop rejects the calls that `fn` is waiting for.
         if (!signal.aborted) this.#reportEnd('poll', error);
       }
     };

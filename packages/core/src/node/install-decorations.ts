@@ -81,7 +81,7 @@ export async function installDecorations(
   const off = new Set<string>();
   const { appends } = core;
   let append = appends.over(appends.local, true);
-  // Above a wrapper, each attempt of a call is a call below it. Only one of the two may stand in line: the one that gives the ticket.
+  // A call above a wrapper makes one inner call for each attempt. Only one of the two layers may use the send queue: the one that issues the tickets.
   let hasLine = true;
   let wrappers: AppendFunction | undefined;
   let read = readState(core);

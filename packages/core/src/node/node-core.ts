@@ -226,7 +226,8 @@ export class NodeCore {
       applier: this.applier,
       driver: this.driver,
       isStopping: () => this.#stopped !== undefined,
-      // No message announces that an old member was removed, or that the note of a silent one counts.
+      // Checks the storage format before each snapshot. No message announces that an old member was removed, or that the
+      // stored versions of a silent member now apply.
       beforeSave: () => this.formats.guideStorage(),
       onRecordsReplaced: () => this.formats.onRecordsReplaced(),
       emit: (event) => this.emit(event),
@@ -445,7 +446,7 @@ export class NodeCore {
     this.applier.drop(new DisorientedError('unknown'));
     this.snapshots.ejected();
     this.members.fail();
-    // No snapshot helps if a handler throws, because it throws on every member. The errors of the node say so.
+    // If a handler has thrown, no snapshot is advised, because the handler throws on every member. The node's errors explain that case.
     if (entryType === undefined) this.whenStarted(() => this.missing.noteEjection(reason));
     if (!this.#started) {
       this.replica.disorient();

@@ -20,9 +20,12 @@ import { checkedSource } from './snapshots/snapshots.ts';
 
 /** The number of records that are replayed at a time. */
 const replayBatch = 256;
-/** A node that has not joined after this many milliseconds says which of its names it has cleaned. */
+/** If a node has not joined after this many milliseconds, it reports which of its names it has cleaned. */
 const hintMs = 5_000;
-/** A mistyped name has the same symptom as a shared directory, and a sole member would begin empty in a new directory. */
+/**
+ * The remedy for a storage that belongs to another node. It covers a mistyped name too: that has the same symptom as a shared directory, and a
+ * sole member would start empty in a new directory.
+ */
 const foreignRemedy = 'keep the data, and correct that option or the path; give each node a directory of its own';
 
 /** Starts a node from its log or, if there is no log, as `starting` says. `prepare` runs before the node takes part. */
@@ -63,7 +66,7 @@ function usableFormats({ formatVersionMax, state }: CheckedOptions): Record<stri
   return Object.fromEntries(formats.map(([name, version]) => [name, Math.min(version, formatVersionMax)]));
 }
 
-/** A storage knows nothing of the members, on which the remedy for its damage depends. */
+/** Adds recovery advice to the error of a corrupt storage. The advice depends on the number of voters, which the storage does not know. */
 function withAdvice(error: unknown, { id, members }: CheckedOptions): unknown {
   if (!isPaxakosError(error, 'PAXAKOS_STORAGE_CORRUPT')) return error;
   const others = members.filter((member) => member.votes !== false && !isSameName(member.id, id));
@@ -71,7 +74,10 @@ function withAdvice(error: unknown, { id, members }: CheckedOptions): unknown {
   return new StorageError(error.code, `${error.message}. ${advice}`, { cause: error });
 }
 
-/** A node without data cannot know that its cluster was founded under literal names. If it is not admitted, it names that possibility. */
+/**
+ * Suggests `literalNames` if the node is not admitted in time. A node without data cannot know whether its cluster was
+ * founded under the names as typed.
+ */
 function hintAtLiteralNames(core: NodeCore, typed: CheckedOptions): void {
   const hint = literalNamesHint(typed, core.options);
   if (hint === undefined) return;
@@ -122,7 +128,7 @@ async function loadCore(options: CheckedOptions, log: StoredLog): Promise<NodeCo
   const core = createCore(options, beginning);
   if (stored !== undefined) core.snapshots.restored(stored);
   await replay(core, head, records);
-  // Otherwise, a node that writes little in each of its lives would never store a snapshot (H103).
+  // The replayed log counts towards the next snapshot. Otherwise, a node that writes little between its restarts would never store one (H103).
   core.driver.bytesWritten += replayedBytes;
   checkCluster(options, core);
   // A node that has never taken part may now run under the clean spelling of its names.
@@ -162,7 +168,8 @@ async function newCore(options: CheckedOptions): Promise<NodeCore> {
   const names =
     snapshot === undefined || isBackup ? {} : namesIn(snapshot.image, isResumed ? snapshot.image.node : undefined);
   const core = createCore(options, { ...identity, names, [isBackup ? 'backup' : 'restored']: snapshot });
-  // Such a node would never store a snapshot. One that has a log already keeps starting, and reports each snapshot that fails.
+  // Refuses an async `freeze`, with which the node could never store a snapshot. A node that already has a log still starts,
+  // and reports the failed snapshots.
   if (hasStorage(storage) && Symbol.toStringTag in Object(Object(core.applier.state).freeze))
     throw asyncStateError('freeze');
   // A resumed node stores its identity as part of the snapshot instead. An incarnation must never be stored without its promises.

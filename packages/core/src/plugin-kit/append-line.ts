@@ -1,75 +1,86 @@
 import type { AppendEffect, AppendError, Clock, SessionTicket } from '../contracts/index.ts';
 import { LargeWindow } from './large-window.ts';
 
-/** From about this size on, an entry travels as a block, which smaller messages overtake. */
+/** From about this size on, an entry is sent as a block (a transfer in chunks), so smaller messages can overtake it. */
 const largeBytesMin = 120 * 1_024;
 
-/** An append that wants to make an attempt. Not for plugins. */
+/**
+ * The callbacks of an append that waits in the send queue (`AppendLine`). The queue calls `onTurn` when the next attempt may
+ * be sent. Not for plugins.
+ */
 export interface LineCaller {
-  /** The time of the call, and the type of its entry, for the report of a long wait. */
+  /** The time at which `append` was called, and the type of its entry. The warning about a long wait uses both. */
   readonly startedAt?: number;
   readonly entryType?: string | undefined;
   onTurn(): void;
-  /** Called while it waits, if an attempt of the first append has failed for a reason that concerns all. The effect is `'none'`. */
+  /** Called while this append waits, if the oldest append has failed for a reason that affects all appends. The error's effect is `'none'`. */
   onOutage?(error: AppendError): void;
 }
 
-/** The place of one append, from its call to its result. Only its line changes it. Not for plugins. */
+/** One entry of the send queue (`AppendLine`). It exists from the call of an append to its result, and only the queue changes it. Not for plugins. */
 export interface LinePlace {
   number: number;
   readonly bytes: number;
-  /** The total sizes of all earlier small appends, and of all earlier large ones. */
+  /** The total bytes of all earlier small appends (`offset`), and of all earlier large ones (`largeOffset`). */
   readonly offset: number;
   readonly largeOffset?: number;
   state: 'resting' | 'waiting' | 'sent' | 'over';
   caller: LineCaller | undefined;
-  /** The last attempt, if the entry is large. */
+  /** When the last attempt was sent, and how many bytes of large entries were ahead of it. Set only for a large entry. */
   sent?: { readonly at: number; readonly bytesBefore: number } | undefined;
-  /** The number of setbacks before its last attempt. After a further one, that attempt is expected to come out of turn. */
+  /** How often the queue had gone back when this append was last sent. If it has gone back again since, the attempt is expected to fail. */
   setbacks: number;
-  /** True if only the end of all earlier appends can keep it from overtaking one again. */
+  /** True if this append has arrived before its predecessor. It is sent again only after all earlier appends have ended. */
   mustBeFirst: boolean;
   previous: LinePlace | undefined;
   next: LinePlace | undefined;
 }
 
-/** What all tickets of a session have in common. Not for plugins. */
+/** The fields that all tickets of a session have in common. Not for plugins. */
 export type SessionName = Pick<SessionTicket, 'session' | 'since' | 'keepsOutcome'>;
 
-/** How far the attempts may run ahead of the first open append, in appends and in bytes. Not for plugins. */
+/** The send window: how many appends and bytes may be in flight, counted from the oldest open append. Not for plugins. */
 export interface LineWindow {
   readonly appendsMax: number;
-  /** The limit for small entries. */
+  /** The limit for the total size of small entries. */
   readonly bytesMax: number;
-  /** Without this, or while its limit is 0, later appends wait for the result of a large entry. */
+  /** The limit for large entries. If it is absent or 0, later appends wait for the result of each large entry. */
   readonly large?: { readonly clock: Clock; bytesMax(): number };
 }
 
 /**
- * Sends the appends of one caller in the order of its calls (H123). Each ticket names the open append before it, and the members skip an
- * entry that comes out of turn. The line then sends it and all later ones again, as go-back-N does on a network.
+ * A send queue that keeps the appends of one caller in the order of their calls (H123, decision 50).
+ *
+ * Messages can be lost or reordered. So each ticket names the open append before it, and the members skip an entry whose predecessor has not
+ * taken effect ("out of turn"). The queue then sends that append and all later ones again, like go-back-N in a network.
  *
  * Call `enter` for a new append, and `ask` before each attempt. `onTurn` fires when the attempt may be sent. After a failed attempt, call
- * `interrupt`, and then `ask` again. Always end with `leave`. Each append before `#due` has been sent, in order. Not for plugins.
+ * `interrupt`, and then `ask` again. Always end with `leave`.
+ *
+ * Invariant: each append before `#nextToSend` has been sent, in order. A failed attempt moves `#nextToSend` back, and may
+ * shrink the window. Not for plugins.
  */
 export class AppendLine {
   /** The number of open appends, and the size of their entries. */
   size = 0;
   bytes = 0;
-  /** The same for those that wait for their turn. */
+  /** The number and the size of the appends that wait to be sent. */
   waiting = 0;
   waitingBytes = 0;
   readonly #window: LineWindow;
   readonly #largeWindow = new LargeWindow();
   #first: LinePlace | undefined;
   #last: LinePlace | undefined;
-  /** The append that must be sent next. The attempts of all earlier ones are under way, in their order. */
+  /** The append that must be sent next. All earlier ones have been sent, in order. */
   #due: LinePlace | undefined;
   #number = 0;
   #offset = 0;
   #largeOffset = 0;
   #setbacks = 0;
-  /** The successes since the last setback, and the window that they have earned. So setbacks waste at most two attempts for each success. */
+  /**
+   * The number of successes since the queue last went back. When it goes back again, the window shrinks to at most twice this number, so resends
+   * waste at most two attempts for each success.
+   */
   #successes: number;
   #room: number;
   #isHeld = false;
@@ -81,12 +92,12 @@ export class AppendLine {
     this.#room = window.appendsMax;
   }
 
-  /** The oldest open append. All others wait for it, here or at a member. */
+  /** The oldest open append. All others wait for it, in this queue or on a member. */
   get first(): LinePlace | undefined {
     return this.#first;
   }
 
-  /** Adds an append at the end. Later ones wait until it has had its turn, or has left. */
+  /** Adds an append at the end of the queue. Later appends wait until this one has been sent, or has left the queue. */
   enter(bytes: number): LinePlace {
     this.#number += 1;
     const place: LinePlace = {
@@ -113,7 +124,7 @@ export class AppendLine {
     return place;
   }
 
-  /** Calls `caller.onTurn` once the append may make an attempt, which may be at once. */
+  /** Calls `caller.onTurn` as soon as the append may be sent, possibly before `ask` returns. */
   ask(place: LinePlace, caller: LineCaller): void {
     place.caller = caller;
     this.#enterState(place, 'waiting');
@@ -134,7 +145,10 @@ export class AppendLine {
     this.#successes = 0;
   }
 
-  /** Records the success of an append that keeps its place. An earlier attempt may have succeeded while it was waiting for the next one. */
+  /**
+   * Records the success of an append that stays in the queue (see `KeptPlace`). The append may be waiting for another attempt, because an earlier
+   * attempt can succeed late.
+   */
   finish(place: LinePlace): void {
     if (place.state === 'over') return;
     this.#enterState(place, 'sent');
@@ -153,7 +167,7 @@ export class AppendLine {
     if (next === undefined) this.#last = previous;
     else next.previous = previous;
     if (this.#due === place) this.#due = next;
-    // A caller that keeps its place would otherwise keep all later ones in memory.
+    // Unlinks the queue entry. Otherwise, a caller that holds on to it would keep all later entries in memory.
     place.next = place.previous = place.caller = undefined;
     this.size -= 1;
     this.bytes -= place.bytes;
@@ -162,7 +176,10 @@ export class AppendLine {
     this.#advance();
   }
 
-  /** Gives an append a new ticket, because a skipped entry has used the old one up. Returns false if a later append may come first then. */
+  /**
+   * Gives an append a new ticket number, because a skipped entry has used up the old one. Returns false and changes nothing if a later append has
+   * entered the queue, because that append could then take effect first.
+   */
   renumber(place: LinePlace): boolean {
     if (place.number !== this.#number) return false;
     this.#number += 1;
@@ -170,12 +187,12 @@ export class AppendLine {
     return true;
   }
 
-  /** Returns the ticket for an attempt now. */
+  /** Returns the ticket for an attempt that is sent now. */
   ticketOf(session: SessionName, { number, previous }: LinePlace): SessionTicket {
     return this.#ticket(session, number, previous);
   }
 
-  /** Returns the ticket of the next append to enter, if that gets its turn at once. */
+  /** Returns the ticket that the next new append gets if it is sent at once. */
   nextTicket(session: SessionName): SessionTicket {
     return this.#ticket(session, this.#number + 1, this.#last);
   }
@@ -185,26 +202,26 @@ export class AppendLine {
     number: number,
     previous: LinePlace | undefined,
   ): SessionTicket {
-    // This also keeps an append that has failed from taking effect after a later one.
+    // No number up to `settled` can take effect any more. So an append that has failed cannot take effect after a later one.
     const settled = (this.#first?.number ?? number) - 1;
     if (previous === undefined) return { session, since, number, settled, keepsOutcome };
     return { session, since, number, settled, keepsOutcome, follows: number - previous.number };
   }
 
-  /** While the line is held, no append gets its turn. */
+  /** Pauses or resumes the queue. While it is held, it sends nothing. */
   hold(isHeld: boolean): void {
     this.#isHeld = isHeld;
     this.#advance();
   }
 
-  /** Passes the error of an attempt on to the appends that wait. Without that, they could not fail in time. */
+  /** Passes the error of a failed attempt to the waiting appends. They make no attempts, so they could not otherwise fail in time. */
   reportOutage(error: AppendError): void {
     if (this.waiting === 0) return;
     const callers: LineCaller[] = [];
     for (let place = this.#due; place !== undefined; place = place.next)
       if (place.state === 'waiting') callers.push(place.caller as LineCaller);
     const shared = withEffect(error, 'none');
-    // An append that gives up must not hand its turn to one that is about to do the same.
+    // Holds the queue meanwhile. Otherwise, an append that gives up would cause the next one to be sent, just before that one gives up too.
     const wasHeld = this.#isHeld;
     this.#isHeld = true;
     for (const caller of callers) caller.onOutage?.(shared);
@@ -249,7 +266,7 @@ export class AppendLine {
     }
   }
 
-  /** Returns the size of the large entries between the first open append and this one. */
+  /** Returns the total size of the large entries from the oldest open append up to, but not including, this one. */
   largeBytesBefore({ largeOffset = 0 }: LinePlace): number {
     return largeOffset - (this.#first?.largeOffset ?? largeOffset);
   }
@@ -269,7 +286,7 @@ export class AppendLine {
   }
 }
 
-/** Returns a copy of an error that other appends may have got, too. Not for plugins. */
+/** Returns a copy of an error with another `effect`. The original must not change, because other appends may share it. Not for plugins. */
 export function withEffect(error: AppendError, effect: AppendEffect): AppendError {
   const copy = Object.setPrototypeOf(new Error(), Object.getPrototypeOf(error));
   const { stack: _, ...fields } = Object.getOwnPropertyDescriptors(error);

@@ -1,10 +1,10 @@
 import { escapeText, isPaxakosError } from '../contracts/index.ts';
 
-/** A line names at most this many causes, each with at most this many characters. That also ends a cycle of causes. */
+/** A log line names at most this many causes, each with at most this many characters. The limit also ends a cycle of causes. */
 const causesMax = 4;
 const causeLengthMax = 300;
 
-/** Returns the text of anything that code has thrown. Not for plugins. */
+/** Returns a readable text for any thrown value. Not for plugins. */
 export function thrownText(error: unknown): string {
   try {
     if (isPaxakosError(error)) return error.message;
@@ -29,17 +29,14 @@ export function causesOf(error: unknown): readonly unknown[] {
   }
 }
 
-/**
- * Returns the causes of an error that `message` does not name yet, as the end of a line. Most loggers show nothing but the message.
- * Not for plugins.
- */
+/** Returns a suffix for `message` with the causes of the error that it does not name yet. Most loggers show only the message. Not for plugins. */
 export function causesText(message: string, error: unknown): string {
   const causes = [...causesOf(error)];
   for (let at = 0; at < Math.min(causes.length, causesMax); at += 1) causes.push(...causesOf(causes[at]));
   let text = '';
   for (const cause of causes.slice(0, causesMax)) {
     const own = escapeText(thrownText(cause), causeLengthMax);
-    // A message that quotes its cause seldom includes the name of the class.
+    // Compares without the class name, because a message that quotes its cause seldom includes that name.
     if (!`${message}${text}`.includes(own.replace(/^\w*Error: |…$/g, ''))) text += `. Cause: ${own}`;
   }
   return text;

@@ -1,4 +1,4 @@
-// Reads ids and cluster names as people type them. A name that differs unnoticed leads to a node that starts and commits nothing.
+// Cleans the ids and cluster names that users type. With an unnoticed difference in a name, a node would start but never commit.
 import { cleanSetting, InvalidError, type Member, showText } from '../contracts/index.ts';
 
 /** The options that name a process, its cluster and its members. Not for plugins. */
@@ -7,7 +7,7 @@ export interface TypedNames {
   readonly cluster?: string | undefined;
   readonly clusterId?: string | undefined;
   readonly members?: readonly (Member | string)[] | undefined;
-  /** Takes the ids and the name of the cluster exactly as they are. */
+  /** If true, the ids and the name of the cluster are not cleaned. */
   readonly literalNames?: boolean | undefined;
 }
 
@@ -94,7 +94,7 @@ export function checkFields(where: string, member: unknown): void {
   }
 }
 
-/** Returns true if `key` is `field` with one letter missing, added, changed or moved, or a usual short form of it. */
+/** Returns true if `key` looks like a typo of `field` (one letter missing, added, changed or moved), or like a common short form. */
 function isSlipOf(field: string, key: string): boolean {
   const typed = key.trim().toLowerCase();
   if (typed[0] !== field[0] || Math.abs(typed.length - field.length) > 3) return false;

@@ -1,4 +1,4 @@
-/** A measurement says nothing about the present after this many milliseconds. */
+/** A measurement expires after this many milliseconds. */
 const keptMs = 60_000;
 
 /**
@@ -11,7 +11,7 @@ export class Estimate {
   #third = 0;
   #until = Number.NEGATIVE_INFINITY;
 
-  /** Adds a measurement. The first one counts twice, so that it takes effect. */
+  /** Adds a measurement. The first one is stored twice, so that it becomes the median. */
   note(ms: number, now: number): void {
     const isKnown = this.isKnown(now);
     this.#third = isKnown ? this.#second : 0;
@@ -20,7 +20,7 @@ export class Estimate {
     this.#until = now + keptMs;
   }
 
-  /** Adds a measurement that takes effect at once, because a time limit has proven too short. */
+  /** Adds a measurement that becomes the median at once. Call this if a timeout has proven too short. */
   backOff(ms: number, now: number): void {
     this.note(ms, now);
     this.note(ms, now);
@@ -30,13 +30,13 @@ export class Estimate {
     return now < this.#until;
   }
 
-  /** The median, which one pause or lost message does not move; 0 without a recent measurement. */
+  /** Returns the median, which a single pause or lost message does not change; 0 without a recent measurement. */
   typicalMs(now: number): number {
     if (!this.isKnown(now)) return 0;
     return Math.max(Math.min(this.#last, this.#second), Math.min(Math.max(this.#last, this.#second), this.#third));
   }
 
-  /** The maximum; 0 without a recent measurement. */
+  /** Returns the longest of the three measurements; 0 without a recent measurement. */
   longestMs(now: number): number {
     return this.isKnown(now) ? Math.max(this.#last, this.#second, this.#third) : 0;
   }

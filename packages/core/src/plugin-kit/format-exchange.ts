@@ -3,8 +3,8 @@ import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { Clock, LifeId, NodeId, Sender } from '../contracts/index.ts';
 
 /**
- * The channel of the exchange. Releases without the exchange ignore it, and no decoration has a channel without a slash in its name.
- * Not for plugins.
+ * The channel on which processes exchange their format versions. Older releases ignore it. It cannot clash with the channel of a decoration,
+ * because those names contain a slash. Not for plugins.
  */
 export const formatsChannel = 'formats';
 
@@ -13,12 +13,15 @@ export const formatsMax = 64;
 export const formatNameBytesMax = 64;
 
 /**
- * The format that says how a storage may arrange its data. It has the versions 1 and 8: `formatVersionMax` limits all formats with one
- * number, and 7 must keep the way back to release 0.5 open. Not for plugins.
+ * The format that determines how a storage may lay out its data. Its only versions are 1 and 8. `formatVersionMax` limits all formats with one
+ * number, and the value 7 must still allow a rollback to release 0.5. Not for plugins.
  */
 export const storageFormat = { name: 'paxakos/storage', version: 8 } as const;
 
-/** The format of tickets, in entries and in messages. It has the versions 1 and 9, in which a ticket can name its predecessor. Not for plugins. */
+/**
+ * The format of tickets, in entries and in messages. Its only versions are 1 and 9. In version 9, a ticket can name its
+ * predecessor. Not for plugins.
+ */
 export const ticketFormat = { name: 'paxakos/tickets', version: 9 } as const;
 
 /** The delay before a question is repeated, in milliseconds. It doubles, because an old peer never answers. */
@@ -31,10 +34,10 @@ const noVersions: ReadonlyMap<string, number> = /* @__PURE__ */ new Map();
 interface PeerFormats {
   readonly life: LifeId;
   versions: ReadonlyMap<string, number> | undefined;
-  /** The number of questions so far. Each one followed a message from the peer. */
+  /** The number of questions since the peer's last answer. Each question was sent in response to a message from the peer. */
   unanswered: number;
   askAt: number;
-  /** True until the peer has answered, and again if one of the two sides may have changed since. */
+  /** True if the peer must be asked: it has not answered yet, or the formats of either side may have changed since its answer. */
   isDue: boolean;
 }
 
@@ -45,21 +48,24 @@ export function unknownVersionText(what: string, version: number, own: number): 
 }
 
 /**
- * Returns the version of a message whose version 1 has no header, and never begins with the byte 255. Later versions begin with this byte
- * and their number. Not for plugins.
+ * Returns the version of a message whose format has no header in version 1. Such a message never begins with the byte 255, so later versions
+ * begin with that byte, followed by the version number. Not for plugins.
  */
 export function markedVersionOf(bytes: Uint8Array): number | undefined {
   return bytes[0] === 0xff ? bytes[1] : 1;
 }
 
 /**
- * Learns which versions of each format the peers read, and answers their questions. What a peer has said holds for at most one life of it, because
- * a restart can install another release. The exchange has no timer: a question is repeated when the peer sends something else. Not for plugins.
+ * Learns which version of each format the peers can read, and answers the same question for them.
+ *
+ * Call `declare` for each own format, `receive` for each message on `formatsChannel`, and `note` for every other message. The class has no timer:
+ * it repeats a question when the peer sends something else. An answer is valid for one life of the peer at most, because a restart can install
+ * another release. Not for plugins.
  */
 export class FormatExchange {
   readonly #clock: Clock;
   readonly #send: (peer: NodeId, bytes: Uint8Array) => void;
-  /** The formats of which this process has declared more than version 1. Without any, it has nothing to ask. */
+  /** The formats for which this process has declared a version above 1. If there are none, it need not ask its peers. */
   readonly #own = new Map<string, number>();
   readonly #peers = new Map<NodeId, PeerFormats>();
 
@@ -84,7 +90,7 @@ export class FormatExchange {
     }
   }
 
-  /** Asks a peer again after its next message. Its last answer holds meanwhile. */
+  /** Asks a peer for its formats again after its next message. Until it answers, its last answer stays valid. */
   doubt(id: NodeId): void {
     const peer = this.#peers.get(id);
     if (peer !== undefined) peer.isDue = true;
@@ -101,7 +107,7 @@ export class FormatExchange {
     return peer?.versions ?? ((peer?.unanswered ?? 0) > unansweredMax ? noVersions : undefined);
   }
 
-  /** Returns true if a peer counts as old only because it leaves the questions unanswered. A lossy link looks the same. */
+  /** Returns true if a peer is assumed to run an old release only because it does not answer. Message loss has the same symptom. */
   isGuessed(id: NodeId): boolean {
     return this.versionsOf(id) === noVersions;
   }
@@ -116,7 +122,7 @@ export class FormatExchange {
     return versions && (versions.get(name) ?? 1);
   }
 
-  /** Returns true if a message from this sender changes nothing, so that `note` need not be called. */
+  /** Returns true if no question to this sender is due, so that the caller can skip `note`. */
   isSettled({ id, life }: Sender): boolean {
     if (this.#own.size === 0) return true;
     const peer = this.#peers.get(id);
@@ -155,7 +161,7 @@ export class FormatExchange {
     return peer;
   }
 
-  /** This format can never change, because nothing could negotiate it. A later release adds a name instead. */
+  /** Encodes this process's formats. The layout can never change, because it cannot be negotiated. A later release adds a format name instead. */
   #encoded(isQuestion: boolean): Uint8Array {
     const writer = new ByteWriter();
     writer.u8(isQuestion ? 1 : 0);

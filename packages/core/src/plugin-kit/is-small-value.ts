@@ -1,4 +1,4 @@
-/** A larger state is never copied in one step, because the node would stand still meanwhile. */
+/** A larger state is never copied in one step, because that would block the event loop for too long. */
 const bytesMax = 128 * 1024;
 
 /** Returns true if a frozen state encodes to less than about 128 KiB. Gives up at that limit. Not for plugins. */

@@ -1,16 +1,19 @@
 import type { AppendOptions } from '../contracts/index.ts';
 import type { AppendLine, LinePlace } from './append-line.ts';
 
-/** The key of an option that passes every wrapper. A wrapper that drops it only makes its append an ordinary one. */
+/** The key of a hidden append option, which wrappers pass on unseen. If a wrapper drops it, the append is queued like any other. */
 const placeKey: unique symbol = Symbol.for('paxakos.place') as never;
 
 type WithPlace = { readonly [placeKey]?: KeptPlace | 'none' };
 
-/** Returns the options of an append that neither waits for other appends, nor makes them wait, such as the renewal of a lock. Not for plugins. */
+/**
+ * Returns options with which an append bypasses the send queue: it neither waits for other appends nor delays them. The renewal of a lock uses
+ * such options. Not for plugins.
+ */
 export const outsideLine = (options: AppendOptions): AppendOptions =>
   isInLine(options) ? ({ ...options, [placeKey]: 'none' } as AppendOptions) : options;
 
-/** Returns true if an append with these options keeps its order with the other appends of its node. Not for plugins. */
+/** Returns true if an append with these options goes through the send queue, which keeps the appends of a node in order. Not for plugins. */
 export function isInLine(options: AppendOptions): boolean {
   if (typeof options !== 'object' || options === null) return false;
   const { ordered, round, session } = options;
@@ -20,8 +23,8 @@ export function isInLine(options: AppendOptions): boolean {
 }
 
 /**
- * Keeps the place of an append for a caller that repeats it, as during a reload. Later appends wait until it has succeeded, or `release`.
- * Not for plugins.
+ * Keeps the position of an append in the send queue while its caller repeats the append, for example during a reload. Later appends wait until
+ * the append has succeeded, or until `release` is called. Not for plugins.
  */
 export class KeptPlace {
   #kept: { readonly line: AppendLine; readonly place: LinePlace } | undefined;
@@ -41,12 +44,12 @@ export class KeptPlace {
     return this.#kept?.place.next !== undefined;
   }
 
-  /** Returns the options for each repetition. */
+  /** Returns the options that each repetition must pass, so that it finds this position. */
   options<Options extends AppendOptions>(given: Options): Options {
     return isInLine(given) ? { ...given, [placeKey]: this } : given;
   }
 
-  /** Returns the place, and enters the line the first time. */
+  /** Returns the queue entry of the append. The first call adds that entry to the queue. */
   placeIn(line: AppendLine, bytes: number): LinePlace {
     this.#kept ??= { line, place: line.enter(bytes) };
     return this.#kept.place;

@@ -40,7 +40,7 @@ export class OutcomeSlot implements Commit<unknown> {
     });
   }
 
-  /** Tells one watcher as soon as the slot is settled, which may be at once. This spares the two promises of `applied().then()`. */
+  /** Calls `watcher` as soon as the slot is settled, possibly at once. A slot has one watcher. This saves the two promises of `applied().then()`. */
   watch(watcher: OutcomeWatcher): void {
     if (this.#state === 'open') this.#watcher = watcher;
     else watcher.onSettled(this, this.#state === 'filled', this.#result);

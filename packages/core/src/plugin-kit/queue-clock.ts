@@ -1,7 +1,7 @@
 import type { Clock } from '../contracts/index.ts';
 import { TimeLimit } from './time-limit.ts';
 
-/** Times the waits in a queue as a `TimeLimit` does, but with one timer for all of them. */
+/** A clock for the waits in a queue. Like a `TimeLimit`, it omits blocks of the event loop, but it needs only one timer for all waits. */
 export class QueueClock {
   readonly #clock: Clock;
   readonly #waitMsMax: number;
@@ -9,7 +9,7 @@ export class QueueClock {
   #lapStart = 0;
   #hasEntered = false;
 
-  /** The clock stands still once each wait has lasted for `waitMsMax` milliseconds. */
+  /** The clock runs for at least `waitMsMax` milliseconds after the last `enter`, and then stops. */
   constructor(clock: Clock, waitMsMax: number) {
     this.#clock = clock;
     this.#waitMsMax = waitMsMax;

@@ -7,13 +7,13 @@ const longWaitMs = 5_000;
 /** The append that has waited longest in a queue. Not for plugins. */
 export interface LongestWait {
   readonly since: number;
-  /** A phrase for the thing that it waits for. */
+  /** Describes what the append waits for, such as "a majority". */
   readonly awaited: string;
 }
 
 /**
- * Tells the log and `health()` what the appends in a queue wait for, once one of them has waited for 5 s. The log gets one warning until
- * the waits are short again. Call `start` if an append begins to wait, and `stop` if none waits any more. Not for plugins.
+ * Reports in the log and in `health()` what the appends in a queue wait for, once one of them has waited for 5 s. It warns once, and again only
+ * after the waits have been short in between. Call `start` if an append begins to wait, and `stop` if none waits any more. Not for plugins.
  */
 export class QueueWatch {
   readonly #clock: Clock;
@@ -28,7 +28,7 @@ export class QueueWatch {
     this.#warn = warn;
   }
 
-  /** The problem is tolerated: a probe that restarted the process would only lose the waiting appends. */
+  /** The problem does not make the process unhealthy, because a restart by a liveness probe would only lose the waiting appends. */
   readonly problem = (): DecorationProblem | undefined => {
     const wait = this.#longest();
     const waitedMs = wait === undefined ? 0 : this.#clock.now() - wait.since;
@@ -61,7 +61,7 @@ export class QueueWatch {
     const problem = this.problem();
     const isNews = problem !== undefined && !this.#hasWarned;
     this.#hasWarned = problem !== undefined;
-    // Rounding can leave no time at all, and a virtual clock would then never advance.
+    // Waits for at least 1 ms. Rounding can leave a delay of 0, and a virtual clock would then never advance.
     const leftMs = Math.max(Math.ceil(wait.since + longWaitMs - this.#clock.now()), 1);
     this.#checkIn(problem === undefined ? leftMs : longWaitMs);
     if (isNews) this.#warn(`${problem.message}: ${problem.remedy}`);

@@ -11,12 +11,15 @@ import { encodeUtf8 } from '../bytes/utf8.ts';
 import type { NodeId } from '../contracts/index.ts';
 import { messageToNobody, multicastVersion, ReceiverLists, readMulticast } from './receiver-lists.ts';
 
-/** A sender asks again once this many bytes and this time have passed. Below that rate, a group would save less than it costs. */
+/**
+ * A sender asks the receivers to join a group each time this many bytes and milliseconds have passed. At a lower rate, a
+ * group would cost more than it saves.
+ */
 const askBytes = 16_384;
 const askMs = 1_000;
-/** The time for which an answer counts, in milliseconds. */
+/** The time for which a `joined` answer stays valid, in milliseconds. */
 const joinedMs = 3_000;
-/** The time without groups after the server has refused one, in milliseconds. */
+/** The time for which no groups are used after the broker has refused a group's topic, in milliseconds. */
 const pauseMs = 60_000;
 /** The maximum number of groups to send to, and to subscribe to. A further one replaces the oldest. */
 const groupsMax = 64;
@@ -54,14 +57,14 @@ interface Group {
 
 /** Lets a transport over a broker publish a frame for several nodes once, without sending it to any other node. */
 export class ReceiverGroups {
-  /** The message that a node publishes for all nodes when it connects. It ends the node's earlier answers. */
+  /** The message that a node broadcasts when it connects. The other nodes then forget its earlier `joined` answers. */
   readonly greeting: Uint8Array;
   readonly #parts: ReceiverGroupsParts;
   readonly #self: Uint8Array;
   readonly #lists = new ReceiverLists();
   readonly #decoder = new TextDecoder('utf-8', { ignoreBOM: true });
   readonly #groups = new Map<string, Group>();
-  /** The groups to which this node subscribes, the one that was last asked for at the end. */
+  /** The groups to which this node subscribes, ordered by their last `join` request, the oldest first. */
   readonly #subscribed = new Set<string>();
   #pausedUntil = Number.NEGATIVE_INFINITY;
 
@@ -143,7 +146,7 @@ export class ReceiverGroups {
     const [oldest] = this.#subscribed.size < groupsMax ? [] : this.#subscribed;
     if (oldest !== undefined) this.#leave(oldest);
     this.#subscribed.add(name);
-    // Without an answer, the sender keeps sending copies, so a failure loses nothing.
+    // A failed subscription loses no frames: without the `joined` answer, the sender keeps sending this node its own copies.
     this.#parts.subscribe(name).then(
       () => this.#subscribed.has(name) && this.#tell(sender, 'joined', name),
       () => {},

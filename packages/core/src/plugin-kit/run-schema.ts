@@ -1,4 +1,5 @@
-// Zod's `validate` first makes a synchronous attempt, and drops the promise of an asynchronous check. If that rejects, the process ends.
+// Runs schemas without unhandled rejections. Zod's `validate` first tries a synchronous run, and drops the promise of an asynchronous check. If
+// that promise rejects, the process ends.
 import { withHandledPromises, zodPromiseCount } from './zod-promises.ts';
 
 /** The result of a Standard Schema. Not for plugins. */
@@ -11,7 +12,7 @@ export interface Validator<Result = Validation> {
   readonly '~standard': { validate(value: unknown): Result | Promise<Result> };
 }
 
-/** What a run of Zod 4 works on. Not for plugins. */
+/** The value and the issues that Zod 4 passes through one validation. Not for plugins. */
 export interface ZodPayload {
   readonly value: unknown;
   readonly issues: readonly unknown[];
@@ -24,7 +25,7 @@ interface Parsed {
 
 /** The parts of a schema of Zod 3 or 4 that paxakos uses. Not for plugins. */
 export interface ZodSchema {
-  /** The interface of Zod 4 for libraries. It returns a promise only if a check does. */
+  /** The API that Zod 4 offers to libraries. `run` returns a promise only if one of the checks is asynchronous. */
   readonly _zod?: { run?: Run };
   readonly refine?: unknown;
   safeParse(value: unknown): Parsed;
@@ -45,13 +46,16 @@ export function zodOf(schema: Validator): ZodSchema | undefined {
 
 const isMini = (zod: ZodSchema): boolean => !('refine' in zod);
 
-/** Returns a `run` that handles the promises of the schema. That of Zod Mini cannot await a transform. Not for plugins. */
+/**
+ * Returns the `run` function of a Zod 4 schema, with rejection handlers on its promises. Returns `undefined` for Zod Mini, whose `run` cannot
+ * await a transform. Not for plugins.
+ */
 export const zodRunOf = (zod: ZodSchema | undefined): Run | undefined =>
   zod === undefined || isMini(zod) ? undefined : withHandledPromises(zod)._zod?.run;
 
 /**
- * Like `validate` of the schema, but handles the promises that Zod drops, and never changes the schema. `isAsync` spares the synchronous attempt. With `isProbe`, the
- * caller only needs the result of Zod 3 if that is synchronous. Not for plugins.
+ * Like the schema's `validate`, but handles the promises that Zod drops, and never changes the schema. `isAsync` skips the synchronous attempt.
+ * With `isProbe`, a Zod 3 schema that turns out to be asynchronous is not run again, and its result is a placeholder. Not for plugins.
  */
 export function runSchema(
   schema: Validator,
@@ -69,12 +73,12 @@ export function runSchema(
     return attempt(zod, value, parseAsync);
   } catch (error) {
     if (zodPromiseCount() === promises && Object(error).constructor?.name !== '$ZodAsyncError') throw error;
-    // A second run would call the services behind the checks again.
+    // A probe is not repeated, because a second run would repeat the side effects of the checks, such as requests to services.
     return isProbe && zod._zod === undefined ? Promise.resolve({ issues: [] }) : parseAsync();
   }
 }
 
-/** Is synchronous if the schema is. Throws if Zod meets a promise that it cannot await. */
+/** Runs the schema, synchronously if possible. Throws if Zod meets a promise that it cannot await. */
 function attempt(
   zod: ZodSchema,
   value: unknown,
@@ -83,7 +87,7 @@ function attempt(
   const run = zod._zod?.run;
   if (run === undefined) return resultOf(zod.safeParse(value));
   const payload = run({ value, issues: [] }, isMini(zod) ? { async: false } : {});
-  // Only the public calls give the issues their messages.
+  // A failed validation is repeated through Zod's public API, because only that API adds the messages to the issues.
   if (!('then' in payload))
     return payload.issues.length > 0 ? resultOf(zod.safeParse(value)) : { value: payload.value };
   return payload.then((ended) => (ended.issues.length > 0 ? parseAsync() : { value: ended.value }));
@@ -91,7 +95,7 @@ function attempt(
 
 const returnsPromises = new WeakSet<object>();
 
-/** Calls `runSchema` for a caller that keeps nothing about its schema. Not for plugins. */
+/** Calls `runSchema`, and remembers whether the schema is asynchronous, so that the caller need not. Not for plugins. */
 export function validateWith<Result>(schema: Validator<Result>, value: unknown): Result | Promise<Result> {
   const result = runSchema(schema as Validator, value, returnsPromises.has(schema));
   if ('then' in result) returnsPromises.add(schema);

@@ -1,4 +1,4 @@
-/** Gives each flag the name of the decoration that it means: `TRACK_LEADERSHIP` and `track-leadership` are `trackLeadership`. Not for plugins. */
+/** Renames each flag to the name of its decoration: `TRACK_LEADERSHIP` and `track-leadership` become `trackLeadership`. Not for plugins. */
 export function spelledFlags(
   flags: Readonly<Record<string, boolean>>,
   names: readonly string[],

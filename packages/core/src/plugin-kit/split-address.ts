@@ -26,7 +26,7 @@ export function isUrl(value: unknown): value is URL {
   return Object.prototype.toString.call(value) === '[object URL]';
 }
 
-/** The error shows the address up to its first colon, and the rest only if it contains no place for a secret. Not for plugins. */
+/** Returns the error for a malformed address. If the address could contain a secret, the message shows at most its scheme. Not for plugins. */
 export function malformedAddress(
   text: string,
   { option, remedy }: { readonly option: string; readonly remedy: string },

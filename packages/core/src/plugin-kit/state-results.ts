@@ -1,4 +1,4 @@
-// What a library that calls or wraps a state does with a promise: only `thaw` may return one.
+// Helpers for code that calls or wraps the functions of a state. Of these functions, only `thaw` may return a promise.
 import { InvalidError } from '../contracts/index.ts';
 
 /** Returns true if a value is a promise or another thenable. Not for plugins. */
@@ -19,7 +19,10 @@ export function asyncStateError(name: 'create' | 'freeze' | 'thaw'): InvalidErro
   return new InvalidError(`state.${name}()`, undefined, remedy, 'returns a promise');
 }
 
-/** Passes the result of a `thaw` to `wrap`. If that result is a promise, so is this one, which the node awaits. Not for plugins. */
+/**
+ * Passes the result of `thaw` to `wrap`. If `thaw` has returned a promise, this function returns one too, and the node awaits
+ * it. Not for plugins.
+ */
 export function afterThaw<State, Wrapped>(thawed: State, wrap: (state: State) => Wrapped): Wrapped {
   return isThenable(thawed) ? (thawed.then((state) => wrap(state as State)) as Wrapped) : wrap(thawed);
 }

@@ -5,7 +5,7 @@ import { randomId } from './random-id.ts';
 /** A ticket counts as acknowledged once this many later ones exist. The nodes forget a used ticket much sooner. */
 const openMax = 1_048_576;
 
-/** A new session. Not for plugins. */
+/** Issues the tickets of a new session. Not for plugins. */
 export class TicketIssuer implements Session {
   readonly #session: string;
   readonly #since: RoundNum;

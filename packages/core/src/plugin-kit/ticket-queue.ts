@@ -12,7 +12,7 @@ const waitMsMax = 30_000;
 /** A session is replaced after this much idle time, in milliseconds, because the nodes may have forgotten it. */
 const idleMsMax = 10_000;
 
-/** The limits of a queue, for a line of appends that must have the same ones. Not for plugins. */
+/** The limits of a `TicketQueue`. The send queue of a client uses the same ones. Not for plugins. */
 export const ticketLimits: {
   readonly [Name in 'openMax' | 'waitingMax' | 'waitMsMax' | 'idleMsMax']: number;
 } & { overloaded(this: void): AppendError } = { openMax, waitingMax, waitMsMax, idleMsMax, overloaded };
@@ -44,7 +44,7 @@ export class TicketQueue {
   #isBeginning = false;
   #succeededAt = Number.NEGATIVE_INFINITY;
 
-  /** An append is refused after a wait of 30 s. With `isPatient`, only if no other one has succeeded in that time. */
+  /** An append is refused after it has waited for 30 s. With `isPatient`, it is refused only if no other append has succeeded in that time. */
   constructor(clock: Clock, beginSession: () => Promise<Session>, options: { readonly isPatient?: boolean } = {}) {
     this.#isPatient = options.isPatient === true;
     this.#clock = clock;

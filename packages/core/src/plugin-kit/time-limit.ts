@@ -1,24 +1,27 @@
 import type { Clock } from '../contracts/index.ts';
 import { shortMsMax } from '../platform/fake-time.ts';
 
-/** A timer shows a block of the event loop if it is late by this many milliseconds. */
+/** A timer that is late by this many milliseconds indicates that the event loop was blocked. */
 export const blockMsMin = 50;
-/** The longest time in which a process reads what has arrived during a block, in milliseconds. */
+/** The maximum time that a process gets after a block to read the input that has arrived meanwhile, in milliseconds. */
 const catchUpMsMax = 250;
-/** A limit looks at the clock this often. A block that no timer shows therefore takes at most this part of it. */
+/** A limit is divided into this many timers. So a block that makes no timer late uses up at most one such part of the limit. */
 const steps = 8;
-/** A limit omits this many blocks, so it ends even if the loop stays blocked. A write or a handshake needs fewer turns. */
+/**
+ * A limit is extended for at most this many blocks, so that it ends even if the event loop keeps blocking. A write or a
+ * handshake needs fewer turns of the loop.
+ */
 const blocksMax = 16;
 
 /**
- * Returns how long a timer that is `lateMs` late must wait before it concludes anything from silence. After a block, the platform runs the
- * overdue timers before it reads sockets and disks.
+ * Returns how much longer a timer that is `lateMs` late must wait before it treats silence as a timeout. After a block, the platform runs the
+ * overdue timers first, and only then reads sockets and disks.
  */
 export const catchUpMs = (lateMs: number): number => (lateMs < blockMsMin ? 0 : Math.min(lateMs, catchUpMsMax));
 
 /**
- * The time limit of a wait for an answer. It omits the time in which the event loop was blocked or the process was paused, up to 16 times.
- * So it must not guard a lease, or anything else that other processes time.
+ * A timeout for an answer. It does not count the time in which the event loop was blocked or the process was paused, for up to 16 such blocks. So
+ * it must not be used for a lease, or for any other deadline that other processes measure too.
  */
 export class TimeLimit {
   readonly #clock: Clock;
@@ -34,14 +37,14 @@ export class TimeLimit {
   constructor(clock: Clock, ms: number, onEnd: () => void) {
     this.#clock = clock;
     this.#onEnd = onEnd;
-    // Only a long timer follows a leap of fake time.
+    // A long limit uses a single timer, because only long timers follow when a test advances fake time.
     this.#stepMs = ms > shortMsMax ? ms : Math.max(Math.ceil(ms / steps), blockMsMin);
     const now = clock.now();
     this.#endsAt = now + ms;
     this.#wait(now, ms);
   }
 
-  /** The remaining time, in milliseconds. It is right even before the overdue timers have run. */
+  /** The remaining time, in milliseconds. It is correct right after a block too, before the overdue timers have run. */
   get leftMs(): number {
     const now = this.#clock.now();
     return this.#hasEnded ? 0 : Math.max(0, this.#endsAt + this.#omittedMs(now) - now);

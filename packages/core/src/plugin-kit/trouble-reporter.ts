@@ -12,7 +12,7 @@ const outagesMax = 8_192;
 const reasonsMax = 8;
 /** The maximum number of refused peers, because a stranger can invent ids. Further ones are not reported. */
 const refusedMax = 256;
-/** The time after which a refusal that has not recurred is over, in milliseconds. */
+/** A refusal counts as over if it has not recurred for this many milliseconds. */
 const refusalMs = 15_000;
 
 type Timer = ReturnType<typeof realTime.setTimeout>;

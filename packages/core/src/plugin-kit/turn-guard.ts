@@ -1,9 +1,9 @@
 import type { Clock } from '../contracts/index.ts';
 
-/** A chain of microtasks must let the event loop turn after this many milliseconds, or after this many links on a clock that stands still. */
+/** A chain of microtasks must yield to the event loop after this many milliseconds, or after this many microtasks if the clock stands still. */
 const turnMs = 4;
 const linksMax = 1_024;
-/** The guard looks for the end of the turn only after this many links, so that occasional work needs no timer. */
+/** The guard sets its timer only after this many microtasks, so that occasional work needs no timer. */
 const linksMin = 32;
 
 /**
@@ -15,7 +15,7 @@ export class TurnGuard {
   readonly #soon: (work: () => void) => void;
   #links = 0;
   #watchedSince = 0;
-  /** Cancels the timer that shows the end of the turn. */
+  /** Cancels the timer that fires once the event loop has turned. */
   #cancel: (() => void) | undefined;
   #postponed: (() => void)[] = [];
 

@@ -1,12 +1,15 @@
 import { type Clock, escapeText } from '../contracts/index.ts';
 import { causesText, thrownText } from './causes.ts';
 
-/** Each hook is printed at most once in this many milliseconds, and at most `hooksMax` different ones. The others are counted. */
+/**
+ * In each period of this many milliseconds, the errors of at most `hooksMax` hooks are printed, one for each hook. Further
+ * errors are only counted.
+ */
 const periodMs = 60_000;
 const hooksMax = 10;
 const framesMax = 10;
 
-/** Prints to the console what a node or a client would report to nobody. Not for plugins. */
+/** Prints the errors and warnings of a node or a client to the console, if no listener receives them. Not for plugins. */
 export class UnheardEvents {
   readonly #clock: Clock;
   readonly #id: string;
@@ -38,7 +41,7 @@ export class UnheardEvents {
     this.#print('error', `${problem}${causesText(problem, error)}. ${remedy}${omitted}${framesOf(error)}`);
   }
 
-  /** Prints a warning whose rate the caller limits. */
+  /** Prints a warning. The caller must limit how often it does so. */
   warning(text: string): void {
     this.#print('warn', escapeText(text, 2_000));
   }
@@ -48,12 +51,12 @@ export class UnheardEvents {
       // A console would interpret a % in the text.
       console[level]('%s', `paxakos ${level} [${this.#id}] ${text}`);
     } catch {
-      // Test runners replace the console by one that throws, and nothing is left to report that to.
+      // Some test runners install a console that throws. There is nowhere left to report that error.
     }
   }
 }
 
-/** Returns the lines of the stack. That of a cause is nearer to the fault. */
+/** Returns the stack frames of an error. Prefers those of its cause, which are closer to the fault. */
 function framesOf(error: unknown): string {
   try {
     const { stack, message } = Object(Object(error).cause instanceof Error ? Object(error).cause : error) as Error;

@@ -17,8 +17,8 @@ export function pause(clock: Pick<Clock, 'after'>, ms: number, signal: AbortSign
 }
 
 /**
- * Resolves to true once `work` has settled, or to false after a `TimeLimit` of `ms` milliseconds. Never rejects: await `work` for its
- * result. A clock without `now` shows no blocks of the event loop.
+ * Resolves to true once `work` has settled, or to false after a `TimeLimit` of `ms` milliseconds. Never rejects: await `work` for its result. If
+ * the clock has no `now`, a plain timer is used, which counts blocks of the event loop too.
  */
 export function endWithin(
   clock: Pick<Clock, 'after'> & Partial<Clock>,

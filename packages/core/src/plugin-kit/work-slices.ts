@@ -3,7 +3,7 @@ import type { Clock } from '../contracts/index.ts';
 /** The limits of one slice: a number of bytes, and a time in milliseconds. */
 const sliceBytes = 131_072;
 const sliceMs = 4;
-/** Work that is behind has only a limit of time. */
+/** The time limit of a slice if the work is behind schedule, in milliseconds. Such a slice has no limit of bytes. */
 const behindSliceMs = 20;
 /** The longest pause, in milliseconds. Without this limit, a slice whose results are slow to store or send would cause a long pause. */
 const pauseMsMax = 8;
@@ -63,7 +63,10 @@ export class WorkSlices {
     this.#startedAt = pauses.clock.now();
   }
 
-  /** Records that `bytes` were processed. Resolves when the work may continue. Work that `isBehind` pauses only for one turn. */
+  /**
+   * Records that `bytes` were processed. Resolves when the work may continue. If `isBehind` is true, a pause lasts for only
+   * one turn of the event loop.
+   */
   async next(bytes: number, isBehind = false): Promise<void> {
     const { clock } = this.#pauses;
     this.#bytes += bytes;

@@ -1,4 +1,4 @@
-/** A recursive schema may create new parts without end, and Zod follows those that exist on its stack. */
+/** Limits the traversal. A recursive schema can create new parts endlessly, and Zod walks the existing parts recursively, on the call stack. */
 const partsMax = 10_000;
 const depthMax = 500;
 
@@ -12,15 +12,15 @@ function innerOf(part: Part, entersLazy: boolean): unknown[] {
   const def = _zod?.def ?? _def;
   if (def === undefined)
     return Array.isArray(part) || Object.getPrototypeOf(part) === Object.prototype ? Object.values(part) : [];
-  // The getter of a default would run the application's function.
+  // Skips `defaultValue`, because its getter would call the application's function.
   const fields = Object.keys(def).flatMap((key) => (key === 'defaultValue' ? [] : [def[key]]));
   if (def.typeName === 'ZodObject') return [def.shape(), ...fields];
   return [entersLazy ? _zod?.innerType : Object.getOwnPropertyDescriptor(_zod ?? {}, 'innerType')?.value, ...fields];
 }
 
 /**
- * Returns the schemas, checks and collections in a schema of Zod, and whether these are all. Only `entersLazy` calls the function of a
- * `lazy` of Zod 4. Not for plugins.
+ * Returns the schemas, checks and collections inside a Zod schema. `isWhole` is false if the list is incomplete. The function of a Zod 4 `lazy`
+ * is called only if `entersLazy` is true. Not for plugins.
  */
 export function zodPartsOf(schema: object, entersLazy: boolean): { parts: Part[]; isWhole: boolean } {
   const depths = new Map<Part, number>([[schema, 0]]);

@@ -1,6 +1,7 @@
-// Zod starts several checks, and then awaits them one by one. If one rejects before its turn, or after another one, nobody hears it, and
-// Node.js ends the process. Zod offers no access to these promises, so paxakos runs a copy of the schema, whose functions have wrappers.
-// The application's schema stays as it is: it may be frozen, and `zod/compile` replaces its functions too.
+// Prevents unhandled rejections inside Zod. Zod starts several checks, and then awaits them one by one. If a check rejects before Zod awaits it,
+// or after another one has rejected, the rejection is unhandled, and Node.js ends the process. Zod offers no access to these promises, so paxakos
+// runs a copy of the schema, in which each function is wrapped. The application's schema is not changed: it may be frozen, and `zod/compile`
+// replaces its functions too.
 import { type Part, zodPartsOf } from './zod-parts.ts';
 
 type Step = (payload: object, context?: { async?: boolean }) => unknown;
@@ -12,7 +13,7 @@ const deferred = new WeakMap<object, unknown>();
 const withPromise = new WeakSet<object>();
 let count = 0;
 
-/** The number of promises that the parts of copies have returned so far. */
+/** Returns the number of promises that the wrapped functions of all copied schemas have returned so far. */
 export const zodPromiseCount = (): number => count;
 
 function handled(result: unknown): unknown {
@@ -28,8 +29,9 @@ const handling =
     handled(step(first, second));
 
 /**
- * Zod 4 derives promises of its own, and drops them if the next field or check throws. So that error becomes a rejection too. All parts of a
- * run get the same context, and all checks of a part the same payload.
+ * Wraps a step of Zod 4. Once a validation has produced a promise, an error that a step throws becomes a rejection.
+ * Otherwise, Zod would drop the promises that it has derived so far. A validation is identified by the context, which all its
+ * parts share, or by the payload, which all checks of one part share.
  */
 function rejecting(step: Step): Step {
   return (payload, context) => {
@@ -47,7 +49,10 @@ function rejecting(step: Step): Step {
   };
 }
 
-/** Likewise, the error of a condition `when` becomes that of its check. */
+/**
+ * Wraps the `when` condition of a check. Once the payload has produced a promise, an error of the condition is stored, and
+ * the check rejects with it.
+ */
 function deferring(condition: Step): Step {
   return (payload) => {
     try {
@@ -59,7 +64,7 @@ function deferring(condition: Step): Step {
   };
 }
 
-/** A function from `z.function().implement` has `_zod` too. */
+/** Returns true for a schema or a check. Functions are excluded, because one from `z.function().implement` has `_zod` too. */
 const isPart = (value: unknown): value is Part =>
   typeof value === 'object' && (Object(value)._zod?.def !== undefined || typeof Object(value)._parse === 'function');
 
@@ -75,13 +80,13 @@ function withCopies(field: unknown): unknown {
 const fieldsWithCopies = (fields: Part, keys = Reflect.ownKeys({ ...fields })): Part =>
   Object.fromEntries(keys.map((key) => [key, withCopies(Reflect.get(fields, key))]));
 
-/** Is true for the definition of a part without inner parts. Calls no getter. */
+/** Returns true if a copied definition equals the original, which means that the part has no inner parts. Calls no getter. */
 const isSame = (def: Part, original: Part): boolean =>
   Object.entries(Object.getOwnPropertyDescriptors(def)).every(
     ([key, field]) => 'value' in field && field.value === original[key],
   );
 
-/** Inherits from the part, because a subclass may have a constructor with other parameters. */
+/** Copies a part of Zod 3. The copy inherits from the original, because the constructor of a subclass may take other parameters. */
 function copyOfZod3(part: Part): Part {
   const { _def: original, _parse: parse } = part;
   const { effect, getter, typeName } = original;
@@ -92,15 +97,18 @@ function copyOfZod3(part: Part): Part {
   for (const name of ['refinement', 'transform'])
     if (effect?.[name] !== undefined) def['effect'] = { ...effect, [name]: handling(effect[name]) };
   const copy: Part = Object.create(part);
-  // Only the part itself has its private fields.
+  // Runs on the original if nothing was copied, because the copy lacks the original's private fields.
   const runner = isSame(def, original) ? part : copy;
-  // The methods of the part are bound to it, and its cache has the original shape.
+  // Overrides the original's methods, which are bound to the original, and its cache, which holds the original shape.
   const { safeParse, safeParseAsync } = Object.getPrototypeOf(part);
   const own = { _def: def, _cached: null, _parse: handling(parse.bind(runner)), safeParse, safeParseAsync };
   return Object.defineProperties(copy, Object.getOwnPropertyDescriptors(own));
 }
 
-/** A shape may contain its own object, a default may differ on each read, and a lazy part must fill its own cache. */
+/**
+ * These fields are not read during the copy. A shape may contain its own schema, a default may differ on each read, and a
+ * lazy part must fill its own cache.
+ */
 const unreadKeys: readonly string[] = ['shape', 'defaultValue', '_cachedInner'];
 
 function definitionOfZod4(internals: Part): Part {
@@ -120,7 +128,10 @@ function definitionOfZod4(internals: Part): Part {
   return def;
 }
 
-/** The functions of a part are closures over its definition, so the copy needs its constructor. A plain function as a check has none. */
+/**
+ * Copies a part of Zod 4 with its constructor, because its functions are closures over its definition. A check that is a
+ * plain function has no constructor.
+ */
 function copyOfZod4(part: Part): Part {
   const { _zod: original } = part;
   const def = definitionOfZod4(original);
@@ -131,9 +142,9 @@ function copyOfZod4(part: Part): Part {
   // Zod assigns some checks after their construction, such as those of `superRefine` and `instanceof`.
   const check = def['check'] === 'custom' ? original.check : (internals.check ?? original.check);
   if (check !== undefined) internals.check = rejecting(check);
-  // A subclass may have changed how the part runs, which the constructor of Zod does not repeat.
+  // Keeps the original `run` where possible. A subclass may have replaced it, and Zod's constructor would not repeat that.
   const { run } = check === undefined && isSame(def, original.def) ? original : internals;
-  // The code of `zod/compile` calls the application's functions directly, and drops their promises.
+  // Bypasses the code from `zod/compile`, which calls the application's functions directly, and drops their promises.
   if (run !== undefined) internals.run = rejecting(run.__originalRun ?? run);
   return copy;
 }
@@ -145,7 +156,7 @@ function wholeCopyOf(schema: object): object {
   return copy;
 }
 
-/** Without a function of the application, there is no promise. */
+/** Returns true if a part contains a function of the application. Only such a function can return a promise. */
 function hasOwnCode({ _def, _zod }: Part): boolean {
   const { check, effect, fn, getter, transform } = _zod?.def ?? _def ?? {};
   return check === 'custom' || (effect ?? fn ?? getter ?? transform) !== undefined;

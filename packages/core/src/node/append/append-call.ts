@@ -40,7 +40,7 @@ export interface CallSurroundings {
   readonly random: Random;
   /** The calls that are waiting for their next attempt. */
   readonly pausing: Set<AppendCall>;
-  /** The calls whose entries have left this node, by entry id. */
+  /** The calls whose entries were forwarded to another node, by entry id. */
   readonly watching: Map<string, AppendCall>;
   /** Set once the node stops or has failed. */
   readonly refusal: ((effect: AppendEffect) => AppendError) | undefined;
@@ -49,28 +49,36 @@ export interface CallSurroundings {
   /** Returns true if every member reads tickets that name a predecessor; `undefined` if that is not known yet. */
   readsOrder(): boolean | undefined;
   nextOrder(): number;
-  /** Returns the session that gives tickets to leaving entries. Begins a new one if the current one is `expired`. */
+  /** Returns the session that issues the tickets of forwarded entries. Begins a new session if the current one is `expired`. */
   session(expired?: Session): Session;
   onHookError(hook: string, error: unknown): void;
 }
 
 /**
- * The policies of calls that are one attempt of an outer call, which decides whether another copy of the entry is appended. If the inner
- * call takes the ticket, only it can do that safely. It then uses the policy to which its own one is mapped.
+ * Marks the retry policy of an inner call, which is one attempt of an outer call (see `wrapperRoute`). Normally, the outer call decides whether
+ * to send the entry again. If the inner call issues the ticket, only it can resend safely, and it switches to the policy in the map's value.
  */
 export const innerPolicies: WeakMap<RetryPolicy, RetryPolicy> = new WeakMap();
 
-/** The policies of calls whose bids are guarded. Unlike an option, this passes the wrappers of `aroundAppend` unseen. */
+/**
+ * Marks the retry policies of calls that must not depose a working leader. Unlike an option, this mark is invisible to the
+ * wrappers of `aroundAppend`.
+ */
 export const sparingPolicies: WeakSet<RetryPolicy> = new WeakSet();
 
 const retryDefault: RetryPolicy = backoff();
 
-/** Stands for the timer of a call that waits for its turn. */
+/** The value of `#cancelPause` while a call waits in the send queue, where it has no timer. */
 const noTimer = (): void => {};
 
 /**
- * One append, from the check of its entry to its result. It owns the ticket, the doubt, the policy and the signal, and asks its route for
- * one attempt after another. After an attempt whose effect is unknown, another one begins only if the entry has a ticket.
+ * One call of `append`, from its checked entry to its result. It holds the ticket, the retry policy and the signal.
+ *
+ * `start` puts an ordered append into the send queue, which calls `onTurn`. Each attempt then begins on the route, and ends with `onCommit` or
+ * `onFailure`. After a failure, the retry policy chooses a delay, or ends the call.
+ *
+ * Invariant: after an attempt whose effect is unknown, another attempt begins only if the entry has a ticket, so the entry takes effect at most
+ * once. If the call fails after such an attempt, its error has the effect `'unknown'`.
  */
 export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   readonly id: string;
@@ -94,7 +102,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   #entryTicket: SessionTicket | undefined;
   /** The session that issued the ticket; `undefined` if there is no ticket, or if the caller has passed one. */
   #session: Session | undefined;
-  /** The place in the line of the application's appends, which then gives the tickets. */
+  /** This append's entry in the send queue; `undefined` if the append is unordered. If the queue uses tickets, it issues them. */
   #place: LinePlace | undefined;
   #hasExpired = false;
   #watchedId: string | undefined;
@@ -192,7 +200,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   }
 
   onOutage(error: AppendError): void {
-    // The policy of an earlier call may have aborted this one.
+    // Checks that the call still waits, because the retry policy of an earlier call may have aborted it.
     if (this.#cancelPause === noTimer && this.#ask(error, { isStalled: true }) === undefined) this.fail(error);
   }
 
@@ -202,7 +210,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
     if (this.ticket === undefined && this.rounds === undefined && this.value !== undefined) this.#takeTicket();
     if (this.#watchedId !== undefined) return;
     const { id } = this;
-    // An id must be unique while its append is in progress. Otherwise, only the first append finds its entry.
+    // An id must be unique while its append is in progress. If two appends share one, only the first looks for its entry in the log.
     if (this.#around.watching.has(id)) return;
     this.#watchedId = id;
     this.#around.watching.set(id, this);
@@ -236,7 +244,8 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
       return this.fail(error.code === 'PAXAKOS_ABORTED' ? error : this.#abortError(error.effect));
     const { pausing, refusal } = this.#around;
     if (refusal !== undefined) return this.fail(error.code === 'PAXAKOS_SHUT_DOWN' ? error : refusal(error.effect));
-    // The handler may have thrown at this very entry. The error of the doubt would only say that the leader is gone.
+    // Reports the handler's error, because the handler may have thrown on this very entry. The earlier error in `#doubt`
+    // would only say that the leader is gone.
     if (this.isInDoubt && error.code === 'PAXAKOS_DISORIENTED' && 'entryType' in error)
       return this.fail(Object.assign(error, { effect: 'unknown' }));
     if (error.code === 'PAXAKOS_OUT_OF_TURN') return this.#onOutOfTurn(error);
@@ -244,7 +253,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
     const place = this.#hasLineTicket ? this.#place : undefined;
     if (place !== undefined) this.#around.order.line.interrupt(place, false);
     if (place !== undefined && asked !== undefined && error.code === 'PAXAKOS_SESSION_EXPIRED') {
-      // The caller knows of no session, so its policy hears only of a second expiry.
+      // The session is internal, so its first expiry is retried without asking the caller's retry policy.
       const isFirst = !this.#hasExpired;
       this.#hasExpired = true;
       if (isFirst) return this.#awaitTurn(place);
@@ -261,7 +270,10 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
     if (this.#signal?.aborted) this.#abort();
   }
 
-  /** The line repeats the entry, and the policy is not asked. The owner of another ticket must do that itself. */
+  /**
+   * Handles an entry that arrived before its predecessor. The send queue resends it, without asking the retry policy. A caller that has passed
+   * its own ticket gets the error, and must resend the entry itself.
+   */
   #onOutOfTurn(error: AppendError): void {
     if (this.#place === undefined) return this.fail(this.isInDoubt ? new OutOfTurnError('unknown') : error);
     if (error.effect === 'unknown') this.doubt(new LostError('unknown', this.#around.leader));
@@ -273,9 +285,10 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
     if (this.#place !== undefined) this.#around.order.share(error, this.#place, this.leadership === 'acquire');
   }
 
-  /** Ends the call with an error. If the last attempt had no effect, an earlier one may still have one. */
+  /** Ends the call with an error. If an earlier attempt may have taken effect, the error says so, even if the last attempt had no effect. */
   fail(error: unknown): void {
-    // A caller may replace a ticket that has expired unused. So the caller must not get this code if an attempt may have used the ticket.
+    // A caller that owns its ticket may retry with a new one after `PAXAKOS_SESSION_EXPIRED`. So it must not get this code if
+    // an attempt may have used the ticket.
     const isMisleading = isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED') && !this.#ownsTicket;
     const isTrue = this.#doubt === undefined || (isAppendError(error) && error.effect === 'unknown' && !isMisleading);
     const doubt = this.#signal?.aborted ? this.#abortError('unknown') : this.#doubt;
@@ -290,7 +303,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   #begin(): void {
     if (this.ticket?.follows !== undefined) {
       const isRead = this.#around.readsOrder();
-      // Until the members have said what they read, the appends go one by one.
+      // Until the members have declared which ticket format they read, the appends are sent one at a time.
       if (isRead === undefined) return this.onFailure(new OutOfTurnError('none'));
       if (!isRead) this.ticket = withoutPredecessor(this.ticket);
     }
@@ -308,12 +321,12 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
     if (error.code === 'PAXAKOS_SESSION_EXPIRED') {
       if (this.#hasLineTicket) this.#around.order.expire(this.ticket);
       if (!this.#ownsTicket || this.#doubt !== undefined) return undefined;
-      // No copy has used the ticket, so a new one is safe.
+      // No attempt has used the expired ticket, so it is safe to retry with a new one.
       if (this.#session !== undefined) this.#takeTicket(this.#session);
       return new LostError('none', this.#around.leader);
     }
     this.doubt(error);
-    // For the policy, a route that fails is a lost leader. If the policy gives up, the caller gets the original error.
+    // The retry policy sees a failed route as a lost leader. If the policy gives up, the caller gets the original error.
     return error.isRetryable ? error : new LostError('unknown', this.#around.leader);
   }
 
@@ -383,8 +396,9 @@ function isSameTicket(one: SessionTicket, other: SessionTicket): boolean {
 }
 
 /**
- * Rejects with an error that was created in a timer or a message handler. Once the caller's promise follows this one, V8 can trace the
- * stack to the caller that awaits the append. An async `append` could do the same, but every success would pay for it.
+ * Rejects with an error that was created in a timer or a message handler, and gives it a useful stack. After two microtasks,
+ * the caller's promise is chained to this one, so V8 can trace the stack to the caller of `append`. An async `append` could
+ * do the same, but would slow down every successful call.
  */
 async function tracedFailure(error: unknown): Promise<never> {
   await Promise.resolve().then();

@@ -6,10 +6,10 @@ import { withoutImportance } from '../early/early-api.ts';
 const leaderships: ReadonlySet<unknown> = new Set(['acquire', 'require', 'check']);
 const optionNames: readonly string[] = ['round', 'leadership', 'retry', 'signal', 'ordered', 'session'];
 
-/** Stands for options that the caller has not passed. They need no check. */
+/** The default for absent options. It is recognised by identity, and skips the checks. */
 export const noOptions: AppendOptions = Object.freeze({});
 
-/** Returns the options of an append under today's names. Throws an `InvalidError` if an option is unknown or invalid. */
+/** Returns the options of an append, with deprecated names translated. Throws an `InvalidError` if an option is unknown or invalid. */
 export function checkedAppendOptions(given: AppendOptions): AppendOptions {
   if (given === noOptions) return given;
   const options = withoutImportance(given);

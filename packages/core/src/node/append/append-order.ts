@@ -10,30 +10,36 @@ import {
   type SessionName,
 } from '../../plugin-kit/index.ts';
 
-/** A ticket expires if 16,384 later ones take effect before it is acknowledged. A renewal cannot overtake what is under way (H113). */
+/**
+ * The send window if tickets are used. Its length is limited because a ticket expires if 16,384 later ones take effect before it is acknowledged.
+ * Its bytes are limited because a lock renewal cannot overtake entries in flight (H113).
+ */
 const ticketedWindow = { appendsMax: 8_000, bytesMax: 4 * 1_024 * 1_024 };
 const endlessWindow = { appendsMax: Number.POSITIVE_INFINITY, bytesMax: Number.POSITIVE_INFINITY };
-/** The large entries of a node overlap up to this size. */
+/** The maximum total size of a node's large entries in flight. */
 const largeBytesMax = 8 * 1_024 * 1_024;
 /** The estimated memory that a waiting append takes in addition to its entry, in bytes. */
 const overheadBytes = 1_024;
 
-/** The dependencies of the order of a node. */
+/** The dependencies of `AppendOrder`. */
 export interface AppendOrderParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly tuning: { readonly queuedBytesMax: number; readonly openBytesMax: number };
   committed(): RoundNum;
-  /** Returns the error of this node's own queue, which names a slow disk. */
+  /** Returns the `OverloadedError` for this node's own queue. It names a slow disk if that is the cause. */
   overloaded(): AppendError;
-  /** Returns a phrase for the thing that the first append is waiting for. */
+  /** Describes what the oldest append is waiting for, such as "a majority". */
   awaited(): string;
   /** See `DecorationHost.overlapsLargeEntries`. */
   membersKeepOrder(): boolean;
   warn(this: void, reason: string): void;
 }
 
-/** The order of the application's appends on one node. Until `useTickets`, it only limits the large entries that are under way. */
+/**
+ * Keeps the application's appends on one node in order. It owns their send queue and their session. Until `useTickets` is called, the queue
+ * issues no tickets, and only limits the large entries in flight.
+ */
 export class AppendOrder {
   line: AppendLine;
   hasTickets = false;
@@ -67,7 +73,10 @@ export class AppendOrder {
     this.#forwardedBytesMax ??= forwardedBytesMax;
   }
 
-  /** Throws an `OverloadedError` at the limit of the queue in which the backlog would otherwise wait, and counts as that queue does. */
+  /**
+   * Adds an append to the send queue. Throws an `OverloadedError` if the backlog is too large, by the limit and the accounting of the queue that
+   * would otherwise hold it: that of delegation, or that of the replica.
+   */
   enter(bytes: number, kept: KeptPlace | undefined): LinePlace {
     const { line } = this;
     if (line.waiting > 0 && kept?.hasEntered !== true) {
@@ -82,7 +91,7 @@ export class AppendOrder {
     return kept?.placeIn(line, bytes) ?? line.enter(bytes);
   }
 
-  /** Records the end of a call. A kept place stays in the line. */
+  /** Records the end of a call. With `kept`, the append stays in the send queue, because its caller may repeat it. */
   leave(place: LinePlace, kept: KeptPlace | undefined, hasSucceeded: boolean): void {
     if (kept === undefined) this.line.leave(place, hasSucceeded);
     else kept.onResult(hasSucceeded);
@@ -97,7 +106,10 @@ export class AppendOrder {
     return { since, awaited: `${earlier}, which needs ${this.#parts.awaited()}` };
   }
 
-  /** Returns the ticket for an attempt. `usedBy` is the ticket of a copy that may have taken effect: only its session can tell. */
+  /**
+   * Returns the ticket for an attempt. `usedBy` is the ticket of an earlier attempt that may have taken effect. Its session is then used again,
+   * because only that session detects the duplicate.
+   */
   ticketOf(place: LinePlace, usedBy: SessionTicket | undefined): SessionTicket {
     return this.line.ticketOf(usedBy ?? this.#current, place);
   }
@@ -112,18 +124,18 @@ export class AppendOrder {
     return this.#session;
   }
 
-  /** Ends the session of a ticket that has expired. The numbers go on, so the next session keeps the order. */
+  /** Ends the session of an expired ticket. The next session continues the ticket numbers, so the appends keep their order. */
   expire({ session }: SessionTicket): void {
     if (this.#session?.session === session) this.#session = undefined;
   }
 
-  /** Returns a phrase for the thing that an append is waiting for, if that is its turn or a large entry. */
+  /** Describes what an append is waiting for, if it is in the send queue or behind a large entry; otherwise returns `undefined`. */
   awaitedBy(place: LinePlace | undefined): string | undefined {
     const isBehind = place !== undefined && (place.state === 'waiting' || this.line.largeBytesBefore(place) > 0);
     return isBehind ? `an earlier append, which needs ${this.#parts.awaited()}` : undefined;
   }
 
-  /** Lets the waiting appends share the failure of the first one, unless only its entry or its options are the cause. */
+  /** Passes the failure of the oldest append on to the waiting ones, unless only its own entry or options have caused the failure. */
   share(error: AppendError, place: LinePlace, mayBid: boolean): void {
     const isItsOwn = isPaxakosError(error, 'PAXAKOS_NO_QUORUM')
       ? error.rejections.length > 0

@@ -42,7 +42,7 @@ export interface AppendsParts {
   readonly onHookError: (hook: string, error: unknown) => void;
 }
 
-/** The place where every append of a node enters. Checks and encodes its entry once, and starts its call. */
+/** The entry point for all appends of a node. Checks and encodes each entry once, and starts an `AppendCall` for it. */
 export class Appends implements CallSurroundings {
   readonly clock: Clock;
   readonly random: Random;
@@ -91,7 +91,7 @@ export class Appends implements CallSurroundings {
     return this.#session;
   }
 
-  /** Returns the options under today's names. Throws if they are invalid, or if no entry of this type may be appended. */
+  /** Returns the options, with deprecated names translated. Throws if they are invalid, or if no entry of this type may be appended. */
   check(value: AnyLogEntry | undefined, options: AppendOptions): AppendOptions {
     const checked = checkedAppendOptions(options);
     this.#parts.checkType(value?.type);
@@ -99,8 +99,8 @@ export class Appends implements CallSurroundings {
   }
 
   /**
-   * Returns the function that appends the application's entries over a route. An entry that cannot be encoded goes straight to `wrappers`,
-   * the layers below the route, which may still change it. With `hasLine`, the calls keep their order here.
+   * Returns the function that appends the application's entries over a route. An entry that cannot be encoded goes straight to `wrappers`, the
+   * layers below the route, which may still change it. If `hasQueue` is true, ordered appends enter the send queue in this layer.
    */
   over(route: Route, hasLine: boolean, wrappers?: AppendFunction): LayerAppend {
     // oxlint-disable-next-line typescript/no-useless-default-assignment -- users may leave the options out
@@ -108,7 +108,8 @@ export class Appends implements CallSurroundings {
       new Promise((resolve) => {
         const options = this.check(value, given);
         const keepsOrder = hasLine && isInLine(options);
-        // Most appends get their turn at once, and need not be copied for their ticket.
+        // Encodes the entry with the ticket that it will probably get. Most appends are sent at once, and then need not be
+        // copied to change the ticket.
         const ticket = keepsOrder && this.order.hasTickets ? this.order.nextTicket() : options.session;
         let entry: Entry;
         try {
@@ -139,7 +140,7 @@ export class Appends implements CallSurroundings {
     const entry = value === undefined ? makeEntry(kind, id, payload) : codec.encode(value, ticket, payload);
     if (value === undefined && (ticket !== undefined || changeOf(entry) === undefined))
       throw new InvalidError('entry', undefined, 'run the same release on all nodes', 'is no change of the members');
-    // The call is on another node. So the append gets one attempt here, and never leaves again.
+    // The caller is on another node, which makes the retries. So the append gets one attempt here, and is not forwarded again.
     return {
       kind,
       id,

@@ -28,26 +28,29 @@ import { type OpenSession, OpenTickets } from './open-tickets.ts';
 /** The maximum number of attempts that reach the replica in one turn of the event loop. A burst must not delay votes and heartbeats. */
 const attemptsOfTurnMax = 4_096;
 
-/** New attempts wait for at most this many slices of entries. */
+/** While entries are being applied, new attempts are held back for at most this many slices of the applier. */
 const slicesMax = 4;
 
 /** The dependencies of the local route. */
 export interface LocalRouteParts {
   readonly clock: Clock;
   feed(input: Input): void;
-  /** Returns a phrase for the thing that an append is waiting for. `isPlaced` is true if its entry has a round. */
+  /** Describes what an append is waiting for. `isPlaced` is true if its entry has been assigned a round. */
   awaited(isPlaced: boolean): string;
   /** Returns an error if an entry of this type must not be proposed yet. */
   refusalOf(type: string | undefined): AppendError | undefined;
   errorOf(failure: AttemptFailure): AppendError;
   commitOf(round: RoundNum): OutcomeSlot;
-  /** Returns true if the next turn applies further entries for which appends wait. */
+  /** Returns true if the applier continues in the next turn of the event loop with entries for which appends are waiting. */
   isApplying(): boolean;
-  /** Returns the greatest number of a session that this node has applied. */
+  /** Returns the greatest ticket number of a session that this node has applied. */
   lastApplied(this: void, session: string): number;
 }
 
-/** The route to this node's own replica. The attempts of one turn reach it together, so their entries become one run. */
+/**
+ * The route to this node's own replica. The attempts of one turn of the event loop are submitted together, so that they are
+ * proposed as one batch.
+ */
 export class LocalRoute implements Route {
   readonly parts: LocalRouteParts;
   /** The attempts that the replica has not settled yet. */
@@ -81,7 +84,8 @@ export class LocalRoute implements Route {
   }
 
   readonly #flush = (): void => {
-    // The appends of a run end slice by slice. If their callers' next ones left so, the runs would get ever shorter, each with its own sync.
+    // Waits for the applier. It completes the appends of one batch in several slices. If the callers' next appends were submitted after each
+    // slice, the batches would keep shrinking, and each needs its own disk sync.
     if (this.#batch.length > 0 && this.#slices < slicesMax && this.parts.isApplying()) {
       this.#slices += 1;
       this.#cancelFlush = this.parts.clock.after(0, this.#flush);
@@ -97,7 +101,10 @@ export class LocalRoute implements Route {
     this.open.get(key)?.settled(settlement);
   }
 
-  /** Call it at the founding. Until then, the versions of the other founders have not counted, and no entry has had a round. */
+  /**
+   * Checks the versions of all open attempts again. Call it at the founding: until then, the versions of the other founders
+   * were not checked, and no entry had a round.
+   */
   checkAgain(): void {
     for (const attempt of this.open.values()) {
       const refusal = this.parts.refusalOf(attempt.entryType);
@@ -115,8 +122,8 @@ export class LocalRoute implements Route {
 }
 
 /**
- * A change of leader fails all open attempts at once, and a stack costs several times as much as an append. It would show only a message
- * handler. If the error ends a call, it gets the stack of the caller.
+ * Creates an error without a stack trace. A change of leader fails all open attempts at once, and a stack trace costs several times as much as an
+ * append. It would only show a message handler anyway. If the error ends a call, it gets the caller's stack then.
  */
 function withoutStack(create: () => AppendError): AppendError {
   const limit: unknown = Reflect.get(Error, 'stackTraceLimit');
@@ -143,7 +150,10 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
   readonly #listener: AttemptListener;
   readonly #ticket: SessionTicket | undefined;
   readonly #session: OpenSession | undefined;
-  /** True if the caller is on this node, and the ticket is a node's own one. A wrapper passes that on as the option `session`. */
+  /**
+   * True if the caller is on this node, and the node has issued the ticket, not the application. Below a wrapper, such a
+   * ticket arrives in the option `session`.
+   */
   readonly #isOwn: boolean;
   #phase: 'batched' | 'submitted' | 'applying' | 'ended' = 'batched';
   #round: RoundNum = 0;
@@ -217,14 +227,15 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
 
   onSettled(commit: OutcomeSlot, isFilled: boolean, result: unknown): void {
     const first = result instanceof SkippedEntry ? result.first : commit;
-    // If the state has failed at this very entry, no ticket has skipped it. As without a ticket, only `applied()` rejects.
+    // If `apply` has thrown on this very entry, the entry was not skipped as a duplicate. So the append succeeds and only
+    // `applied()` rejects, as without a ticket.
     const isOfEntry =
       !isFilled && this.#isOwn && isPaxakosError(result) && Reflect.get(result, 'round') === commit.round;
     if (first !== undefined && (isFilled || isOfEntry)) {
       if (this.#end()) this.#listener.onCommit(first);
       return;
     }
-    // A failure asks the retry policy, which must not run in the middle of a slice of entries.
+    // Deferred, because a failure calls the retry policy, which must not run while a slice of entries is being applied.
     realTime.queueMicrotask(() => {
       if (!isFilled) this.#fail(result);
       else

@@ -3,14 +3,14 @@ import type { SessionTicket } from '../../contracts/index.ts';
 /** The attempts of one session that this node has begun, and whose results are not known yet. */
 export interface OpenSession {
   readonly id: string;
-  /** The greatest number that may still take effect here. */
+  /** The greatest ticket number that has begun here, and has not failed. */
   last: number;
   attempts: number;
 }
 
 /**
- * Finds the entries whose predecessors have not reached this node, for example because a schema has refused them. The log would skip such
- * an entry, so it gets no round. A wrong verdict costs only a repetition: the session table alone keeps the order.
+ * Detects entries whose predecessor has not reached this node, for example because a schema has refused it. The state would skip such an entry,
+ * so it is not proposed. This is only an optimisation: the session table guarantees the order, and a wrong result here costs one resend.
  */
 export class OpenTickets {
   readonly #sessions = new Map<string, OpenSession>();
@@ -20,7 +20,7 @@ export class OpenTickets {
     this.#lastApplied = lastApplied;
   }
 
-  /** Records the beginning of an attempt. Returns `undefined` instead if its entry comes out of turn. */
+  /** Records the start of an attempt. Returns `undefined` and records nothing if the entry's predecessor is missing. */
   begin({ session, number, follows }: SessionTicket): OpenSession | undefined {
     let open = this.#sessions.get(session);
     const predecessor = follows === undefined ? 0 : number - follows;

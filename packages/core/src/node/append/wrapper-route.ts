@@ -38,12 +38,12 @@ function attemptThrough(wrapped: AppendFunction, append: RoutedAppend, listener:
     signal: controller?.signal as AbortSignal,
     ...(rounds && { round: rounds }),
   };
-  // An append from another node has its place in the line of that node.
+  // An append from another node bypasses this node's send queue, because the queue of its own node orders it.
   const inner = { ...(append.options ?? outsideLine(given)), retry, ...(ticket && { session: ticket }) };
   wrapped(value as NonNullable<typeof value>, inner).then(
     (commit) => isDropped || listener.onCommit(commit),
     (error: unknown) => {
-      // The inner call does not know of earlier attempts.
+      // The abort error of the inner call does not mention earlier attempts, so the outer call builds its own.
       const isVague = isPaxakosError(error, 'PAXAKOS_ABORTED') && append.lastError !== undefined;
       if (!isDropped) listener.onFailure(isVague && cancelError ? cancelError(error.effect) : error);
     },

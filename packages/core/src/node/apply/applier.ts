@@ -34,7 +34,7 @@ const sliceMs = 4;
 export interface ApplierParts {
   readonly clock: Clock;
   readonly entryCodec: EntryCodec;
-  /** With it, a snapshot that would lose the maps of the state is refused. */
+  /** If set, a snapshot that would lose the maps of the state is refused. */
   readonly factory?: StateFactory<AnyState>;
   readonly hub: EventHub<AnyLogEntry>;
   readonly sessions: SessionFilter;
@@ -64,12 +64,12 @@ export class Applier {
   #unknownType: string | undefined;
   /** The entry types that the most recent state handles. */
   #types: EntryTypes | undefined;
-  /** A frozen form of the state that may still share objects with it. Entries wait until it no longer does. */
+  /** A frozen state that may still share objects with the live state. No entry is applied until it has been detached. */
   #frozen: FrozenState | undefined;
   /** The time that applying entries has taken so far, in milliseconds. */
   workMs = 0;
   state: AnyState | undefined;
-  /** The reason why there is no state, if an entry is that reason. */
+  /** Set if there is no state because an entry could not be applied. */
   fault: HandlerFault | undefined;
   /** Applies one entry to the state. `EarlyMembers` replaces this function. */
   applyTo = (state: AnyState, entry: never, context: ApplyContext<never>): unknown => state.apply(entry, context);
@@ -96,7 +96,7 @@ export class Applier {
     return this.#running;
   }
 
-  /** True if a later turn goes on with an entry whose outcome is awaited. */
+  /** True if the next slice begins with an entry whose outcome an append is waiting for. */
   get hasAwaitedSlice(): boolean {
     return this.#isBetweenSlices && this.#slots.get(this.#round + 1) !== undefined;
   }
@@ -115,7 +115,8 @@ export class Applier {
 
   /** Returns the current state in frozen form, which later entries do not affect. Throws a `SnapshotError` if it cannot be frozen. */
   freeze(state: AnyState): FrozenState {
-    // The state has not changed since then. With a copy for each caller, frequent calls could hold the entries back for ever.
+    // Shares the pending frozen state, because no entry was applied since. With a new copy for each caller, frequent calls
+    // could delay the entries for ever.
     if (this.#frozen?.isDetached === false) return this.#frozen.share();
     const frozen = new FrozenState(state, this.#parts.entryCodec.application, this.#parts.factory);
     this.#frozen = frozen.isDetached ? undefined : frozen;
@@ -271,14 +272,14 @@ export class Applier {
     }
     this.#round = round;
     const slot = this.#slots.take(round);
-    // If an append waits for this round, the entry is its own, and not that of a later append with the same id.
+    // A slot for this round takes precedence over the lookup by id, which could find a later append with the same id.
     if (slot !== undefined) slot.fill(ticket instanceof SkippedEntry ? ticket : copyForCaller(outcome));
     else if (this.#parts.appends().watching.size > 0) this.#find(proposal, id, outcome);
     if (hub.wants('apply')) hub.emit({ type: 'apply', round, entry, outcome, change: this.#change });
     return this.state !== undefined;
   }
 
-  /** Ends the append of an entry that another node has placed in the log. */
+  /** Completes the waiting append of an entry that another node has proposed. */
   #find({ entry, round }: Proposal, applicationId: string | undefined, outcome: unknown): void {
     const id = entry.kind === 'members' ? new TextDecoder().decode(entry.id) : applicationId;
     const call = id === undefined ? undefined : this.#parts.appends().watcherOf(id, entry);

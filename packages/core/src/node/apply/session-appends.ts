@@ -11,11 +11,11 @@ export interface AppliedAppend {
 
 /** The appends that one session remembers, in log order. Those that come in the order of their numbers need no index. */
 export class SessionAppends {
-  /** The greatest number that has taken effect. A snapshot need not store it, because it is settled or remembered. */
+  /** The greatest ticket number that has taken effect. A snapshot need not store it, because it follows from `settled` and the remembered appends. */
   last: number;
   readonly #inOrder = new Fifo<AppliedAppend>();
   #byNumber: Map<number, AppliedAppend> | undefined;
-  /** The index ends after this many removals, so a new one costs no more than they have. */
+  /** The number of removals until the index is dropped. So the cost of rebuilding the index is spread over as many removals. */
   #indexedFor = 0;
 
   constructor(settled: number) {

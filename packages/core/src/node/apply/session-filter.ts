@@ -5,7 +5,7 @@ import { ByteReader, encodeWithin, MalformedError, OutcomeSlot, readTicket } fro
 import { unshared } from '../../values/json-codec.ts';
 import { outcomeBytesMax, SessionTable } from './session-table.ts';
 
-/** Takes the place of the outcome if an entry has no effect, because its ticket was used before, has expired, or comes out of turn. */
+/** Replaces the outcome of an entry that has no effect: its ticket was used before, has expired, or is out of order. */
 export class SkippedEntry {
   /** The commit of the entry that took effect under the ticket; `undefined` if there is none, or the ticket has expired. */
   readonly first: Commit<unknown> | undefined;
@@ -15,7 +15,7 @@ export class SkippedEntry {
   }
 }
 
-/** The ticket of such an entry is still unused. */
+/** The result for an entry that is out of order. Its ticket stays unused, so the sender can use it again. */
 export const outOfTurn: SkippedEntry = new SkippedEntry(undefined);
 
 const noValue: Uint8Array = new Uint8Array(0);

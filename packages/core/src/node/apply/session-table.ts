@@ -31,7 +31,7 @@ interface SessionRecord {
 export class SessionTable {
   /** The session that appended longest ago comes first. */
   readonly #sessions = new Map<string, SessionRecord>();
-  /** The session that appended last. It need not move while its entries follow one another. */
+  /** The session that appended last. It is already at the end of `#sessions`, so its consecutive entries need not move it. */
   #newest: SessionRecord | undefined;
   /** The appends that have an outcome, the oldest first. */
   readonly #withOutcome = new Set<AppliedAppend>();
@@ -45,7 +45,7 @@ export class SessionTable {
     let reader: ByteReader | undefined;
     try {
       for (const part of parts) {
-        // A session is longer. From version 2 on, the first part is one byte with the version.
+        // A part of one byte is a version marker, because an encoded session is longer. Tables of version 2 and later begin with such a part.
         if (part.length === 1)
           throw new SnapshotError(unknownVersionText('the session table', part[0] as number, tableVersion));
         reader ??= new ByteReader();
@@ -78,7 +78,7 @@ export class SessionTable {
     return since >= this.#sinceMin && since < round;
   }
 
-  /** Returns true if the predecessor that a ticket names can no longer take effect, and no successor has (H123). */
+  /** Returns true if a ticket is in order: its predecessor has taken effect or no longer can, and no later ticket has taken effect (H123). */
   isInTurn({ session, number, follows }: SessionTicket): boolean {
     if (follows === undefined) return true;
     const last = this.lastOf(session);
@@ -90,7 +90,7 @@ export class SessionTable {
     return this.#recordOf(session)?.appends.last ?? 0;
   }
 
-  /** Records an append that `admits` and `isInTurn` have allowed. */
+  /** Records an append that `admits` and `isInOrder` have allowed. */
   add({ session, since, number, settled }: SessionTicket, round: RoundNum, outcome: Uint8Array | undefined): void {
     const record = this.#recordOf(session) ?? { id: session, since, settled, appends: new SessionAppends(settled) };
     if (record !== this.#newest) {

@@ -176,7 +176,10 @@ export class Driver {
     }
   }
 
-  /** The protocol gives up on disks and peers at the input `time`. After a block, it must first get the answers that are waiting. */
+  /**
+   * Feeds the input `time` at `at`. On that input, the protocol times out disks and peers. So after a block of the event loop, the input is
+   * delayed until the waiting answers have been read.
+   */
   #wakeAt(at: number): void {
     this.#cancelTimer?.();
     const { clock } = this.#parts;
@@ -199,7 +202,7 @@ export class Driver {
     this.#ticket = ticket;
   }
 
-  /** Stores a record for which nothing waits, after all that the protocol has passed so far. */
+  /** Stores a record after all records that the protocol has persisted so far. No effect waits for it. */
   appendAside(record: DurableRecord): void {
     if (this.#halted) return;
     const encoded = encodeRecord(record);

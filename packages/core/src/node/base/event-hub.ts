@@ -31,7 +31,7 @@ export function eventForCaller<Event extends PaxakosEvent>(event: Event): Event 
   return event.type === 'apply' ? copyForCaller(event) : event;
 }
 
-/** Errors from before the start that are kept. The first ones name the cause, and further ones are dropped. */
+/** The maximum number of errors that are kept from before the start. Later ones are dropped, because the first ones name the cause. */
 const earlyErrorsMax = 16;
 
 /** Passes events to listeners and iterators. An event that nobody listens to costs almost nothing. A `hookError` is then printed. */
@@ -40,7 +40,7 @@ export class EventHub<E extends AnyLogEntry> {
   readonly #listeners = new Map<Type, readonly { readonly listener: Listener }[]>();
   readonly #streams = new Set<EventStream<E>>();
   readonly #unheard: UnheardEvents;
-  /** The unheard errors from before the start. A decoration that is installed later may listen. */
+  /** The hook errors from before the start that had no listener. They are emitted again at the start, when all decorations are installed. */
   #early: HookError[] | undefined = [];
   #closed = false;
 
@@ -54,13 +54,13 @@ export class EventHub<E extends AnyLogEntry> {
     for (const event of early) this.emit(event);
   }
 
-  /** Emits a warning about the options, which is printed unless something logs the node's errors. Metrics only count trouble. */
+  /** Emits a warning about the options. Also prints it, unless a logger listens. A listener for `trouble` alone may be metrics, which only count. */
   warn(reason: string): void {
     this.print(reason);
     this.emit({ type: 'trouble', trouble: { type: 'warning', reason } });
   }
 
-  /** Prints a warning, unless something logs the node's errors. */
+  /** Prints a warning, unless a logger seems to listen: there are listeners for both `trouble` and `hookError`. */
   print(text: string): void {
     if (!this.#closed && !(this.wants('trouble') && this.wants('hookError'))) this.#unheard.warning(text);
   }
@@ -128,7 +128,8 @@ export class EventHub<E extends AnyLogEntry> {
   #report(event: PaxakosEvent<E>, thrower: Listener, error: unknown): void {
     const failure: HookError = { type: 'hookError', hook: `on('${event.type}')`, error };
     if (event.type !== 'hookError') return this.emit(failure);
-    // Another event would call the listener that has thrown, without end.
+    // A `hookError` listener has thrown. Emitting another `hookError` would call it again endlessly, so both errors are
+    // printed if nobody else listens.
     const others = this.#listeners.get('hookError')?.filter(({ listener }) => listener !== thrower) ?? [];
     if (others.length === 0 && this.#streams.size === 0) for (const each of [event, failure]) this.#print(each);
   }

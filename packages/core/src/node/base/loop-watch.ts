@@ -2,7 +2,7 @@ import type { Clock } from '../../contracts/index.ts';
 import { hasFakeTimers } from '../../platform/real-time.ts';
 import { blockMsMin } from '../../plugin-kit/time-limit.ts';
 
-/** A block is remembered for this many milliseconds, which is longer than the measurements that it has spoilt. */
+/** A block is remembered for this many milliseconds, which is longer than the measurements that it has distorted are kept. */
 const keptMs = 90_000;
 
 /** A period on the clock of a node. */
@@ -11,12 +11,12 @@ export interface Period {
   readonly to: number;
 }
 
-/** A clock that finds the blocks of the event loop from the lateness of its timers. It sets no timer itself, so an idle node stays idle. */
+/** Wraps a clock, and detects blocks of the event loop from the lateness of its timers. It sets no timer itself, so an idle node stays idle. */
 export class LoopWatch {
   readonly clock: Clock;
   readonly #timers = new Set<{ readonly dueAt: number }>();
   #blocks: readonly Period[] = [];
-  /** The time before this one is accounted for. */
+  /** Blocks up to this time have been recorded already. */
   #seenTo = Number.POSITIVE_INFINITY;
 
   constructor(clock: Clock) {
@@ -39,14 +39,14 @@ export class LoopWatch {
     };
   }
 
-  /** Begins to watch. The replay of the log may block without harm. */
+  /** Starts recording blocks. Earlier ones are ignored, because the replay of the log may block without harm. */
   start(): void {
     this.#seenTo = this.clock.now();
   }
 
-  /** Returns the blocks that ended after `at`. A block may have begun earlier than it says, by the time between two timers. */
+  /** Returns the blocks that ended after `at`. A block may have begun earlier than its `from`, by up to the time between two timers. */
   since(at: number): readonly Period[] {
-    // The caller may run before the timers that a block has delayed.
+    // Also checks the overdue timers, because the caller may run before the timers that a block has delayed.
     let dueAt = Number.POSITIVE_INFINITY;
     for (const timer of this.#timers) dueAt = Math.min(dueAt, timer.dueAt);
     this.#note(dueAt);

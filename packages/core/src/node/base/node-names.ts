@@ -84,7 +84,10 @@ export function withNames(
   return { options: { ...options, starting: startingOf(options, known) }, warnings };
 }
 
-/** A founder must be one of the members. Any other node joins, unless it was meant to be a founder and has nothing to continue from. */
+/**
+ * Returns how the node starts. A node that is not among the members cannot be a founder, so it joins instead. Throws if it was explicitly meant
+ * to be a founder and has no stored data.
+ */
 function startingOf(
   { early, id, isStartingGiven, members, starting }: Options,
   known: KnownNames,
@@ -111,7 +114,7 @@ function keptText(where: string, typed: string, stored: string): string {
   return `${kept}: pass that name with literalNames: true, so that the node also uses it after a lost disk`;
 }
 
-/** A node that `members` does not list waits to be added. That is not what a user wants who has mistyped its id. */
+/** Throws if the node's id looks like a typo of a member's id. Otherwise, the node would silently wait to be added to the cluster. */
 function refuseLookAlike({ id, isStartingGiven, literalNames, members, starting }: Options): void {
   const ids = members.map((member) => member.id);
   if (ids.includes(id) || literalNames || (isStartingGiven && starting.as === 'join')) return;

@@ -180,11 +180,11 @@ type Unset = 'address' | 'clusterId' | 'communicator' | 'concurrency' | 'snapsho
 type Filled = Required<Omit<Given, Unset>> & { readonly [Name in Unset]: Given[Name] };
 
 /**
- * The options with all defaults filled in. `withNames` cleans the names and addresses once the node's data is known. It also lets a
- * founder by default join instead, if `members` turns out not to list it.
+ * The options with all defaults filled in. `withNames` cleans the names and addresses once the node's data is known. It also changes the default
+ * `starting` from founder to join if `members` does not list the node.
  */
 export interface CheckedOptions extends Omit<Filled, 'entryVersions' | 'voter'> {
-  /** What the initial state names, if the `members` option is absent. */
+  /** The members and the window size from the initial state's deprecated `cluster()`; set only if the `members` option is absent. */
   readonly early: NamedCluster | undefined;
   /** Throws an `InvalidError` if a member in the option has a misspelt field. */
   readonly checkMemberFields: () => undefined;

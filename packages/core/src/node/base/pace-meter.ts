@@ -4,14 +4,14 @@ import { majorityOf, type Replica, sameCoordNum, type Tuning } from '../../proto
 import type { Period } from './loop-watch.ts';
 import type { CheckedOptions } from './node-options.ts';
 
-/** An attempt may need an election and a commit, which wait for three writes in turn. */
+/** An attempt may take this many times as long as a round. It may need an election and a commit, which wait for three writes in sequence. */
 const roundsPerAttempt = 4;
 /** Longer measurements count as this many milliseconds, so that no limit grows without bound. */
 const measuredMsMax = 15_000;
-/** The number of bids whose late answers are recognised. */
+/** The number of recent bids that are remembered, so that late promises for them can be timed. */
 const bidsMax = 8;
 
-/** Measures the pace of the cluster from the writes and messages of this node, and stretches the default limits of the protocol. */
+/** Measures the speed of the cluster from this node's writes and messages, and raises the protocol's default timeouts on a slow cluster. */
 export class PaceMeter implements Pace {
   readonly #clock: Clock;
   readonly #options: CheckedOptions;
@@ -20,7 +20,7 @@ export class PaceMeter implements Pace {
   readonly #sync = new Estimate();
   readonly #round = new Estimate();
   readonly #trips = new Map<NodeId, Estimate>();
-  /** The estimate in `#trips` that stands for the cluster. */
+  /** The estimate in `#trips` that represents the cluster: that of the leader, or else that of the slowest voter in the fastest majority. */
   #trip: Estimate | undefined;
   /** One write and one round are timed at a time, so that the cost does not grow with the load. */
   #timedWrite: { readonly ticket: number; readonly at: number } | undefined;
@@ -45,7 +45,10 @@ export class PaceMeter implements Pace {
     return this.#syncMs(this.#clock.now());
   }
 
-  /** The last timed write, or the waiting one if that is longer. Unlike `syncMs`, `usualMs` ignores a single slow write that has ended. */
+  /**
+   * The period of the last timed write, or of the pending write if that has taken longer. Unlike `syncMs`, `usualMs` ignores
+   * a single slow write that has ended.
+   */
   get latestWrite(): Period & { readonly usualMs: number } {
     const now = this.#clock.now();
     const from = this.#timedWrite?.at ?? now;
@@ -70,7 +73,10 @@ export class PaceMeter implements Pace {
     return Math.max(this.#round.typicalMs(now), this.#syncMs(now) + (this.#trip?.typicalMs(now) ?? 0));
   }
 
-  /** Updates the limits that the user has not set. Resends follow only the network: a loss lengthens a round, and must not delay the next resend. */
+  /**
+   * Updates the timeouts that the user has not set. The resend interval depends only on the round trip: a lost message lengthens a round, and
+   * that must not delay the next resend.
+   */
   retune(now: number): void {
     const { givenTuning, tuning } = this.#options;
     const resendMs = Math.min((this.#trip?.typicalMs(now) ?? 0) * 1.25, tuning.retransmitMsMax);
@@ -124,14 +130,15 @@ export class PaceMeter implements Pace {
       const at = sameCoordNum(mandate?.number, message.number) ? mandate?.support.sentAt.get(message.beat) : undefined;
       if (at !== undefined) this.noteRoundTrip(id, this.#clock.now() - at);
     } else if (message.type === 'promise' && !sameCoordNum(replica.bid, message.number)) {
-      // The bid has failed, although its voter was only slow. Silence is no such evidence, so errors in an outage stay prompt.
+      // This promise came after the election timed out, so give the next election more time. Silence does not raise the timeout, so calls still
+      // fail quickly in an outage.
       const bid = this.#bids.find(({ number }) => sameCoordNum(number, message.number));
       const now = this.#clock.now();
       if (bid !== undefined) this.#round.backOff(Math.min(now - bid.at, measuredMsMax), now);
     } else if (id === replica.view.leader) this.#timeRound(message);
   }
 
-  /** A proposal and its commit are as far apart at a follower as at the leader. */
+  /** Measures the time from a proposal to its commit. This works on followers too, because they see the same interval as the leader. */
   #timeRound(message: Message): void {
     if (message.type !== 'propose' && message.type !== 'commit') return;
     const { from, number } = message;

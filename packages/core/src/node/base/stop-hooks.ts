@@ -17,7 +17,7 @@ function runWithin(clock: Clock, ms: number, run: Preparation['run']): Promise<n
     const limit = new TimeLimit(clock, ms, () => resolve(undefined));
     const end = (): void => {
       limit.cancel();
-      // The catch-up after a block must not add up over many preparations.
+      // A block of the event loop extends the limit a little. The cap keeps these extensions from adding up over many preparations.
       resolve(Math.min(ms, limit.leftMs));
     };
     // Deferred, because a preparation may itself call `stop`.

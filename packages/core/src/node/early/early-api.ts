@@ -23,11 +23,12 @@ export function withoutImportance(options: AppendOptions): AppendOptions {
   const leadership = leaderships.get(importance);
   if (leadership === undefined)
     throw new InvalidError('importance', importance, "pass 'gain', 'maintain' or 'inquire'");
-  // An early decoration can still read it. A decoration that copies the options with another `leadership` drops it.
+  // Keeps `importance` readable for decorations from the early release. It is not enumerable, so a copy of the options with
+  // another `leadership` drops it.
   return Object.defineProperty({ ...rest, leadership }, 'importance', { value: importance });
 }
 
-/** Returns the bytes of `{ round, bytes }`, and any other value as it is. */
+/** Returns the bytes of a snapshot in the early release's form `{ round, bytes }`. Returns any other source unchanged. */
 export function withoutEarlySnapshot(source: SnapshotSource | EarlySnapshot): SnapshotSource {
   const isEarly =
     typeof source === 'object' && source !== null && !(Symbol.asyncIterator in source) && 'bytes' in source;

@@ -21,7 +21,7 @@ export function isEarlyState(state: unknown): state is EarlyState {
   return typeof (state as Partial<EarlyState> | undefined)?.cluster === 'function';
 }
 
-/** Returns what the state names. Throws an `InvalidError` if that is invalid. */
+/** Returns the members and the window size that the state reports. Throws an `InvalidError` if they are invalid. */
 export function namedBy(state: EarlyState): NamedCluster {
   const named = state.cluster();
   // The early release had no learners, so a field `votes` is the application's own.
@@ -33,7 +33,7 @@ export function namedBy(state: EarlyState): NamedCluster {
   };
 }
 
-/** Returns what the initial state names; `undefined` if it has no method `cluster`. */
+/** Returns the members and the window size that the initial state reports; `undefined` if it has no method `cluster`. */
 export function initiallyNamed(factory: StateFactory<AnyState, never>): NamedCluster | undefined {
   const state = syncResult('create', factory.create());
   return isEarlyState(state) ? namedBy(state) : undefined;

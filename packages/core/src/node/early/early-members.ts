@@ -6,16 +6,17 @@ import { type EarlyState, initiallyNamed, type NamedCluster, namedBy } from './e
 
 const followers = new WeakMap<NodeCore, EarlyMembers>();
 
-/** Returns the follower of a node's state; `undefined` if the node has the `members` option. */
+/** Returns the `EarlyMembers` of a node; `undefined` if the node has the `members` option. */
 export function earlyMembersOf(core: NodeCore): EarlyMembers | undefined {
   return followers.get(core);
 }
 
 /**
- * Follows a state of the early release, whose `cluster()` and `concurrency()` can change during an `apply`.
+ * Keeps the membership in step with a state of the early release, whose `cluster()` and `concurrency()` can change during an `apply`.
  *
- * Such a change has no effect by itself. The leader appends it, as `node.members` does. The results may depend on constants that differ
- * between nodes, or between a run and its replay, so nodes that derived the members from them could disagree on the voters (rule P9).
+ * Such a change has no effect by itself. The leader appends a membership entry for it, as `node.members` does. The two
+ * methods may depend on constants that differ between nodes, or between a run and its replay. So nodes that took the members
+ * directly from them could disagree on the voters (rule P9).
  */
 export class EarlyMembers {
   readonly #core: NodeCore;
@@ -25,7 +26,7 @@ export class EarlyMembers {
   /** The state that was examined last, and its last valid results. */
   #state: AnyState | undefined;
   #named: NamedCluster | undefined;
-  /** The last round that changed a result. */
+  /** The last round in which the result of `cluster()` or `concurrency()` changed. */
   #changedIn: RoundNum = 0;
   #isBusy = false;
   #cancelPause = (): void => {};
@@ -38,7 +39,7 @@ export class EarlyMembers {
 
   private constructor(core: NodeCore) {
     this.#core = core;
-    // A state that begins the log has no history to examine.
+    // The initial state contains no earlier changes, so it need not be examined.
     if (core.applier.round === 0) this.#state = core.applier.state;
     core.applier.applyTo = (state, entry, context) => this.#apply(state, entry, context);
     for (const type of ['apply', 'statusChange', 'install'] as const) core.hub.on(type, () => this.#schedule());
@@ -83,7 +84,7 @@ export class EarlyMembers {
 
   #apply(state: AnyState, entry: never, context: ApplyContext<never>): unknown {
     this.#examine();
-    // Read anew, because a result that changes between two entries is an edited constant.
+    // Reads the results again before each entry. If they have changed between two entries, the cause is an edited constant, which must be ignored.
     const before = this.#read(state);
     const outcome = state.apply(entry, context);
     const after = this.#read(state, (error) => {
@@ -113,8 +114,8 @@ export class EarlyMembers {
   }
 
   /**
-   * Finds the changes in a state that comes from a snapshot, which may have been taken before the log followed. A result that differs from
-   * both the founding and the initial state must come from an entry.
+   * Finds the pending changes in a state from a snapshot, which may have been taken before the leader appended them. If a result differs from
+   * both the founding and the initial state, an entry must have changed it.
    */
   #examine(): void {
     const { applier, options, replica } = this.#core;
@@ -141,7 +142,7 @@ export class EarlyMembers {
     if (rounds !== replica.view.window.concurrency) return () => members.setConcurrency(rounds);
     const member = ids.map((id) => wanted.get(id)).find((each) => each !== undefined);
     if (member !== undefined) return () => members.put(member);
-    // Silent members go first, so that each step keeps a majority that runs. This node goes last, because it must append the steps.
+    // Removes silent members first, so that a running majority remains after each step. Removes this node last, because it appends the changes.
     const silentMsOf = (id: NodeId): number => (id === options.id ? -1 : contacts.silentMsOf([id]));
     const [removed] = ids.toSorted((a, b) => silentMsOf(b) - silentMsOf(a));
     return removed === undefined ? undefined : () => members.remove(removed, { force: true });

@@ -2,14 +2,14 @@ import type { HealthProblem, NodeId } from '../../contracts/index.ts';
 import { escapeText } from '../../contracts/index.ts';
 import type { Replica } from '../../protocol/index.ts';
 
-/** Explains an outage that has begun because some of the `silent` members got their votes. Returns `undefined` for any other outage. */
+/** Explains an outage that has begun because some of the `silent` members became voters. Returns `undefined` for any other outage. */
 export function absentVoters(
   { learner, window }: Replica['view'],
   silent: readonly NodeId[],
 ): Omit<HealthProblem, 'code'> | undefined {
   const epoch = window.epochOf(learner.committed + 1);
   if (epoch?.from !== learner.committed + 1) return undefined;
-  // A change governs one window after its round.
+  // A membership change takes effect one window after its own round.
   const round = epoch.from - window.concurrency;
   const absent = silent.filter((id) => round > 0 && epoch.incarnations.has(id) && window.factOf(id)?.since === round);
   if (absent.length === 0) return undefined;

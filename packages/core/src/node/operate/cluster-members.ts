@@ -48,8 +48,8 @@ export class ClusterMembers implements Members {
   #refusal: AppendError | undefined;
 
   /**
-   * `describeWait` returns a phrase for the reason why these nodes make no progress, if it is known. `canJoin` returns true if a node runs,
-   * and may get the state.
+   * `describeWait` describes why these nodes make no progress, if that is known. `canJoin` returns true if a node is running,
+   * and is able to get the state.
    */
   constructor(parts: NodeParts, append: Append, describeWait: DescribeWait, canJoin: (node: NodeId) => boolean) {
     this.#canJoin = canJoin;
@@ -106,7 +106,7 @@ export class ClusterMembers implements Members {
     await this.#change({ type: 'setConcurrency', concurrency }, checkedOptions('setConcurrency', options));
   }
 
-  /** Returns the id that `typed` means: that of a member as the log spells it, or else the clean one. */
+  /** Returns the id that the user means by `typed`: the id of a member as the log spells it, or else `typed` after cleaning. */
   idOf(typed: NodeId): NodeId {
     return this.#parts.options.literalNames ? typed : (knownIdOf(typed, this.#ids) ?? cleanSetting(typed));
   }

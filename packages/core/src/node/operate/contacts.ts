@@ -14,7 +14,7 @@ const noFounder: Obstacle = {
     'the peer asks to join a running cluster: add its own id to its members option, and leave its starting option out',
 };
 
-/** A member that is joining sends a message at least every 2 s. It counts as running for this many milliseconds after one. */
+/** A member counts as running for this many milliseconds after its last message. Even a member that is still joining sends one every 2 s. */
 const runningMs = 5_000;
 
 /** Records when this node last heard from the other members, and what keeps it from hearing them. Nothing in the protocol depends on these times. */
@@ -22,7 +22,7 @@ export class Contacts {
   readonly #clock: Clock;
   readonly #replica: Replica;
   readonly #heardAt = new Map<NodeId, number>();
-  /** The last message of each member that has not joined the cluster yet. */
+  /** The time of the last message from each member that has not joined the cluster yet. */
   readonly #askedAt = new Map<NodeId, number>();
   /** By member. The key `undefined` stands for the bus. */
   readonly #obstacles = new Map<NodeId | undefined, Obstacle>();
@@ -58,7 +58,7 @@ export class Contacts {
       for (const listener of this.answerListeners) listener(id, message);
   }
 
-  /** A member whose log is ahead, and does not list this node. It may withhold the entries from which this node would learn that. */
+  /** A member whose log is ahead of this node's, and no longer lists this node. This node may never receive the entry that removed it. */
   get unlistedBy(): NodeId | undefined {
     const { by, committed = 0 } = this.#unlisted ?? {};
     return committed > this.#replica.view.learner.committed ? by : undefined;

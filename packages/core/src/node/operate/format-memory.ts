@@ -10,10 +10,16 @@ interface FormatsNote {
 }
 
 const noteName = 'peer-formats';
-/** A member that runs gets this many milliseconds after the start to speak for itself, because it may have been downgraded. */
+/**
+ * After a start, the stored versions are ignored for this many milliseconds. That gives a running member time to declare its
+ * own, because it may have been downgraded.
+ */
 const silenceMs = 1_000;
 
-/** Keeps what the other members have last declared in a note of the storage, so that one that is down blocks no format after a restart. */
+/**
+ * Stores the format versions that the other members have last declared. So after a restart of this node, a member that is
+ * down does not block a new format.
+ */
 export class FormatMemory {
   readonly #parts: NodeParts;
   #members = new Map<NodeId, FormatVersions>();
@@ -40,12 +46,12 @@ export class FormatMemory {
     return this.#parts.clock.now() < this.#holdsFrom ? undefined : this.lastVersionsOf(member);
   }
 
-  /** Does not give the member time to speak for itself. */
+  /** Like `versionsOf`, but also answers in the first second after the start. */
   lastVersionsOf(member: NodeId): FormatVersions | undefined {
     return this.#members.get(member);
   }
 
-  /** Writes only if something has changed. */
+  /** Records the versions of a member. Writes to the storage only if they have changed. */
   keep(member: NodeId, versions: FormatVersions): void {
     const { options, view } = this.#parts;
     if (String([...versions]) === String([...(this.#members.get(member) ?? [])])) return;
@@ -54,7 +60,7 @@ export class FormatMemory {
       if (!view.audience.some(({ id }) => id === known)) this.#members.delete(known);
     const members = Array.from(this.#members, ([id, each]) => [id, [...each]] as const);
     const note: FormatsNote = { version: 1, members };
-    // The log reports a disk that fails.
+    // The error is ignored, because the writes of the log report a failing disk.
     options.storage.writeNote?.(noteName, jsonCodec.encode(note)).catch(() => {});
   }
 }

@@ -45,7 +45,7 @@ const ordinary: ReadonlySet<string> = new Set(['PAXAKOS_LOST', 'PAXAKOS_CONVERGE
 /** The time for which a refusal by the voters counts as a problem if the log does not advance, in milliseconds. */
 const refusalMs = 10_000;
 
-/** A call that ends early names a new voter as its cause if this voter has been silent for so many milliseconds. */
+/** An error names a new voter as the cause of an outage if that voter has been silent for this many milliseconds. */
 const absentMs = 1_000;
 
 type Answers = ReadonlyMap<NodeId, IncarnationId>;
@@ -57,7 +57,7 @@ export class HealthCheck {
   readonly #core: HealthCheckParts;
   /** The last error with each code, the oldest first. */
   readonly #errors = new Map<string, { readonly error: AppendError; readonly at: number; readonly round: RoundNum }>();
-  /** The attempts at one round that have failed in a row, for lack of the votes of members that were heard. */
+  /** Tracks consecutive failed attempts at one round, in which the members `ids` were reachable but did not vote. */
   #unvoted:
     | { readonly ids: readonly NodeId[]; readonly round: RoundNum; readonly since: number; readonly at: number }
     | undefined;
@@ -93,7 +93,10 @@ export class HealthCheck {
     return error;
   }
 
-  /** A stranded node gets no votes, because it asks for rounds that are long committed. That is no fault of the members that it hears. */
+  /**
+   * If this node is stranded (it needs a snapshot), removes the responsive members from the unreachable ones. They do not vote only because this
+   * node asks for rounds that are long committed.
+   */
   #withoutBlameless(failure: AttemptFailure): AttemptFailure {
     const { contacts, replica } = this.#core;
     if (failure.code !== 'noQuorum' || !replica.isStranded) return failure;
@@ -113,7 +116,10 @@ export class HealthCheck {
     this.#unvoted = ids.length === 0 ? undefined : { ids, round, since, at };
   }
 
-  /** A single failure may be the last one of an outage, so the failures must have gone on for a while. */
+  /**
+   * Reports members that answer but do not vote. Waits until the failures have lasted for a while, because a single one may
+   * just be the end of an outage.
+   */
   #unvotedProblem(now: number): HealthProblem | undefined {
     const last = this.#unvoted;
     if (last?.round !== this.#core.applier.round || now > last.at + refusalMs || last.at < last.since + refusalMs / 2)
@@ -123,7 +129,7 @@ export class HealthCheck {
     return { ...found, remedy: this.#core.missing.adviceOnStranded(last.ids) ?? found.remedy };
   }
 
-  /** Returns a phrase for the thing that an append is waiting for. `isPlaced` is true if its entry has a round, if that is known. */
+  /** Describes what an append is waiting for. `isPlaced` is true if its entry has been assigned a round, and `undefined` if that is not known. */
   awaited(isPlaced?: boolean): string {
     const { contacts, replica } = this.#core;
     if (replica.waitingFor.length > 0) return `the founders ${replica.waitingFor.join(', ')}`;
@@ -141,7 +147,7 @@ export class HealthCheck {
     return isPlaced === undefined ? majority : `${majority} to ${isPlaced ? 'accept its entry' : 'elect this node'}`;
   }
 
-  /** Returns a phrase for the thing that a call is waiting for, if one of these nodes needs a snapshot. */
+  /** Describes what a call is waiting for, if one of these nodes needs a snapshot. */
   awaitedSnapshot(ids: readonly NodeId[]): string | undefined {
     const advice = this.#core.missing.adviceOnStranded(ids);
     return advice && `a catch-up: ${advice}`;
@@ -182,7 +188,10 @@ export class HealthCheck {
     return this.#lagOf(id) >= this.#core.options.tuning.acceptAheadMax;
   }
 
-  /** Returns true if a voter cannot help to commit further entries. A stranded one still votes, unless it lacks the entry that gave it its vote. */
+  /**
+   * Returns true if a voter cannot help to commit further entries. A voter that needs a snapshot still votes, unless it lacks
+   * the entry that made it a voter.
+   */
   #cannotVote(id: NodeId): boolean {
     const { missing, replica } = this.#core;
     const lacked = missing.stranded.roundOf(id) ?? Number.POSITIVE_INFINITY;
@@ -250,7 +259,7 @@ export class HealthCheck {
     };
   }
 
-  /** Challenges the other members. Resolves once all of them have answered, the time is up, or the node stops. */
+  /** Probes the other members. Resolves once all of them have answered, the time is up, or the node stops. */
   #ask(waitMs: number): Promise<{ readonly answers: Answers; readonly reported: ReadonlySet<NodeId> }> {
     const { contacts, driver, options, replica, stopHooks } = this.#core;
     const { audience, clusterId, self } = replica.view;
@@ -268,7 +277,8 @@ export class HealthCheck {
       const onAnswer = (member: NodeId, message: Message): void => {
         if (message.type === 'response') answers.set(member, message.incarnation);
         else reported.add(member);
-        // A report of progress waits for the disk, so the check waits for it only if the last one is alarming.
+        // A member reports its progress only after a disk write. So the check waits for that report only if the last one
+        // showed that the member cannot vote.
         if (audience.every(({ id }) => answers.has(id) && (reported.has(id) || !this.#cannotVote(id)))) end();
       };
       const { cancel } = new TimeLimit(options.clock, waitMs, end);
@@ -297,7 +307,7 @@ export class HealthCheck {
     if (stranded !== undefined) return stranded;
     if (isMember === false) return problem('notMember', 'this node is not a member of the cluster');
     if (!writes.isSlow) return undefined;
-    // A disk may hang after a block has ended.
+    // Determines the cause again, because the disk may hang after a block of the event loop has ended.
     const { from, to } = pace.latestWrite;
     if (to - from >= options.tuning.persistMsMax) this.noteSlowStorage();
     const message =
@@ -307,7 +317,7 @@ export class HealthCheck {
     return { ...problem('slowStorage', message), remedy: remedies[this.writeDelay] };
   }
 
-  /** Says that this node was removed, unless it is a member or has never been one. Only members promise. */
+  /** A phrase that says that this node was removed; `undefined` if it is a member or never was one. A stored promise proves that it was a member. */
   get #removal(): string | undefined {
     const { acceptor, founding, isMember, self } = this.#core.replica.view;
     const { unlistedBy } = this.#core.contacts;
@@ -374,7 +384,7 @@ export class HealthCheck {
     const silent = missing.filter((id) => id !== self.id);
     const spare = spareVotes(this.#epoch, hasVoted);
     const removal = this.#removal;
-    // The members owe this node no answer, so their silence says nothing about them.
+    // The members need not answer a removed node, so their silence does not mean that they are down.
     if (removal !== undefined) {
       const message = `no majority of ${voters.map(([id]) => id).join(', ')} answers this node, which ${removal}`;
       return spare < 0 ? removedProblem('noMajority', message) : undefined;

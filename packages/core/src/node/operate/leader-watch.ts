@@ -2,7 +2,7 @@ import type { CoordNum, LikelyLeader, NodeId, Status } from '../../contracts/ind
 import { compareCoordNums, type Replica, type ReplicaEvent } from '../../protocol/index.ts';
 import { callHook } from '../base/call-hook.ts';
 
-/** Works out the likely leader whenever the replica has taken inputs, so that a question costs nothing. */
+/** Computes the likely leader after each batch of the replica's inputs, so that reading it costs nothing. */
 export class LeaderWatch implements LikelyLeader {
   id: NodeId | undefined;
   lastBid: CoordNum | undefined;
@@ -25,7 +25,7 @@ export class LeaderWatch implements LikelyLeader {
   }
 
   note(event: ReplicaEvent): void {
-    // A commit may have been fetched, and then says nothing about the present.
+    // A commit event may come from catching up on old entries, so it does not show who leads now.
     if (event.type === 'commit') this.#led(event.number, Number.NEGATIVE_INFINITY);
     if (event.type !== 'directive') return;
     if (event.kind !== 'prepare') return this.#led(event.number, event.at);
@@ -70,7 +70,8 @@ export class LeaderWatch implements LikelyLeader {
     const greatest = this.#greatest;
     if (greatest !== undefined && this.#bidAt !== undefined && this.#canLead(greatest.node)) return greatest.node;
     if (leader === self.id) return status === 'leading' ? leader : undefined;
-    // A node that lags does not know the members. Any other node does not rely on a leader that only its storage names.
+    // A lagging node does not know the current members, so it cannot check the leader. Any other node names a leader only after it has seen a bid
+    // or a leader since its start.
     if (status === 'lagging') return leader;
     return greatest !== undefined && leader !== undefined && this.#canLead(leader) ? leader : undefined;
   }

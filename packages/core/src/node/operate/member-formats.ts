@@ -17,29 +17,38 @@ import type { MemberVersions } from './member-versions.ts';
 import type { NodeParts } from './node-parts.ts';
 import { OrderReaders, type OrderSurroundings } from './order-readers.ts';
 
-/** The application numbers these formats, so neither the limit of a version nor `formatVersionMax` applies. */
+/** The application chooses the versions of these formats. So neither the usual maximum of 254 nor `formatVersionMax` applies to them. */
 const ofApplication: readonly string[] = ['version', 'memberVersion'];
 
-/** A member declares this format if it restores the order of appends that have overtaken a large entry. It changes no bytes. */
+/**
+ * A member declares this format if it restores the order of appends that have overtaken a large entry. It is only a
+ * capability flag, and changes no encoding.
+ */
 const overlapFormat = { name: 'paxakos/overlap', version: 2 } as const;
 
-/** Knows which versions of each format this node and the other members read. A member reads only what all its standbys read (H106). */
+/**
+ * Tracks which version of each format this node and the other members can read. A member declares only the versions that all
+ * its standbys can read too (H106).
+ */
 export class MemberFormats {
   readonly #parts: NodeParts;
   readonly #versions: MemberVersions;
   readonly #canApply: () => boolean;
   readonly #exchange: FormatExchange;
   readonly #memory: FormatMemory;
-  /** The formats of the log and of snapshots. Those of messages do not outlast a process, and so do not concern its standbys. */
+  /** The formats of the log and of snapshots. Only these concern the standbys, because messages do not survive their process. */
   readonly #stored: readonly string[];
   readonly #troubles: TroubleCounter;
-  /** The versions that the code of this node reads. The `formatVersionMax` option lowers only those that it tells its peers. */
+  /** The versions that this node's code can read. `formatVersionMax` does not lower these, only the ones that the node declares to its peers. */
   readonly #readable = new Map<string, number>();
-  /** The version that the storage was last told; 0 if none. It is `undefined` until the standbys count. */
+  /** The version that was last passed to `storage.useFormat`; 0 if none. It is `undefined` until `start` has taken the standbys into account. */
   #ofStorage: number | undefined;
   #reviewedEpoch: Epoch | undefined;
   readonly order: OrderReaders;
-  /** False for the founders of `paxakos restore --to`, which stand in for a program. A note would make its members look old. */
+  /**
+   * True if this node stores the versions of its peers. It is false for the temporary founders of `paxakos restore --to`, whose stored versions
+   * would make the real members look old.
+   */
   keepsNotes: boolean;
 
   /** `canApply` returns false while the code of this node cannot continue its log. */
@@ -85,9 +94,12 @@ export class MemberFormats {
     });
   }
 
-  /** Lets the storage follow the oldest member or standby, so that each can be rolled back for as long as another one is old (H115). */
+  /**
+   * Sets the storage format to that of the oldest member or standby. So every member can be rolled back as long as one of
+   * them runs the old release (H115).
+   */
   guideStorage(): void {
-    // The storage reports its failure.
+    // The error is ignored, because the storage reports its failures itself.
     this.#tellStorage()?.catch(() => {});
   }
 
@@ -96,7 +108,8 @@ export class MemberFormats {
     const { options, view } = this.#parts;
     const versions = [view.self.id, ...this.#versions.started].map((id) => this.#versionOf(id, storageFormat.name));
     const lowest = Math.min(...versions.filter((version) => version !== undefined));
-    // A silent member must not take the storage back and forth at each restart, and code that fails will be rolled back.
+    // Does not raise the format while a member is silent, or the format would flip at each restart. Nor while this code cannot apply the log,
+    // because it will be rolled back.
     const mustStay = lowest === storageFormat.version && (versions.includes(undefined) || !this.#canApply());
     if (mustStay || lowest === this.#ofStorage) return undefined;
     this.#ofStorage = lowest;
@@ -108,7 +121,7 @@ export class MemberFormats {
     return member === this.#parts.view.self.id ? this.#exchange.own('version') : this.#toldBy(member)?.get('version');
   }
 
-  /** Call it after each batch of inputs. No answer of a member announces the founding, or a change of the members. */
+  /** Call it after each batch of inputs. It detects the founding and changes of the members, which no message about formats announces. */
   refresh(): void {
     const { latest } = this.#parts.view.window;
     if (latest === this.#reviewedEpoch) return;
@@ -126,7 +139,7 @@ export class MemberFormats {
     if (this.keepsNotes && this.#ofStorage !== undefined) this.order.review();
   }
 
-  /** False if a member is known to lack `overlapFormat`. A wrong guess about a silent member costs only repetitions. */
+  /** False if a member is known to lack `overlapFormat`. A silent member is assumed to have it, because a wrong guess only causes resends. */
   get restoresOrder(): boolean {
     const { name, version } = overlapFormat;
     return [this.#parts.view.self.id, ...this.#versions.started].every(
@@ -134,7 +147,7 @@ export class MemberFormats {
     );
   }
 
-  /** Asks a member again when it next sends something. The message with which it has raised a format may be lost. */
+  /** Asks a member for its formats again after its next message. The message in which it declared a newer format may have been lost. */
   doubt(member: NodeId): void {
     this.#exchange.doubt(member);
   }
@@ -160,7 +173,7 @@ export class MemberFormats {
     };
   }
 
-  /** Records a message. Returns true if it belongs to the exchange of formats, and to nothing else. */
+  /** Records a message. Returns true if it is part of the format exchange, and needs no further handling. */
   note(sender: Sender, message: Message): boolean {
     const isOwn = message.type === 'channel' && message.channel === formatsChannel;
     if (!isOwn && this.#exchange.isSettled(sender)) return false;
@@ -203,7 +216,7 @@ export class MemberFormats {
       if ((version ?? 1) < needed) older.set(id, version);
     }
     if (older.size === 0) return undefined;
-    // Each answer to a probe leads to a question.
+    // Probes the older members. When they answer, the exchange asks them for their formats again.
     this.#versions.probe([...older.keys()]);
     const refusal = new UpgradeError(what, needed, older, name);
     return this.#stored.includes(name) ? this.#versions.withStandbys(refusal, name) : refusal;

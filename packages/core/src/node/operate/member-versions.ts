@@ -2,7 +2,7 @@ import type { NodeId, Sender, Versions } from '../../contracts/index.ts';
 import { UpgradeError } from '../../contracts/index.ts';
 import type { NodeParts } from './node-parts.ts';
 
-/** What the exchange of formats adds to the frames: the versions of standbys, and those of members that are down. */
+/** The versions from the format exchange. Unlike the version in a frame, they also cover standbys, and members that are down. */
 interface Declarations {
   declaredVersionOf(member: NodeId): number | undefined;
   doubt(member: NodeId): void;
@@ -94,7 +94,7 @@ export class MemberVersions implements Versions {
     return this.withStandbys(new UpgradeError(type as string, version, new Map(older)), 'version');
   }
 
-  /** Adds the standbys that cause a refusal to its message. */
+  /** Adds the names of the standbys that are too old to the message of an `UpgradeError`. */
   withStandbys(refusal: UpgradeError, format: string): UpgradeError {
     const older = this.#parts.options.standbys.all.filter((standby) => standby.reads(format) < refusal.version);
     const names = older.map(({ name }) => name).join(', ');

@@ -11,10 +11,10 @@ const gapMs = 10_000;
 const fetching = 'wait until the catchUp decoration has fetched one, which only a member with this decoration serves';
 
 /**
- * Explains the situations that core leaves to a decoration, and names that decoration.
+ * Explains problems that core leaves to a decoration, and names the decoration that is missing.
  *
- * A node without it still waits or refuses in the same way. But its errors and its health say why, and it prints a warning if the situation
- * does not end by itself and nothing logs for the node.
+ * This class does not change what a node does. It adds the cause to errors and to `health()`. If the problem does not end by itself and no logger
+ * listens, it also prints a warning.
  */
 export class MissingDecorations {
   /** The names of the decorations that are on. */
@@ -68,7 +68,7 @@ export class MissingDecorations {
     if (advice !== undefined) this.#print(advice);
   }
 
-  /** Returns true if a node needs a snapshot, and this node has nothing to send or to fetch one. */
+  /** Returns true if a node needs a snapshot, and this node lacks the `catchUp` decoration that would transfer one. */
   staysStranded(id: NodeId): boolean {
     return !this.installed.has('catchUp') && this.stranded.roundOf(id) !== undefined;
   }
@@ -97,7 +97,7 @@ export class MissingDecorations {
     return [...(cause === undefined ? [] : [problem('memberStranded', cause)]), ...(gap === undefined ? [] : [gap])];
   }
 
-  /** The gap of a lagging node has an entry, which the node is fetching. */
+  /** A lagging node reports no gap, because its missing rounds are committed, and it is fetching them. */
   get #gapProblem(): HealthProblem | undefined {
     if (this.#gap?.isOverdue !== true || this.#replica.status === 'lagging') return undefined;
     return problem('gapOpen', `no entry is committed in round ${this.#gap.round}, so later entries wait`);

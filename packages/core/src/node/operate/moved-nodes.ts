@@ -4,16 +4,16 @@ import type { Message, NodeId, Sender } from '../../contracts/index.ts';
 import type { Contacts } from './contacts.ts';
 import type { NodeParts } from './node-parts.ts';
 
-/** The channel on which a node names its address. Releases that do not know the channel ignore it. */
+/** The channel on which a node announces its address. Releases that do not know the channel ignore it. */
 const channel = 'address';
-/** A node names its address at this interval, in milliseconds, to each member that has been silent for as long. */
+/** A node that has moved announces its address at this interval, in milliseconds, to each member that has been silent for as long. */
 const noticeMs = 1_000;
-/** The minimum time between two reports about a member that has moved without proof, in milliseconds. */
+/** The minimum time between two reports that a member runs at another address, in milliseconds. */
 const reportMs = 10_000;
 
 /**
- * Finds a member that has returned at an address which the log does not name. The member tells the others where it is. They try the address
- * only if the bus proves who named it (H81). Otherwise, they tell the operator.
+ * Handles a member that has restarted at another address than the one in the log. That member announces its address to the others. They try the
+ * address only if the bus has authenticated the sender (H81), and they report the difference to the operator.
  */
 export class MovedNodes {
   readonly #parts: NodeParts;
@@ -38,7 +38,7 @@ export class MovedNodes {
     return this.#parts.view.window.members.find(({ id }) => id === member)?.address;
   }
 
-  /** Names the address of this node until the log does. */
+  /** Announces the address of this node repeatedly, until the log contains it. */
   start(silentMsMin = 0): void {
     const { clock, communicator, view } = this.#parts;
     if (this.remedy === undefined) return;
@@ -52,7 +52,7 @@ export class MovedNodes {
     this.#cancel?.();
   }
 
-  /** Returns true if the message names an address, and is nothing else. */
+  /** Handles the announcement of an address. Returns false for any other message. */
   note({ id, cluster, isProven }: Sender, message: Message): boolean {
     if (message.type !== 'channel' || message.channel !== channel) return false;
     const { clock, view } = this.#parts;

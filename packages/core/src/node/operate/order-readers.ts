@@ -3,10 +3,10 @@ import { type FormatExchange, ticketFormat } from '../../plugin-kit/index.ts';
 import type { DurableRecord } from '../../protocol/index.ts';
 import type { NodeParts } from './node-parts.ts';
 
-/** What `OrderReaders` needs of its node, beyond the formats. */
+/** The parts of a node that `OrderReaders` needs, apart from the formats. */
 export interface OrderSurroundings {
   silentMsOf(member: NodeId): number;
-  /** Returns true while the log must stay free for another cluster. A snapshot follows. */
+  /** Returns true while nothing may be stored, because the node may still join another cluster. A snapshot is stored once that is decided. */
   isProvisional(): boolean;
   /** Stores a record after all earlier ones. */
   append(record: DurableRecord): void;
@@ -23,33 +23,37 @@ interface Declarations {
   versionOf(member: NodeId): number | undefined;
 }
 
-/** With this name in the exchange of formats, a node tells its peers that all members read the order. */
+/** A node declares this format name to inform its peers that all members can read ordered tickets. */
 const readByAllName = `${ticketFormat.name}/all`;
 
-/** Says in the log that all members read the order. No release writes such a record for another reason, and each replays it without effect. */
+/**
+ * A log record which says that all members can read ordered tickets. No release writes an empty `entries` record for another reason, and all
+ * releases ignore it in a replay.
+ */
 const mark: DurableRecord = { type: 'entries', entries: [] };
 
-/** A burst of appends shares one look at the members for this many milliseconds. */
+/** The result of `isReadByAll` is cached for this many milliseconds, so that a burst of appends checks the members only once. */
 const verdictMs = 20;
 /** A member counts as down if it has been silent for this many milliseconds. */
 const downMs = 1_000;
 
 /**
- * Decides whether all members read "the order": tickets that name a predecessor (H123). If a member is down, its last answer counts. A
- * restarted node has that answer from its notes, from a peer, or from the log, where it keeps a mark if its storage has no notes.
+ * Decides whether all members can read ordered tickets, which name a predecessor (H123). If a member is down, its last answer
+ * counts. A restarted node gets that answer from the notes of its storage, from a peer, or from a marker record in its log,
+ * which it writes if the storage has no notes.
  *
- * Without any of these, the member may have an older release, which would be unable to follow the log. Plain tickets would lose the order. So
- * the appends go one at a time, and the node warns.
+ * Without any of these, the member may run an older release, which could not apply such entries. Plain tickets would lose the order. So the
+ * appends are sent one at a time, and the node emits a warning.
  */
 export class OrderReaders {
   readonly #parts: NodeParts;
   readonly #around: OrderSurroundings;
   readonly #declared: Declarations;
-  /** The members whose last answer to this node, in this life or an earlier one, was that they read the order. */
+  /** The members whose last answer, in this life of the node or an earlier one, was that they can read ordered tickets. */
   readonly #readers = new Set<NodeId>();
-  /** The same, but a member also stays here if it only leaves the questions unanswered. */
+  /** Like `#readers`, but a member stays in this set if it seems old only because it does not answer. */
   readonly #formerReaders = new Set<NodeId>();
-  /** True if the records after the last snapshot include the mark. */
+  /** True if the log contains the record `mark` after the last snapshot. */
   #isMarked = false;
   #verdict: { readonly isRead: boolean; readonly at: number } | undefined;
   #hasWarned = false;
@@ -65,7 +69,7 @@ export class OrderReaders {
     this.#isMarked ||= record.type === 'entries' && record.entries.length === 0;
   }
 
-  /** Call it after the replay. `notedVersionOf` returns the version of tickets that the notes have for a member. */
+  /** Call it after the replay. `notedVersionOf` returns the ticket version that the storage's notes contain for a member. */
   restore(notedVersionOf: (member: NodeId) => number | undefined): void {
     for (const id of this.#declared.members())
       if (this.#isMarked || (notedVersionOf(id) ?? 1) >= ticketFormat.version) this.#readers.add(id);
@@ -76,12 +80,12 @@ export class OrderReaders {
     this.#isMarked = false;
   }
 
-  /** Records the current answers, and brings the mark and the word to the peers in line with them. */
+  /** Records the current answers of the members. Then updates the marker record, and what this node declares to its peers. */
   review(): void {
     const { options, view } = this.#parts;
     const { exchange } = this.#declared;
     const members = this.#declared.members();
-    // A log must begin with the identity of its node, and with the founding.
+    // Writes no marker before the founding, because a log must begin with the node's identity and the founding. A sole member needs none.
     if (view.founding === undefined || members.every((id) => id === view.self.id)) return;
     for (const id of this.#readers) this.#formerReaders.add(id);
     for (const known of [this.#readers, this.#formerReaders])
@@ -92,7 +96,7 @@ export class OrderReaders {
       if (!this.#readers.has(id) && !exchange.isGuessed(id)) this.#formerReaders.delete(id);
     }
     const isReadByAll = members.every((id) => this.#readers.has(id));
-    // A peer that starts will ask, so only a withdrawal needs a message.
+    // `declare` sends nothing, because a peer asks when it starts. Only a withdrawal must be sent to the peers.
     if (isReadByAll) exchange.declare(readByAllName, ticketFormat.version);
     else exchange.revise(new Map([[readByAllName, 1]]));
     const needsMark = isReadByAll && options.storage.writeNote === undefined && !this.#around.isProvisional();
@@ -103,14 +107,14 @@ export class OrderReaders {
   }
 
   /**
-   * Returns true if every member reads the order; `undefined` if that is not known. A member that restarts and is not heard again changes
-   * nothing once the order has been in use: in this life, or in the replayed log (`isInLog`).
+   * Returns true if every member can read ordered tickets; `undefined` if that is not known. Once such tickets are in use, in this life or in the
+   * replayed log (`isInLog`), a member that restarts and stays silent does not change the result.
    */
   isReadByAll(isInLog: boolean): boolean | undefined {
     const at = this.#parts.clock.now();
     if (this.#verdict !== undefined && at < this.#verdict.at + verdictMs) return this.#verdict.isRead;
     const members = this.#declared.members();
-    // Lost answers must not pass for an old release, because plain tickets would lose the order.
+    // A member whose answers were lost must not be mistaken for an old release, because plain tickets would lose the order.
     const isDoubted = (id: NodeId): boolean =>
       this.#declared.exchange.isGuessed(id) && (isInLog || this.#formerReaders.has(id) || this.#isVouchedFor(members));
     const versions = members.map((id) => (isDoubted(id) ? undefined : this.#declared.versionOf(id)));
@@ -130,7 +134,10 @@ export class OrderReaders {
     return this.#around.silentMsOf(member) >= downMs;
   }
 
-  /** A member that runs must speak for itself, because its restart may have been a rollback. */
+  /**
+   * Returns true if an absent member is known to read ordered tickets. A running member must answer itself, because its
+   * restart may have been a rollback.
+   */
   #isAbsentReader(member: NodeId, members: readonly NodeId[]): boolean {
     const { exchange } = this.#declared;
     if (exchange.hasHeard(member) && !this.#isDown(member)) return false;

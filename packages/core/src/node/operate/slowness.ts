@@ -29,9 +29,9 @@ const isStarved = (loop: LoopWatch, at: number): boolean => loop.explains({ from
 /** Returns what the latest write has mostly waited for. */
 export function writeDelayOf({ loop, options, pace }: SlownessParts): WriteDelay {
   const { from, to } = pace.latestWrite;
-  // Only a timer reveals a block, and a short write may overlap none.
+  // Blocks are only detected by late timers, and a short write may overlap none. So a short write is also blamed on a starved event loop.
   if (loop.explains({ from, to }) || (to - from < busyMs && isStarved(loop, to))) return 'blockedLoop';
-  // A write passes through the pool up to six times.
+  // A write passes through the thread pool up to six times. The pool is the cause if those waits make up more than half of the time.
   return (options.storage.poolWaitMs ?? 0) * 12 > to - from ? 'busyPool' : 'slowDisk';
 }
 

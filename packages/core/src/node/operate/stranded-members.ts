@@ -11,7 +11,7 @@ interface Lack {
   isConfirmed: boolean;
 }
 
-/** Knows which members need a snapshot, because the log that they lack is no longer retained. */
+/** Tracks which members are stranded: they need a snapshot, because the log entries that they lack are no longer retained. */
 export class StrandedMembers {
   readonly #clock: Clock;
   readonly #replica: Replica;
@@ -25,13 +25,13 @@ export class StrandedMembers {
     this.#onFound = onFound;
   }
 
-  /** Only a report of progress counts, because followers hear nothing else from each other. */
+  /** Records a `progress` message. Other messages are ignored, because followers send each other no others. */
   note(sender: NodeId, message: Message): void {
     if (message.type !== 'progress') return;
     const { audience, peers } = this.#replica.view;
     for (const id of this.#lacks.keys()) if (!audience.some((member) => member.id === id)) this.#lacks.delete(id);
     const round = message.committed + 1;
-    // The protocol has dropped the message, if its sender is no member of this cluster.
+    // Ignores a message that the protocol has dropped because its sender is not a member of this cluster.
     if (peers.get(sender)?.committed !== message.committed || !audience.some(({ id }) => id === sender)) return;
     if (round >= this.#replica.retained) return void this.#lacks.delete(sender);
     const now = this.#clock.now();

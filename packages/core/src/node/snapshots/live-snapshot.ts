@@ -33,7 +33,7 @@ export class LiveSnapshot implements Snapshot {
     return this.paced(() => 0);
   }
 
-  /** Makes fewer pauses while it has yielded less than `dueBytes()`. */
+  /** Yields the encoded snapshot. Pauses less often while it is behind schedule, which means that it has yielded less than `dueBytes()`. */
   async *paced(dueBytes: () => number): AsyncGenerator<Uint8Array> {
     let bytes = 0;
     while (!this.#state.detach()) await this.#pauses.pause(0);

@@ -13,7 +13,7 @@ import { LiveSnapshot } from './live-snapshot.ts';
 
 const batchBytes = 16 * 1024 * 1024;
 
-/** The protocol has learned of the members and the window when the entries were first applied. */
+/** A context that ignores all calls. The protocol has already learned of these changes when the entries were first applied. */
 const unheard: Omit<ApplyContext<never>, 'round'> = { change() {}, setMembers() {}, setConcurrency() {} };
 
 /** Resolves to a snapshot of the last round that a node with a `HandlerFault` has applied. It has no votes, so no node can resume from it. */
@@ -63,7 +63,7 @@ export async function snapshotBeforeFault(core: NodeCore): Promise<LiveSnapshot>
   }
 }
 
-/** Ends early at the first round that neither the memory nor the storage has. */
+/** Yields the committed entries after `base`, up to the round `to`. Ends early at a round that is neither in memory nor in the storage. */
 async function* entriesAfter(
   { options, replica }: NodeCore,
   base: SnapshotImage | undefined,

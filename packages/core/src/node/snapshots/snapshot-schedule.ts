@@ -8,10 +8,13 @@ const defaultBytesMax = 64 * 1_024 * 1_024;
 /** A replay needs as long for one small entry, or for one millisecond in `apply`, as for this many bytes of large entries. */
 const bytesPerRound = 128;
 const bytesPerApplyMs = 32_768;
-/** This soon after a snapshot, only bytes count. Under full load, the other measures would cause ten snapshots a second. */
+/**
+ * For this many milliseconds after a snapshot, only the bytes of the log count. Under full load, rounds and apply time would
+ * cause ten snapshots a second.
+ */
 const recentMs = 1_000;
 
-/** The state of a longer log may take a noticeable time to store. */
+/** If the log is longer than this many bytes, storing a snapshot before the start may delay the start noticeably. */
 const promptBytesMax = 16 * 1_024 * 1_024;
 
 /** The log after the last snapshot, which the next start would have to replay. Earlier lives of the node have written a part of it. */
@@ -32,7 +35,7 @@ export class SnapshotSchedule {
   #everyBytes: number | undefined;
   /** The size of the stored snapshot. */
   #storedBytes = 0;
-  /** The bytes of it that need no decoding, and thaw four times as fast. */
+  /** The binary bytes in the stored snapshot. They need no decoding, and thaw four times as fast. */
   #binaryBytes = 0;
   /** The next snapshot is due after this multiple of the average growth. */
   #dueShare: number;
@@ -53,8 +56,9 @@ export class SnapshotSchedule {
   }
 
   /**
-   * Returns true if earlier lives have missed a snapshot, and replaying their log costs far more than storing one. A node that was killed
-   * while it stored a large snapshot has not missed it, and must start without delay. Unless it `mayWait`, so must one with a long log.
+   * Returns true if a snapshot should be stored before the start: it is long overdue, and replaying the log costs far more than storing one. That
+   * does not apply to a node that was killed while it stored a large snapshot, which must start without delay. If `mayWait` is false, it does not
+   * apply to a long log either.
    */
   isMissed(growth: LogGrowth, mayWait = true): boolean {
     if (!mayWait && growth.bytes > promptBytesMax && Number.isFinite(growth.bytes)) return false;

@@ -21,16 +21,19 @@ export interface SnapshotsParts {
   readonly driver: Driver;
   readonly isStopping: () => boolean;
   readonly beforeSave: () => void;
-  /** Called right after the call of `saveSnapshot`, so that a record which is appended now outlasts the snapshot. */
+  /** Called right after `saveSnapshot` is called. A record that is appended from then on is not replaced by the snapshot. */
   readonly onRecordsReplaced: () => void;
   readonly emit: (event: PaxakosEvent) => void;
   readonly onFailure: (error: unknown) => void;
 }
 
-/** A snapshot stores this many bytes for each byte by which the log grows meanwhile, beyond a slack. So writes at full speed cannot starve it. */
+/**
+ * While a snapshot is being stored, it must advance by this many bytes for each byte by which the log grows beyond
+ * `paceSlackBytes`. So heavy writes cannot starve it.
+ */
 const paceFactor = 8;
 const paceSlackBytes = 4 * 1_024 * 1_024;
-/** A sole member with a long log gets this many lives to store a snapshot in the background. */
+/** A sole member with a long log may restart this many times before it must store a snapshot at the start instead of in the background. */
 const livesMax = 2;
 
 /** A snapshot that the storage is saving. */
@@ -42,7 +45,7 @@ interface Saving {
 /** Takes, stores and installs the snapshots of one node. */
 export class Snapshots {
   readonly stateOrigin: { isCopy: boolean } = { isCopy: false };
-  /** The number of promises in the log that the start has replayed. A sole member makes one in each life. */
+  /** The number of promise records in the replayed log. A sole member writes one at each start, so this counts its restarts. */
   replayedPromises = 0;
   readonly #parts: SnapshotsParts;
   readonly #schedule: SnapshotSchedule;
@@ -100,7 +103,7 @@ export class Snapshots {
     return new LiveSnapshot({ ...taken.image, ...this.factsOf(state, applier.sessions) }, frozen, this.#pauses);
   }
 
-  /** Returns what a snapshot says about a state, beyond what the protocol knows. */
+  /** Returns the fields of a snapshot that come from the state and the sessions, not from the protocol. */
   factsOf(
     state: AnyState,
     sessions: Applier['sessions'],
@@ -191,7 +194,10 @@ export class Snapshots {
     return this.#installed === 0 && (this.#hasBase || this.#parts.replica.view.storedFrom === 1);
   }
 
-  /** Once the state is migrated, a new member must begin with a snapshot. It may lack the code for the first entries (H109). */
+  /**
+   * The first round that this node offers to peers. Once the state is migrated, round 1 is withheld, so that a new member starts from a snapshot.
+   * That member may lack the code for the oldest entries (H109).
+   */
   get offeredFrom(): RoundNum {
     const { applier, options } = this.#parts;
     return applier.state !== undefined && options.state.versionOf?.(applier.state) !== undefined ? 2 : 0;
@@ -216,14 +222,14 @@ export class Snapshots {
    */
   async storeIfMissed(): Promise<void> {
     if (!this.#schedule.isMissed(this.#growth, this.#hasPeers || this.replayedPromises > livesMax)) return;
-    // The node has no other work yet.
+    // Stores without pauses, because the node has no other work yet.
     this.hurry();
     this.#isStoring = true;
     try {
       await this.store();
     } catch (error) {
       if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT')) throw error;
-      // The next entry repeats the attempt. By then, the application listens for the report.
+      // The attempt is repeated after the next entry. By then, the application has added its listeners, and sees the error.
       this.#isOverdue = true;
     } finally {
       this.#isStoring = false;
