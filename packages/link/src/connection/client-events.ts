@@ -38,7 +38,7 @@ export type ClientEvent =
 
 type Listener = (event: never) => unknown;
 
-/** Passes the events of a client to its listeners. A `hookError` that none of them takes is printed. */
+/** Passes the events of a client to its listeners. Prints a `hookError` event that has no listener. */
 export class ClientEvents {
   readonly #listeners: Readonly<Record<ClientEvent['type'], Set<Listener>>> = {
     statusChange: new Set(),

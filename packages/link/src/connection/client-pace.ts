@@ -2,20 +2,20 @@ import type { Clock } from '@paxakos/core/contracts';
 import { Estimate } from '@paxakos/core/plugin-kit';
 import type { AppendRequest, QueryRequest } from '../wire/client-message.ts';
 
-/** Longer measurements, in milliseconds, come from an outage or a pause, and do not count. */
+/** Measurements above these limits, in milliseconds, are ignored, because they come from an outage or a pause. */
 const tripMsMax = 4_000;
 const callMsMax = 20_000;
-/** The number of checks whose answers are recognised. */
+/** The number of recent checks (probes and tallies) whose send times are kept. */
 const checksMax = 16;
 
-/** Measures how fast the cluster answers this client. The default time limits follow it, and safety never depends on it. */
+/** Measures how fast the cluster answers this client. The default timeouts adapt to the result. Safety never depends on it. */
 export class ClientPace {
   readonly #clock: Clock;
   readonly #trip = new Estimate();
   readonly #calls = { append: new Estimate(), query: new Estimate() };
-  /** Earlier calls are not measured, so that one delay counts once, however many calls have shared it. */
+  /** Calls that began before this time are not measured. So one delay counts once, however many calls it has affected. */
   readonly #measuredFrom = { append: Number.NEGATIVE_INFINITY, query: Number.NEGATIVE_INFINITY };
-  /** The times of the last checks, by the id that their answers repeat. */
+  /** The send times of the recent checks, by the id that their answers echo. */
   readonly #checks = new Map<number, number>();
   /** The time until the member answers a check, in milliseconds. It does not expire, because an idle client measures nothing. */
   roundTripMs = 0;
@@ -52,7 +52,7 @@ export class ClientPace {
   noteCall(body: AppendRequest | QueryRequest, startedAt: number): void {
     const now = this.#clock.now();
     const ms = now - startedAt;
-    // Fast calls end before their first check.
+    // A fast call ends before any check is sent, so the call itself serves as a measurement of the round trip.
     if (ms < this.roundTripMs) this.noteRoundTrip(startedAt);
     const needsMajority = body.type === 'append' || body.isLinearizable;
     if (!needsMajority || startedAt < this.#measuredFrom[body.type] || ms > callMsMax) return;
@@ -60,7 +60,7 @@ export class ClientPace {
     this.#calls[body.type].note(ms, now);
   }
 
-  /** The open calls wait for the end of an outage, which says nothing about the pace. */
+  /** Excludes the open calls from the measurements. They wait for an outage to end, which says nothing about the cluster's speed. */
   onOutage(): void {
     const now = this.#clock.now();
     this.#measuredFrom.append = now;

@@ -102,7 +102,7 @@ export async function connectLink<Apis extends object, E extends AnyLogEntry = A
     features = equip(connection);
     await open(bus, monitor, checked);
   } catch (error) {
-    // A feature may have begun to work.
+    // A feature may already have started timers or calls, which must end.
     monitor.stop();
     stopping.abort();
     connection.close();

@@ -66,7 +66,7 @@ const retry = backoff({ elapsedMsMax: callMsMax });
 const entryIdLengthMax = 1_024;
 
 const fewerCalls = 'make fewer calls at once';
-/** A call that runs out of time was waiting its turn if its line has completed another one within this many milliseconds. */
+/** A queue counts as making progress if one of its calls has succeeded within this many milliseconds. A timeout is then reported as overload. */
 const progressMs = 2_000;
 const utf8 = new TextDecoder();
 
@@ -75,12 +75,12 @@ interface Completion {
   readonly member: NodeId;
 }
 
-/** An append or a query, from its place in the window to its result. */
+/** An append or a query, from the moment that it enters the request window until it has a result. */
 interface Call {
   readonly body: AppendRequest | QueryRequest;
   readonly resolve: (completion: Completion) => void;
   readonly fail: (error: Error) => void;
-  /** Set for an append of the application, with the part of the time limit that has passed before this attempt. */
+  /** Set for an append of the application. `spentMs` is the part of its timeout that was used up before this attempt. */
   readonly inLine: { readonly spentMs: number } | undefined;
   startedAt: number;
   effect: AppendEffect;
@@ -106,7 +106,7 @@ export class ClusterConnection implements ClusterLink {
   readonly #events: ClientEvents;
   readonly #window = new RequestWindow();
   readonly #watches: OpenWatches;
-  /** Each function ends one open call, with an error for the effect that the call may have had. */
+  /** One function for each open call, which fails that call. `errorOf` builds the error from the effect that the call may have had. */
   readonly #open = new Set<(errorOf: (effect: AppendEffect) => Error) => void>();
   readonly #lossListeners: ((error: Error) => void)[] = [];
   /** The error with which the client last lost its cluster. */
@@ -224,7 +224,7 @@ export class ClusterConnection implements ClusterLink {
     };
   }
 
-  /** A session that began at an older round could count as expired from the start. */
+  /** Reads the current round, at which a new session begins. A session that began at an older round could count as expired from the start. */
   async #round(): Promise<RoundNum> {
     return (await this.query('round', null, { mode: 'linearizable' })).round;
   }
@@ -332,10 +332,10 @@ export class ClusterConnection implements ClusterLink {
   #send(call: Call): void {
     const { body } = call;
     const watch = watchOf(body);
-    // Calls that end together leave the window one by one, and make room for each other.
+    // Calls that fail together leave the window one by one. So the window may admit a call that has already failed.
     if (call.hasFailed) return;
     if (body.type === 'append') call.effect = 'unknown';
-    // An append that has waited its turn gets its full time, so that it does not end in doubt just after it was sent.
+    // Restarts the timeout of a call that has waited in a moving queue. Otherwise, an append could time out in doubt just after it was sent.
     if (call.limit !== undefined && this.#isMoving(call)) {
       call.limit.cancel();
       call.limit = undefined;
@@ -364,25 +364,26 @@ export class ClusterConnection implements ClusterLink {
         call.setback = setback;
         if (isRetryable !== true) return undefined;
         call.attempts += 1;
-        // As on a member, a route that fails counts as a lost leader.
+        // The member has marked this failure as retryable. So the retry policy sees a failed route as a lost leader, as it does on a member.
         const asked = setback.isRetryable ? setback : new LostError(setback.effect, undefined);
         const elapsedMs = call.limit === undefined ? this.clock.now() - call.startedAt : callMsMax - call.limit.leftMs;
         const delayMs = retry({ attempts: call.attempts, error: asked, elapsedMs, random: this.random });
-        // If the time is nearly up, the call waits for its end. Otherwise, it would go from member to member without a pause.
+        // If no time is left for a retry, the call waits for its timeout. Otherwise, it would move from member to member without a pause.
         return delayMs ?? (isTransient(error) ? callMsMax : undefined);
       },
     });
   }
 
   #limitTime(call: Call): void {
-    // The limit begins within a tick. Any further time was a block of the event loop.
+    // This method runs within one tick of the call's start. If more time has passed, the event loop was blocked, and that time does not count.
     const spentMs = (call.inLine?.spentMs ?? 0) + Math.min(this.clock.now() - call.startedAt, tickMs);
     call.limit ??= new TimeLimit(this.clock, Math.max(callMsMax - spentMs, 0), () => this.#onTimeUp(call));
   }
 
   #onTimeUp(call: Call): void {
     const isUnsent = call.effect === 'none' && call.setback === undefined;
-    // An append of the application gets more time while those before it succeed. Once it is sent, an unordered one has none before it.
+    // The timeout of an application's append is extended while the appends ahead of it succeed. An unordered append that was
+    // sent has none ahead of it.
     const isQueued = call.inLine !== undefined && (isUnsent || (call.body as AppendRequest).isUnordered !== true);
     const leftMs = (call.place as Place).line.answeredAt + callMsMax - this.clock.now();
     if (isQueued && leftMs > 0) call.limit = new TimeLimit(this.clock, leftMs, () => this.#onTimeUp(call));

@@ -20,18 +20,24 @@ import { faultTicks, hurriedTicks, idleTicks, tickMs } from './request-sender.ts
 
 /** The time that `connect` waits for a member, in milliseconds. */
 const connectMsMax = 30_000;
-/** The ticks of `connect` at which a client tries the other spelling of its names. It begins and ends with the clean one. */
+/** At these ticks, `connect` switches between the cleaned names and the names as typed. It begins and ends with the cleaned ones. */
 const respellTicks = [8, 16, 32, 48, 80, 104];
-/** An outage is reported after this many ticks of doubt. Starts, restarts and elections cause shorter ones. */
+/**
+ * An outage is reported after this many ticks without success: during `connect`, and later. Starts, restarts and elections
+ * cause shorter interruptions.
+ */
 const connectingTicks = 24;
 const outageTicks = 16;
-/** Another cluster counts as a replacement after this many ticks of doubt. */
+/** The client accepts another cluster as a replacement of its own only after it has suspected an outage for this many ticks. */
 const replacementTicks = 4;
-/** News of a member counts for this many milliseconds. A client in doubt asks each member at least once a second. */
+/**
+ * A member's last message counts as current for this many milliseconds. During a suspected outage, the client asks each
+ * member at least once a second.
+ */
 const newsMs = 2_500;
-/** `health` and the check of an idle client wait for this many milliseconds, unless the cluster is slow. */
+/** The time for which `health` and the check of an idle client wait for answers, in milliseconds. It grows on a slow cluster. */
 const answerMs = 1_000;
-/** `health` reports a refusal for this many milliseconds. */
+/** `health` reports `overloaded` for this many milliseconds after the client has refused a call. */
 const refusalMs = 10_000;
 
 /** The condition of a client and its cluster. It is plain data, so a status page can return it as JSON. */
@@ -53,7 +59,13 @@ export interface ClientHealth {
   readonly round: RoundNum;
 }
 
-/** Finds the cluster, and notices when it is lost, regained or replaced. While all is well, it needs no timer unless `checkMs` is set. */
+/**
+ * Tracks the status of a client: it finds the cluster, and notices when the cluster is lost, is back, or was replaced by another one.
+ *
+ * `connect` waits for the first member. Later, if calls stall or a check fails, the monitor suspects an outage, and sends a linearizable read as
+ * a test. An answer ends the suspicion. Without one, the status becomes `'noMajority'` or `'disconnected'` after some seconds. While all is well,
+ * the monitor needs no timer unless `checkMs` is set.
+ */
 export class ClusterMonitor {
   status: ClientStatus = 'connecting';
   /** The error with which the client has failed permanently. */
@@ -65,9 +77,9 @@ export class ClusterMonitor {
   readonly #clock: Clock;
   readonly #bus: MemberBus;
   readonly #events: ClientEvents;
-  /** Each function is called after each message, and when the client ends. */
+  /** The conditions of the open `#until` calls. They are checked after each message, and when the client stops or fails. */
   readonly #waiting = new Set<() => void>();
-  /** Exists while the cluster is in doubt. */
+  /** Ends the observation of a suspected outage; `undefined` while no outage is suspected. */
   #endDoubt: (() => void) | undefined;
   #cancelCheck: (() => void) | undefined;
   #refusal: { readonly problem: ClientProblem; readonly until: number } | undefined;
@@ -113,13 +125,13 @@ export class ClusterMonitor {
     }
     if (this.failure !== undefined) throw this.failure;
     signal?.throwIfAborted();
-    // This may include the start of a member. The first calls correct that.
+    // This first measurement may include the time that a member needed to start. The first calls correct it.
     sender.pace.noteRoundTrip(startedAt);
     this.#setStatus('connected');
     this.#checkLater();
   }
 
-  /** Ends the timers and the events. A stop takes a while, and the members may stop at the same time. */
+  /** Ends the timers and the status events early. A stop takes a while, and members that stop meanwhile must not be reported as an outage. */
   stop(): void {
     this.#end('stopped');
   }
@@ -170,7 +182,7 @@ export class ClusterMonitor {
       }, 'problems');
       const isComplete = (): boolean => hasQuorum && choice.memberIds.every((id) => reports.hasAnswered(id, since));
       await this.#until(isComplete, waitMs / 2, signal);
-      // The failure of one member must not look like the loss of the majority.
+      // Tries another member, so that the failure of one member does not look like the loss of the majority.
       if (!hasQuorum && !this.#isOver && !reports.isServing(choice.current?.id ?? '', since)) sender.leaveMember();
       await this.#until(isComplete, waitMs / 2, signal);
       withdraw();
@@ -222,7 +234,7 @@ export class ClusterMonitor {
     });
   }
 
-  /** Called before each call. A call after an outage finds out whether that outage is over. */
+  /** Called before each call. If the client is not connected, tests whether the outage is over. */
   onCall(): void {
     if (this.status !== 'connected') this.#doubt();
   }
@@ -275,7 +287,7 @@ export class ClusterMonitor {
     this.#setStatus(isAnswered(problem) ? 'noMajority' : 'disconnected', problem);
   }
 
-  /** An idle client asks its member whether it still serves clients. This needs no slot there. */
+  /** Schedules the next check of an idle client: a hello asks whether its member still serves clients. A hello takes no client slot on the member. */
   #checkLater(): void {
     const { checkMs } = this.#options;
     const { choice, reports } = this.#bus;
@@ -292,7 +304,10 @@ export class ClusterMonitor {
     });
   }
 
-  /** Resolves once `isSo` returns true after a message, once the client has ended, or after `ms`. A count of ticks omits blocks by itself. */
+  /**
+   * Resolves once `condition` is true after a message, once the client has ended, or after `ms`. With `isTick`, uses a plain timer: a caller that
+   * counts ticks already ignores blocks of the event loop.
+   */
   async #until(isSo: () => boolean, ms: number, signal: AbortSignal | undefined, isTick = false): Promise<void> {
     let end = (): void => {};
     const ended = new Promise<void>((resolve) => {

@@ -26,11 +26,11 @@ export interface InvalidationFeed {
 
 /** What a process knows about the member on its own machine. */
 export interface LocalMember {
-  /** The name under which that member can prove the death of this process. */
+  /** The name by which that member can prove that this process has ended. */
   readonly lifeMark?: string | undefined;
   /** Returns the open feed, if there is one. Without this function, the client caches no keys. */
   readonly currentFeed?: (() => InvalidationFeed | undefined) | undefined;
-  /** Returns the problem to report instead of the one that the client has found. */
+  /** Returns a more precise problem, which the client reports instead of the one that it has found. */
   explain(problem: ClientProblem): ClientProblem;
   /** Sets the function that makes the client fail permanently. */
   onFailure(fail: (error: Error) => void): void;
@@ -180,7 +180,10 @@ export function checkedConnectOptions(typed: LinkOptions): CheckedConnectOptions
   return { transport, members, cluster, clusterId, id, ...used, codec, clock, random, signal, onEvent, checkMs };
 }
 
-/** Returns a remedy if cleaning has changed a name, and else ''. A cluster that an earlier release has founded may really have that name. */
+/**
+ * Returns a hint at `literalNames` if cleaning has changed a name; otherwise ''. A cluster from an earlier release may really
+ * have the uncleaned name.
+ */
 function namesHint(typed: LinkOptions, cluster: string, members: readonly NodeInfo[]): string {
   const used = [cluster, ...members.map(({ id }) => id)];
   const given = [typed.cluster, ...typed.members.map((member) => (typeof member === 'string' ? member : member.id))];

@@ -32,21 +32,21 @@ export class MemberBus {
   clusterId: ClusterId | undefined;
   /** Called after each message from a member of the cluster. */
   onMessage: () => void = () => {};
-  /** Called if an earlier process has the id of this client. */
+  /** Called if another process has connected earlier under the id of this client. */
   onTwin: (error: IdentityError) => void = () => {};
   readonly #options: CheckedConnectOptions;
   readonly #events: ClientEvents;
   readonly #life: LifeId;
   #names: ClusterNames;
-  /** The spelling that the client tries next, until a member has answered. */
+  /** The other spelling of the names (cleaned or as typed), which the client tries next; `undefined` once a member has answered. */
   #otherNames: ClusterNames | undefined;
-  /** Is never opened, and provides the transport for each change of the spelling. */
+  /** An unopened transport, from which a new one is created each time that the client switches to the other spelling. */
   readonly #template: Transport | undefined;
   #communicator!: Communicator;
   /** Sends hellos without the id of the cluster, so that members of another cluster answer them too. */
   #greeter!: Communicator;
   readonly #formats: FormatExchange;
-  /** True once any member has said that it reads tickets with a predecessor. */
+  /** True once any member has declared that it can read tickets that name a predecessor. */
   #hasHeardOfOrder = false;
   #isOpen = false;
   /** The wall-clock time at which a member first served this client. Of two processes with one id, the later one gives up. */
@@ -92,7 +92,7 @@ export class MemberBus {
     return this.#otherNames !== undefined;
   }
 
-  /** Changes between the clean names and those that were typed. An earlier release has founded its clusters with the latter. */
+  /** Switches between the cleaned names and the names as typed. Earlier releases founded their clusters under the names as typed. */
   async respell(): Promise<void> {
     const [former, names] = [this.#names, this.#otherNames];
     if (names === undefined) return;
@@ -102,12 +102,12 @@ export class MemberBus {
       if (names.cluster !== former.cluster) await this.#reopen(names.cluster);
     } catch (error) {
       if (names !== this.#options.typedNames) throw error;
-      // A bus may refuse such a name, or grant no rights to it.
+      // The bus may refuse the name as typed, or deny access to it, so the client returns to the cleaned names.
       await this.respell();
     }
   }
 
-  /** Closes the transport first, because the next one may need its port. */
+  /** Reopens the bus under another cluster name. Closes the old transport first, because the new one may need its port. */
   async #reopen(cluster: string): Promise<void> {
     const next = this.#template?.unopened?.();
     if (next === undefined) return;
@@ -174,7 +174,8 @@ export class MemberBus {
   #receive(sender: Sender, received: Message): void {
     const { id, cluster } = sender;
     if (!this.#isOpen || received.type !== 'channel' || cluster === undefined) return;
-    // Other clients know the cluster's id, too. A false round from one of them would make every member look outdated.
+    // Ignores all senders but members. Other clients know the cluster's id too, and a false round from one of them would make
+    // every member look outdated.
     if (this.choice.memberOf(id) === undefined) return;
     const { bytes } = received;
     if (received.channel === formatsChannel && cluster === this.clusterId) {
@@ -211,7 +212,7 @@ export class MemberBus {
       reports.forget(isMember);
       this.#formats.forget(isMember);
     }
-    // A member announces later changes only to the clients that have greeted it.
+    // Greets every member, because a member announces changes of the membership only to the clients that have greeted it.
     if (message.type === 'welcome' && id === choice.current?.id)
       for (const member of choice.members)
         if (choice.memberIds.includes(member.id) && !reports.hasAnswered(member.id, Number.NEGATIVE_INFINITY))

@@ -6,20 +6,23 @@ const silentTicksMax = 3;
 /** A member counts as stuck if it completes no call for this many ticks. The limit doubles after each move, until a call completes. */
 const patienceTicksMin = 4;
 const patienceTicksMax = 16;
-/** On a slow cluster, the two limits are this multiple of a round trip and of a call. */
+/** On a slow cluster, the limit for "gone" grows to this many round trips, and the limit for "stuck" to the time of this many calls. */
 const paceFactor = 2;
 
 /**
- * Chooses the member that a client uses. Time is counted in ticks, so a client that was paused does not blame its member. The choice only
- * affects timing, because every request is safe on every member.
+ * Chooses the member that a client uses. The client looks for another member if the current one is silent, completes no calls, no longer serves,
+ * or lags behind the others. It moves to the first fit member that answers its hello.
+ *
+ * Time is counted in ticks, so a client that was paused does not blame its member. The choice only affects timing, because
+ * every request is safe on every member.
  */
 export class MemberChoice {
   #given: readonly NodeInfo[];
   readonly #random: Random;
   readonly #learns: boolean;
-  /** The given members, and those of the latest list from a member. */
+  /** The members from the options, and those from the latest list that a member has sent. */
   #members: readonly NodeInfo[];
-  /** The latest list, and the round of its sender. */
+  /** The latest list of members that a member has sent, and the round which that member had applied. */
   #listed: { readonly members: readonly NodeInfo[]; readonly round: RoundNum } | undefined;
   #turn = 0;
   /** The number of ticks since the first probe that has no answer; `undefined` if the member has answered. */
@@ -30,7 +33,7 @@ export class MemberChoice {
   #patienceTicks = patienceTicksMin;
   /** A round that a member had applied some time ago. The current member should have reached it by now. */
   #expected: RoundNum = 0;
-  /** On a slow cluster, a round is expected only after the time of a call: this round, after this many ticks. */
+  /** The next value of `#expected`. On a slow cluster, it takes effect only after `#dueTicks` ticks, which is the time of one call. */
   #due: RoundNum = 0;
   #dueTicks = 0;
   #isUnfit = false;
@@ -55,7 +58,7 @@ export class MemberChoice {
     return this.#members.map(({ id }) => id);
   }
 
-  /** The ids without those of given members that have left the cluster. */
+  /** The ids of the current members. Unlike `ids`, this omits members from the options that have left the cluster. */
   get memberIds(): readonly NodeId[] {
     return (this.#listed?.members ?? this.#members).map(({ id }) => id);
   }
@@ -73,20 +76,23 @@ export class MemberChoice {
     return this.#members.find((member) => member.id === id);
   }
 
-  /** True if the client may leave a working member for this one. An application that names only some members has chosen them. */
+  /**
+   * Returns true if the client may leave a working member for this one. If the options list only some members, it does not
+   * leave those for an unlisted one.
+   */
   mayPrefer(id: NodeId): boolean {
     const isGiven = (wanted: NodeId | undefined): boolean => this.#given.some((member) => member.id === wanted);
     return id !== this.current?.id && this.memberOf(id) !== undefined && (isGiven(id) || !isGiven(this.current?.id));
   }
 
-  /** Leaves a working member for one that has just sent this stamp. */
+  /** Moves from a working member to the member `id`, which has just sent `stamp`. */
   prefer(id: NodeId, stamp: number): void {
     this.current = this.memberOf(id);
     this.stamp = stamp;
     this.#silentTicks = undefined;
   }
 
-  /** Replaces the given members, before any has answered. */
+  /** Replaces the members from the options by their other spelling. Called only before any member has answered. */
   respell(members: readonly NodeInfo[]): void {
     this.#given = members;
     this.#members = members;
@@ -117,7 +123,7 @@ export class MemberChoice {
     return [...others.slice(first), ...others.slice(0, first)];
   }
 
-  /** Returns the next member whose round is compared with that of the current member. This exposes a member that is cut off. */
+  /** Returns the next member to ask for its round, in round-robin order. If the current member stays behind that round, it is probably cut off. */
   nextWitness(): NodeInfo | undefined {
     const others = this.#members.filter(({ id }) => id !== this.current?.id);
     const isFast = this.#callTicks < 1;
@@ -127,7 +133,7 @@ export class MemberChoice {
       this.#dueTicks = this.#callTicks;
     }
     this.#turn += 1;
-    // The only member is asked too, because its answer names new members.
+    // If there is no other member, the current one is asked, because its answer lists new members.
     return others[this.#turn % others.length] ?? this.current;
   }
 
@@ -144,7 +150,7 @@ export class MemberChoice {
     this.#silentTicks ??= 0;
   }
 
-  /** A member is not stuck while a large entry is on its way there. After a move, the transfer would begin again. */
+  /** Records progress of a large transfer. The member does not count as stuck meanwhile, because a move would restart the transfer. */
   onTransfer(member: NodeId): void {
     if (member === this.current?.id) this.#stuckTicks = 0;
   }
@@ -167,7 +173,7 @@ export class MemberChoice {
   /** Records a message. Returns true if its sender has become the current member. */
   hear(sender: NodeId, message: MemberMessage): boolean {
     this.round = Math.max(this.round, message.applied);
-    // A member that has been removed no longer serves, but knows its successors.
+    // Learns the list even from a member that does not serve: a removed member still knows who has replaced it.
     if (message.type === 'welcome') this.#learn(message.members, message.applied);
     const isFit = this.isFit(message);
     const member = this.memberOf(sender);
@@ -192,7 +198,7 @@ export class MemberChoice {
     this.#listed = { members, round };
     if (isSame) return;
     const listed = new Map(members.map((member) => [member.id, member]));
-    // A given address is kept, because the client may reach the member by another route than the members do.
+    // An address from the options takes precedence, because the client may reach the member by another route than the members do.
     const given = this.#given.map((member) =>
       member.address === undefined ? (listed.get(member.id) ?? member) : member,
     );

@@ -43,12 +43,12 @@ interface Report {
 /** The maximum number of other clusters that are known to share the bus. */
 const neighboursMax = 64;
 
-/** Remembers the last news of each member, and explains from it why the cluster cannot be used. */
+/** Remembers the last message and the last trouble of each member, and uses them to explain why the cluster cannot be used. */
 export class MemberReports {
   readonly #clock: Clock;
   readonly #cluster: string;
   readonly #reports = new Map<NodeId, Report>();
-  /** The clusters that have answered while the client's own cluster did, too. They are no replacement for it. */
+  /** Other clusters that have answered while the client's own cluster was answering too. So they cannot be its replacement. */
   readonly #neighbours = new Set<ClusterId>();
   #busTrouble: string | undefined;
 

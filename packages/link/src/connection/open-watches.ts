@@ -3,22 +3,28 @@ import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { QueryRequest, WatchStanding } from '../wire/client-message.ts';
 import { type Answer, valueBytesOf } from '../wire/member-message.ts';
 
-/** The number of different watches of one client. The rest of its open requests is kept for calls. */
+/** The maximum number of different watches of one client. The remaining open requests are reserved for calls. */
 const watchesMax = 16_000;
-/** The total size of their requests. It leaves room on the member for the watches of others. */
+/** The maximum total size of their requests. It is below the member's limit, so that other clients can still watch. */
 const bytesMax = 60 * 1024 * 1024;
-/** Running watches may exceed the limits by this factor, because identical ones differ while their readers are at different values. */
+/** Running watches may exceed the limits by this factor. Identical watches need separate requests while their readers have seen different values. */
 const slack = 1.008;
-/** One turn of the event loop hands out copies of at most this many bytes, so that renewals get through. Each has an overhead. */
+/**
+ * At most this many bytes of shared answers are delivered in one turn of the event loop, so that lock renewals are not
+ * delayed. Each copy counts `overheadBytes` more.
+ */
 const sliceBytes = 1024 * 1024;
 const overheadBytes = 1_024;
 
-/** The error of all watches that end with the reason `null`. Nobody reads it, and a stack for each of thousands would hold up a renewal. */
+/**
+ * The shared error of all watches that are aborted with the reason `null`. Nobody reads it, and creating thousands of stack
+ * traces would delay lock renewals.
+ */
 export const endOfWatch: AbortedError = new AbortedError('none', null);
 
 type Success = Exclude<Answer, { type: 'failure' }>;
 
-/** The requests that carry the same signal. */
+/** One watch: a series of waiting queries that pass the same signal. */
 interface Watch {
   /** A later watch has a greater number. */
   readonly number: number;
@@ -36,12 +42,12 @@ interface Waiter {
 
 interface SharedRequest {
   readonly key: unknown;
-  /** The value is true for a waiter that came after the request was sent. */
+  /** The queries that share this request. The value is true if a query joined after the request was sent. */
   readonly waiters: Map<Waiter, boolean>;
   readonly bytes: number;
   readonly cancel: AbortController;
   readonly standing: WatchStanding;
-  /** The number of its oldest watch. */
+  /** The number of the oldest watch that shares this request. */
   number: number;
 }
 
@@ -52,12 +58,15 @@ export interface OpenWatchesParts {
   refusal(message: string, remedy: string): Error;
 }
 
-/** The waiting queries of a client. Identical ones share a request, and at the limit, the youngest watch is refused (H113). */
+/**
+ * Manages the waiting queries (long polls) of a client. Identical queries share one request, and each gets its answer. A query that joined after
+ * the request was sent is asked again if the answer may be too old for it. At the limit, the newest watch is refused (H113).
+ */
 export class OpenWatches {
   readonly #parts: OpenWatchesParts;
   readonly #watches = new WeakMap<AbortSignal, Watch>();
   readonly #requests = new Map<unknown, SharedRequest>();
-  /** The answers that further waiters have yet to get, in the order of their turns. */
+  /** The shared answers that some waiters have not received yet. They are delivered in round-robin order. */
   readonly #handouts = new Set<{ readonly answer: Success; readonly waiters: Waiter[] }>();
   #handedBytes = 0;
   #bytes = 0;
@@ -114,7 +123,10 @@ export class OpenWatches {
     );
   }
 
-  /** A watch has no request while its reader is busy. If a newcomer has taken its place meanwhile, the newcomer gives way. */
+  /**
+   * Refuses the newest watch. A running watch has no request while its reader is busy, and a newer watch may have filled the limit meanwhile. The
+   * newer one is then refused instead.
+   */
   #refuseYoungest(latest: SharedRequest): void {
     let youngest = latest;
     if (latest.standing.answers > 0)
@@ -168,6 +180,6 @@ export class OpenWatches {
   }
 }
 
-/** The member may have read the answer before a late waiter asked. */
+/** Returns true if an answer may be too old for a query that joined its request late. The member may have read the state before that query began. */
 const isTooOld = (round: RoundNum, { isLinearizable, minRound }: QueryRequest): boolean =>
   isLinearizable || round < minRound;

@@ -27,7 +27,7 @@ import {
 import { windowWeight } from '../wire/message-weight.ts';
 
 const { idleMsMax, openMax, overloaded, waitingMax, waitMsMax } = ticketLimits;
-/** A new append is refused if entries of this size wait, and the oldest of them has waited for `waitMsMax`. */
+/** A new append is refused if the waiting entries exceed this size, and the oldest of them has waited for `waitMsMax`. */
 export const backlogBytesMax: number = 256 * 1_024 * 1_024;
 
 /** The dependencies of the appends of a client. */
@@ -46,7 +46,10 @@ export interface OrderedAppend<Result> {
   readonly bytes: number;
   readonly signal: AbortSignal | undefined;
   readonly kept: KeptPlace | undefined;
-  /** Makes one request, whose time limit is `spentMs` shorter. It rejects with `PAXAKOS_SESSION_EXPIRED` and no effect if it has had none. */
+  /**
+   * Sends one request, with a timeout that is shorter by `spentMs`. If the session has expired and the request has had no effect, rejects with
+   * `PAXAKOS_SESSION_EXPIRED` and the effect `'none'`.
+   */
   send(ticket: SessionTicket, spentMs: number): Promise<Result>;
 }
 
@@ -59,14 +62,21 @@ interface Call extends LineCaller {
   readonly reject: (error: unknown) => void;
   unwatch: () => void;
   hasExpired: boolean;
-  /** The session of a copy that may have taken effect. Only that session can tell. */
+  /**
+   * The session of an earlier attempt that may have taken effect. All further attempts must use it, because only that session
+   * detects the duplicate.
+   */
   doubt: SessionName | undefined;
 }
 
 /**
- * The appends of a client's application, which take effect in the order of their calls (H123). An `AppendLine` decides when each one is
- * sent. This class adds the sessions and the time limits. An append that comes out of turn is sent again, and so is one whose session has
- * expired, under a new session. But a copy that may have taken effect stays with its session, because only that session can tell.
+ * Sends the appends of a client's application, so that they take effect in the order of their calls (H123).
+ *
+ * A send queue (`AppendLine`) decides when each append is sent. This class adds the sessions, which detect duplicates, and the timeouts. `run`
+ * queues an append. If there is no session, the queue is held while a query fetches the round at which a new one begins. The queue then calls
+ * `#send`. An append that arrives before its predecessor is sent again. An append whose session has expired is sent again once, in a new session.
+ *
+ * Invariant: once an attempt may have taken effect, the append never changes its session, because only that session detects the duplicate.
  */
 export class OrderedAppends {
   readonly watch: QueueWatch;
@@ -76,14 +86,17 @@ export class OrderedAppends {
   readonly #calls = new Set<Call>();
   #session: SessionName | undefined;
   #isBeginning = false;
-  /** True from the failure of the waiting appends until the next query has succeeded. The line is held meanwhile. */
+  /** True after all waiting appends have been failed, until the next query for the round succeeds. The queue is held meanwhile. */
   #isHalted = false;
   #usedAt = 0;
-  /** The last append that has failed in doubt, until a later one has succeeded. Only its session can keep it from taking effect late. */
+  /**
+   * The ticket number of the last append that has failed in doubt; 0 once a later append has succeeded. Until then, the session must be kept,
+   * because only a later ticket of the same session stops that append from taking effect late.
+   */
   #stray = 0;
-  /** The time on the `QueueClock` at which an append has last ended for another reason than an outage. */
+  /** The time on the `QueueClock` of the last progress: a session began, or an attempt ended for another reason than an outage. */
   #movedAt = 0;
-  /** The error of the last append if it found no majority. */
+  /** The error of the last attempt, if that attempt found no majority. */
   #outage: AppendError | undefined;
 
   constructor(parts: OrderedAppendsParts) {
@@ -113,7 +126,7 @@ export class OrderedAppends {
         hasExpired: false,
         doubt: undefined,
         onTurn: () => this.#send(call),
-        // A request that is under way watches the signal itself.
+        // This listener is for waiting appends only. A request that was sent listens to the signal itself.
         unwatch: whenAborted(signal, () => {
           if (call.place.state !== 'waiting') return;
           const awaited = this.#isBeginning ? 'an answer from a member' : 'an earlier append';
@@ -131,8 +144,9 @@ export class OrderedAppends {
   }
 
   /**
-   * Ends an idle time, in which the cluster may have forgotten the session. A session with a stray stays, but its first append waits for a
-   * query too. With the old stamp of its member, that append would be sent twice, and be in doubt if its session has expired.
+   * Starts a new session after an idle time, because the cluster may have forgotten the old one. The old session is kept if it has an append in
+   * doubt. The query runs in that case too, because it refreshes the member's stamp. With an old stamp, the next append would be sent twice, and
+   * would be in doubt if its session has expired.
    */
   #wake(): void {
     if (this.#stray === 0) this.#session = undefined;
@@ -151,7 +165,7 @@ export class OrderedAppends {
     const since = first?.next?.caller?.startedAt;
     if (first === undefined || since === undefined) return undefined;
     const earlier = `an earlier append of type ${showText(String(first.caller?.entryType))} with ${first.bytes} bytes`;
-    // Only the wait for a reload keeps a place between two attempts.
+    // An append rests in the queue between two attempts only while it waits for a reload (see `KeptPlace`).
     const need = first.state === 'resting' ? 'a reload of the members' : 'an answer from a member';
     return { since, awaited: `${earlier}, which needs ${need}` };
   }
@@ -199,7 +213,7 @@ export class OrderedAppends {
     const outage = this.#outage;
     if (outage !== undefined && waitedMs >= waitMsMax) return this.#fail(call, withEffect(outage, 'none'));
     const session = call.doubt ?? (this.#session as SessionName);
-    // An append that has waited for others gets its full time, unless they have waited in vain.
+    // The timeout is shortened only by the time without progress. So an append that has waited behind successful ones gets its full time.
     call.append.send(this.#line.ticketOf(session, call.place), waitedMs).then(
       (result) => {
         this.#noteResult(undefined);
@@ -219,7 +233,7 @@ export class OrderedAppends {
     if (hasExpired && this.#session === session) this.#session = undefined;
     if (!isOutOfTurn) this.#noteResult(isPaxakosError(error, 'PAXAKOS_NO_QUORUM') ? error : undefined);
     if (hasExpired && this.#session === undefined && this.#line.size > 1) this.#beginSession();
-    // No copy has used the ticket, so one of the next session is safe.
+    // If no attempt can have used the old ticket, it is safe to send the append again in a new session.
     const mayRenew = hasExpired && call.doubt === undefined && !call.hasExpired;
     call.hasExpired ||= hasExpired;
     if (isPaxakosError(error, 'PAXAKOS_ABORTED') && this.#line.largeBytesBefore(call.place) > 0)
@@ -256,7 +270,7 @@ export class OrderedAppends {
   }
 }
 
-/** Returns the error for an append of which an earlier copy may have taken effect, although this copy had none. */
+/** Returns the error with the effect `'unknown'`. Use it if the last attempt had no effect, but an earlier one may have had. */
 export function inDoubt(error: unknown): AppendError {
   if (!isAppendError(error)) return new DecorationAppendError('unknown', error);
   return error.effect === 'unknown' ? error : withEffect(error, 'unknown');

@@ -27,30 +27,33 @@ export const tickMs = 250;
 /** If all open requests wait for a change, only every fourth tick sends messages. */
 export const idleTicks = 4;
 /**
- * A client that makes no progress sends messages on each of this many ticks, and then only on every fourth. Its member may be overloaded,
- * and the messages of all clients would then delay those that elect a leader.
+ * A stalled client polls on every tick for this many ticks, and then only on every fourth. Its member may be overloaded, and the polls of all
+ * clients would then delay the election of a leader.
  */
 export const hurriedTicks = 6;
 /** The longest wait before a request is sent again, in ticks. The wait grows, because a large request or answer may still be on its way. */
 const resendTicksMax = 16;
-/** A request after this many milliseconds without a welcome also asks for the members. */
+/** If no `welcome` has arrived for this many milliseconds, the next request is followed by a hello, which refreshes the list of members. */
 const welcomeMs = 5_000;
-/** A client with more open requests than this sends a tally instead of a probe. */
+/** With more open requests than this, a check sends a digest of their ids (a tally) instead of listing them (a probe). */
 const listedMax = 32;
-/** The member itself retries an entry of more than this many bytes, so that the entry travels once. */
+/** For an entry above this size in bytes, the member makes the retries instead of the client, so that the entry is transferred only once. */
 const attemptBytesMax = 1_024;
 /**
- * A call fails after this many ticks at a member whose handler has thrown, because only an edit helps. Meanwhile, the client may find a
- * member whose handler has not thrown, or its own member may get that state.
+ * A call fails after this many ticks at a member whose `apply` handler has thrown, because only a fix of the code helps. The delay lets the
+ * client find a member whose handler has not thrown, or lets its member fetch the state of such a one.
  */
 export const faultTicks = 3;
 
-/** A block is repeated with the same bytes, so that its transfer continues, until its stamp is this many milliseconds old. */
+/**
+ * A large request is resent with identical bytes, so that its transfer resumes instead of restarting. That ends when its
+ * stamp is this many milliseconds old.
+ */
 const sameStampMs = 15_000;
 
 /**
- * A member runs a request at most once among the copies whose stamps differ by less than this many milliseconds. It accepts a stamp for 20 s,
- * remembers a client for 30 s, and begins each of its lives with a random stamp.
+ * Copies of a request whose stamps differ by less than this many milliseconds run at most once on a member. That holds because a member accepts a
+ * stamp for 20 s, remembers a client for 30 s, and starts each life with a random stamp.
  */
 const sameCopyMs = 10_000;
 
@@ -61,15 +64,15 @@ export interface OpenRequest {
   readonly body: AppendRequest | QueryRequest;
   /** True if the member may wait for a change before it answers. */
   readonly isWaiting: boolean;
-  /** True for a request that only tests the cluster. Its answer is no progress for the other calls. */
+  /** True for a request that only tests whether the cluster works. Its answer does not count as progress of the other calls. */
   readonly isTest?: boolean;
   /** Called at the first tick of each attempt. Most requests end sooner, and need no timer of their own. */
   onSlow?(): void;
   /** Called once, with the final answer. `isInDoubt` is true if another copy of the request may have taken effect. */
   onAnswer(answer: Answer, member: NodeId, isInDoubt: boolean): void;
   /**
-   * Called for each failure. Returns the milliseconds after which the same member gets the request again. Without them, the client looks
-   * for another member, unless the failure is final.
+   * Called for each failure. Returns the delay in milliseconds before the request is resent to the same member. If it returns `undefined`, the
+   * client looks for another member, unless the failure is final.
    */
   onFailure(failure: Failure, member: NodeId): number | undefined;
 }
@@ -80,11 +83,11 @@ interface Transmission {
   id: number;
   /** The number of copies that may have taken effect. */
   copies: number;
-  /** The copy that was counted last. */
+  /** The last copy that was counted in `copies`. */
   counted?: { readonly member: NodeId; readonly id: number; readonly stamp: number };
   /** The number of attempts in a row that have failed because a handler has thrown. */
   faults?: number;
-  /** The head with which a block was sent. */
+  /** The header with which a large request was sent. A resend uses it again, so that the bytes stay identical. */
   head?: { readonly id: number; readonly floor: number; readonly stamp: number };
   resendAt: number;
   resendTicks: number;
@@ -92,7 +95,16 @@ interface Transmission {
   cancelPause: (() => void) | undefined;
 }
 
-/** Sends requests to the current member until they are answered. Without open requests, it has no timer and sends nothing. */
+/**
+ * Sends requests to the current member until they are answered.
+ *
+ * `add` sends a request at once. While requests are open, a timer ticks, and the sender checks whether the member still has them: with a probe,
+ * which lists their ids, or with a tally, which compares a digest of the ids. Missing requests are sent again. If `MemberChoice` moves to another
+ * member, all open requests are sent there. The sender counts the copies of a request that may have taken effect, and reports an answer as in
+ * doubt if another such copy exists.
+ *
+ * Without open requests, it has no timer and sends nothing.
+ */
 export class RequestSender {
   /** Called at intervals while the client makes no progress. */
   onStall: () => void = () => {};
@@ -104,29 +116,29 @@ export class RequestSender {
   readonly #versionRead: (member: NodeId, format?: string) => number;
   /** Returns true if a member seems old, although its answers about its formats may only be lost. */
   readonly #isDoubted: (member: NodeId) => boolean;
-  /** The ids of the appends that wait for that version. */
+  /** The ids of the appends that wait until the member has declared its versions. */
   readonly #unsent = new Set<number>();
   readonly #referral = new LeaderReferral();
   readonly #outbox: Outbox<Transmission>;
   /** The number of open requests that do not wait for a change. */
   #calls = 0;
-  /** The open requests that have not seen a tick yet. */
+  /** The open requests that were added since the last tick. */
   readonly #fresh = new Set<OpenRequest>();
   #ticks = 0;
   /** The number of moves to another member since the last tick. */
   #moves = 0;
   /** The number of ticks in a row on which this client has waited for its member, without any call being completed. */
   #stalledTicks = 0;
-  /** The requests that were withdrawn since the member was last told. */
+  /** The ids of the withdrawn requests that the member has not been informed of yet. */
   #withdrawn: number[] = [];
   /** The digest of the open requests. */
   #digest = 0;
   /** The number of tallies since the last probe. */
   #tallies = 0;
-  /** The answer that is due for the last tally. */
+  /** The digest that the member should return for the last tally. */
   #expected: { readonly last: number; digest: number } | undefined;
   #welcomedAt = 0;
-  /** The answers that the member has yet to get a receipt for, and their weight. */
+  /** The ids of the large answers that this client has not acknowledged yet, and their total weight. */
   #received: number[] = [];
   #receivedWeight = 0;
 
@@ -168,12 +180,12 @@ export class RequestSender {
       this.#welcomedAt = startedAt;
       this.#send(current, { type: 'hello' });
     }
-    // The question shares the frame of the append, and the leader does not answer it.
+    // The question is sent in the same frame as the append. If the member itself leads, it does not answer.
     if (request.body.type === 'append' && current !== undefined && this.#referral.takeTurn(startedAt))
       this.#askForLeader(current);
     this.#outbox.pollLater();
     return () => {
-      // A full list leads to a probe.
+      // The list need not grow further. If it is full, the next check is a probe, which also cancels all unlisted requests.
       if (this.#leave(transmission) && this.#withdrawn.length < openMax) this.#withdrawn.push(transmission.id);
     };
   }
@@ -184,7 +196,7 @@ export class RequestSender {
     if (this.#withdrawn.length > 0) this.#check();
   }
 
-  /** The current member may have lost the open requests, so they need not wait for the next tick. */
+  /** Checks the open requests without waiting for the next tick, because the member may have lost them with the connection. */
   onReconnect(): void {
     if (this.size > 0) this.#check();
   }
@@ -219,7 +231,7 @@ export class RequestSender {
 
   #noteReceived(id: number, answer: Answer): void {
     const weight = weightOf(valueBytesOf(answer));
-    // An earlier process with the same id may have made the request.
+    // An id above `last` belongs to an earlier process with the same client id.
     if (weight === 0 || id > this.#outbox.last) return;
     this.#received.push(id);
     this.#receivedWeight += weight;
@@ -247,7 +259,10 @@ export class RequestSender {
     if (this.#versionRead(member.id) >= referralVersion) this.#send(member, { type: 'whoLeads' });
   }
 
-  /** Moves only between two appends, so that none is sent twice or overtaken, and only if few watches must move along. */
+  /**
+   * Moves to a leader that has invited this client. Moves only while no append is open, so that none is sent twice or overtaken, and only if few
+   * watches must be sent again.
+   */
   #moveToLeader(): void {
     const { offer } = this.#referral;
     if (offer === undefined || this.size > listedMax) return;
@@ -255,7 +270,7 @@ export class RequestSender {
     const { current: former, isSearching } = this.#choice;
     this.#referral.offer = undefined;
     if (former === undefined || isSearching || !this.#choice.mayPrefer(offer.leader)) return;
-    // An empty probe ends the requests there.
+    // A probe that lists no request cancels all requests on the former member.
     this.#send(former, { type: 'probe', floor: this.#outbox.floor, last: this.#outbox.reserve(), open: [] });
     this.#choice.prefer(offer.leader, offer.stamp);
     this.#transmitAll();
@@ -270,7 +285,7 @@ export class RequestSender {
     // A former member may still complete a request. Its failures do not count, because the current member may succeed.
     if (transmission === undefined || (answer.type === 'failure' && sender !== this.#choice.current?.id)) return;
     this.#leave(transmission);
-    // This answer was sent before the digest, so the digest will lack its request.
+    // The member sent this answer before it computed its digest, so that digest will not include the request.
     if (this.#expected !== undefined && id <= this.#expected.last)
       this.#expected.digest = toggled(this.#expected.digest, id);
     // A member reports an expired ticket only if none of its own attempts can have used it.
@@ -294,13 +309,14 @@ export class RequestSender {
     const delayMs = transmission.request.onFailure(failure, sender);
     if (delayMs === undefined && !isTransient(failure.error)) return false;
     const { body, isTest, isWaiting } = transmission.request;
-    // A move would take all established watches along.
+    // A new watch that is refused fails. Moving to another member would move all established watches too.
     if (failure.error.code === 'PAXAKOS_OVERLOADED' && isNewWatch(body)) return false;
     transmission.faults = isHandlerFault(failure.error) && !isWaiting && !isTest ? (transmission.faults ?? 0) + 1 : 0;
     if (transmission.faults > faultTicks) return false;
     // The member remembers this answer, so the next attempt needs a new id.
     this.#enter(transmission);
-    // Without a delay, a move or a probe leads to that attempt. If all members are overloaded, further moves only add to their load.
+    // Without a delay, the next attempt is sent after a move or a probe. Once all members were tried in this tick, the client pauses instead,
+    // because further moves would only add to their load.
     const hasTriedAll = this.#moves > this.#choice.members.length;
     if (delayMs === undefined && !hasTriedAll && transmission.faults === 0) this.#choice.onUnable();
     else transmission.cancelPause = this.#clock.after(delayMs ?? tickMs, () => this.#transmit(transmission));
@@ -342,7 +358,8 @@ export class RequestSender {
 
   #transmit(transmission: Transmission): void {
     const { current, stamp } = this.#choice;
-    // A check that has left during the pause finds the request missing. A second copy would put its failure in doubt.
+    // A check that was sent during the pause will report this request as missing. That must not cause a resend, because a
+    // second copy would leave a failure in doubt.
     if (transmission.cancelPause !== undefined)
       transmission.resendAt = Math.max(transmission.resendAt, this.#ticks + 1);
     endPause(transmission);
@@ -350,7 +367,8 @@ export class RequestSender {
     const { id, request } = transmission;
     const { body } = request;
     const version = this.#versionRead(current.id);
-    // At a new host, an entry could lose a field without its description, and its turn without its predecessor.
+    // Waits until a new member has declared its versions. Without its description, the entry could lose a field. Without its
+    // predecessor, it could lose its order.
     if (version === 0 && body.type === 'append' && (body.description ?? body.ticket.follows) !== undefined)
       return void this.#unsent.add(id);
     this.#unsent.delete(id);
@@ -377,7 +395,7 @@ export class RequestSender {
     this.#send(current, { id, floor: this.#outbox.floor, stamp, ...asked });
   }
 
-  /** Returns the error for an append that an older member must not get. Without its predecessor, it would lose its order. */
+  /** Returns an error if an append must not be sent to a member that seems old, because the append would lose its order or a field. */
   #refusalFor(member: NodeId, { description, ticket }: AppendRequest): Failure['error'] | undefined {
     if (ticket.follows === undefined || !this.#isDoubted(member)) return description?.refusalBy?.(member);
     return { code: 'PAXAKOS_OUT_OF_TURN', effect: 'none', message: 'the release of this member is not known' };
@@ -399,7 +417,7 @@ export class RequestSender {
     const transmission = this.#outbox.open.get(id);
     if (transmission === undefined || transmission.cancelPause !== undefined || transmission.resendAt > this.#ticks)
       return;
-    // The checks that are on their way still find the request missing.
+    // Allows one more round trip before the next resend, because the checks in flight will still report the request as missing.
     transmission.resendAt = this.#ticks + transmission.resendTicks + Math.floor(this.pace.roundTripMs / tickMs);
     transmission.resendTicks = Math.min(transmission.resendTicks * 2, resendTicksMax);
     this.#transmit(transmission);
@@ -412,9 +430,9 @@ export class RequestSender {
     this.#ticks += 1;
     this.#moves = 0;
     if (this.#received.length > 0) this.#sendReceipt();
-    // `onSlow` may make room for further requests, which are fresh until the next tick.
+    // Iterates over a copy, because `onSlow` may let further requests through the window. Those must wait for the next tick.
     for (const request of Array.from(this.#fresh)) if (this.#fresh.delete(request)) request.onSlow?.();
-    // The leader may be gone by the time that a slow append ends.
+    // An invitation expires at the next tick, because the leader may have changed by the time that a slow append ends.
     this.#referral.offer = undefined;
     choice.onTick(this.#calls > 0, this.pace.roundTripMs / tickMs, this.pace.callMs / tickMs);
     const isWaiting = this.#calls > 0 || (!isIdle && choice.isAwaitingAnswer);
@@ -422,7 +440,7 @@ export class RequestSender {
     const isCheck = !isIdle && this.#ticks % idleTicks === 0;
     if (this.#stalledTicks > 0 && this.#stalledTicks % hurriedTicks === 0) this.onStall();
     if (this.#stalledTicks > hurriedTicks && !isCheck) return;
-    // A member that belongs to another cluster now answers only a hello.
+    // Sends a hello to a silent member. If the member now belongs to another cluster, it answers nothing else.
     if (choice.isGone && choice.current !== undefined && !isIdle) this.#send(choice.current, { type: 'hello' });
     else if (isCheck || isWaiting || this.#withdrawn.length > 0) this.#check();
     if (!isIdle && choice.isSearching) this.search();
@@ -434,15 +452,18 @@ export class RequestSender {
     if (witness !== undefined) this.#send(witness, { type: 'hello' });
   }
 
-  /** Finds out whether a request or an answer was lost. A probe follows a tally that has failed. */
+  /**
+   * Checks whether a request or an answer was lost. Sends a tally if many requests are open. Sends a probe otherwise, and after a tally that did
+   * not match or got no answer.
+   */
   #check(): void {
     const { current } = this.#choice;
     const { floor } = this.#outbox;
-    // Members of every release repeat this id: as the end of a tally, or as missing. So the answer shows the round trip.
+    // Members of every release echo this id: as `last` of a digest, or as a missing request. So the answer measures the round trip.
     const last = this.#outbox.reserve();
     this.pace.onCheck(last);
     const withdrawn = this.#withdrawn;
-    // Different sets can have the same digest, so n open requests are listed after n tallies.
+    // Different sets can have the same digest. So with n open requests, a probe lists them after at most n tallies.
     const isShorter = this.#outbox.open.size > Math.max(listedMax + withdrawn.length, this.#tallies);
     const isTally = isShorter && this.#expected === undefined && this.#versionRead(current?.id ?? '') >= tallyVersion;
     this.#withdrawn = [];
@@ -451,18 +472,21 @@ export class RequestSender {
     if (current === undefined) return;
     this.#choice.onProbe();
     if (isTally) return this.#send(current, { type: 'tally', floor, last, withdrawn });
-    // A test may exceed the limit of a probe.
+    // With a test request, more requests can be open than one probe can list.
     const open = [...this.#outbox.open.keys(), last];
     const listedTo = open.length > openMax ? (open[openMax - 1] as number) : last;
     this.#send(current, { type: 'probe', floor, last: listedTo, open: open.slice(0, openMax) });
   }
 }
 
-/** To an older member, a watch is a query like any other. */
+/** Removes the field `watch` for an older member, which treats a watch like any other query. */
 const withoutUnknown = (body: QueryRequest, version: number): QueryRequest =>
   body.watch === undefined || version >= flowVersion ? body : { ...body, watch: undefined };
 
-/** A request that is only sent again, for example while its block is on its way, must not put a clear failure in doubt. */
+/**
+ * Counts a copy that may take effect. A resend to the same member does not count, because the member runs it only once. Otherwise, a resend
+ * during a long transfer would leave a definite failure in doubt.
+ */
 function countCopy(transmission: Transmission, member: NodeId, stamp: number): void {
   const { counted, id } = transmission;
   if (counted?.member === member && counted.id === id && Math.abs(stamp - counted.stamp) < sameCopyMs) return;

@@ -1,15 +1,15 @@
 import { type AppendRequest, openMax, type QueryRequest } from '../wire/client-message.ts';
 import { blockBytesMin, weightOf, windowWeight } from '../wire/message-weight.ts';
 
-/** Requests wait while this many are open. The rest of `openMax` is kept for quiet lines. */
+/** Requests wait while this many are open. The rest of `openMax` is reserved for quiet queues. */
 const sharedOpenMax = openMax - 128;
-/** A line with fewer open requests than this is quiet. Unless its request is a block, it waits for no other line. */
+/** A queue is quiet if it has fewer open requests than this. Its next request then waits for no other queue, unless it is as large as a block. */
 const quietOpenMax = 4;
-/** The weight that is expected of the first outcomes of a type of entry, and the number of types that are remembered. */
+/** The weight that is assumed for an outcome until one of its entry type has been seen, and the number of entry types that are remembered. */
 const unknownOutcomeWeight = windowWeight / 64;
 const typesMax = 1_024;
 
-/** The appends of one session, or the stale reads, the other reads or the watches of one service. They are sent in their order. */
+/** Requests that are sent in order: the appends of one session, or one kind of query (stale, linearizable or watch) of one service. */
 interface Line {
   readonly key: string;
   readonly waiting: Set<Place>;
@@ -18,7 +18,7 @@ interface Line {
   answeredAt: number;
 }
 
-/** The place of one request. */
+/** One request in the window: waiting, sent (`'open'`) or ended. */
 export interface Place {
   readonly line: Line;
   readonly bytes: number;
@@ -37,19 +37,24 @@ function keyOf(body: AppendRequest | QueryRequest): string {
 }
 
 /**
- * Lets requests wait until the member has answered earlier ones, so that no bus drops them. The lines take turns. The locks and the maps of
- * a process have sessions of their own, so no other call takes the room of a renewal or a write (H113).
+ * Flow control for the requests of a client. A request waits while too many requests or bytes are in flight, so that the bus does not drop it.
+ *
+ * Each session and each kind of query has its own queue, and the queues are served round robin. Locks and maps have their own sessions, so no
+ * other call can starve a renewal or a write (H113). Call `enter` for each request, `onAnswer` if it succeeds, and always `leave`.
  */
 export class RequestWindow {
   readonly #lines = new Map<string, Line>();
-  /** The lines in which requests wait, in the order of their turns. */
+  /** The queues that have waiting requests, in round-robin order. */
   readonly #turns = new Set<Line>();
-  /** The weight of the last outcome of each type. A member cannot put an outcome off, and a renewal is applied only after it. */
+  /**
+   * The weight of the last outcome of each entry type. An append reserves it in advance, because a member cannot postpone producing an outcome,
+   * and later renewals wait behind it.
+   */
   readonly #outcomeWeights = new Map<string, number>();
   #open = 0;
   #weight = 0;
 
-  /** Calls `send` at once, or in the turn of the request. Returns `undefined` if its line is full. */
+  /** Calls `send` as soon as the request fits into the window, possibly at once. Returns `undefined` if its queue is full. */
   enter(body: AppendRequest | QueryRequest, entryType: string | undefined, send: () => void): Place | undefined {
     const key = keyOf(body);
     const line = this.#lines.get(key) ?? { key, waiting: new Set(), open: 0, answeredAt: Number.NEGATIVE_INFINITY };
@@ -71,7 +76,7 @@ export class RequestWindow {
     this.#outcomeWeights.set(entryType, weightOf(bytes));
   }
 
-  /** Frees the weight of a request that has had the time to arrive. The answer to a watch may never come. */
+  /** Stops counting the weight of a request that has had enough time to arrive. Watches need this, because their answers may never come. */
   unweigh(place: Place): void {
     this.#weight -= place.weight;
     place.weight = 0;

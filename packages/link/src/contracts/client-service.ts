@@ -52,7 +52,7 @@ export interface ClientAccess {
   readonly argument?: unknown;
 }
 
-/** What the member definition of a client makes of an entry. */
+/** How the member definition of a client interprets an entry. */
 export interface EntryDescription {
   readonly version: number;
   /** The paths of the fields that its schema drops. */
@@ -64,7 +64,7 @@ export interface EntryDescription {
 /** The client that has sent a request. */
 export interface ClientCaller {
   readonly id: NodeId;
-  /** Aborted when the client no longer waits for the request. Once an append has its answer, a later one may get its signal. */
+  /** Aborted when the client no longer waits for the request. After an append is answered, its signal may be reused for a later append. */
   readonly signal: AbortSignal;
   /** False if the member allows everything, so that `demand` need not be called. */
   readonly isRestricted: boolean;
@@ -72,7 +72,7 @@ export interface ClientCaller {
   readonly description?: EntryDescription;
   /** Rejects with a `ForbiddenError` unless the member allows all of these accesses. */
   demand(accesses: readonly ClientAccess[]): Promise<void>;
-  /** Tells a guard which items of a listing the client may see. A fake may leave it out. */
+  /** Lets a guard find out which items of a listing the client may see. A test double may omit it. */
   readonly shown?: AnswerScreen['shown'];
 }
 
@@ -126,7 +126,7 @@ export interface AsyncService extends Pick<ClientService, 'authorize' | 'screen'
   answer(request: unknown, signal: AbortSignal): Promise<unknown>;
 }
 
-/** Tells `authorize` what the accesses to some locks or keys stand for. */
+/** Translates accesses to the locks or keys of a recipe into the recipe's own operations, which `authorize` then sees. */
 export interface AccessMeanings {
   /** Returns `undefined` for an access that concerns other locks or keys. */
   meaningOf(access: ClientAccess): ClientAccess | undefined;

@@ -24,11 +24,14 @@ export interface QueryOptions {
   readonly isLinearizable?: boolean;
   /** True if the service takes and returns bytes. Only a link that has `formatOf` supports this. */
   readonly isBinary?: boolean;
-  /** If true, the identical `'waiting'` queries of a client share one request. Each gets a copy of the answer, as fresh as its own would be. */
+  /**
+   * If true, the identical `'waiting'` queries of a client share one request. Each gets a copy of the answer, which is as
+   * recent as a separate answer would be.
+   */
   readonly isShared?: boolean;
   /** If true, no limit on watches refuses this `'waiting'` query. It is meant for the few queries on which the locks of a process depend. */
   readonly isVital?: boolean;
-  /** Pass the same signal to all `'waiting'` queries of one watch. At a limit, it then takes precedence over later watches. */
+  /** Pass the same signal to all `'waiting'` queries of one watch. If a limit is reached, newer watches are then refused before this one. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -40,7 +43,7 @@ export interface ClusterLink {
   readonly codec: Codec;
   /** Aborted when the client begins to stop, or when the member has stopped. */
   readonly signal: AbortSignal;
-  /** Aborted when the calls of a client end, which is after the graces of its jobs. If it is absent, `signal` tells that. */
+  /** Aborted when the calls of a client end, which is after the grace periods of its jobs. If it is absent, use `signal`. */
   readonly closed?: AbortSignal;
   /** Returns a function whose appends take effect at most once. They do not wait for the appends of other such functions. */
   createAppender(): (

@@ -25,7 +25,7 @@ export interface ListingRange {
   readonly signal: AbortSignal;
 }
 
-/** A line in the listing of a recipe. */
+/** One row in the listing of a recipe. */
 export interface ListedItem {
   readonly name: string;
   /** The columns that every operator sees. */

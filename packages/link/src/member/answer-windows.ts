@@ -6,19 +6,26 @@ import type { KnownClient } from './client-table.ts';
 
 const mebibyte = 1_024 * 1_024;
 /**
- * The weight on its way to all clients. It fits into the queue of each bus, and into the communicator's store of blocks. Above
- * `sharedWeight`, each client gets one answer at a time. A client below `modestWeight` never waits for others.
+ * Limits on the weight (see `weightOf`) of unacknowledged answers. `weightMax` is for all clients together, and fits into the send buffer of each
+ * bus and into the communicator's store of blocks. Above `sharedWeight`, each client gets one large answer at a time. A client below
+ * `guaranteedWeight` never waits for other clients.
  */
 const weightMax = 20 * mebibyte;
 const sharedWeight = 8 * mebibyte;
 const modestWeight = 2 * receiptWeight;
-/** Beyond this many waiting bytes, the answer to a query is discarded, and the query runs again in its turn. An outcome is lost instead. */
+/**
+ * The maximum size of the waiting answers. Beyond it, the answer to a query is discarded, and the query runs again when it can be sent. The
+ * outcome of an append is lost.
+ */
 const keptBytesMax = { query: 32 * mebibyte, append: 256 * mebibyte };
-/** A client that waits checks on its member each second. After this many milliseconds of silence, its room goes to the others. */
+/** A waiting client checks on its member each second. If it is silent for this many milliseconds, its share of the window goes to other clients. */
 const silenceMs = 1_500;
-/** An answer loses its room after this many milliseconds, even if its client speaks. */
+/** An unacknowledged answer stops counting towards the window after this many milliseconds, even if its client is not silent. */
 const transitMsMax = 30_000;
-/** A query that runs again keeps its room for this many milliseconds. A watch whose change was undone meanwhile has no answer. */
+/**
+ * A query that runs again keeps its reservation in the window for this many milliseconds. It may never answer: the change
+ * that woke a watch can be undone meanwhile.
+ */
 const rerunMsMax = 1_000;
 const sweepMs = 250;
 
@@ -68,14 +75,20 @@ interface Window {
   weight: number;
 }
 
-/** Lets large answers wait until their client has received the earlier ones, so that no bus drops them. The clients take turns (H113). */
+/**
+ * Flow control for the answers of a member. A large answer waits until its client has acknowledged the earlier ones, so that the bus does not
+ * drop it. Each client has a window, and the clients are served round robin (H113).
+ *
+ * Call `offer` with each answer, `confirm` for each acknowledgement, and then `advance`. A timer frees the window of a client
+ * that has fallen silent.
+ */
 export class AnswerWindows {
   readonly #clock: Clock;
   readonly #timer: DueTimer;
   readonly #send: (client: KnownClient, id: number, answer: Answer) => SentAnswer;
   readonly #onRoom: () => void;
   readonly #windows = new Map<KnownClient, Window>();
-  /** The windows with waiting answers, in the order of their turns. */
+  /** The windows that have waiting answers, in round-robin order. */
   readonly #turns = new Set<Window>();
   readonly #keptBytes = { query: 0, append: 0 };
   #weight = 0;
@@ -94,7 +107,7 @@ export class AnswerWindows {
     this.#timer = dueTimer(dueAt, () => this.#sweep());
   }
 
-  /** Returns true if an answer of this service waits for the client. Further queries need not run until it has left. */
+  /** Returns true if an answer of this service waits to be sent to the client. Further queries need not run until it has been sent. */
   isBackedUp(client: KnownClient, service: string): boolean {
     return this.#windows.get(client)?.services.has(service) === true;
   }
@@ -104,12 +117,12 @@ export class AnswerWindows {
     return this.#turns.size > 0 && (this.#windows.get(client)?.weight ?? 0) > 0;
   }
 
-  /** Sends an answer now, or in its turn. */
+  /** Sends an answer now, or queues it until it fits into the window. */
   offer(client: KnownClient, request: DueRequest, answer: Answer): void {
     const bytes = valueBytesOf(answer);
     const weight = weightOf(bytes);
     const hasTurn = this.confirm(client, request.id) !== undefined;
-    // A client without receipts confirms only four times a second, which would slow down its smaller reads.
+    // An older client sends no receipts, and acknowledges only four times a second. Its smaller reads bypass the window, which would slow them down.
     const isExempt = !client.sendsReceipts && request.service !== undefined && bytes < blockBytesMin;
     if (weight === 0 || isExempt) return void this.#send(client, request.id, answer);
     if (request.signal.aborted) return;
@@ -120,14 +133,14 @@ export class AnswerWindows {
   }
 
   /**
-   * Returns the unconfirmed answer to a request. If the same bytes are sent again, the transfer of a block continues. A new run of the query
-   * would wait behind the answers that need its room.
+   * Returns the bytes of an answer that was sent but not acknowledged. Resending the same bytes resumes a large transfer. Running the query again
+   * instead would queue its answer behind others that wait for this acknowledgement.
    */
   sentFor(client: KnownClient, id: number): Uint8Array | undefined {
     return this.#windows.get(client)?.inTransit.get(id)?.sent?.bytes;
   }
 
-  /** Frees the room of an answer, and returns its weight. `advance` passes the room on. */
+  /** Removes an acknowledged answer from the window, and returns its weight. Call `advance` afterwards to send the waiting answers. */
   confirm(client: KnownClient, id: number): number | undefined {
     const window = this.#windows.get(client);
     const weight = window?.inTransit.get(id)?.weight;
@@ -142,13 +155,16 @@ export class AnswerWindows {
     for (const id of this.#windows.get(client)?.inTransit.keys() ?? []) if (isOver(id)) this.confirm(client, id);
   }
 
-  /** For a client without receipts, a request that follows an answer stands for one. Most callers and all watches ask again at once. */
+  /**
+   * For a client that sends no receipts, treats a new request as the receipt of the oldest answer. Most callers and all
+   * watches ask again at once.
+   */
   presumeReceipt(client: KnownClient, stamp: number): void {
     const oldest = this.#windows.get(client)?.inTransit.entries().next().value;
     if (oldest?.[1].sent !== undefined && oldest[1].sent.stamp <= stamp) this.confirm(client, oldest[0]);
   }
 
-  /** Sends the waiting answers that have room. */
+  /** Sends the waiting answers that fit into their windows. */
   advance(): void {
     for (const window of this.#turns) {
       if (this.#weight >= weightMax) return;
@@ -191,7 +207,7 @@ export class AnswerWindows {
     const { id, service, signal } = request;
     const [bytes, kind] = [valueBytesOf(answer), kindOf(request)];
     const isKept = this.#keptBytes[kind] + bytes <= keptBytesMax[kind];
-    // A client that has no waiting outcome is not the cause of the excess.
+    // Drops an outcome only if its client already has one waiting. Any other client has not caused the backlog.
     if (!isKept && kind === 'append' && answer.type === 'value' && window.services.has(service))
       return void this.#send(window.client, id, { type: 'noOutcome', round: answer.round, error: lostOutcome });
     const unwatch = whenAborted(signal, () => this.#dequeue(window, waiting));

@@ -1,14 +1,14 @@
 import type { SessionTicket } from '@paxakos/core/contracts';
 import { CheckQueue } from '@paxakos/requests';
 
-/** Lets the appends of a client go on in the order of their arrival, however long their checks and their pauses take. */
+/** Keeps the appends of a client in the order of their arrival, however long their checks and their retry delays take. */
 export class ArrivalOrder {
   readonly checks: CheckQueue = new CheckQueue();
-  /** The end of the last append of each session that travels alone. */
+  /** For each session, a promise for the end of its last append that must be sent alone. */
   readonly #alone = new Map<string, Promise<void>>();
   #retryAt = Number.NEGATIVE_INFINITY;
 
-  /** Returns the pause before the next attempt of an append. With pauses of their own, the appends would overtake one another. */
+  /** Returns the delay before the next attempt of an append. All appends share one retry time, because separate delays would reorder them. */
   sharedPause(now: number, wantedMs: number): number {
     if (now >= this.#retryAt) this.#retryAt = now + wantedMs;
     return this.#retryAt - now;
@@ -21,7 +21,7 @@ export class ArrivalOrder {
     this.#alone.set(session, ended);
   }
 
-  /** Settles as `checking` does, but not before a predecessor that travels alone has ended. */
+  /** Settles as `checking` does, but not before an earlier append of the session has ended that was passed to `sendAlone`. */
   afterPredecessors<Value>(
     { follows, session }: SessionTicket,
     checking: Value | Promise<Value>,

@@ -18,7 +18,10 @@ export interface AttemptParts {
   readonly outcomes: OutcomeEncoder;
 }
 
-/** Checks the append of a client, and makes one attempt with the client's bytes. Except in an outage, the client tries again. */
+/**
+ * Checks the append of a client, and appends the bytes that the client has encoded. Normally, this member makes one attempt, and the client
+ * retries. In an outage, and if the request is not marked `isAttempt`, the member retries.
+ */
 export async function attemptFor(
   { host, policy, outcomes }: AttemptParts,
   order: ArrivalOrder,
@@ -33,8 +36,8 @@ export async function attemptFor(
   let isRetryable = false;
   let isOutage = false;
   const once: RetryPolicy = (context) => {
-    // If a stalled attempt ended, the next one would add a second copy to a cluster that is slow already.
-    // Without a majority, each attempt fails, and the client would send its entry again for each of them.
+    // The member retries in two further cases. If it gave up a stalled attempt, the client's retry would add a second copy to a cluster that is
+    // slow already. And without a majority, each attempt fails, so the client would resend its entry again and again.
     isOutage ||= context.error.code === 'PAXAKOS_NO_QUORUM' || host.node.status === 'cutOff';
     const delayMs = !isAttempt || context.isStalled || isOutage ? retryDefault(context) : undefined;
     isRetryable = isAttempt === true && delayMs === undefined && context.error.isRetryable;
@@ -43,7 +46,7 @@ export async function attemptFor(
   const ordered = isUnordered !== true;
   const options = { session: ticket, signal: caller.signal, retry: once, ordered };
   const appending = order.checks.run({
-    // The checks end with the signal by themselves, and a further listener would slow each append down.
+    // The signal is left out: the checks listen to it themselves, and a further listener would slow down each append.
     options: { session: ticket, ordered },
     value: order.afterPredecessors(
       ticket,
@@ -52,7 +55,7 @@ export async function attemptFor(
     pass: (entry) =>
       content.isIn(entry) ? host.appendEncoded(entry, payload, options) : host.node.append(entry, options),
   });
-  // On the way to an older leader, the client's later appends would overtake this one.
+  // An older leader does not restore the order, so the client's later appends could overtake this large one.
   if (payload.length >= largeBytesMin && !host.overlapsLargeEntries) order.sendAlone(ticket, appending);
   let commit: Commit<unknown>;
   try {

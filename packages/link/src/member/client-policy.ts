@@ -121,7 +121,8 @@ export class ClientPolicy {
       const explain = (text: string): void => {
         reason = escapeText(`${text}`, reasonLengthMax);
       };
-      // A recipe may declare that one of its locks or keys is an item of a listing, even if a client asks for it alone.
+      // A recipe may declare one of its locks or keys to be an item of a listing (`within`). It is then checked like such an item, even if the
+      // client asks for it alone.
       const isAllowed =
         within === undefined
           ? await this.#allows(sender, access, explain)
@@ -152,7 +153,8 @@ export class ClientPolicy {
       shown.push(...portion.filter((_, index) => verdicts[index]));
     }
     if (screen.hasDoubt) await this.#demand(sender, [listing]);
-    // A recipe acts on what it watches. It would wait for ever for a change that is left out, but it can watch less after a refusal.
+    // Refuses a recipe's watch instead of hiding keys. The recipe would wait for ever for a hidden change, but after a
+    // refusal it can watch fewer keys.
     if (shown.length < items.length && listing.operation === 'watch' && this.#meaningOf(listing) !== listing)
       throw new ForbiddenError(textOf(listing, this.#verbs), 'some of these keys are denied, so watch the others');
     return shown;

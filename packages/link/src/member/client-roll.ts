@@ -4,31 +4,34 @@ import type { TwinStatement } from '../wire/member-message.ts';
 /** The maximum number of ids. Beyond it, the client whose last hello is the oldest is forgotten. */
 const idsMax = 8_192;
 /**
- * A newcomer waits for the process that has used its id before, which may have crashed. The wait is longer if that process was active
- * within `activeMs`. All three are in milliseconds.
+ * A new process with a known client id waits, because the former process may still be running. It waits for `activeHoldMs` if the former one was
+ * active within `activeMs`, and otherwise for `idleHoldMs`. All three are in milliseconds.
  */
 const idleHoldMs = 700;
 const activeHoldMs = 2_000;
 const activeMs = 5_000;
-/** A former process that keeps sending for this many milliseconds is running. Fewer than `proofsMin` bursts may merely be late. */
+/**
+ * The former process counts as running if it keeps sending for this many milliseconds, in at least `proofsMin` bursts. Fewer
+ * bursts could be delayed messages.
+ */
 const proofMs = 1_500;
 const proofsMin = 3;
-/** The shortest interval between two roll calls for one id, in milliseconds. */
+/** The shortest interval between two roll calls for one id, in milliseconds. A roll call asks any other process with that id to answer. */
 const rollCallMs = 200;
 
 /** The process that had an id before the present one. */
 interface Former {
   readonly life: LifeId;
   readonly serial: number;
-  /** The times at which its first bursts of messages have arrived since. */
+  /** The arrival times of its first bursts of messages after the new process appeared. */
   readonly bursts: number[];
-  /** True once one of these messages was no repetition of an earlier one. */
+  /** True once one of these messages was new, and not a duplicate of an earlier one. */
   hasNews?: true;
   isRunning?: true;
 }
 
 interface Listed {
-  /** The process that this member has seen last for the first time. */
+  /** The newest process with this id: the one that this member has met most recently. */
   life: LifeId;
   /** The greatest id of a request or a check from that process. */
   serial: number;
@@ -38,7 +41,12 @@ interface Listed {
   calledAt: number;
 }
 
-/** The clients that have contacted a member and have not said goodbye, however long they have been idle. */
+/**
+ * The clients that have contacted a member and have not said goodbye, however long they have been idle.
+ *
+ * The registry also detects two running processes with one id. If a new life appears under a known id, it is not served for a moment, and a roll
+ * call asks the former process to answer. If that process is still running, the new one is refused. Otherwise, the new one takes over the id.
+ */
 export class ClientRoll {
   readonly #clock: Clock;
   readonly #clients = new Map<NodeId, Listed>();
@@ -69,7 +77,7 @@ export class ClientRoll {
       calledAt: Number.NEGATIVE_INFINITY,
     };
     if (known === undefined || isHello) this.#moveToEnd(id, listed);
-    // A newcomer that has fallen silent has given up.
+    // If the new process has fallen silent, it has given up, and the former one owns the id again.
     if (life === listed.former?.life && now >= listed.heardAt + activeMs)
       [listed.life, listed.serial, listed.former] = [life, listed.former.serial, undefined];
     const { former } = listed;
@@ -87,7 +95,8 @@ export class ClientRoll {
       listed.serial = Math.max(listed.serial, serial ?? 0);
       listed.heardAt = now;
     }
-    // On some buses, only the process that has opened or sent last receives anything, so nobody answers a roll call.
+    // The member decides by itself here. On some buses, only the process that connected or sent last receives messages, so
+    // nobody answers a roll call.
     if (listed.former?.isRunning) return { type: 'twin', life: listed.life, rival: listed.former.life, since: 0 };
     if (now >= listed.heldUntil && (known !== undefined || !isHello)) return undefined;
     if (now < listed.calledAt + rollCallMs) return undefined;
@@ -95,7 +104,10 @@ export class ClientRoll {
     return { type: 'rollCall', life };
   }
 
-  /** Returns true while a newcomer must wait for the answer to a roll call. It also receives the welcomes of the former process. */
+  /**
+   * Returns true while a new process must wait for the result of a roll call. It may also receive the welcomes that are meant
+   * for the former process.
+   */
   isHeld(id: NodeId): boolean {
     return this.#clock.now() < (this.#clients.get(id)?.heldUntil ?? Number.NEGATIVE_INFINITY);
   }
@@ -104,7 +116,7 @@ export class ClientRoll {
     const listed = this.#clients.get(id);
     if (listed === undefined || (life !== listed.life && life !== listed.former?.life)) return;
     if (life === listed.life) {
-      // A refused twin says goodbye too, and the former process still runs.
+      // A duplicate process that was refused says goodbye too. The id then stays registered for the former process, which still runs.
       if (listed.former === undefined || !(listed.former.isRunning ?? this.isHeld(id)))
         return void this.#clients.delete(id);
       listed.life = listed.former.life;

@@ -32,7 +32,10 @@ import { OutcomeEncoder } from './outcome-encoder.ts';
 import type { Asker, QueryRunner } from './query-runner.ts';
 
 const servingStatuses: readonly Status[] = ['leading', 'following', 'lagging'];
-/** A stamp expires before the member forgets a client. So a delayed copy of an append cannot run again after its failure was reported. */
+/**
+ * The maximum age of the stamp of an append. A stamp expires before the member forgets a client, so a delayed copy of an append cannot run again
+ * after its failure was reported.
+ */
 const stampMsMax = clientIdleMs - 10_000;
 /** A change of members is announced again after this many milliseconds. The message may be lost, or a new member not ready yet. */
 const repeatMs = 2_000;
@@ -55,14 +58,17 @@ export class ClientServer {
   readonly #resequencer: Resequencer;
   readonly #roll: ClientRoll;
   readonly #answers: AnswerWindows;
-  /** Asks the queries whose answers were discarded. They have their room, so they must not wait for the answers behind them. */
+  /**
+   * The caller for queries that run again because their answers were discarded. They have a reservation in the window, so
+   * they must not wait for later answers.
+   */
   readonly #reruns: Asker = { lines: new Map(), isBackedUp: () => false };
-  /** The members that the clients on the roll know of, and the timer that tells them of a change. */
+  /** The members that were last announced to the registered clients, and the timer that announces a change. */
   #announced: readonly Member[] = [];
   readonly #announcement: DueTimer;
   #repeatAt = Number.POSITIVE_INFINITY;
   #unlisten: (() => void) | undefined;
-  /** The stamps of each run begin at a random number, so that a restarted member does not accept earlier ones. */
+  /** The stamps of each life begin at a random number, so that a restarted member does not accept the stamps of an earlier life. */
   #stampOffset: number | undefined;
   #isStopping = false;
 
@@ -94,7 +100,7 @@ export class ClientServer {
     });
   }
 
-  /** Tells all clients of the members, and of this member's condition. An idle client would not ask. */
+  /** Sends the list of members and this member's condition to all clients, because an idle client would not ask. */
   #announce(): void {
     const { clock, node } = this.#host;
     this.#repeatAt = node.members.all === this.#announced ? Number.POSITIVE_INFINITY : clock.now() + repeatMs;
@@ -103,7 +109,10 @@ export class ClientServer {
       this.#send(id, { type: 'welcome', members: this.#announced }, !this.#roll.isHeld(id));
   }
 
-  /** An idle or a new client has no request that could fail. No request has the id 0, so clients of earlier releases ignore this answer. */
+  /**
+   * Reports a failed `apply` handler to clients that may have no open request. It is sent as the answer to request 0, which never exists, so
+   * clients of earlier releases ignore it.
+   */
   #tellFault(clients: Iterable<NodeId>): void {
     const { node } = this.#host;
     if (node.status !== 'disoriented') return;
@@ -170,7 +179,10 @@ export class ClientServer {
     if (!('payload' in message && client.sendsReceipts)) this.#answers.advance();
   }
 
-  /** The leader invites no client that it has served lately. Such a client is here already, or has left for a reason. */
+  /**
+   * Answers `whoLeads`. The leader does not invite a client that it has served recently: that client either uses it already,
+   * or has left it for a reason.
+   */
   #refer(client: Sender): void {
     const { likelyLeader, node } = this.#host;
     const leader = likelyLeader.id;
@@ -185,7 +197,7 @@ export class ClientServer {
     const { last } = message;
     if (message.type === 'tally') {
       for (const id of message.withdrawn) this.#table.withdraw(client, id);
-      // A wrong digest makes the client send a probe, which also stands for its lost or missing receipts.
+      // Sends a wrong digest on purpose if receipts are overdue. The client then sends a probe, which also acknowledges its answers.
       const digest = this.#answers.awaitsReceipt(client) ? toggled(client.digest, last) : client.digest;
       return { type: 'digest', last, digest };
     }

@@ -6,18 +6,21 @@ import { ArrivalOrder } from './arrival-order.ts';
 import type { QueryLine } from './query-turns.ts';
 import { type Cancellation, SpareSignals } from './spare-signals.ts';
 
-/** The limits of one member: its clients, and the number and the total size of their calls. Their watches have as much again. */
+/**
+ * The limits of one member: the number of its clients, and the number and the total size of their calls. Watches have
+ * separate limits of the same size.
+ */
 const clientsMax = 4_096;
 const requestsMax = 65_536;
 const bytesMax = 64 * 1024 * 1024;
-/** Established watches and the calls of modest clients may use this multiple of the limits (H113). */
+/** Established watches, and the small calls of clients that have few calls open, may use this multiple of the limits (H113). */
 const reserveFactor = 2;
 const smallAppendBytes = 4_096;
 const modestCalls = 16;
 const modestBytes = 512 * 1024;
 /** A client is forgotten if it sends nothing for this many milliseconds. */
 export const clientIdleMs = 30_000;
-/** The maximum number of clients that have said goodbye within that time. Further ones keep their slots. */
+/** The maximum number of goodbyes that are remembered, each for `clientIdleMs`. Beyond it, a client that stops keeps its slot until it expires. */
 const goneMax = 131_072;
 
 /** The answer to an append that the client has given up. It is never sent. */
@@ -43,7 +46,7 @@ interface Usage {
   bytes: number;
 }
 
-/** One run of a client's process. */
+/** One life of a client's process. */
 export interface KnownClient {
   readonly id: NodeId;
   readonly running: Map<number, RunningRequest>;
@@ -71,7 +74,7 @@ export class ClientTable {
   readonly #gone = new Map<string, number>();
   readonly #calls: Usage = { requests: 0, bytes: 0 };
   readonly #watches: Usage = { requests: 0, bytes: 0 };
-  /** The last of `#clients`. */
+  /** A cache of the client that was heard last, which is the last item of `#clients`. */
   #newest: { readonly sender: Sender; readonly client: KnownClient } | undefined;
 
   constructor({ clock, dueTimer, problems, signal }: DecorationHost) {
@@ -113,7 +116,7 @@ export class ClientTable {
     this.#forget(key);
   }
 
-  /** Returns true if the table has room for a small call from this sender. */
+  /** Returns true if the table can accept a small call from this sender. */
   hasRoomFor(sender: Sender): boolean {
     const client = this.#clients.get(keyOf(sender));
     if (client === undefined) return this.size < clientsMax && isBelow(this.#calls, reserveFactor);
@@ -123,7 +126,7 @@ export class ClientTable {
   admits(client: KnownClient, request: RequestMessage): boolean {
     const bytes = request.payload.length;
     if (isWatch(request)) return isBelow(this.#watches, isNewWatch(request) ? 1 : reserveFactor);
-    // Renewals are small appends. They have a further reserve, which no read and no large entry can use up.
+    // Small appends get a further reserve, because lock renewals are among them. Reads and large entries cannot use it up.
     if (request.type === 'append' && bytes <= smallAppendBytes && isBelow(this.#calls, reserveFactor + 1)) return true;
     return this.#hasRoomForCall(client, bytes);
   }
@@ -134,7 +137,7 @@ export class ClientTable {
     return calls < openMax && isBelow(this.#calls, isModest ? reserveFactor : 1);
   }
 
-  /** Records a message, and forgets the sender's appends below `floor`. Returns `undefined` if there is no room for a new client. */
+  /** Records a message, and forgets the sender's appends below `floor`. Returns `undefined` if the sender is new and the table is full. */
   hear(sender: Sender, floor: number): KnownClient | undefined {
     // The messages of a frame have one sender, which need not be looked up and moved for each of them.
     const client = this.#newest?.sender === sender ? this.#newest.client : this.#makeNewest(sender);
@@ -151,7 +154,7 @@ export class ClientTable {
     const client = known ?? {
       id: sender.id,
       running: new Map(),
-      // The table drops no answer of its own accord. A full member refuses new requests instead.
+      // The request table has no limits of its own, so it never drops an answer. A full member refuses new requests instead.
       appends: new RequestTable(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, this.#onForget),
       heardAt: this.#clock.now(),
       digest: 0,

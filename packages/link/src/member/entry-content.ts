@@ -2,14 +2,15 @@ import type { AnyLogEntry } from '@paxakos/core/contracts';
 
 /** Deeper values do not count as plain. A codec may decode more levels than it encodes. */
 const depthMax = 100;
-/** The marks around the parts of an array and of an object. No plain value equals them. */
+/** Markers for the start of an array, the start of an object, and the end of either. No plain value equals them. */
 const [arrayMark, objectMark, endMark] = [Symbol(), Symbol(), Symbol()];
 
 /**
- * The content that a client's payload decodes to. The payload may go into the log as it is if the allowed entry still has this content.
+ * Records the content of a client's entry before it is authorised. If the entry is unchanged afterwards, the client's bytes can go into the log
+ * without being encoded again.
  *
- * The content must be plain data. A codec may decode more than it encodes, such as the number `1e999`, and such a value in the state would
- * keep every node from storing a snapshot.
+ * The content must also be plain data. A codec may decode values that it cannot encode, such as the number `1e999`, and such a value in the state
+ * would keep every node from storing a snapshot.
  */
 export class EntryContent {
   readonly #partsMax: number;
@@ -21,7 +22,7 @@ export class EntryContent {
     this.#parts = this.#partsOf(entry)?.map((part) => (part instanceof Uint8Array ? new Uint8Array(part) : part));
   }
 
-  /** Returns true if the content is plain, and `entry` has it. Guards and `authorize` may have changed the entry, even in place. */
+  /** Returns true if the recorded content is plain, and `entry` still equals it. Guards and `authorize` may have changed the entry, even in place. */
   isIn(entry: AnyLogEntry): boolean {
     const parts = this.#parts && this.#partsOf(entry);
     return (

@@ -8,23 +8,24 @@ export interface ItemPolicy {
   allows(access: ClientAccess): Promise<boolean>;
 }
 
-/** No application gives this name to an item, so `authorize` treats it like any item that it does not know. */
+/** A name that no application uses. The answer of `authorize` for it shows how that function treats unknown items. */
 const stranger = '\uffff';
 
 const withSubject = (access: ClientAccess, subject: string): ClientAccess =>
   access.key === undefined ? { ...access, name: subject } : { ...access, key: subject };
 
 /**
- * Finds the items of an allowed listing that `authorize` singles out: it refuses the item, but allows the same operation on an unknown one.
+ * Decides which items of an allowed listing are hidden. An item is hidden if `authorize` refuses it, but allows the same
+ * operation on an unknown name.
  *
- * A refusal alone is not enough. A function may allow exactly one request, such as `listLocks` with the prefix `jobs/`, and refuse all that
- * it does not know. It has granted the whole listing, which must not become empty.
+ * A refusal alone is not enough. A function may allow exactly one request, such as `listLocks` with the prefix `jobs/`, and refuse everything
+ * else. It has then granted the whole listing, which must not become empty.
  */
 export class ListingScreen {
   readonly #policy: ItemPolicy;
   readonly #within: string;
   readonly #strangers = new Map<string, Promise<boolean>>();
-  /** True once an item counts as shown although it was refused. The client may also have lost all its rights meanwhile. */
+  /** True once a refused item was shown. The caller must then check the listing again, because the client may have lost all its rights meanwhile. */
   hasDoubt = false;
 
   /** `within` is the prefix of the listing. */
@@ -37,7 +38,7 @@ export class ListingScreen {
     const meaning = this.#meaningOf(item);
     if (meaning === undefined) return true;
     if (await this.#policy.allows(meaning)) return false;
-    // The second stranger is for a function that confines the client to the prefix.
+    // The second unknown name begins with the prefix, for an `authorize` function that confines the client to that prefix.
     const strangers = [withSubject(meaning, stranger), this.#meaningOf(withSubject(item, this.#within + stranger))];
     for (const each of strangers) if (each?.operation === meaning.operation && (await this.#allows(each))) return true;
     this.hasDoubt = true;

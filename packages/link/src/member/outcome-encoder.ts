@@ -3,10 +3,10 @@ import { encodeWithin } from '@paxakos/core/plugin-kit';
 
 /** The limit of an outcome, in bytes. The members keep no larger one for a repeated append. */
 const outcomeBytesMax = 16 * 1024 * 1024;
-/** Among appends that overlap, one outcome may be as large as a message allows. Up to release 0.4, such an outcome could arrive. */
+/** Of several concurrent appends, one may have an outcome as large as a message allows. Release 0.4 and earlier delivered such outcomes. */
 const loneBytesMax = 63 * 1024 * 1024;
 
-/** Encodes outcomes for clients, and stops at their limit (H114). */
+/** Encodes outcomes for clients. Stops encoding an outcome as soon as it exceeds the size limit (H114). */
 export class OutcomeEncoder {
   readonly #codec: Codec;
   #excesses = 0;

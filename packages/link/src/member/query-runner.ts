@@ -25,9 +25,9 @@ const roundService = ({ problems = new Set() }: DecorationHost): ClientService =
   authorize: async (request) => request,
 });
 
-/** A client, or the member itself. */
+/** The caller of a query: a client, or the member itself. */
 export interface Asker {
-  /** The line of each service that it has used. */
+  /** The caller's queue for each service that it has used. */
   readonly lines: Map<string, QueryLine>;
   isBackedUp(service: string): boolean;
 }
@@ -39,7 +39,7 @@ export interface Query<Result> {
   readonly request: unknown;
   readonly minRound: RoundNum;
   readonly isLinearizable: boolean;
-  /** If true, the query waits while the node has no state, or one before `minRound`. A client rather tries another member. */
+  /** If true, the query waits while the node has no state, or has not reached `minRound`. It is false for a client, which can try another member. */
   readonly isPatient: boolean;
   readonly signal: AbortSignal | undefined;
   /** Called while the state is read, so it must copy the value. */
@@ -105,7 +105,7 @@ export class QueryRunner {
     return finish(screened, answer.round);
   }
 
-  /** Answers a query that is allowed. */
+  /** Answers a query that needs no further authorisation. */
   async answer<Result extends object>(asked: Query<Result>): Promise<Result> {
     const { node } = this.#host;
     const { service: name, request, signal } = asked;

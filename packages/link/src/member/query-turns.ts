@@ -1,24 +1,33 @@
 import type { Clock } from '@paxakos/core/contracts';
 import type { RunningQuery } from './running-query.ts';
 
-/** A member pauses after this many bytes of answers, because a short query can have a long answer, and many can arrive at once. */
+/** A member pauses its queries after this many bytes of answers. A short query can have a long answer, and many queries can arrive at once. */
 const sliceBytes = 4 * 1024 * 1024;
 const bytesPauseMs = 10;
-/** It also pauses after this many milliseconds of queries. A longer slice earns a longer pause, because a renewal takes several steps. */
+/**
+ * It also pauses after queries have run for this many milliseconds. A longer slice causes a longer pause, because a lock
+ * renewal needs several turns of the event loop.
+ */
 const sliceMs = 10;
 const pauseMsMax = 100;
 
-/** The queries of one caller to one service. They read the state in their order. */
+/** The waiting queries of one caller to one service. They run in order. */
 export interface QueryLine {
   readonly waiting: Set<RunningQuery>;
-  /** Returns true while the caller has no room for another answer. */
+  /** Returns true while an earlier answer still waits to be sent to the caller. */
   isBackedUp(): boolean;
 }
 
-/** Decides when a query reads the state. Queries run in slices, between which the member does its other work. The lines take turns (H113). */
+/**
+ * Decides when each query reads the state, so that queries cannot starve the member's other work (H113). Queries run in time slices, with a pause
+ * after each slice. The queues of the callers are served round robin.
+ *
+ * A query calls `admits` before it reads, and `spend` afterwards. If `admits` returns false, the query is queued and woken later. A query that
+ * ends while it waits must call `leave`.
+ */
 export class QueryTurns {
   readonly #clock: Clock;
-  /** The lines in which queries wait, in the order of their turns. */
+  /** The queues that have waiting queries, in round-robin order. */
   readonly #lines = new Set<QueryLine>();
   #bytes = 0;
   #ms = 0;
@@ -29,7 +38,7 @@ export class QueryTurns {
     this.#clock = clock;
   }
 
-  /** Returns true if the query may read now. Otherwise, it is woken in its turn. */
+  /** Returns true if the query may read now. Otherwise, queues the query, and wakes it later. */
   admits(line: QueryLine, query: RunningQuery): boolean {
     const isNext = query.hasTurn || line.waiting.size === 0;
     query.hasTurn = false;
@@ -59,7 +68,7 @@ export class QueryTurns {
     });
   }
 
-  /** Must be called when a line is no longer backed up. */
+  /** Runs the waiting queries. Must be called when a queue is no longer backed up. */
   resume(): void {
     if (!this.#isServing) void this.#serve();
   }
@@ -72,7 +81,7 @@ export class QueryTurns {
       if (this.#lines.delete(line)) this.#lines.add(line);
       query.hasTurn = true;
       query.wake();
-      // The query reads meanwhile, and may use up the slice.
+      // Lets the woken query run, because it may use up the slice.
       await Promise.resolve();
     }
     this.#isServing = false;

@@ -10,7 +10,7 @@ export interface Served {
 export class RunningQuery implements QueryWait {
   /** True if nothing has woken the query since it last read the state. */
   isSeen = false;
-  /** True if the query was woken because it has waited its turn. */
+  /** True if the scheduler has woken the query, so that it need not queue again. */
   hasTurn = false;
   readonly #served: Served;
   readonly #ends: (() => void)[] = [];

@@ -1,7 +1,7 @@
 import { whenAborted } from '@paxakos/core/plugin-kit';
 
 const sparesMax = 1_024;
-/** A guard may leave a listener on the signal of each append, and Node.js warns of more than ten. */
+/** A signal is reused at most this many times. A guard may leave a listener on it for each append, and Node.js warns above ten listeners. */
 const usesMax = 8;
 
 /** Cancels one request. */
@@ -16,7 +16,7 @@ class SpareSignal implements Cancellation {
   uses = 0;
 
   constructor() {
-    // Keeps the listener that all calls of `whenAborted` share.
+    // This permanent registration keeps the shared listener of `whenAborted` attached, so that no append has to add it again.
     whenAborted(this.signal, () => {});
   }
 
@@ -25,7 +25,7 @@ class SpareSignal implements Cancellation {
   }
 }
 
-/** Passes the signal of an answered append on to a later one. A new signal and its listeners would be a sixth of the cost of an append. */
+/** A pool of abort signals, which appends reuse. Creating a signal and its listeners would take a sixth of the time of an append. */
 export class SpareSignals {
   readonly #spares: SpareSignal[] = [];
 

@@ -1,7 +1,7 @@
 import { type DecorationHost, isPaxakosError } from '@paxakos/core/contracts';
 import { pause } from '@paxakos/core/plugin-kit';
 
-/** The pause between two attempts, and the time for which a call waits for the founders, in milliseconds. A client waits as long. */
+/** The pause between two attempts, and the time for which a call waits for the founders, in milliseconds. A client's timeout is the same. */
 const repeatMs = 100;
 const foundingMsMax = 30_000;
 
@@ -9,8 +9,8 @@ const foundingMsMax = 30_000;
 const unreadyCodes: readonly string[] = ['PAXAKOS_UNFOUNDED', 'PAXAKOS_PASSIVE', 'PAXAKOS_EXILED', 'PAXAKOS_NO_QUORUM'];
 
 /**
- * Repeats a call of a member while its cluster is not founded, because the founders rarely start at the same moment. A watch `isPatient`:
- * it waits without a limit, also for the addition of its member and for a majority. Applications do not need this function.
+ * Retries a member's call while its cluster is not founded, because the founders rarely start at the same moment. Watches pass `isPatient`: they
+ * wait without a time limit, and also wait until their node is a member and has a majority. Applications do not need this function.
  */
 export function untilReady<Result>(
   host: DecorationHost,

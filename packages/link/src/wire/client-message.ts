@@ -12,15 +12,15 @@ import type { EntryDescription } from '../contracts/client-service.ts';
 
 /** The highest version of the message formats. Each message begins with the version that introduced its type. */
 export const wireVersion = 9;
-/** The version that introduced tallies. */
+/** The version that introduced tallies, which check the open requests with a digest instead of a list. */
 export const tallyVersion = 3;
-/** The version that introduced single attempts. */
+/** The version in which a client can ask for a single attempt, and make the retries itself. */
 export const attemptVersion = 4;
 /** The version that introduced referrals to the leader. */
 export const referralVersion = 5;
 /** The version that introduced descriptions of entries. They follow the payload. */
 export const descriptionVersion = 6;
-/** The version that introduced receipts, and that tells watches from other queries. */
+/** The version that introduced receipts, and that distinguishes watches from other queries. */
 export const flowVersion = 7;
 /** The version that lets the request of a query be as long as an entry. */
 export const longQueryVersion = 8;
@@ -48,12 +48,15 @@ export interface AppendRequest {
   readonly isUnordered?: boolean;
 }
 
-/** The number of answers that a watch has had. A wait after its first value counts as one. */
+/** The number of answers that a watch has received. After its first answer, a wait that lasts for a tick also counts as one. */
 export interface WatchStanding {
   answers: number;
 }
 
-/** A watch is established after this many answers. The first one comes at once, and so shows no lasting room. */
+/**
+ * A watch counts as established after this many answers. The first answer comes at once, so it does not prove that the member
+ * can hold a waiting watch.
+ */
 export const establishedAnswers = 2;
 
 export const isNewWatch = (request: AppendRequest | QueryRequest): boolean =>
@@ -70,7 +73,7 @@ export interface QueryRequest {
   readonly payload: Uint8Array;
 }
 
-/** A request message. A client counts its requests upwards from a random id, so that answers to an earlier run do not match. */
+/** A request message. A client numbers its requests from a random start, so that answers to an earlier life of the client match none of them. */
 export type RequestMessage = (AppendRequest | QueryRequest) & {
   readonly id: number;
   /** The client no longer waits for any append with a lower id. */
@@ -109,11 +112,11 @@ export function toggled(digest: number, id: number): number {
   // Without mixing, different sets would often have the same digest.
   let hash = Math.imul(id ^ 0x5bd1e995, 0x9e3779b1);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-  // The lowest bit counts the ids, so that a single missing one always shows.
+  // Each id flips the lowest bit, so a single missing id always changes the digest.
   return (digest ^ ((hash ^ (hash >>> 13)) | 1)) >>> 0;
 }
 
-/** Answers a roll call for the life `rival`: this process has had the same id `since` a wall-clock time. */
+/** Answers the roll call for the process `rival`: the sender has the same client id, and has used it since the wall-clock time `since`. */
 export interface PresentMessage {
   readonly type: 'present';
   readonly rival: LifeId;

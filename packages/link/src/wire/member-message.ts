@@ -13,7 +13,7 @@ import { decodeWith, readAll } from './client-message.ts';
 export interface MemberCondition {
   /** The last round that the member has applied. */
   readonly applied: RoundNum;
-  /** Stands for this run of the member and for the current time. The member refuses appends with an old stamp. */
+  /** Identifies this life of the member and its current time. Clients echo it, and the member refuses appends whose stamp is old. */
   readonly stamp: number;
   /** False if clients should use another member. */
   readonly isServing: boolean;
@@ -31,11 +31,11 @@ export const valueBytesOf = (answer: Answer): number => (answer.type === 'value'
 /** A failure with the code `PAXAKOS_INVALID` and this `entryType` is a `ForbiddenError`. So it is final for clients of every release. */
 export const forbiddenMark = 'forbidden';
 
-/** The messages that find two processes with one id. Both processes receive them. */
+/** The messages that detect two processes with the same client id. Both processes receive them. */
 export type TwinStatement =
-  /** Asks every process except `life` to answer. */
+  /** Asks every process with this client id, except `life`, to answer. */
   | { readonly type: 'rollCall'; readonly life: LifeId }
-  /** Tells `life` of such an answer. `since` is 0 if the member itself knows that `rival` came first. */
+  /** Informs `life` that the process `rival` has the same id. `since` is 0 if the member itself knows that `rival` came first. */
   | { readonly type: 'twin'; readonly life: LifeId; readonly rival: LifeId; readonly since: number };
 
 export type MemberStatement =

@@ -1,17 +1,17 @@
-/** A shorter payload has no weight. The limits on the number of requests bound its memory. */
+/** A payload below this size in bytes does not count towards a window. The limits on the number of requests bound its memory. */
 const weighedBytesMin = 1_024;
 /** From about this size on, a message travels as a block: its receiver fetches it, and other messages overtake it. */
 export const blockBytesMin: number = 127 * 1_024;
 /** From this size on, an entry may travel as a block on its way to the leader. */
 export const largeBytesMin: number = 120 * 1_024;
-/** A sender waits while this weight is on its way between one client and its member. */
+/** The window size: a sender waits while this weight is in flight between one client and its member. */
 export const windowWeight: number = 4 * 1_024 * 1_024;
-/** A client confirms its answers once they have this weight, and otherwise at its next tick. */
+/** A client acknowledges its answers as soon as they add up to this weight, and otherwise at its next tick. */
 export const receiptWeight: number = 64 * 1_024;
 
 /**
- * Returns the room that a payload takes in a window. A small one counts twice, because a renewal cannot overtake it. So a window also holds
- * at most 16 blocks, which is half of what a receiver fetches from one peer.
+ * Returns the weight of a payload: the bytes that it counts in a window. A payload below the size of a block counts twice, because a lock renewal
+ * cannot overtake it. So a window also holds at most 16 blocks, which is half of what a receiver fetches from one peer at once.
  */
 export function weightOf(bytes: number): number {
   return bytes < weighedBytesMin ? 0 : Math.max(bytes, Math.min(2 * bytes, windowWeight / 16));
