@@ -20,7 +20,7 @@ export interface CheckedAppend<Value, Result> {
   readonly options: AppendOptions;
   /** The result of the check. */
   readonly value: Value | Promise<Value>;
-  /** Returns a phrase for the check, such as `the schema of type "put"`. */
+  /** Describes the check for messages, such as `the schema of type "put"`. */
   awaited?(this: void): string;
   pass(value: Value): Promise<Result>;
 }
@@ -28,40 +28,42 @@ export interface CheckedAppend<Value, Result> {
 interface Waiting {
   readonly since: number;
   readonly awaited: (() => string) | undefined;
-  /** Set once the check has succeeded. */
+  /** Passes the append on. Set once its check has succeeded. */
   goOn: (() => void) | undefined;
 }
 
-/** The waiting appends of one caller. A new iterator would have to skip all that have left, so one serves from the first to the last. */
+/** The waiting appends of one caller, in order. One iterator is used throughout, because each new one would have to skip all deleted items. */
 class Sequence {
   readonly all = new Set<Waiting>();
   readonly #rest = this.all.values();
   #first: Waiting | undefined;
 
-  /** Once this is `undefined`, the sequence is over. */
+  /** The oldest waiting append. Once this is `undefined`, the iterator has ended, and the sequence must not be used again. */
   get first(): Waiting | undefined {
     if (this.#first === undefined || !this.all.has(this.#first)) this.#first = this.#rest.next().value;
     return this.#first;
   }
 }
 
-/** Returns the name of the appends among which this one keeps its order; `undefined` if it has none. */
+/** Returns the name of the sequence in which an append keeps its order; `undefined` for an unordered append. */
 function sequenceOf(options: AppendOptions): string | undefined {
   if (options.ordered === false) return undefined;
   return options.session?.session ?? (isInLine(options) ? 'application' : 'decorations');
 }
 
 /**
- * Keeps the appends of each caller in order while some of them wait for an asynchronous check, such as a schema or `authorize`. The appends
- * of other sessions and unordered ones do not wait. An append leaves as soon as its check fails or its signal is aborted. All that are ready
- * go on at once, so they become one run.
+ * Keeps the appends of each caller in order while some of them wait for an asynchronous check, such as a schema or `authorize`.
+ *
+ * Each caller has a queue, and an append is passed on only from the head of its queue. Unordered appends and those of other sessions do not wait
+ * for it. An append leaves the queue as soon as its check fails or its signal is aborted. All appends that are ready are passed on in the same
+ * turn of the event loop, so that they are proposed as one batch.
  */
 export class CheckQueue {
   readonly #sequences = new Map<string | Waiting, Sequence>();
   readonly #parts: CheckQueueParts | undefined;
   readonly #watch: QueueWatch | undefined;
 
-  /** Without `parts`, only its signal ends the wait of an append, and nothing is reported. */
+  /** Without `parts`, a stop does not end the waits, and long waits are not reported. */
   constructor(parts?: CheckQueueParts) {
     this.#parts = parts;
     if (parts === undefined) return;
@@ -75,7 +77,7 @@ export class CheckQueue {
     return this.#sequences.size === 0;
   }
 
-  /** Calls `pass` as soon as this check and all earlier ones of the caller have ended: at once if none is a promise. */
+  /** Calls `pass` as soon as this check and the caller's earlier checks have ended. If no check is pending, calls it synchronously. */
   run<Value, Result>(append: CheckedAppend<Value, Result>): Promise<Result> {
     const { options, value } = append;
     if (value instanceof Promise) return this.#wait(append, sequenceOf(options));
@@ -83,7 +85,7 @@ export class CheckQueue {
     return name !== undefined && this.#sequences.has(name) ? this.#wait(append, name) : append.pass(value);
   }
 
-  /** Like `run`, for an append that has no check. Those of decorations, such as the renewal of a lock, do not wait. */
+  /** Like `run`, for an append that has no check. The appends of decorations, such as the renewal of a lock, do not wait. */
   runUnchecked<Result>(options: AppendOptions, pass: () => Promise<Result>): Promise<Result> {
     const mayWait = !this.isIdle && (options.session !== undefined || isInLine(options));
     return mayWait ? this.run({ options, value: undefined, pass }) : pass();

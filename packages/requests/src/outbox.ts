@@ -1,16 +1,16 @@
 import type { Clock } from '@paxakos/core/contracts';
 
-/** The things that differ between the outboxes of two links. */
+/** The options and the callbacks of an `Outbox`. */
 export interface OutboxParts<Request> {
   readonly clock: Clock;
-  /** The id after which the ids begin. */
+  /** The first request gets the id `last + 1`. */
   readonly last: number;
   /** Returns the time until the next poll, in milliseconds. */
   pollMs(): number;
-  /** Asks the receiver what has become of the open requests. This process was suspended or busy for `lateMs`. */
+  /** Must ask the receiver for the state of the open requests. `lateMs` is the time for which this process was suspended or busy. */
   poll(lateMs: number): void;
   /**
-   * Returns false if the receiver keeps no answer for this request, so that the floor may pass it.
+   * Returns false if the receiver stores no answer for this request. `floor` may then advance past the request while it is still open.
    * @defaultValue true for every request
    */
   isRemembered?(request: Request): boolean;
@@ -41,7 +41,7 @@ export class Outbox<Request> {
     return this.#last;
   }
 
-  /** The sender needs no answer below this id any more. Pass it to `RequestTable.release` at the receiver. */
+  /** The lowest id whose answer the sender may still need. Pass it to `RequestTable.release` at the receiver. */
   get floor(): number {
     // The floor passes each id once, so its cost does not depend on the number of open requests.
     for (; this.#floor <= this.#last; this.#floor += 1) {
@@ -58,7 +58,7 @@ export class Outbox<Request> {
     return this.#last;
   }
 
-  /** Returns an id that no request has, so that it can identify a poll. */
+  /** Returns a new id without opening a request. Such an id can identify a poll. */
   reserve(): number {
     this.#last += 1;
     return this.#last;

@@ -30,7 +30,7 @@ export class RequestTable<Answer> {
   readonly #records = new Map<number, RequestRecord<Answer>>();
   /** The id below which requests without a record count as forgotten. */
   #forgottenBelow = 0;
-  /** The id below which the sender needs no answer. */
+  /** The sender's `floor`: it needs no answer to a request with a lower id. */
   #floor = 0;
   #working = 0;
   #sweptAt = 0;
@@ -110,7 +110,7 @@ export class RequestTable<Answer> {
       if (record?.answer !== undefined) this.#forget(id, record.answer);
       else if (record !== undefined) onPassed?.(id);
     };
-    // A small step must not cost as much as the table holds, and a large one not as much as it skips.
+    // Iterates over the skipped ids or over the records, whichever are fewer.
     if (floor - from <= this.#records.size) for (let id = from; id < floor; id += 1) pass(id);
     else for (const id of this.#records.keys()) if (id >= from && id < floor) pass(id);
   }

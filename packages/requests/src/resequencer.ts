@@ -1,40 +1,44 @@
 import type { NodeId, SessionTicket } from '@paxakos/core/contracts';
 
-/** The maximum number of sessions that are remembered. An append of a forgotten one may wait for a large entry of another session. */
+/** The maximum number of sessions that are remembered. An append of a forgotten session may wait needlessly for another session's large entry. */
 const sessionsMax = 4_096;
 
 interface HeldAppend {
   readonly number: number;
-  /** `undefined` once the append has passed. */
+  /** Passes the append on; `undefined` once that has happened. */
   pass: (() => void) | undefined;
 }
 
 interface Sequence {
-  /** The greatest number that has passed, unless it or a lower one has failed since. Its sender then goes back. */
+  /** The greatest ticket number that was passed on. If an append fails, this drops below its number, because the sender then resends from there. */
   passed: number;
-  /** The appends that wait, by the numbers of their predecessors. After an abort, two of them can name the same one. */
+  /** The held appends, by the ticket number of their predecessor. After an abort, two appends can name the same predecessor. */
   readonly successors: Map<number, HeldAppend[]>;
-  /** The last copy of each append that waits, by its own number. */
+  /** The latest copy of each held append, by its own ticket number. */
   readonly held: Map<number, HeldAppend>;
 }
 
 /**
- * Restores the order of the appends that a peer sends (H123). A large entry travels in parts, so later appends arrive before it. Each of
- * them waits here until the predecessor that its ticket names has passed.
+ * A reorder buffer for the appends that peers send (H123). A large entry is transferred in chunks, so later appends can arrive before it. Each of
+ * them is held here until the predecessor that its ticket names has been passed on.
  *
- * The predecessor may never come, for example because it was aborted. So an append waits only while the long messages that its peer has
- * sent before it are arriving, and needs no timer. It then passes, the leader refuses it as out of turn, and its sender repeats it.
+ * The predecessor may never arrive, for example because it was aborted. So an append is held only until the large messages
+ * that its peer sent earlier have arrived, which needs no timer. The append is then passed on anyway, the leader refuses it
+ * as out of turn, and its sender repeats it.
  */
 export class Resequencer {
   readonly #afterTransfers: (peer: NodeId, callback: () => void) => void;
   readonly #sequences = new Map<string, Sequence>();
 
-  /** `afterTransfers` is that of a `DecorationHost`. */
+  /** Pass `host.afterTransfers` of a `DecorationHost`. */
   constructor(afterTransfers: (peer: NodeId, callback: () => void) => void) {
     this.#afterTransfers = afterTransfers;
   }
 
-  /** Calls `pass` once: at once, or in the turn of the append. The caller must limit the number of appends that it has open. */
+  /**
+   * Calls `pass` exactly once: immediately, or when the append no longer waits for its predecessor. The caller must limit the
+   * number of open appends.
+   */
   add(peer: NodeId, { session, number, follows }: SessionTicket, pass: () => void): void {
     const sequence = this.#sequenceOf(session);
     const predecessor = follows === undefined ? 0 : number - follows;
@@ -48,7 +52,7 @@ export class Resequencer {
     });
   }
 
-  /** Records that an append has failed after it had passed, so that its successors wait for its next copy. */
+  /** Records that an append has failed after it was passed on. Its successors then wait until it is sent again. */
   onFailure({ session, number }: SessionTicket): void {
     const sequence = this.#sequences.get(session);
     if (sequence !== undefined) sequence.passed = Math.min(sequence.passed, number - 1);
@@ -64,14 +68,14 @@ export class Resequencer {
   }
 }
 
-/** Returns the appends that wait for this number, the last to arrive first. */
+/** Removes and returns the appends that wait for this ticket number, in reverse order of arrival. */
 function takeSuccessors({ successors }: Sequence, number: number): HeldAppend[] {
   const taken = successors.get(number) ?? [];
   successors.delete(number);
   return taken.reverse();
 }
 
-/** Lets the appends on a stack pass, each followed by the chain of those that wait behind it. */
+/** Passes on the appends on the stack, each followed by all appends that were waiting for it. */
 function passInOrder(sequence: Sequence, stack: HeldAppend[]): void {
   for (let append = stack.pop(); append !== undefined; append = stack.pop()) {
     const { number, pass } = append;
