@@ -39,8 +39,8 @@ export class AppendRouter {
     this.onChange(() => {
       if (host.likelyLeader.lastBid === this.lastBid) return;
       this.lastBid = host.likelyLeader.lastBid;
-      // Appends that still wait here would make this node depose the new leader. After `stepDown`, they go to that leader instead. The
-      // call is deferred, because the appends of this turn reach the protocol only at its end.
+      // Local appends that still wait would make this node depose the new leader. After `stepDown`, they go to that leader instead. The call is
+      // deferred, because new appends reach the protocol only in a microtask.
       realTime.queueMicrotask(() => {
         if (this.#localAttempts > 0 && choose === undefined && !this.isLocal) host.stepDown();
       });
@@ -75,7 +75,7 @@ export class AppendRouter {
     return likelyLeader.id === node.id ? undefined : likelyLeader.id;
   }
 
-  /** Returns true if appends for the leader may stay with this peer. */
+  /** Returns true if this peer may still be the leader, so that the appends which were sent to it need not move. */
   mayLead(peer: NodeId): boolean {
     return this.isLocal ? this.#mayGuess : this.leader === peer;
   }

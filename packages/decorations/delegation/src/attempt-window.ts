@@ -7,12 +7,12 @@ const attemptsMin = 128;
 /** The estimated memory that a waiting append takes in addition to its entry, in bytes. */
 export const overheadBytes = 1_024;
 
-/** An append that is waiting for its turn. */
+/** An append that waits until the window admits it. */
 export interface WaitingAppend {
   /** Greater for each later append. */
   readonly order: number;
   readonly bytes: number;
-  /** Called when the attempt may begin. The append must then pass `generation` to `AttemptWindow.leave`. */
+  /** Called when the attempt may begin. The append must later pass `generation` to `AttemptWindow.leave`. */
   onTurn(generation: number): void;
   /** Called each time that the append has waited for `stallMs`, and no attempt has succeeded. */
   onStall(): void;
@@ -36,10 +36,13 @@ export class AttemptWindow {
   readonly #stallMs: () => number;
   /** The waiting appends, each with the time at which it began to wait. */
   readonly #waiting = new Map<WaitingAppend, number>();
-  /** The oldest append goes first. Its session ticket would expire if too many later ones took effect before it. */
+  /** The waiting appends, the oldest first. A session ticket would expire if too many later appends took effect before it. */
   readonly #turns = new DueQueue<WaitingAppend>((append) => this.#waiting.has(append));
   #free = Number.POSITIVE_INFINITY;
-  /** Counts the times that the window has shrunk. The attempts of earlier generations take no room, and cannot shrink it again. */
+  /**
+   * The number of times that the window has shrunk. Attempts from earlier generations do not count towards the window, and
+   * cannot shrink it again.
+   */
   #generation = 0;
   #committedAt = Number.NEGATIVE_INFINITY;
   #cancelCheck: (() => void) | undefined;
@@ -52,7 +55,7 @@ export class AttemptWindow {
     this.#stallMs = stallMs;
   }
 
-  /** The number of attempts that are under way, or wait for their turn. */
+  /** The number of attempts that are in flight or waiting. */
   get attempts(): number {
     return this.#underWay + this.#waiting.size;
   }

@@ -9,20 +9,20 @@ import {
 import { isAppendError, realTime } from '@paxakos/core/plugin-kit';
 import { overheadBytes } from './attempt-window.ts';
 
-/** Entries of at least `bulkyBytesMin` wait while this weight of them is under way. */
+/** Entries of at least `bulkyBytesMin` bytes wait while those in flight weigh `weightMax` (see `weightOf`). */
 const bulkyBytesMin = 4 * 1024;
 const weightMax = 8 * 1024 * 1024;
-/** Small entries wait too, once this many attempts are under way. As many again fill `weightMax`. */
+/** Once this many attempts are open, small entries without a ticket pass through the gate too. The same number of small entries fills `weightMax`. */
 const crowdMin = 4_096;
-/** A ticket expires if 16,384 later ones take effect before it, so only this many appends overtake one that waits. */
+/** At most this many later appends may overtake a waiting one, because a ticket expires if 16,384 later ones take effect before it. */
 const overtakingMax = 8_192;
 
-/** An attempt that fails with one of these codes shows no outage. */
+/** A failure with one of these codes does not indicate an outage. */
 const harmless: readonly string[] = ['PAXAKOS_ABORTED', 'PAXAKOS_OUT_OF_TURN'];
 
-/** What the attempts that have passed the gate are doing. */
+/** The load of the attempts that have passed the gate. */
 export interface GateLoad {
-  /** The number of those at other nodes. */
+  /** The number of attempts that were sent to other nodes. */
   readonly inFlight: number;
   readonly window: { readonly attempts: number };
 }
@@ -34,7 +34,7 @@ interface GateLimits {
   readonly delegatedBytesMax: number;
 }
 
-/** A large entry, or a small one in a crowd or behind another one of its session. */
+/** An append that the gate controls: a large one, or a small one under high load or behind a waiting append of its session. */
 interface Bulky {
   readonly session: string | undefined;
   readonly append: RoutedAppend;
@@ -44,8 +44,11 @@ interface Bulky {
 }
 
 /**
- * Keeps a backlog of entries out of the log and off the links, where a renewal could not overtake it (H113). In an outage, the
- * backlog goes on at once, because only an attempt can fail in time.
+ * Holds back a backlog of large entries, so that urgent ones such as lock renewals do not queue behind it in the log or on the network (H113).
+ *
+ * An entry passes while the weight in flight is below `weightMax`, and otherwise waits in order of arrival. Lock entries and retries never wait.
+ * Ordered appends never overtake a waiting append of their own session. If an attempt stalls or indicates an outage, all waiting appends are
+ * released, because an append can only time out while it makes attempts.
  */
 export class BulkGate implements Route {
   readonly #route: Route;
@@ -54,10 +57,10 @@ export class BulkGate implements Route {
   readonly #waiting = new Set<Bulky>();
   /** The waiting appends of each session. Without a ticket, the ordered appends count as one session, and so do the others. */
   readonly #waitingOf = new Map<string | undefined, Set<Bulky>>();
-  /** The arguments of the calls of `#advance` that are due. A batch of commits needs only one. */
+  /** The `dueOrder` of each scheduled call of `#advance`. A batch of commits schedules only one call. */
   readonly #planned = new Set<number>();
   #weight = 0;
-  /** The size of the bulky entries that wait or are under way. */
+  /** The total size of the gated entries that are waiting or in flight. */
   #bytes = 0;
   #waitingBytes = 0;
 
@@ -67,7 +70,7 @@ export class BulkGate implements Route {
     this.#load = load;
   }
 
-  /** The appends that wait here for another node. */
+  /** The number and the size of the waiting appends, if this node is forwarding appends to another node; otherwise 0. */
   get forOthers(): { readonly count: number; readonly bytes: number } {
     return this.#load.inFlight > 0 ? { count: this.#waiting.size, bytes: this.#waitingBytes } : { count: 0, bytes: 0 };
   }
@@ -115,7 +118,10 @@ export class BulkGate implements Route {
     for (const bulky of this.#waiting) this.#fail(bulky, errorOf());
   }
 
-  /** Applies the limit of the queue in which the backlog would otherwise wait, and counts as that queue does. */
+  /**
+   * Throws an `OverloadedError` if the backlog is too large. Uses the limit and the accounting of the queue that would hold
+   * the backlog without this gate.
+   */
   #checkRoom(bytes: number): void {
     if (this.#waiting.size === 0) return;
     const { delegatedBytesMax, openBytesMax, queuedBytesMax } = this.#limits;
@@ -124,7 +130,7 @@ export class BulkGate implements Route {
       if (total > delegatedBytesMax) throw new OverloadedError(delegatedBytesMax);
       return;
     }
-    // Core would have proposed up to `openBytesMax` of the payload, which then takes no room in its queue.
+    // Without the gate, core would have proposed up to `openBytesMax`, and those bytes would not count towards its queue.
     const queued = Math.max(total - openBytesMax, 0) + (this.#waiting.size + 1) * overheadBytes;
     if (queued > queuedBytesMax) throw new OverloadedError(queuedBytesMax);
   }
@@ -188,7 +194,7 @@ export class BulkGate implements Route {
     });
   }
 
-  /** Begins the attempts that have room, and those of the appends up to `dueOrder`. */
+  /** Begins the waiting attempts that fit below `weightMax`. Appends whose `order` is at most `dueOrder` begin even if they do not fit. */
   #advance(dueOrder: number): void {
     for (const bulky of this.#waiting) {
       if (this.#weight >= weightMax && bulky.append.order > dueOrder) return;
@@ -196,7 +202,10 @@ export class BulkGate implements Route {
     }
   }
 
-  /** Begins the attempts of one session up to `dueOrder`. Each takes the oldest append along, or busy sessions would starve the others. */
+  /**
+   * Begins the waiting attempts of one session up to `dueOrder`, before their tickets can expire. Each also releases the oldest waiting append,
+   * so that a busy session does not starve the others.
+   */
   #hurry(ofSession: ReadonlySet<Bulky>, dueOrder: number): void {
     for (const bulky of ofSession) {
       if (bulky.append.order > dueOrder) return;
@@ -215,12 +224,13 @@ export class BulkGate implements Route {
   }
 }
 
-/** The entries of a member's locks have no session that tells them from the application's. */
+/** Recognises the entries of locks by their type. On a member, they have no session that distinguishes them from the application's entries. */
 const isOfLock = ({ value }: RoutedAppend): boolean => String(value?.type).startsWith('lease/');
 
 /**
- * An entry below the size of a block counts four times, because nothing overtakes it on a link. At most 16 blocks are under way, which is
- * half of what a peer fetches at once. A huge one leaves room for others.
+ * Returns the bytes that an entry counts towards `weightMax`. An entry below the size of a block counts four times, because
+ * no message can overtake it. A block counts at least 1/16 of the limit, since a peer fetches only 32 blocks at once. A huge
+ * entry counts at most a quarter, so that others can pass.
  */
 function weightOf({ payload: { length } }: RoutedAppend): number {
   return Math.min(Math.max(4 * length, weightMax / crowdMin), Math.max(length, weightMax / 16), weightMax / 4);

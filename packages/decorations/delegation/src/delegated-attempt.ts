@@ -39,7 +39,7 @@ export interface AttemptSurroundings {
   readonly self: NodeId;
   readonly router: AppendRouter;
   readonly window: AttemptWindow;
-  /** Only a `delegatee` function needs them. */
+  /** Set only if the application has a `delegatee` function, which is the only user of these counts. */
   readonly failures: TicketFailures | undefined;
   /** The route to this node's own replica. */
   readonly local: Route;
@@ -47,35 +47,36 @@ export interface AttemptSurroundings {
   readonly queuedBytesMax: number;
   /** Returns false if a node has recently failed to answer, or if the append cannot be sent to it. */
   reaches(peer: NodeId, append: RoutedAppend): boolean;
-  /** Returns false if this node can append the entry only by taking the leadership, even from a leader that works. */
+  /** Returns true if a local attempt must not depose a working leader. Returns false if this node can append the entry only by taking over. */
   sparesLeader(append: RoutedAppend): boolean;
   /** Sends an append to another node. Throws an `OverloadedError` if that would exceed `queuedBytesMax`. */
   send(destination: Destination, append: RoutedAppend, listener: ResultListener): Attempt;
   commitOf(round: number): Commit<unknown>;
 }
 
-/** The next leg of an attempt, which is local if there is no destination, or the error with which the attempt ends. */
+/** The next step of an attempt: another hop, which is local if `destination` is `undefined`, or the error with which the attempt ends. */
 type Sequel = { readonly destination: Destination | undefined } | { readonly error: unknown };
 
 /**
- * One attempt of an append. Its first leg goes to the node that seems to lead. If that is the wrong node, a few more legs follow before the
- * attempt fails, and the append asks its retry policy.
+ * One attempt of an append, made of one or more hops. The first hop goes to the node that seems to lead, which may be this node. If that node
+ * does not lead, the attempt follows up to `redirectsMax` redirects. After that it fails, and the retry policy of the append decides. A hop may
+ * first have to wait in the `AttemptWindow`.
  */
 export class DelegatedAttempt implements Attempt, AttemptListener, ResultListener {
   readonly #around: AttemptSurroundings;
   readonly #append: RoutedAppend;
   readonly #listener: AttemptListener;
-  /** The current leg, or the wait for the window. */
+  /** The current hop, or the wait for the window. */
   #leg: Attempt | undefined;
   #isLocal = false;
   #hasEnded = false;
-  /** True if the leader has answered that it stops, so that a bid need not wait. */
+  /** True if the leader has answered that it is shutting down. This node may then bid without delay. */
   #hasLeaderStopped = false;
   #cancelError: CancelError | undefined;
   #redirects = 0;
   /** The delegatees that have named another leader, each with the last bid at that time. */
   #refused: Map<NodeId, CoordNum | undefined> | undefined;
-  /** The generation of the window in which the current leg has begun; `undefined` if the leg takes no room there. */
+  /** The generation of the window in which the current hop has begun; `undefined` if the hop does not count towards the window. */
   #generation: number | undefined;
 
   /** Begins the attempt. Throws if it fails at once. */
@@ -115,7 +116,7 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
     this.#soon(() => this.#follow({ error }));
   }
 
-  /** Goes on after the current synchronous code, which may still tell this node of a new leader. */
+  /** Runs `step` in a microtask, because the current synchronous code may still inform this node of a new leader. */
   #soon(step: () => void): void {
     this.#leg = undefined;
     realTime.queueMicrotask(() => {
@@ -141,7 +142,7 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
 
   #proceed(destination: Destination | undefined, isRedirected: boolean): void {
     const { leadership, rounds } = this.#append;
-    // The other appends may wait for a long time, or fail without any change of leader.
+    // Appends with `round` or another `leadership` bypass the window. They may wait for a long time, or fail without any change of leader.
     const needsRoom = rounds === undefined && leadership === 'acquire';
     if (needsRoom) this.#generation = this.#around.window.enter();
     if (needsRoom && this.#generation === undefined) this.#waitForTurn(destination, isRedirected);
@@ -175,7 +176,7 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
     if (generation !== undefined) this.#around.window.leave(generation, end);
   }
 
-  /** Waits until the window has room. A wait without any commit counts as a failed attempt. */
+  /** Waits until the window admits this append. If nothing commits for a while, the wait counts as a failed attempt. */
   #waitForTurn(destination: Destination | undefined, isRedirected: boolean): void {
     const { queuedBytesMax, router, window } = this.#around;
     const append = this.#append;
@@ -193,7 +194,8 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
       this.#generation = generation;
       this.#soon(() => {
         if (this.#cancelError !== undefined) throw this.#cancelError('none');
-        // After a short wait without a new bid, the router would only choose the node that has just refused this append.
+        // Keeps the redirect's destination unless it is outdated. Without a new bid, the router would choose the node that
+        // has just refused this append.
         const isOutdated = router.lastBid !== lastBid || append.attempts !== attempts;
         this.#beginLeg(isRedirected && !isOutdated ? destination : this.#choose(append.lastError));
       });

@@ -36,7 +36,10 @@ export interface DelegateeSessionParts {
   readonly times: DelegateeSessionTimes;
 }
 
-/** The maximum number of requests in flight; further ones wait in the session. A larger message would be a block, which later ones overtake. */
+/**
+ * The maximum number of requests in flight; further ones wait in the session. And the maximum size of a message: a larger one would be sent as a
+ * block, which later messages overtake.
+ */
 const openMax = 8_192;
 const messageBytesMax = 120 * 1024;
 /**
@@ -46,7 +49,7 @@ const messageBytesMax = 120 * 1024;
 const loneBytesMin = 64 * 1024;
 /** The maximum number of times that a small request is resent. For larger requests, the limit grows in proportion to their size. */
 const resendsMax = 8;
-/** Requests whose resend was lost too are sent with each poll, up to this many bytes. */
+/** A request that was reported missing more than once is resent with each poll. One poll resends at most this many bytes. */
 const repeatedBytesMax = 16 * 1024;
 /** The polling interval for a large request doubles each time the request is resent, up to this many times. */
 const doublingsMax = 4;
@@ -78,7 +81,10 @@ export class DelegateeSession {
   /** The time until which the peer counts as gone. `#wasSilent` stays true until the peer answers. */
   #goneUntil = 0;
   #wasSilent = false;
-  /** True from a change of the members until the next answer. A change cannot be sent again, so it must not go to a dead peer. */
+  /**
+   * True from the submission of a membership change until the peer's next answer. Such a change has no ticket and cannot be
+   * resent, so it must not go to a dead peer.
+   */
   #mustHear = false;
 
   constructor(parts: DelegateeSessionParts) {
@@ -111,7 +117,7 @@ export class DelegateeSession {
     if (!this.#parts.isStillWanted()) this.#outbox.pollNow();
   }
 
-  /** Asks again at once, because messages take another path to the peer now. Its silence on the old path no longer counts. */
+  /** Polls at once, because messages now take another path to the peer. The peer's silence on the old path no longer counts. */
   reroute(): void {
     this.#goneUntil = 0;
     this.#owesSince = undefined;
@@ -343,7 +349,7 @@ export class DelegateeSession {
     }
     this.#ask(now);
     if (!this.isIdle) return this.#outbox.pollLater();
-    // The next request must not go to a peer that has left the last one unanswered.
+    // Remembers the silence, so that the next request is held until the peer has answered again.
     this.#wasSilent ||= owedMs > this.#parts.times.resendMs() * 2;
     this.#owesSince = undefined;
   }
@@ -378,14 +384,14 @@ export class DelegateeSession {
       const doublings = item.payload.length < loneBytesMin ? 0 : Math.min(resends, doublingsMax);
       if (phase === 'cancelling') items.push({ type: 'cancel', id });
       if (phase !== 'sent' || now - sentAt < resendMs * 2 ** doublings) continue;
-      // A link that flaps can deliver each poll, and lose each resend that follows a round trip later.
+      // Sends the request along with the poll. A flapping link can deliver each poll, and lose each resend that follows one round trip later.
       if (resends > 1 && item.payload.length + 64 <= bytesLeft) {
         bytesLeft -= item.payload.length + 64;
         repeated.push(item);
       }
       items.push({ type: 'again', id });
     }
-    // The peer answers a poll at once only if it contains no request.
+    // The requests go in a separate message, because the peer answers a poll at once only if it contains no request.
     if (repeated.length > 0) this.#send(repeated);
     if (items.length > 0 || this.#waiting.size > 0) this.#send(items);
   }

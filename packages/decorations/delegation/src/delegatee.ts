@@ -187,7 +187,10 @@ export class Delegatee {
     }
   }
 
-  /** A removed node may still be heard. While it governs open rounds, a refusal of its entries would only make it bid for leadership. */
+  /**
+   * Returns true if the peer may send appends. A removed node may while it still votes in open rounds, because a refusal
+   * would only make it bid for leadership.
+   */
   #mayAppend(peer: NodeInfo, isChange: boolean): boolean {
     const { node, openRounds } = this.#host;
     const isPeer = ({ id }: NodeInfo): boolean => id === peer.id;
@@ -238,7 +241,7 @@ export class Delegatee {
 /** The single attempt that a request gets. Its sender decides whether to try again. */
 class Work implements AttemptListener {
   attempt: Attempt | undefined;
-  /** A request is held while its predecessor is on its way. It is `'cancelled'` only if that happens meanwhile. */
+  /** A request is `'held'` while it waits for its predecessor. It becomes `'cancelled'` only if it is cancelled during that wait. */
   phase: 'held' | 'begun' | 'cancelled' = 'held';
   readonly #host: DecorationHost;
   readonly #doubtMs: () => number;
@@ -265,7 +268,7 @@ class Work implements AttemptListener {
     this.#end(round);
   }
 
-  /** The entry may still be committed, so the attempt waits for a while, but does nothing to make that happen. */
+  /** The entry may still be committed. So the attempt waits for `doubtMs`, but does not retry. */
   onStall(error: AppendError): number {
     this.#stall = error;
     this.#cancelTimer ??= this.#host.clock.after(this.#doubtMs(), () => {

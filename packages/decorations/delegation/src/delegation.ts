@@ -78,7 +78,7 @@ export function delegation<S = unknown>(
       const paced = {
         answerMs: () => Math.max(tripMs() * 4, host.pace.roundMs * 2),
         cancelMs: () => tripMs() * 2,
-        // A limit that the user has set is at least three resends, so these must not grow then.
+        // `answerMs` is raised to at least three times `resendMs`. So if the user has set `answerMs`, `resendMs` must not grow.
         resendMs: () => (options.answerMs === undefined ? tripMs() : 0),
       };
       const ms = (name: keyof typeof defaultTimes): (() => number) =>
@@ -94,7 +94,7 @@ export function delegation<S = unknown>(
       const times = { answerMs: () => Math.max(answerMs(), resendMs() * 3), cancelMs, resendMs };
       // `aroundRoute` calls its argument at once.
       let delegator!: Delegator;
-      // Core up to 0.6.2 has no order.
+      // `keepOrder` does not exist in core 0.6.2 and earlier.
       host.keepOrder?.(() => (delegator.inFlight > 0 ? queuedBytesMax : undefined));
       const inLine = (): { count: number; bytes: number } =>
         (delegator.inFlight > 0 && host.waitingAppends) || { count: 0, bytes: 0 };

@@ -70,7 +70,7 @@ export class Delegator implements Route, AttemptSurroundings {
     this.failures = router.hasChooser ? new TicketFailures() : undefined;
     this.queuedBytesMax = parts.queuedBytesMax;
     const attempts: Route = { begin: (append, listener) => new DelegatedAttempt(this, append, listener) };
-    // Core up to 0.6.0 does not tell its limits. Their defaults have these proportions.
+    // `host.tuning` does not exist in core 0.6.0 and earlier. The fallback has the same proportions as core's defaults.
     const { tuning = { queuedBytesMax: this.queuedBytesMax, openBytesMax: this.queuedBytesMax / 2 } } = parts.host;
     this.gate = new BulkGate(attempts, { ...tuning, delegatedBytesMax: this.queuedBytesMax }, this);
     const close = (cause?: unknown): void => {
@@ -169,7 +169,10 @@ export class Delegator implements Route, AttemptSurroundings {
   }
 }
 
-/** A request that counts as in flight until it finishes or is dropped. It is one object, because a burst holds many thousands. */
+/**
+ * A request that counts as in flight until it finishes or is dropped. One object is both `Request` and `Attempt`, to save
+ * memory in a burst of thousands.
+ */
 class CountedRequest implements Request, Attempt {
   readonly item: Request['item'];
   id = 0;

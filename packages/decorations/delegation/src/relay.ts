@@ -6,7 +6,7 @@ export const relayVersion = 3;
 const pathMax = 16;
 const idBytesMax = 1_024;
 
-/** A message, and the members that it passes: its sender first, and its receiver last. */
+/** A message, and the path of members along which it travels: the sender first, and the receiver last. */
 interface Envelope {
   readonly path: readonly NodeId[];
   readonly message: Uint8Array;
@@ -35,14 +35,14 @@ function decodeEnvelope(bytes: Uint8Array): Envelope | undefined {
 }
 
 /**
- * The channel of delegation. If the link to the leader is cut, other members pass the messages on. They keep nothing, so a session goes on
- * while its path changes. Votes never take this way.
+ * The channel of delegation. If the link to the leader is cut, other members relay the messages. They store nothing, so a session continues when
+ * its path changes. Votes are never relayed.
  */
 export class Relay implements Channel {
   readonly #host: DecorationHost;
   readonly #channel: Channel;
   readonly #format: Format;
-  /** The way back to each member whose last message has come through others. */
+  /** The return path to each member whose last message was relayed. */
   readonly #waysBack = new Map<NodeId, readonly NodeId[]>();
 
   constructor(host: DecorationHost, format: Format) {

@@ -16,7 +16,7 @@ export type RequestResult =
 
 /** A request to one delegatee to append one entry. It commits the entry at most once. */
 export interface Request {
-  /** Its id is that of the request. */
+  /** The item that is sent. Its `id` equals the id of the request. */
   readonly item: Omit<AppendItem, 'id'> & { id: number };
   readonly finish: (result: RequestResult) => void;
   /** The id of the request. It is 0 until the request is sent, and then unique between this node and the delegatee. */

@@ -3,23 +3,23 @@ import type { AppendError, RoutedAppend } from '@paxakos/core/contracts';
 /** The failed attempts at one append. */
 export type Failures = Pick<RoutedAppend, 'attempts' | 'lastError'>;
 
-/** The maximum number of appends whose failures are kept. The oldest ones count from 0 again. */
+/** The maximum number of appends whose failures are kept. Beyond it, the oldest count is forgotten. */
 const appendsMax = 4_096;
 
 /**
- * Counts the failed attempts at appends whose callers bring a ticket. Each attempt of a client is a call of its own on this node, so the
- * `delegatee` function would otherwise take it for the first one, and choose the node that has just failed.
+ * Counts the failed attempts of appends whose callers pass their own ticket. Each retry of a client is a new `append` call on this node. Without
+ * this count, the `delegatee` function would see each retry as a first attempt, and choose the node that has just failed.
  */
 export class TicketFailures {
   readonly #failures = new Map<string, Failures>();
 
-  /** Returns the failures of all calls with the ticket of this append, if they are more than those of its own call. */
+  /** Returns the failures of all calls with this append's ticket; `undefined` if there are no more than this call has counted itself. */
   of(append: RoutedAppend): Failures | undefined {
     const failures = this.#failures.get(keyOf(append) ?? '');
     return failures !== undefined && failures.attempts > append.attempts ? failures : undefined;
   }
 
-  /** Records the end of an attempt. Without an error, no further one follows. */
+  /** Records the end of an attempt. If `lastError` is `undefined`, no retry follows, and the count is deleted. */
   note(append: RoutedAppend, lastError: AppendError | undefined): void {
     const key = keyOf(append);
     if (key === undefined) return;
