@@ -33,7 +33,7 @@ export const censusMutants = [
   ...mutantsOf(
     `${operate}/order-readers.ts`,
     [
-      ['H123 the mark of the order outlasts a rollback', 'else this.#around.replaceRecords();', ''],
+      ['H123 the mark of the order outlasts a rollback', 'else this.#context.replaceRecords();', ''],
       [
         'H123 a node vouches for a member after its rollback',
         'else exchange.revise(new Map([[readByAllName, 1]]));',

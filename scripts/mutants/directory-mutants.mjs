@@ -45,7 +45,7 @@ export const directoryMutants = [
     [
       ['H115 the storage does not wait for a silent member', '(versions.includes(undefined)', '(versions.includes(0)'],
       ['H115 code that fails closes the way back', ' || !this.#canApply()', ''],
-      ['H115 the storage ignores a new standby', 'revise();\n      this.guideStorage();', 'revise();'],
+      ['H115 the storage ignores a new standby', 'revise();\n      this.updateStorageFormat();', 'revise();'],
       [
         'H115 the storage ignores the other members',
         ', ...this.#versions.started].map((id) => this.#versionOf(id, storageFormat',

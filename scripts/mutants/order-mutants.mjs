@@ -41,8 +41,8 @@ export const orderMutants = [
     [
       [
         'H123 the window does not shrink after a setback',
-        'Math.min(Math.max(2 * this.#successes, 2), this.#room)',
-        'this.#room',
+        'Math.min(Math.max(2 * this.#successes, 2), this.#windowSize)',
+        'this.#windowSize',
       ],
     ],
     ['core', 'plugin-kit/append-line'],

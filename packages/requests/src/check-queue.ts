@@ -29,7 +29,7 @@ interface Waiting {
   readonly since: number;
   readonly awaited: (() => string) | undefined;
   /** Passes the append on. Set once its check has succeeded. */
-  goOn: (() => void) | undefined;
+  proceed: (() => void) | undefined;
 }
 
 /** The waiting appends of one caller, in order. One iterator is used throughout, because each new one would have to skip all deleted items. */
@@ -95,7 +95,7 @@ export class CheckQueue {
     const { awaited, options, value } = append;
     const [{ signal }, stopped] = [options, this.#parts?.signal];
     return new Promise((resolve, reject) => {
-      const waiting: Waiting = { since: this.#parts?.clock.now() ?? 0, awaited, goOn: undefined };
+      const waiting: Waiting = { since: this.#parts?.clock.now() ?? 0, awaited, proceed: undefined };
       const key = name ?? waiting;
       const sequence = this.#sequences.get(key) ?? new Sequence();
       sequence.all.add(waiting);
@@ -115,7 +115,7 @@ export class CheckQueue {
       const stop = (): void => fail(new ShutDownError('none'));
       const unwatches = [whenAborted(signal, abort), whenAborted(stopped, stop)];
       const onChecked = (checked: Value): void => {
-        waiting.goOn = () => {
+        waiting.proceed = () => {
           leave();
           try {
             resolve(append.pass(checked));
@@ -134,8 +134,8 @@ export class CheckQueue {
 
   #advance(key: string | Waiting, sequence: Sequence): void {
     for (let { first } = sequence; first !== undefined; { first } = sequence) {
-      if (first.goOn === undefined) return;
-      first.goOn();
+      if (first.proceed === undefined) return;
+      first.proceed();
     }
     if (this.#sequences.get(key) === sequence) this.#sequences.delete(key);
     if (this.isIdle) this.#watch?.stop();

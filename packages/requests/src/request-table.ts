@@ -55,7 +55,7 @@ export class RequestTable<Answer> {
   take(id: number, now: number): RequestState<Answer> {
     const state = this.look(id);
     if (state.type !== 'missing') return state;
-    if (!this.#makeRoom()) return { type: 'full' };
+    if (!this.#evictIfFull()) return { type: 'full' };
     // The table may have forgotten a later request to make space. It then treats this earlier one as forgotten, too.
     if (id < this.#forgottenBelow) return { type: 'forgotten' };
     this.#records.set(id, { answer: undefined, at: now });
@@ -115,7 +115,7 @@ export class RequestTable<Answer> {
     else for (const id of this.#records.keys()) if (id >= from && id < floor) pass(id);
   }
 
-  #makeRoom(): boolean {
+  #evictIfFull(): boolean {
     if (this.#records.size < this.#requestsMax) return true;
     for (const [id, { answer }] of this.#records) {
       if (answer === undefined) continue;

@@ -123,7 +123,7 @@ export class CoreDecorationHost implements DecorationHost {
   }
 
   get waitingAppends(): DecorationHost['waitingAppends'] {
-    const { waiting, waitingBytes } = this.#core.appends.order.line;
+    const { waiting, waitingBytes } = this.#core.appends.order.queue;
     return { count: waiting, bytes: waitingBytes };
   }
 

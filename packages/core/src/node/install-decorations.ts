@@ -82,7 +82,7 @@ export async function installDecorations(
   const { appends } = core;
   let append = appends.over(appends.local, true);
   // A call above a wrapper makes one inner call for each attempt. Only one of the two layers may use the send queue: the one that issues the tickets.
-  let hasLine = true;
+  let hasQueue = true;
   let wrappers: AppendFunction | undefined;
   let read = readState(core);
   for (const decoration of decorations) {
@@ -97,7 +97,7 @@ export async function installDecorations(
     // An optional decoration that is off counts as absent.
     for (const [need, { optional }] of Object.entries(needs))
       uses[need] = optional && off.has(need) ? undefined : apis[need];
-    const place = { name, uses, below: append, read };
+    const layer = { name, uses, below: append, read };
     let isInstalling = true;
     const checkTime = (what: string): void => {
       if (!isInstalling) throw new InvalidError(what, undefined, 'call it while install() runs', 'was called too late');
@@ -108,17 +108,17 @@ export async function installDecorations(
       const through = wrapped(mayWait ? (entry, options) => wrapper(copyForCaller(entry), options) : wrapper, core);
       append = skips === undefined ? through : skipping(skips, append, through);
       wrappers = append;
-      hasLine = false;
+      hasQueue = false;
       appends.outermost = wrapperRoute(append, appends.outermost);
     };
     const aroundRoute = (wrap: (next: Route) => Route): void => {
       checkTime('aroundRoute()');
       appends.outermost = wrap(appends.outermost);
-      append = appends.over(appends.outermost, hasLine, wrappers);
+      append = appends.over(appends.outermost, hasQueue, wrappers);
     };
     const keepOrder: DecorationHost['keepOrder'] = (forwardedBytesMax) => {
       checkTime('keepOrder()');
-      hasLine ||= !appends.order.hasTickets;
+      hasQueue ||= !appends.order.hasTickets;
       appends.order.useTickets(forwardedBytesMax);
       core.formats.keepsNotes = true;
     };
@@ -128,7 +128,7 @@ export async function installDecorations(
     };
     try {
       apis[name] = await decoration.install(
-        new CoreDecorationHost(core, { ...place, aroundAppend, aroundRoute, aroundRead, keepOrder }) as never,
+        new CoreDecorationHost(core, { ...layer, aroundAppend, aroundRoute, aroundRead, keepOrder }) as never,
       );
       isInstalling = false;
     } catch (cause) {

@@ -51,7 +51,7 @@ import { MemberVersions } from './operate/member-versions.ts';
 import { MissingDecorations } from './operate/missing-decorations.ts';
 import { MovedNodes } from './operate/moved-nodes.ts';
 import type { NodeParts } from './operate/node-parts.ts';
-import type { OrderSurroundings } from './operate/order-readers.ts';
+import type { OrderContext } from './operate/order-readers.ts';
 import { type NodeIdentity, replicaSettings } from './replica-settings.ts';
 import { Snapshots } from './snapshots/snapshots.ts';
 import { isTrouble, troubleOf, unusedBackup } from './trouble-of.ts';
@@ -138,7 +138,7 @@ export class NodeCore {
     };
     this.versions = new MemberVersions(parts, () => this.formats);
     const canApply = (): boolean => this.applier.state !== undefined && this.replica.view.outdated === undefined;
-    this.formats = new MemberFormats(parts, this.versions, canApply, this.#aroundOrder());
+    this.formats = new MemberFormats(parts, this.versions, canApply, this.#orderContext());
     this.moved = new MovedNodes(parts, this.contacts);
     this.applier = new Applier({
       clock,
@@ -207,7 +207,7 @@ export class NodeCore {
     });
   }
 
-  #aroundOrder(): OrderSurroundings {
+  #orderContext(): OrderContext {
     const replaceRecords = (): void => {
       if (this.#stopped === undefined && !this.driver.halted) this.snapshots.storeSoon();
     };
@@ -228,7 +228,7 @@ export class NodeCore {
       isStopping: () => this.#stopped !== undefined,
       // Checks the storage format before each snapshot. No message announces that an old member was removed, or that the
       // stored versions of a silent member now apply.
-      beforeSave: () => this.formats.guideStorage(),
+      beforeSave: () => this.formats.updateStorageFormat(),
       onRecordsReplaced: () => this.formats.onRecordsReplaced(),
       emit: (event) => this.emit(event),
       onFailure: (error) => this.#fail(error),

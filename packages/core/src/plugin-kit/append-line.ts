@@ -72,7 +72,7 @@ export class AppendLine {
   #first: LinePlace | undefined;
   #last: LinePlace | undefined;
   /** The append that must be sent next. All earlier ones have been sent, in order. */
-  #due: LinePlace | undefined;
+  #nextToSend: LinePlace | undefined;
   #number = 0;
   #offset = 0;
   #largeOffset = 0;
@@ -82,14 +82,14 @@ export class AppendLine {
    * waste at most two attempts for each success.
    */
   #successes: number;
-  #room: number;
+  #windowSize: number;
   #isHeld = false;
   #isAdvancing = false;
 
   constructor(window: LineWindow) {
     this.#window = window;
     this.#successes = window.appendsMax;
-    this.#room = window.appendsMax;
+    this.#windowSize = window.appendsMax;
   }
 
   /** The oldest open append. All others wait for it, in this queue or on a member. */
@@ -116,7 +116,7 @@ export class AppendLine {
     if (this.#last === undefined) this.#first = place;
     else this.#last.next = place;
     this.#last = place;
-    this.#due ??= place;
+    this.#nextToSend ??= place;
     if (bytes < largeBytesMin) this.#offset += bytes;
     else this.#largeOffset += bytes;
     this.size += 1;
@@ -141,7 +141,7 @@ export class AppendLine {
     if (!isSetback) return;
     place.mustBeFirst = isOutOfTurn;
     this.#setbacks += 1;
-    this.#room = Math.min(Math.max(2 * this.#successes, 2), this.#room);
+    this.#windowSize = Math.min(Math.max(2 * this.#successes, 2), this.#windowSize);
     this.#successes = 0;
   }
 
@@ -152,8 +152,8 @@ export class AppendLine {
   finish(place: LinePlace): void {
     if (place.state === 'over') return;
     this.#enterState(place, 'sent');
-    if (this.#due !== place) return;
-    this.#due = place.next;
+    if (this.#nextToSend !== place) return;
+    this.#nextToSend = place.next;
     this.#advance();
   }
 
@@ -166,13 +166,13 @@ export class AppendLine {
     else previous.next = next;
     if (next === undefined) this.#last = previous;
     else next.previous = previous;
-    if (this.#due === place) this.#due = next;
+    if (this.#nextToSend === place) this.#nextToSend = next;
     // Unlinks the queue entry. Otherwise, a caller that holds on to it would keep all later entries in memory.
     place.next = place.previous = place.caller = undefined;
     this.size -= 1;
     this.bytes -= place.bytes;
     if (hasSucceeded) this.#successes += 1;
-    if (this.#room < this.#window.appendsMax) this.#room += 1;
+    if (this.#windowSize < this.#window.appendsMax) this.#windowSize += 1;
     this.#advance();
   }
 
@@ -218,7 +218,7 @@ export class AppendLine {
   reportOutage(error: AppendError): void {
     if (this.waiting === 0) return;
     const callers: LineCaller[] = [];
-    for (let place = this.#due; place !== undefined; place = place.next)
+    for (let place = this.#nextToSend; place !== undefined; place = place.next)
       if (place.state === 'waiting') callers.push(place.caller as LineCaller);
     const shared = withEffect(error, 'none');
     // Holds the queue meanwhile. Otherwise, an append that gives up would cause the next one to be sent, just before that one gives up too.
@@ -235,12 +235,12 @@ export class AppendLine {
 
   #endTrip({ bytes, largeOffset = 0 }: LinePlace, { at, bytesBefore }: NonNullable<LinePlace['sent']>): void {
     const ms = (this.#window.large?.clock.now() ?? at) - at;
-    const bytesBehind = Math.max((this.#due?.largeOffset ?? this.#largeOffset) - largeOffset - bytes, 0);
+    const bytesBehind = Math.max((this.#nextToSend?.largeOffset ?? this.#largeOffset) - largeOffset - bytes, 0);
     this.#largeWindow.onSuccess({ bytes, bytesBefore, bytesBehind, ms });
   }
 
   #goBack(place: LinePlace): void {
-    if (this.#due === undefined || place.number < this.#due.number) this.#due = place;
+    if (this.#nextToSend === undefined || place.number < this.#nextToSend.number) this.#nextToSend = place;
   }
 
   #enterState(place: LinePlace, state: LinePlace['state']): void {
@@ -254,8 +254,8 @@ export class AppendLine {
     if (this.#isAdvancing) return;
     this.#isAdvancing = true;
     try {
-      for (let place = this.#due; place?.state === 'waiting' && this.#mayGo(place); place = this.#due) {
-        this.#due = place.next;
+      for (let place = this.#nextToSend; place?.state === 'waiting' && this.#maySend(place); place = this.#nextToSend) {
+        this.#nextToSend = place.next;
         this.#enterState(place, 'sent');
         place.setbacks = this.#setbacks;
         if (place.bytes >= largeBytesMin) this.#beginTrip(place);
@@ -271,12 +271,12 @@ export class AppendLine {
     return largeOffset - (this.#first?.largeOffset ?? largeOffset);
   }
 
-  #mayGo(place: LinePlace): boolean {
+  #maySend(place: LinePlace): boolean {
     const { mustBeFirst, number, offset, previous } = place;
     if (this.#isHeld) return false;
     if (previous === undefined) return true;
     const first = this.#first as LinePlace;
-    const fits = number - first.number < this.#room && offset - first.offset < this.#window.bytesMax;
+    const fits = number - first.number < this.#windowSize && offset - first.offset < this.#window.bytesMax;
     const largeBytes = this.largeBytesBefore(place);
     return fits && !mustBeFirst && (largeBytes === 0 || largeBytes < this.#largeBytesMax);
   }

@@ -84,7 +84,7 @@ export class ReceiverGroups {
     if (group.bytes >= askBytes && now - group.askedAt >= askMs && this.#lists.of(ids) !== undefined) {
       group.bytes = 0;
       group.askedAt = now;
-      for (const id of ids) this.#tell(id, 'join', group.name);
+      for (const id of ids) this.#sendControl(id, 'join', group.name);
     }
     const joined = ids.filter((id) => now - (group.joinedAt.get(id) ?? Number.NEGATIVE_INFINITY) < joinedMs);
     const list = joined.length < 2 ? undefined : this.#lists.of(joined);
@@ -148,7 +148,7 @@ export class ReceiverGroups {
     this.#subscribed.add(name);
     // A failed subscription loses no frames: without the `joined` answer, the sender keeps sending this node its own copies.
     this.#parts.subscribe(name).then(
-      () => this.#subscribed.has(name) && this.#tell(sender, 'joined', name),
+      () => this.#subscribed.has(name) && this.#sendControl(sender, 'joined', name),
       () => {},
     );
   }
@@ -158,7 +158,7 @@ export class ReceiverGroups {
     this.#parts.unsubscribe(name);
   }
 
-  #tell(to: NodeId, type: 'join' | 'joined', name: string): void {
+  #sendControl(to: NodeId, type: 'join' | 'joined', name: string): void {
     this.#parts.tell(to, encodeUtf8(`${type} ${multicastVersion} ${name} ${this.#parts.self}`));
   }
 }

@@ -2,9 +2,9 @@ import type { Clock } from '../contracts/index.ts';
 
 /** A chain of microtasks must yield to the event loop after this many milliseconds, or after this many microtasks if the clock stands still. */
 const turnMs = 4;
-const linksMax = 1_024;
+const microtasksMax = 1_024;
 /** The guard sets its timer only after this many microtasks, so that occasional work needs no timer. */
-const linksMin = 32;
+const microtasksMin = 32;
 
 /**
  * Runs work in a microtask, unless microtasks have kept the event loop from turning for too long. The work then waits for a timer. Without
@@ -13,7 +13,7 @@ const linksMin = 32;
 export class TurnGuard {
   readonly #clock: Clock;
   readonly #soon: (work: () => void) => void;
-  #links = 0;
+  #microtasks = 0;
   #watchedSince = 0;
   /** Cancels the timer that fires once the event loop has turned. */
   #cancel: (() => void) | undefined;
@@ -25,11 +25,11 @@ export class TurnGuard {
   }
 
   defer(work: () => void): void {
-    this.#links += 1;
+    this.#microtasks += 1;
     if (this.#cancel === undefined) {
-      if (this.#links >= linksMin) this.#watch();
+      if (this.#microtasks >= microtasksMin) this.#watch();
       this.#soon(work);
-    } else if (this.#links < linksMax && this.#clock.now() < this.#watchedSince + turnMs) this.#soon(work);
+    } else if (this.#microtasks < microtasksMax && this.#clock.now() < this.#watchedSince + turnMs) this.#soon(work);
     else this.#postponed.push(work);
   }
 
@@ -42,7 +42,7 @@ export class TurnGuard {
   release(): void {
     this.#cancel?.();
     this.#cancel = undefined;
-    this.#links = 0;
+    this.#microtasks = 0;
     for (const work of this.#postponed.splice(0)) work();
   }
 }

@@ -12,7 +12,7 @@ function effects(
     const follows = predecessor === undefined ? {} : { follows: number - predecessor };
     const ticket = { session: 'ab'.repeat(16), since: 0, number, settled, keepsOutcome: false, ...follows };
     if (snapshots) table = new SessionTable(table.freeze());
-    if (!table.admits(ticket, at + 1) || !table.isInTurn(ticket)) return [];
+    if (!table.admits(ticket, at + 1) || !table.isInOrder(ticket)) return [];
     table.add(ticket, at + 1, undefined);
     return [number];
   });

@@ -35,7 +35,7 @@ import { checkedRounds } from './append-options.ts';
 import type { AppendOrder } from './append-order.ts';
 
 /** The things that all calls of a node share. */
-export interface CallSurroundings {
+export interface CallContext {
   readonly clock: Clock;
   readonly random: Random;
   /** The calls that are waiting for their next attempt. */
@@ -92,7 +92,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   attempts = 0;
   sparesLeader: boolean;
   lastError: AppendError | undefined;
-  readonly #around: CallSurroundings;
+  readonly #context: CallContext;
   readonly #route: Route;
   readonly #resolve: (commit: Commit<unknown> | Promise<never>) => void;
   readonly #signal: AbortSignal | undefined;
@@ -103,7 +103,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   /** The session that issued the ticket; `undefined` if there is no ticket, or if the caller has passed one. */
   #session: Session | undefined;
   /** This append's entry in the send queue; `undefined` if the append is unordered. If the queue uses tickets, it issues them. */
-  #place: LinePlace | undefined;
+  #queueEntry: LinePlace | undefined;
   #hasExpired = false;
   #watchedId: string | undefined;
   /** The error of the first attempt whose effect is unknown. */
@@ -115,14 +115,14 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   #unwatchSignal: (() => void) | undefined;
 
   constructor(
-    around: CallSurroundings,
+    context: CallContext,
     route: Route,
     entry: Entry,
     value: AnyLogEntry | undefined,
     options: AppendOptions,
     resolve: (commit: Commit<unknown> | Promise<never>) => void,
   ) {
-    this.#around = around;
+    this.#context = context;
     this.#route = route;
     this.#entry = entry;
     this.id = value?.id ?? decodeUtf8(entry.id);
@@ -134,8 +134,8 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
     this.sparesLeader = options.retry !== undefined && sparingPolicies.has(options.retry);
     this.rounds = checkedRounds(options.round);
     this.leadership = options.leadership ?? 'acquire';
-    this.order = around.nextOrder();
-    this.startedAt = around.clock.now();
+    this.order = context.nextOrder();
+    this.startedAt = context.clock.now();
   }
 
   get kind(): RoutedAppend['kind'] {
@@ -165,35 +165,35 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   /** `ticket` is the one that the entry contains. */
   start(keepsOrder: boolean, ticket: SessionTicket | undefined): void {
     const signal = this.#signal;
-    const { order, refusal } = this.#around;
+    const { order, refusal } = this.#context;
     if (refusal !== undefined) throw refusal('none');
     if (signal?.aborted) throw new AbortedError('none', signal.reason);
     this.ticket = ticket;
     this.#entryTicket = ticket;
-    if (keepsOrder) this.#place = order.enter(this.#entry.bytes.length, KeptPlace.of(this.options));
-    if (this.#hasLineTicket) this.#retry = innerPolicies.get(this.#retry) ?? this.#retry;
+    if (keepsOrder) this.#queueEntry = order.enter(this.#entry.bytes.length, KeptPlace.of(this.options));
+    if (this.#hasQueueTicket) this.#retry = innerPolicies.get(this.#retry) ?? this.#retry;
     if (signal !== undefined) this.#unwatchSignal = whenAborted(signal, () => this.#abort());
-    if (this.#place === undefined) this.#begin();
-    else this.#awaitTurn(this.#place);
+    if (this.#queueEntry === undefined) this.#begin();
+    else this.#waitInQueue(this.#queueEntry);
   }
 
-  get #hasLineTicket(): boolean {
-    return this.#place !== undefined && this.#around.order.hasTickets;
+  get #hasQueueTicket(): boolean {
+    return this.#queueEntry !== undefined && this.#context.order.hasTickets;
   }
 
-  #awaitTurn(place: LinePlace): void {
-    this.#around.order.line.ask(place, this);
-    if (place.state !== 'waiting') return;
-    this.#around.pausing.add(this);
+  #waitInQueue(queueEntry: LinePlace): void {
+    this.#context.order.queue.ask(queueEntry, this);
+    if (queueEntry.state !== 'waiting') return;
+    this.#context.pausing.add(this);
     this.#cancelPause = noTimer;
   }
 
   onTurn(): void {
-    const { order } = this.#around;
+    const { order } = this.#context;
     if (this.#cancelPause !== undefined) this.#endPause();
     if (order.hasTickets) {
       const former = this.ticket as SessionTicket;
-      const ticket = order.ticketOf(this.#place as LinePlace, this.isInDoubt ? former : undefined);
+      const ticket = order.ticketOf(this.#queueEntry as LinePlace, this.isInDoubt ? former : undefined);
       if (!isSameTicket(ticket, former)) this.ticket = ticket;
     }
     this.#begin();
@@ -201,19 +201,19 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
 
   onOutage(error: AppendError): void {
     // Checks that the call still waits, because the retry policy of an earlier call may have aborted it.
-    if (this.#cancelPause === noTimer && this.#ask(error, { isStalled: true }) === undefined) this.fail(error);
+    if (this.#cancelPause === noTimer && this.#askPolicy(error, { isStalled: true }) === undefined) this.fail(error);
   }
 
   prepareToLeave(): void {
-    this.#around.order.hasForwarded = true;
+    this.#context.order.hasForwarded = true;
     // An entry for particular rounds gets no ticket, because its outcome may have to wait for earlier rounds.
     if (this.ticket === undefined && this.rounds === undefined && this.value !== undefined) this.#takeTicket();
     if (this.#watchedId !== undefined) return;
     const { id } = this;
     // An id must be unique while its append is in progress. If two appends share one, only the first looks for its entry in the log.
-    if (this.#around.watching.has(id)) return;
+    if (this.#context.watching.has(id)) return;
     this.#watchedId = id;
-    this.#around.watching.set(id, this);
+    this.#context.watching.set(id, this);
   }
 
   doubt(error: AppendError): void {
@@ -233,7 +233,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
 
   onStall(error: AppendError): number | undefined {
     this.#share(error);
-    return this.#ask(error, { isStalled: true });
+    return this.#askPolicy(error, { isStalled: true });
   }
 
   onFailure(error: unknown): void {
@@ -242,7 +242,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
     if (this.#hasGivenUp) return this.fail(this.#doubt ?? error);
     if (this.#signal?.aborted)
       return this.fail(error.code === 'PAXAKOS_ABORTED' ? error : this.#abortError(error.effect));
-    const { pausing, refusal } = this.#around;
+    const { pausing, refusal } = this.#context;
     if (refusal !== undefined) return this.fail(error.code === 'PAXAKOS_SHUT_DOWN' ? error : refusal(error.effect));
     // Reports the handler's error, because the handler may have thrown on this very entry. The earlier error in `#doubt`
     // would only say that the leader is gone.
@@ -250,21 +250,21 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
       return this.fail(Object.assign(error, { effect: 'unknown' }));
     if (error.code === 'PAXAKOS_OUT_OF_TURN') return this.#onOutOfTurn(error);
     const asked = error.effect === 'none' ? error : this.#afterDoubt(error);
-    const place = this.#hasLineTicket ? this.#place : undefined;
-    if (place !== undefined) this.#around.order.line.interrupt(place, false);
-    if (place !== undefined && asked !== undefined && error.code === 'PAXAKOS_SESSION_EXPIRED') {
+    const queueEntry = this.#hasQueueTicket ? this.#queueEntry : undefined;
+    if (queueEntry !== undefined) this.#context.order.queue.interrupt(queueEntry, false);
+    if (queueEntry !== undefined && asked !== undefined && error.code === 'PAXAKOS_SESSION_EXPIRED') {
       // The session is internal, so its first expiry is retried without asking the caller's retry policy.
       const isFirst = !this.#hasExpired;
       this.#hasExpired = true;
-      if (isFirst) return this.#awaitTurn(place);
+      if (isFirst) return this.#waitInQueue(queueEntry);
     } else if (asked !== undefined) this.#share(asked);
-    const delayMs = asked && this.#ask(asked);
+    const delayMs = asked && this.#askPolicy(asked);
     if (delayMs === undefined) return this.fail(asked === undefined ? error : (this.#doubt ?? asked));
     pausing.add(this);
-    this.#cancelPause = this.#around.clock.after(delayMs, () => {
+    this.#cancelPause = this.#context.clock.after(delayMs, () => {
       this.#endPause();
-      if (place === undefined) this.#begin();
-      else this.#awaitTurn(place);
+      if (queueEntry === undefined) this.#begin();
+      else this.#waitInQueue(queueEntry);
     });
     // The policy itself may have aborted the signal.
     if (this.#signal?.aborted) this.#abort();
@@ -275,14 +275,15 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
    * its own ticket gets the error, and must resend the entry itself.
    */
   #onOutOfTurn(error: AppendError): void {
-    if (this.#place === undefined) return this.fail(this.isInDoubt ? new OutOfTurnError('unknown') : error);
-    if (error.effect === 'unknown') this.doubt(new LostError('unknown', this.#around.leader));
-    this.#around.order.line.interrupt(this.#place, true);
-    this.#awaitTurn(this.#place);
+    if (this.#queueEntry === undefined) return this.fail(this.isInDoubt ? new OutOfTurnError('unknown') : error);
+    if (error.effect === 'unknown') this.doubt(new LostError('unknown', this.#context.leader));
+    this.#context.order.queue.interrupt(this.#queueEntry, true);
+    this.#waitInQueue(this.#queueEntry);
   }
 
   #share(error: AppendError): void {
-    if (this.#place !== undefined) this.#around.order.share(error, this.#place, this.leadership === 'acquire');
+    if (this.#queueEntry !== undefined)
+      this.#context.order.share(error, this.#queueEntry, this.leadership === 'acquire');
   }
 
   /** Ends the call with an error. If an earlier attempt may have taken effect, the error says so, even if the last attempt had no effect. */
@@ -297,12 +298,12 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   }
 
   get #ownsTicket(): boolean {
-    return this.#session !== undefined || this.#hasLineTicket;
+    return this.#session !== undefined || this.#hasQueueTicket;
   }
 
   #begin(): void {
     if (this.ticket?.follows !== undefined) {
-      const isRead = this.#around.readsOrder();
+      const isRead = this.#context.readsOrder();
       // Until the members have declared which ticket format they read, the appends are sent one at a time.
       if (isRead === undefined) return this.onFailure(new OutOfTurnError('none'));
       if (!isRead) this.ticket = withoutPredecessor(this.ticket);
@@ -319,26 +320,26 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   #afterDoubt(error: AppendError): AppendError | undefined {
     if (this.ticket === undefined || innerPolicies.has(this.#retry)) return undefined;
     if (error.code === 'PAXAKOS_SESSION_EXPIRED') {
-      if (this.#hasLineTicket) this.#around.order.expire(this.ticket);
+      if (this.#hasQueueTicket) this.#context.order.expire(this.ticket);
       if (!this.#ownsTicket || this.#doubt !== undefined) return undefined;
       // No attempt has used the expired ticket, so it is safe to retry with a new one.
       if (this.#session !== undefined) this.#takeTicket(this.#session);
-      return new LostError('none', this.#around.leader);
+      return new LostError('none', this.#context.leader);
     }
     this.doubt(error);
     // The retry policy sees a failed route as a lost leader. If the policy gives up, the caller gets the original error.
-    return error.isRetryable ? error : new LostError('unknown', this.#around.leader);
+    return error.isRetryable ? error : new LostError('unknown', this.#context.leader);
   }
 
   #takeTicket(expired?: Session): void {
-    this.#session = this.#around.session(expired);
+    this.#session = this.#context.session(expired);
     this.ticket = this.#session.next();
     this.#retry = innerPolicies.get(this.#retry) ?? this.#retry;
   }
 
   /** Counts a failed attempt, and asks the retry policy for a delay. */
-  #ask(error: AppendError, stall?: { readonly isStalled: true }): number | undefined {
-    const { clock, random } = this.#around;
+  #askPolicy(error: AppendError, stall?: { readonly isStalled: true }): number | undefined {
+    const { clock, random } = this.#context;
     const retry = this.#retry;
     const elapsedMs = clock.now() - this.startedAt;
     this.attempts += 1;
@@ -354,7 +355,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
           'a policy must return a delay of 0 or more milliseconds, or undefined',
         );
     } catch (hookError) {
-      this.#around.onHookError('retry', hookError);
+      this.#context.onHookError('retry', hookError);
     }
     this.#hasGivenUp = true;
     return undefined;
@@ -366,33 +367,33 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   }
 
   #abortError(effect: AppendEffect, awaited?: string): AppendError {
-    const phrase = this.#around.order.awaitedBy(this.#place) ?? awaited;
+    const phrase = this.#context.order.awaitedBy(this.#queueEntry) ?? awaited;
     return new AbortedError(effect, this.#signal?.reason, this.lastError ?? this.#doubt, phrase);
   }
 
   #endPause(): void {
     this.#cancelPause?.();
     this.#cancelPause = undefined;
-    this.#around.pausing.delete(this);
+    this.#context.pausing.delete(this);
   }
 
   #close(hasSucceeded: boolean): void {
     this.#attempt = undefined;
     if (this.#cancelPause !== undefined) this.#endPause();
-    if (this.#watchedId !== undefined) this.#around.watching.delete(this.#watchedId);
+    if (this.#watchedId !== undefined) this.#context.watching.delete(this.#watchedId);
     this.#watchedId = undefined;
     this.#unwatchSignal?.();
     this.#session?.acknowledge(this.ticket as SessionTicket);
-    const place = this.#place;
-    if (place === undefined) return;
-    this.#place = undefined;
-    this.#around.order.leave(place, KeptPlace.of(this.options), hasSucceeded);
+    const queueEntry = this.#queueEntry;
+    if (queueEntry === undefined) return;
+    this.#queueEntry = undefined;
+    this.#context.order.leave(queueEntry, KeptPlace.of(this.options), hasSucceeded);
   }
 }
 
 function isSameTicket(one: SessionTicket, other: SessionTicket): boolean {
-  const hasSamePlace = one.number === other.number && one.follows === other.follows;
-  return hasSamePlace && one.settled === other.settled && one.session === other.session;
+  const hasSamePosition = one.number === other.number && one.follows === other.follows;
+  return hasSamePosition && one.settled === other.settled && one.session === other.session;
 }
 
 /**

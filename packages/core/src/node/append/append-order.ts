@@ -41,7 +41,7 @@ export interface AppendOrderParts {
  * issues no tickets, and only limits the large entries in flight.
  */
 export class AppendOrder {
-  line: AppendLine;
+  queue: AppendLine;
   hasTickets = false;
   /** True once an entry has gone to another node. Without a ticket, that node cannot restore the order. */
   hasForwarded = false;
@@ -52,11 +52,11 @@ export class AppendOrder {
 
   constructor(parts: AppendOrderParts) {
     this.#parts = parts;
-    this.line = this.#lineWith(endlessWindow);
+    this.queue = this.#queueWith(endlessWindow);
     this.watch = new QueueWatch(parts.clock, () => this.#longestWait, parts.warn);
   }
 
-  #lineWith(window: typeof endlessWindow): AppendLine {
+  #queueWith(window: typeof endlessWindow): AppendLine {
     const { clock, tuning } = this.#parts;
     const limit = Math.min(largeBytesMax, tuning.queuedBytesMax / 4);
     return new AppendLine({ ...window, large: { clock, bytesMax: () => (this.overlapsLarge ? limit : 0) } });
@@ -68,7 +68,7 @@ export class AppendOrder {
 
   /** See `DecorationHost.keepOrder`. */
   useTickets(forwardedBytesMax?: () => number | undefined): void {
-    if (!this.hasTickets) this.line = this.#lineWith(ticketedWindow);
+    if (!this.hasTickets) this.queue = this.#queueWith(ticketedWindow);
     this.hasTickets = true;
     this.#forwardedBytesMax ??= forwardedBytesMax;
   }
@@ -78,28 +78,28 @@ export class AppendOrder {
    * would otherwise hold it: that of delegation, or that of the replica.
    */
   enter(bytes: number, kept: KeptPlace | undefined): LinePlace {
-    const { line } = this;
-    if (line.waiting > 0 && kept?.hasEntered !== true) {
+    const { queue } = this;
+    if (queue.waiting > 0 && kept?.hasEntered !== true) {
       const { openBytesMax, queuedBytesMax } = this.#parts.tuning;
       const forwardedMax = this.#forwardedBytesMax?.();
-      const total = line.bytes + bytes;
-      const queued = Math.max(total - openBytesMax, 0) + (line.waiting + 1) * overheadBytes;
+      const total = queue.bytes + bytes;
+      const queued = Math.max(total - openBytesMax, 0) + (queue.waiting + 1) * overheadBytes;
       if (forwardedMax !== undefined && total > forwardedMax) throw new OverloadedError(forwardedMax);
       if (forwardedMax === undefined && queued > queuedBytesMax) throw this.#parts.overloaded();
     }
-    if (line.size > 0) this.watch.start();
-    return kept?.placeIn(line, bytes) ?? line.enter(bytes);
+    if (queue.size > 0) this.watch.start();
+    return kept?.placeIn(queue, bytes) ?? queue.enter(bytes);
   }
 
   /** Records the end of a call. With `kept`, the append stays in the send queue, because its caller may repeat it. */
-  leave(place: LinePlace, kept: KeptPlace | undefined, hasSucceeded: boolean): void {
-    if (kept === undefined) this.line.leave(place, hasSucceeded);
+  leave(queueEntry: LinePlace, kept: KeptPlace | undefined, hasSucceeded: boolean): void {
+    if (kept === undefined) this.queue.leave(queueEntry, hasSucceeded);
     else kept.onResult(hasSucceeded);
-    if (this.line.size <= 1) this.watch.stop();
+    if (this.queue.size <= 1) this.watch.stop();
   }
 
   get #longestWait(): LongestWait | undefined {
-    const { first } = this.line;
+    const { first } = this.queue;
     const since = first?.next?.caller?.startedAt;
     if (first === undefined || since === undefined) return undefined;
     const earlier = `an earlier append of type ${showText(String(first.caller?.entryType))} with ${first.bytes} bytes`;
@@ -110,12 +110,12 @@ export class AppendOrder {
    * Returns the ticket for an attempt. `usedBy` is the ticket of an earlier attempt that may have taken effect. Its session is then used again,
    * because only that session detects the duplicate.
    */
-  ticketOf(place: LinePlace, usedBy: SessionTicket | undefined): SessionTicket {
-    return this.line.ticketOf(usedBy ?? this.#current, place);
+  ticketOf(queueEntry: LinePlace, usedBy: SessionTicket | undefined): SessionTicket {
+    return this.queue.ticketOf(usedBy ?? this.#current, queueEntry);
   }
 
   nextTicket(): SessionTicket {
-    return this.line.nextTicket(this.#current);
+    return this.queue.nextTicket(this.#current);
   }
 
   get #current(): SessionName {
@@ -130,16 +130,17 @@ export class AppendOrder {
   }
 
   /** Describes what an append is waiting for, if it is in the send queue or behind a large entry; otherwise returns `undefined`. */
-  awaitedBy(place: LinePlace | undefined): string | undefined {
-    const isBehind = place !== undefined && (place.state === 'waiting' || this.line.largeBytesBefore(place) > 0);
+  awaitedBy(queueEntry: LinePlace | undefined): string | undefined {
+    const isBehind =
+      queueEntry !== undefined && (queueEntry.state === 'waiting' || this.queue.largeBytesBefore(queueEntry) > 0);
     return isBehind ? `an earlier append, which needs ${this.#parts.awaited()}` : undefined;
   }
 
   /** Passes the failure of the oldest append on to the waiting ones, unless only its own entry or options have caused the failure. */
-  share(error: AppendError, place: LinePlace, mayBid: boolean): void {
+  share(error: AppendError, queueEntry: LinePlace, mayBid: boolean): void {
     const isItsOwn = isPaxakosError(error, 'PAXAKOS_NO_QUORUM')
       ? error.rejections.length > 0
       : error.code === 'PAXAKOS_UPGRADE' || !error.isRetryable || (error.code === 'PAXAKOS_LOST' && !mayBid);
-    if (place.previous === undefined && !isItsOwn) this.line.reportOutage(error);
+    if (queueEntry.previous === undefined && !isItsOwn) this.queue.reportOutage(error);
   }
 }

@@ -20,7 +20,7 @@ import type { EntryCodec } from '../../formats/entry-codec.ts';
 import { changeOf } from '../../formats/system-entries.ts';
 import { forwardedEntry, isInLine, TicketIssuer } from '../../plugin-kit/index.ts';
 import { type ReplicaView, sameBytes } from '../../protocol/index.ts';
-import { AppendCall, type CallSurroundings } from './append-call.ts';
+import { AppendCall, type CallContext } from './append-call.ts';
 import { checkedAppendOptions, checkedRounds, noOptions } from './append-options.ts';
 import type { AppendOrder } from './append-order.ts';
 import type { LocalRoute } from './local-route.ts';
@@ -43,7 +43,7 @@ export interface AppendsParts {
 }
 
 /** The entry point for all appends of a node. Checks and encodes each entry once, and starts an `AppendCall` for it. */
-export class Appends implements CallSurroundings {
+export class Appends implements CallContext {
   readonly clock: Clock;
   readonly random: Random;
   readonly onHookError: AppendsParts['onHookError'];
@@ -54,7 +54,7 @@ export class Appends implements CallSurroundings {
   readonly readsOrder: AppendsParts['readsOrder'];
   /** The route through all decorations. Changes of the members take it. */
   outermost: Route;
-  refusal: CallSurroundings['refusal'];
+  refusal: CallContext['refusal'];
   readonly #parts: AppendsParts;
   #session: Session | undefined;
   #order = 0;
@@ -102,12 +102,12 @@ export class Appends implements CallSurroundings {
    * Returns the function that appends the application's entries over a route. An entry that cannot be encoded goes straight to `wrappers`, the
    * layers below the route, which may still change it. If `hasQueue` is true, ordered appends enter the send queue in this layer.
    */
-  over(route: Route, hasLine: boolean, wrappers?: AppendFunction): LayerAppend {
+  over(route: Route, hasQueue: boolean, wrappers?: AppendFunction): LayerAppend {
     // oxlint-disable-next-line typescript/no-useless-default-assignment -- users may leave the options out
     return (value, given = noOptions, payload) =>
       new Promise((resolve) => {
         const options = this.check(value, given);
-        const keepsOrder = hasLine && isInLine(options);
+        const keepsOrder = hasQueue && isInLine(options);
         // Encodes the entry with the ticket that it will probably get. Most appends are sent at once, and then need not be
         // copied to change the ticket.
         const ticket = keepsOrder && this.order.hasTickets ? this.order.nextTicket() : options.session;

@@ -38,7 +38,7 @@ export class SessionFilter {
     try {
       const ticket = readTicket(this.#reader);
       if (!this.table.admits(ticket, round)) return new SkippedEntry(this.commitOf(ticket));
-      return this.table.isInTurn(ticket) ? ticket : outOfTurn;
+      return this.table.isInOrder(ticket) ? ticket : outOfTurn;
     } catch (error) {
       if (error instanceof MalformedError) return new SkippedEntry(undefined);
       throw error;

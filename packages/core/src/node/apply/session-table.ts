@@ -79,7 +79,7 @@ export class SessionTable {
   }
 
   /** Returns true if a ticket is in order: its predecessor has taken effect or no longer can, and no later ticket has taken effect (H123). */
-  isInTurn({ session, number, follows }: SessionTicket): boolean {
+  isInOrder({ session, number, follows }: SessionTicket): boolean {
     if (follows === undefined) return true;
     const last = this.lastOf(session);
     return number - follows <= last && last < number;

@@ -209,13 +209,13 @@ export class HealthCheck {
     const now = options.clock.now();
     const quorum = this.#quorumProblem(answers, now - askedAt);
     const hasQuorum = quorum === undefined || quorum.code === 'memberDown';
-    const standstill = hasQuorum
+    const stall = hasQuorum
       ? (this.#refusal(now) ?? this.#lagProblem(answers, reported) ?? this.#unvotedProblem(now))
       : undefined;
     const all = [
       this.#nodeProblem(),
       applier.fault && problem('handlerThrew', applier.fault.message),
-      standstill,
+      stall,
       quorum,
       this.#votingProblem(),
       this.#storageProblem(),

@@ -15,7 +15,7 @@ import type { Epoch } from '../../protocol/index.ts';
 import { FormatMemory } from './format-memory.ts';
 import type { MemberVersions } from './member-versions.ts';
 import type { NodeParts } from './node-parts.ts';
-import { OrderReaders, type OrderSurroundings } from './order-readers.ts';
+import { type OrderContext, OrderReaders } from './order-readers.ts';
 
 /** The application chooses the versions of these formats. So neither the usual maximum of 254 nor `formatVersionMax` applies to them. */
 const ofApplication: readonly string[] = ['version', 'memberVersion'];
@@ -52,7 +52,7 @@ export class MemberFormats {
   keepsNotes: boolean;
 
   /** `canApply` returns false while the code of this node cannot continue its log. */
-  constructor(parts: NodeParts, versions: MemberVersions, canApply: () => boolean, aroundOrder: OrderSurroundings) {
+  constructor(parts: NodeParts, versions: MemberVersions, canApply: () => boolean, orderContext: OrderContext) {
     const { communicator, options, view } = parts;
     this.#parts = parts;
     this.#versions = versions;
@@ -62,7 +62,7 @@ export class MemberFormats {
       communicator.send(view.addresses.resolve([view.nodeOf(id)]), { type: 'channel', channel: formatsChannel, bytes }),
     );
     this.#memory = new FormatMemory(parts);
-    this.order = new OrderReaders(parts, aroundOrder, {
+    this.order = new OrderReaders(parts, orderContext, {
       exchange: this.#exchange,
       members: () => [view.self.id, ...versions.started],
       versionOf: (member) => this.#versionOf(member, ticketFormat.name),
@@ -86,10 +86,10 @@ export class MemberFormats {
     this.#ofStorage = 0;
     this.order.restore((member) => this.#memory.lastVersionsOf(member)?.get(ticketFormat.name));
     this.#reviewOrder();
-    await this.#tellStorage();
+    await this.#applyStorageFormat();
     return standbys.onChange(() => {
       revise();
-      this.guideStorage();
+      this.updateStorageFormat();
       this.#reviewOrder();
     });
   }
@@ -98,12 +98,12 @@ export class MemberFormats {
    * Sets the storage format to that of the oldest member or standby. So every member can be rolled back as long as one of
    * them runs the old release (H115).
    */
-  guideStorage(): void {
+  updateStorageFormat(): void {
     // The error is ignored, because the storage reports its failures itself.
-    this.#tellStorage()?.catch(() => {});
+    this.#applyStorageFormat()?.catch(() => {});
   }
 
-  #tellStorage(): Promise<void> | undefined {
+  #applyStorageFormat(): Promise<void> | undefined {
     if (this.#ofStorage === undefined) return undefined;
     const { options, view } = this.#parts;
     const versions = [view.self.id, ...this.#versions.started].map((id) => this.#versionOf(id, storageFormat.name));
@@ -118,7 +118,9 @@ export class MemberFormats {
 
   /** Returns the lowest option `version` of a member and its standbys; `undefined` if the member has not declared it. */
   declaredVersionOf(member: NodeId): number | undefined {
-    return member === this.#parts.view.self.id ? this.#exchange.own('version') : this.#toldBy(member)?.get('version');
+    return member === this.#parts.view.self.id
+      ? this.#exchange.own('version')
+      : this.#declaredBy(member)?.get('version');
   }
 
   /** Call it after each batch of inputs. It detects the founding and changes of the members, which no message about formats announces. */
@@ -184,11 +186,11 @@ export class MemberFormats {
     // A client may ask before it knows the id of the cluster.
     if (isOwn && (sender.cluster ?? clusterId) === clusterId) this.#exchange.receive(sender, message.bytes, isPeer);
     else if (isPeer) this.#exchange.note(sender);
-    const told = isPeer ? this.#exchange.versionsOf(sender.id) : undefined;
-    if (told === undefined) return isOwn;
-    const kept = this.keepsNotes ? [...told].filter(([name]) => this.#stored.includes(name)) : [];
+    const declared = isPeer ? this.#exchange.versionsOf(sender.id) : undefined;
+    if (declared === undefined) return isOwn;
+    const kept = this.keepsNotes ? [...declared].filter(([name]) => this.#stored.includes(name)) : [];
     this.#memory.keep(sender.id, new Map(kept));
-    this.guideStorage();
+    this.updateStorageFormat();
     this.#reviewOrder();
     return isOwn;
   }
@@ -199,14 +201,14 @@ export class MemberFormats {
     return ofApplication.includes(name) ? readable : Math.min(readable, this.#parts.options.formatVersionMax);
   }
 
-  #toldBy(member: NodeId): ReadonlyMap<string, number> | undefined {
+  #declaredBy(member: NodeId): ReadonlyMap<string, number> | undefined {
     return (this.#exchange.hasHeard(member) ? this.#exchange : this.#memory).versionsOf(member);
   }
 
   #versionOf(member: NodeId, name: string): number | undefined {
     if (member === this.#parts.view.self.id) return this.#exchange.own(name);
-    const told = this.#stored.includes(name) ? this.#toldBy(member) : this.#exchange.versionsOf(member);
-    return told && Math.min(told.get(name) ?? 1, this.#offered(name));
+    const declared = this.#stored.includes(name) ? this.#declaredBy(member) : this.#exchange.versionsOf(member);
+    return declared && Math.min(declared.get(name) ?? 1, this.#offered(name));
   }
 
   #refusalOf(name: string, needed: number, what: string): UpgradeError | undefined {

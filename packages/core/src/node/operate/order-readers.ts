@@ -4,9 +4,9 @@ import type { DurableRecord } from '../../protocol/index.ts';
 import type { NodeParts } from './node-parts.ts';
 
 /** The parts of a node that `OrderReaders` needs, apart from the formats. */
-export interface OrderSurroundings {
+export interface OrderContext {
   silentMsOf(member: NodeId): number;
-  /** Returns true while nothing may be stored, because the node may still join another cluster. A snapshot is stored once that is decided. */
+  /** Returns true while nothing may be stored, because the log does not list this node yet. A snapshot is stored once it does. */
   isProvisional(): boolean;
   /** Stores a record after all earlier ones. */
   append(record: DurableRecord): void;
@@ -33,7 +33,7 @@ const readByAllName = `${ticketFormat.name}/all`;
 const mark: DurableRecord = { type: 'entries', entries: [] };
 
 /** The result of `isReadByAll` is cached for this many milliseconds, so that a burst of appends checks the members only once. */
-const verdictMs = 20;
+const cacheMs = 20;
 /** A member counts as down if it has been silent for this many milliseconds. */
 const downMs = 1_000;
 
@@ -47,7 +47,7 @@ const downMs = 1_000;
  */
 export class OrderReaders {
   readonly #parts: NodeParts;
-  readonly #around: OrderSurroundings;
+  readonly #context: OrderContext;
   readonly #declared: Declarations;
   /** The members whose last answer, in this life of the node or an earlier one, was that they can read ordered tickets. */
   readonly #readers = new Set<NodeId>();
@@ -55,12 +55,12 @@ export class OrderReaders {
   readonly #formerReaders = new Set<NodeId>();
   /** True if the log contains the record `mark` after the last snapshot. */
   #isMarked = false;
-  #verdict: { readonly isRead: boolean; readonly at: number } | undefined;
+  #cached: { readonly isRead: boolean; readonly at: number } | undefined;
   #hasWarned = false;
 
-  constructor(parts: NodeParts, around: OrderSurroundings, declared: Declarations) {
+  constructor(parts: NodeParts, context: OrderContext, declared: Declarations) {
     this.#parts = parts;
-    this.#around = around;
+    this.#context = context;
     this.#declared = declared;
   }
 
@@ -99,11 +99,11 @@ export class OrderReaders {
     // `declare` sends nothing, because a peer asks when it starts. Only a withdrawal must be sent to the peers.
     if (isReadByAll) exchange.declare(readByAllName, ticketFormat.version);
     else exchange.revise(new Map([[readByAllName, 1]]));
-    const needsMark = isReadByAll && options.storage.writeNote === undefined && !this.#around.isProvisional();
+    const needsMark = isReadByAll && options.storage.writeNote === undefined && !this.#context.isProvisional();
     if (needsMark === this.#isMarked) return;
     this.#isMarked = needsMark;
-    if (needsMark) this.#around.append(mark);
-    else this.#around.replaceRecords();
+    if (needsMark) this.#context.append(mark);
+    else this.#context.replaceRecords();
   }
 
   /**
@@ -112,26 +112,26 @@ export class OrderReaders {
    */
   isReadByAll(isInLog: boolean): boolean | undefined {
     const at = this.#parts.clock.now();
-    if (this.#verdict !== undefined && at < this.#verdict.at + verdictMs) return this.#verdict.isRead;
+    if (this.#cached !== undefined && at < this.#cached.at + cacheMs) return this.#cached.isRead;
     const members = this.#declared.members();
     // A member whose answers were lost must not be mistaken for an old release, because plain tickets would lose the order.
-    const isDoubted = (id: NodeId): boolean =>
+    const isUncertain = (id: NodeId): boolean =>
       this.#declared.exchange.isGuessed(id) && (isInLog || this.#formerReaders.has(id) || this.#isVouchedFor(members));
-    const versions = members.map((id) => (isDoubted(id) ? undefined : this.#declared.versionOf(id)));
+    const versions = members.map((id) => (isUncertain(id) ? undefined : this.#declared.versionOf(id)));
     const isRead = versions.every((version) => (version ?? ticketFormat.version) >= ticketFormat.version);
     const unknown = members.filter((id, index) => versions[index] === undefined && !this.#isAbsentReader(id, members));
-    const isInUse = members.some(isDoubted) ? isInLog : (this.#verdict?.isRead ?? isInLog);
+    const isInUse = members.some(isUncertain) ? isInLog : (this.#cached?.isRead ?? isInLog);
     if (isRead && unknown.length > 0 && !isInUse) {
       this.#warnOf(unknown.filter((id) => this.#isDown(id)));
       return undefined;
     }
-    this.#verdict = { isRead, at };
+    this.#cached = { isRead, at };
     this.#hasWarned = false;
     return isRead;
   }
 
   #isDown(member: NodeId): boolean {
-    return this.#around.silentMsOf(member) >= downMs;
+    return this.#context.silentMsOf(member) >= downMs;
   }
 
   /**
