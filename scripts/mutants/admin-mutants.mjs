@@ -22,7 +22,7 @@ export const adminMutants = [
         'if (await screen.hides(access)) return false',
         'await screen.hides(access)',
       ],
-      ['P14 a listing shows all if authorize begins to refuse all', 'if (screen.hasDoubt)', 'if (false)'],
+      ['P14 a listing shows all if authorize begins to refuse all', 'if (screen.hasShownRefused)', 'if (false)'],
     ],
     ['coordination', 'screened-listings'],
   ),

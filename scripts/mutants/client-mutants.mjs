@@ -67,7 +67,7 @@ const ofCalls = [
     [
       [
         'P14 a client that makes no progress keeps its pace',
-        'if (this.#stalledTicks > hurriedTicks && !isCheck) return;',
+        'if (this.#stalledTicks > fastPollTicks && !isCheck) return;',
         '',
       ],
     ],
@@ -184,14 +184,14 @@ const ofOutages = [
       ['P14 a client that has stopped keeps its slot', 'this.#table.dismiss(sender);', ''],
       [
         'P15 a second client with one id is served at once',
-        'this.#table.hasRoomFor(sender) && !this.#roll.isHeld(id)',
-        'this.#table.hasRoomFor(sender)',
+        'this.#table.hasCapacityFor(sender) && !this.#registry.isHeld(id)',
+        'this.#table.hasCapacityFor(sender)',
       ],
     ],
     outages,
   ),
   ...mutantsOf(
-    `${member}/client-roll.ts`,
+    `${member}/client-registry.ts`,
     [
       [
         'P15 a late message of a crashed client ends its successor',
@@ -301,12 +301,12 @@ const ofAccess = [
     ['coordination', 'removed-member'],
   ),
   ...mutantsOf(
-    `${member}/client-roll.ts`,
+    `${member}/client-registry.ts`,
     [
       ['P11 two late messages of a former process end a client', 'bursts.length >= proofsMin && ', ''],
       ['P11 repeated messages of a former process end a client', 'former.hasNews && ', ''],
     ],
-    ['link', 'client-roll'],
+    ['link', 'client-registry'],
   ),
 ];
 
@@ -329,7 +329,7 @@ const ofAttempts = [
   ...mutantsOf(
     `${connection}/cluster-connection.ts`,
     [
-      ['H55 a client leaves its member if the leader is silent', 'error: asked', 'error: setback'],
+      ['H55 a client leaves its member if the leader is silent', 'error: asked', 'error: lastError'],
       ['P14 a client moves without a pause at the end of a call', 'isTransient(error) ?', 'false ?'],
     ],
     attempts,

@@ -55,7 +55,7 @@ import type { MemberBus } from './member-bus.ts';
 import { endOfWatch, OpenWatches } from './open-watches.ts';
 import { inDoubt, OrderedAppends } from './ordered-appends.ts';
 import { tickMs } from './request-sender.ts';
-import { type Place, RequestWindow } from './request-window.ts';
+import { RequestWindow, type WindowSlot } from './request-window.ts';
 import { type TicketSource, UnorderedAppends } from './unordered-appends.ts';
 
 /** The time after which a call fails if no member has completed it, in milliseconds. */
@@ -81,13 +81,13 @@ interface Call {
   readonly resolve: (completion: Completion) => void;
   readonly fail: (error: Error) => void;
   /** Set for an append of the application. `spentMs` is the part of its timeout that was used up before this attempt. */
-  readonly inLine: { readonly spentMs: number } | undefined;
+  readonly ofApplication: { readonly spentMs: number } | undefined;
   startedAt: number;
   effect: AppendEffect;
   attempts: number;
   hasFailed?: boolean;
-  place?: Place | undefined;
-  setback?: AppendError;
+  slot?: WindowSlot | undefined;
+  lastError?: AppendError;
   withdraw?: () => void;
   limit?: TimeLimit | undefined;
 }
@@ -294,7 +294,7 @@ export class ClusterConnection implements ClusterLink {
     body: AppendRequest | QueryRequest,
     signal: AbortSignal | undefined,
     entryType?: string,
-    inLine?: Call['inLine'],
+    ofApplication?: Call['ofApplication'],
   ): Promise<Completion> {
     if (this.closed.aborted) return Promise.reject(new ShutDownError('none'));
     if (this.#monitor.failure !== undefined) return Promise.reject(this.#monitor.failure);
@@ -307,25 +307,33 @@ export class ClusterConnection implements ClusterLink {
         call.withdraw?.();
         reject(error);
       };
-      const call: Call = { body, resolve, fail, inLine, startedAt: this.clock.now(), effect: 'none', attempts: 0 };
+      const call: Call = {
+        body,
+        resolve,
+        fail,
+        ofApplication,
+        startedAt: this.clock.now(),
+        effect: 'none',
+        attempts: 0,
+      };
       const end = (errorOf: (effect: AppendEffect) => Error): void => fail(errorOf(call.effect));
       this.#open.add(end);
       const unwatch = whenAborted(signal, () =>
         fail(
           signal?.reason === endOfWatch
             ? endOfWatch
-            : new AbortedError(call.effect, signal?.reason, call.setback, 'an answer from a member'),
+            : new AbortedError(call.effect, signal?.reason, call.lastError, 'an answer from a member'),
         ),
       );
       cleanUp = () => {
         call.limit?.cancel();
         this.#open.delete(end);
         unwatch();
-        if (call.place !== undefined) this.#window.leave(call.place);
+        if (call.slot !== undefined) this.#window.leave(call.slot);
       };
-      call.place = this.#window.enter(body, entryType, () => this.#send(call));
-      if (call.place === undefined) fail(this.#refusal('this client has 16,384 open reads of one kind', fewerCalls));
-      else if (call.place.state === 'waiting' && watchOf(body) === undefined) this.#limitTime(call);
+      call.slot = this.#window.enter(body, entryType, () => this.#send(call));
+      if (call.slot === undefined) fail(this.#refusal('this client has 16,384 open reads of one kind', fewerCalls));
+      else if (call.slot.state === 'waiting' && watchOf(body) === undefined) this.#limitTime(call);
     }).finally(() => cleanUp());
   }
 
@@ -336,7 +344,7 @@ export class ClusterConnection implements ClusterLink {
     if (call.hasFailed) return;
     if (body.type === 'append') call.effect = 'unknown';
     // Restarts the timeout of a call that has waited in a moving queue. Otherwise, an append could time out in doubt just after it was sent.
-    if (call.limit !== undefined && this.#isMoving(call)) {
+    if (call.limit !== undefined && this.#isProgressing(call)) {
       call.limit.cancel();
       call.limit = undefined;
       call.startedAt = this.clock.now();
@@ -347,11 +355,11 @@ export class ClusterConnection implements ClusterLink {
       onSlow: () => {
         if (watch === undefined) return this.#limitTime(call);
         if (watch.answers > 0) watch.answers += 1;
-        this.#window.unweigh(call.place as Place);
+        this.#window.unweigh(call.slot as WindowSlot);
       },
       onAnswer: (answer, member, isInDoubt) => {
         if (answer.type !== 'failure') {
-          this.#window.onAnswer(call.place as Place, valueBytesOf(answer), this.clock.now());
+          this.#window.onAnswer(call.slot as WindowSlot, valueBytesOf(answer), this.clock.now());
           return call.resolve({ answer, member });
         }
         const error = this.#errorOf(answer.error, member);
@@ -360,12 +368,12 @@ export class ClusterConnection implements ClusterLink {
         call.fail(isInDoubt && body.type === 'append' ? inDoubt(error) : error);
       },
       onFailure: ({ error, isRetryable }, member) => {
-        const setback = errorOfWire(error, member, this.codec) as AppendError;
-        call.setback = setback;
+        const lastError = errorOfWire(error, member, this.codec) as AppendError;
+        call.lastError = lastError;
         if (isRetryable !== true) return undefined;
         call.attempts += 1;
         // The member has marked this failure as retryable. So the retry policy sees a failed route as a lost leader, as it does on a member.
-        const asked = setback.isRetryable ? setback : new LostError(setback.effect, undefined);
+        const asked = lastError.isRetryable ? lastError : new LostError(lastError.effect, undefined);
         const elapsedMs = call.limit === undefined ? this.clock.now() - call.startedAt : callMsMax - call.limit.leftMs;
         const delayMs = retry({ attempts: call.attempts, error: asked, elapsedMs, random: this.random });
         // If no time is left for a retry, the call waits for its timeout. Otherwise, it would move from member to member without a pause.
@@ -376,24 +384,25 @@ export class ClusterConnection implements ClusterLink {
 
   #limitTime(call: Call): void {
     // This method runs within one tick of the call's start. If more time has passed, the event loop was blocked, and that time does not count.
-    const spentMs = (call.inLine?.spentMs ?? 0) + Math.min(this.clock.now() - call.startedAt, tickMs);
+    const spentMs = (call.ofApplication?.spentMs ?? 0) + Math.min(this.clock.now() - call.startedAt, tickMs);
     call.limit ??= new TimeLimit(this.clock, Math.max(callMsMax - spentMs, 0), () => this.#onTimeUp(call));
   }
 
   #onTimeUp(call: Call): void {
-    const isUnsent = call.effect === 'none' && call.setback === undefined;
+    const isUnsent = call.effect === 'none' && call.lastError === undefined;
     // The timeout of an application's append is extended while the appends ahead of it succeed. An unordered append that was
     // sent has none ahead of it.
-    const isQueued = call.inLine !== undefined && (isUnsent || (call.body as AppendRequest).isUnordered !== true);
-    const leftMs = (call.place as Place).line.answeredAt + callMsMax - this.clock.now();
+    const isQueued =
+      call.ofApplication !== undefined && (isUnsent || (call.body as AppendRequest).isUnordered !== true);
+    const leftMs = (call.slot as WindowSlot).queue.answeredAt + callMsMax - this.clock.now();
     if (isQueued && leftMs > 0) call.limit = new TimeLimit(this.clock, leftMs, () => this.#onTimeUp(call));
-    else if (isUnsent && this.#isMoving(call))
+    else if (isUnsent && this.#isProgressing(call))
       call.fail(this.#refusal('a call has waited for 30 s behind others of this client', fewerCalls));
-    else call.fail(this.#timeout(call.effect, call.setback));
+    else call.fail(this.#timeout(call.effect, call.lastError));
   }
 
-  #isMoving({ place }: Call): boolean {
-    return this.clock.now() < (place as Place).line.answeredAt + progressMs;
+  #isProgressing({ slot }: Call): boolean {
+    return this.clock.now() < (slot as WindowSlot).queue.answeredAt + progressMs;
   }
 
   #refusal(message: string, remedy: string): OverloadedError {
@@ -407,12 +416,12 @@ export class ClusterConnection implements ClusterLink {
     return Object.assign(new ForbiddenError(''), { message: `on node ${showText(member)}: ${wire.message}` });
   }
 
-  #timeout(effect: AppendEffect, setback: AppendError | undefined): NoQuorumError {
+  #timeout(effect: AppendEffect, lastError: AppendError | undefined): NoQuorumError {
     const ids = this.#bus.choice.memberIds;
     const { message, remedy } = this.#monitor.problem;
     const communicationErrors = ids.map((node) => ({ node, data: 'no result' }));
     const error = new NoQuorumError(effect, { abstentions: [], rejections: [], discards: [], communicationErrors });
-    const last = setback === undefined ? '' : `; the last attempt failed ${setback.message}`;
+    const last = lastError === undefined ? '' : `; the last attempt failed ${lastError.message}`;
     error.message = `none of the members ${ids.join(', ')} completed the call within 30 s (${message}): ${remedy}${last}`;
     return error;
   }

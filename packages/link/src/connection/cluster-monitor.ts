@@ -16,7 +16,7 @@ import type { ClientEvents, ClientStatus } from './client-events.ts';
 import type { CheckedConnectOptions } from './connect-options.ts';
 import type { MemberBus } from './member-bus.ts';
 import type { ClientProblem } from './member-reports.ts';
-import { faultTicks, hurriedTicks, idleTicks, tickMs } from './request-sender.ts';
+import { fastPollTicks, faultTicks, idleTicks, tickMs } from './request-sender.ts';
 
 /** The time that `connect` waits for a member, in milliseconds. */
 const connectMsMax = 30_000;
@@ -34,7 +34,7 @@ const replacementTicks = 4;
  * A member's last message counts as current for this many milliseconds. During a suspected outage, the client asks each
  * member at least once a second.
  */
-const newsMs = 2_500;
+const recentMs = 2_500;
 /** The time for which `health` and the check of an idle client wait for answers, in milliseconds. It grows on a slow cluster. */
 const answerMs = 1_000;
 /** `health` reports `overloaded` for this many milliseconds after the client has refused a call. */
@@ -80,7 +80,7 @@ export class ClusterMonitor {
   /** The conditions of the open `#until` calls. They are checked after each message, and when the client stops or fails. */
   readonly #waiting = new Set<() => void>();
   /** Ends the observation of a suspected outage; `undefined` while no outage is suspected. */
-  #endDoubt: (() => void) | undefined;
+  #endSuspicion: (() => void) | undefined;
   #cancelCheck: (() => void) | undefined;
   #refusal: { readonly problem: ClientProblem; readonly until: number } | undefined;
 
@@ -89,10 +89,10 @@ export class ClusterMonitor {
     this.#clock = options.clock;
     this.#bus = bus;
     this.#events = events;
-    bus.sender.onStall = () => this.#doubt();
+    bus.sender.onStall = () => this.#suspectOutage();
     bus.onMessage = () => {
       this.#wake();
-      if (this.status === 'connected' && bus.reports.hasFault(bus.choice.current?.id ?? '')) this.#doubt();
+      if (this.status === 'connected' && bus.reports.hasFault(bus.choice.current?.id ?? '')) this.#suspectOutage();
     };
     const fail = (error: Error): void => {
       if (this.failure !== undefined) return;
@@ -119,7 +119,7 @@ export class ClusterMonitor {
       signal?.throwIfAborted();
       if (ticks * tickMs >= connectMsMax) throw this.#noMember();
       if (this.#bus.mayRespell && respellTicks.includes(ticks)) await this.#bus.respell();
-      if (ticks < hurriedTicks || ticks % idleTicks === 0) sender.search();
+      if (ticks < fastPollTicks || ticks % idleTicks === 0) sender.search();
       if (ticks >= (this.#hasFault ? faultTicks : connectingTicks)) this.#reportOutage();
       await this.#until(() => choice.current !== undefined, tickMs, signal, true);
     }
@@ -138,18 +138,18 @@ export class ClusterMonitor {
 
   noteRefusal(message: string, remedy: string): void {
     const now = this.#clock.now();
-    const isNews = this.#refusal === undefined || now >= this.#refusal.until;
+    const isNew = this.#refusal === undefined || now >= this.#refusal.until;
     this.#refusal = { problem: { code: 'overloaded', message, remedy }, until: now + refusalMs };
-    if (isNews) this.#events.emit({ type: 'trouble', trouble: { type: 'warning', reason: `${message}: ${remedy}` } });
+    if (isNew) this.#events.emit({ type: 'trouble', trouble: { type: 'warning', reason: `${message}: ${remedy}` } });
   }
 
   /** Explains why no member completes a request. */
   get problem(): ClientProblem {
-    return this.#problemSince(this.#clock.now() - newsMs);
+    return this.#problemSince(this.#clock.now() - recentMs);
   }
 
   get #hasFault(): boolean {
-    return this.#bus.reports.faultOf(this.#bus.choice.memberIds, this.#clock.now() - newsMs) !== undefined;
+    return this.#bus.reports.faultOf(this.#bus.choice.memberIds, this.#clock.now() - recentMs) !== undefined;
   }
 
   #problemSince(since: number): ClientProblem {
@@ -187,8 +187,8 @@ export class ClusterMonitor {
       await this.#until(isComplete, waitMs / 2, signal);
       withdraw();
       if (signal?.aborted) throw new AbortedError('none', signal.reason);
-      if (hasQuorum) this.#regain();
-      else this.#doubt();
+      if (hasQuorum) this.#onRecovery();
+      else this.#suspectOutage();
     }
     const refusals = this.#refusal !== undefined && since < this.#refusal.until ? [this.#refusal.problem] : [];
     const own = [...this.#problemsOf(hasQuorum, since), ...refusals];
@@ -236,34 +236,34 @@ export class ClusterMonitor {
 
   /** Called before each call. If the client is not connected, tests whether the outage is over. */
   onCall(): void {
-    if (this.status !== 'connected') this.#doubt();
+    if (this.status !== 'connected') this.#suspectOutage();
   }
 
   /** Observes the cluster until a majority answers, or until an outage is reported and no call waits for its end. */
-  #doubt(): void {
-    if (this.#endDoubt !== undefined || this.#isOver) return;
-    const withdraw = this.#askMajority(() => this.#regain());
+  #suspectOutage(): void {
+    if (this.#endSuspicion !== undefined || this.#isOver) return;
+    const withdraw = this.#askMajority(() => this.#onRecovery());
     const since = this.#clock.now();
     let ticks = 0;
     const review = (): void => {
       cancel = this.#clock.after(tickMs, review);
       ticks += 1;
-      if (ticks >= replacementTicks) this.#checkReplacement(Math.max(since, this.#clock.now() - newsMs));
+      if (ticks >= replacementTicks) this.#checkReplacement(Math.max(since, this.#clock.now() - recentMs));
       if (ticks >= faultTicks && this.#hasFault) this.#reportOutage();
       if (ticks < Math.max(outageTicks, (this.#bus.sender.pace.callMs * 3) / tickMs)) return;
       this.#reportOutage();
-      if (this.#bus.sender.size === 1) this.#endDoubt?.();
+      if (this.#bus.sender.size === 1) this.#endSuspicion?.();
     };
     let cancel = this.#clock.after(tickMs, review);
-    this.#endDoubt = () => {
-      this.#endDoubt = undefined;
+    this.#endSuspicion = () => {
+      this.#endSuspicion = undefined;
       withdraw();
       cancel();
     };
   }
 
-  #regain(): void {
-    this.#endDoubt?.();
+  #onRecovery(): void {
+    this.#endSuspicion?.();
     this.#setStatus('connected');
   }
 
@@ -277,13 +277,13 @@ export class ClusterMonitor {
     this.onLoss(error);
     if (!mayMove) return;
     bus.moveTo(found.cluster, found.id, found.message);
-    this.#regain();
+    this.#onRecovery();
     this.#events.emit({ type: 'clusterChange', from: error.formerId, to: found.cluster });
   }
 
   #reportOutage(): void {
     const { problem } = this;
-    if (this.status === 'connected' && this.#endDoubt === undefined) return;
+    if (this.status === 'connected' && this.#endSuspicion === undefined) return;
     this.#setStatus(isAnswered(problem) ? 'noMajority' : 'disconnected', problem);
   }
 
@@ -295,10 +295,10 @@ export class ClusterMonitor {
     this.#cancelCheck = backgroundTimer(this.#clock, checkMs, () => {
       const since = this.#clock.now();
       const isServed = (): boolean => reports.isServing(choice.current?.id ?? '', since);
-      if (this.#endDoubt === undefined && choice.current !== undefined)
+      if (this.#endSuspicion === undefined && choice.current !== undefined)
         this.#bus.send(choice.current, { type: 'hello' });
       void this.#until(isServed, Math.max(answerMs, this.#bus.sender.pace.roundTripMs * 2), undefined).then(() => {
-        if (!isServed() || this.status !== 'connected') this.#doubt();
+        if (!isServed() || this.status !== 'connected') this.#suspectOutage();
         this.#checkLater();
       });
     });
@@ -308,13 +308,13 @@ export class ClusterMonitor {
    * Resolves once `condition` is true after a message, once the client has ended, or after `ms`. With `isTick`, uses a plain timer: a caller that
    * counts ticks already ignores blocks of the event loop.
    */
-  async #until(isSo: () => boolean, ms: number, signal: AbortSignal | undefined, isTick = false): Promise<void> {
+  async #until(condition: () => boolean, ms: number, signal: AbortSignal | undefined, isTick = false): Promise<void> {
     let end = (): void => {};
     const ended = new Promise<void>((resolve) => {
       end = resolve;
     });
     const check = (): void => {
-      if (isSo() || this.#isOver || signal?.aborted) end();
+      if (condition() || this.#isOver || signal?.aborted) end();
     };
     const cancel = isTick ? this.#clock.after(ms, end) : new TimeLimit(this.#clock, ms, end).cancel;
     const unwatch = whenAborted(signal, check);
@@ -331,7 +331,7 @@ export class ClusterMonitor {
   }
 
   #end(status: 'failed' | 'stopped'): void {
-    this.#endDoubt?.();
+    this.#endSuspicion?.();
     this.#cancelCheck?.();
     this.#setStatus(status);
     this.#wake();

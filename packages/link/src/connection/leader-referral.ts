@@ -16,7 +16,7 @@ export class LeaderReferral {
   #pauseMs = askMs;
 
   /** Returns true if the client should ask its member for the leader now, and then starts the next interval. */
-  takeTurn(now: number): boolean {
+  shouldAsk(now: number): boolean {
     if (now < this.#askAt) return false;
     this.#askAt = now + askMs;
     return true;

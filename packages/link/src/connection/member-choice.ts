@@ -4,8 +4,8 @@ import type { MemberMessage } from '../wire/member-message.ts';
 /** A member counts as gone if it has not answered a probe for this many ticks. */
 const silentTicksMax = 3;
 /** A member counts as stuck if it completes no call for this many ticks. The limit doubles after each move, until a call completes. */
-const patienceTicksMin = 4;
-const patienceTicksMax = 16;
+const stuckLimitTicksMin = 4;
+const stuckLimitTicksMax = 16;
 /** On a slow cluster, the limit for "gone" grows to this many round trips, and the limit for "stuck" to the time of this many calls. */
 const paceFactor = 2;
 
@@ -24,17 +24,17 @@ export class MemberChoice {
   #members: readonly NodeInfo[];
   /** The latest list of members that a member has sent, and the round which that member had applied. */
   #listed: { readonly members: readonly NodeInfo[]; readonly round: RoundNum } | undefined;
-  #turn = 0;
+  #witnessIndex = 0;
   /** The number of ticks since the first probe that has no answer; `undefined` if the member has answered. */
   #silentTicks: number | undefined;
   #stuckTicks = 0;
   #tripTicks = 0;
   #callTicks = 0;
-  #patienceTicks = patienceTicksMin;
+  #stuckLimitTicks = stuckLimitTicksMin;
   /** A round that a member had applied some time ago. The current member should have reached it by now. */
   #expected: RoundNum = 0;
   /** The next value of `#expected`. On a slow cluster, it takes effect only after `#dueTicks` ticks, which is the time of one call. */
-  #due: RoundNum = 0;
+  #nextExpected: RoundNum = 0;
   #dueTicks = 0;
   #isUnfit = false;
   current: NodeInfo | undefined;
@@ -69,7 +69,7 @@ export class MemberChoice {
   }
 
   get #isStuck(): boolean {
-    return this.#stuckTicks >= Math.max(this.#patienceTicks, this.#callTicks * paceFactor);
+    return this.#stuckTicks >= Math.max(this.#stuckLimitTicks, this.#callTicks * paceFactor);
   }
 
   memberOf(id: NodeId): NodeInfo | undefined {
@@ -103,7 +103,7 @@ export class MemberChoice {
     this.current = undefined;
     this.round = 0;
     this.#expected = 0;
-    this.#due = 0;
+    this.#nextExpected = 0;
     this.#listed = undefined;
   }
 
@@ -128,13 +128,13 @@ export class MemberChoice {
     const others = this.#members.filter(({ id }) => id !== this.current?.id);
     const isFast = this.#callTicks < 1;
     if (isFast || this.#dueTicks <= 0) {
-      this.#expected = isFast ? this.round : this.#due;
-      this.#due = this.round;
+      this.#expected = isFast ? this.round : this.#nextExpected;
+      this.#nextExpected = this.round;
       this.#dueTicks = this.#callTicks;
     }
-    this.#turn += 1;
+    this.#witnessIndex += 1;
     // If there is no other member, the current one is asked, because its answer lists new members.
-    return others[this.#turn % others.length] ?? this.current;
+    return others[this.#witnessIndex % others.length] ?? this.current;
   }
 
   /** `hasCalls` is true if a request is open that the member should complete without waiting for a change. */
@@ -157,7 +157,7 @@ export class MemberChoice {
 
   onCompleted(): void {
     this.#stuckTicks = 0;
-    this.#patienceTicks = patienceTicksMin;
+    this.#stuckLimitTicks = stuckLimitTicksMin;
   }
 
   /** Called if the current member has failed a request that another member might complete. */
@@ -180,7 +180,7 @@ export class MemberChoice {
     const isMove =
       message.type === 'welcome' && isFit && this.isSearching && member !== undefined && sender !== this.current?.id;
     if (isMove) {
-      if (this.#isStuck) this.#patienceTicks = Math.min(this.#patienceTicks * 2, patienceTicksMax);
+      if (this.#isStuck) this.#stuckLimitTicks = Math.min(this.#stuckLimitTicks * 2, stuckLimitTicksMax);
       this.current = member;
       this.#stuckTicks = 0;
     }

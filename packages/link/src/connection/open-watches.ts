@@ -67,8 +67,8 @@ export class OpenWatches {
   readonly #watches = new WeakMap<AbortSignal, Watch>();
   readonly #requests = new Map<unknown, SharedRequest>();
   /** The shared answers that some waiters have not received yet. They are delivered in round-robin order. */
-  readonly #handouts = new Set<{ readonly answer: Success; readonly waiters: Waiter[] }>();
-  #handedBytes = 0;
+  readonly #deliveries = new Set<{ readonly answer: Success; readonly waiters: Waiter[] }>();
+  #deliveredBytes = 0;
   #bytes = 0;
   #last = 0;
 
@@ -115,7 +115,7 @@ export class OpenWatches {
     this.#requests.set(key, request);
     this.#bytes += request.bytes;
     const use = Math.max(this.#requests.size / watchesMax, this.#bytes / bytesMax);
-    if (use > (request.standing.answers > 0 ? slack : 1)) this.#refuseYoungest(request);
+    if (use > (request.standing.answers > 0 ? slack : 1)) this.#refuseNewest(request);
     if (request.waiters.size === 0) return;
     this.#parts.call({ watch: request.standing, ...body }, request.cancel.signal).then(
       ({ answer }) => this.#onAnswer(request, answer),
@@ -127,13 +127,13 @@ export class OpenWatches {
    * Refuses the newest watch. A running watch has no request while its reader is busy, and a newer watch may have filled the limit meanwhile. The
    * newer one is then refused instead.
    */
-  #refuseYoungest(latest: SharedRequest): void {
-    let youngest = latest;
+  #refuseNewest(latest: SharedRequest): void {
+    let newest = latest;
     if (latest.standing.answers > 0)
-      for (const request of this.#requests.values()) if (request.number > youngest.number) youngest = request;
+      for (const request of this.#requests.values()) if (request.number > newest.number) newest = request;
     const message =
       'this client has 16,000 different watches, or 60 MiB of arguments in them, and refuses further ones';
-    this.#end(youngest, this.#parts.refusal(message, 'end some, or watch a prefix instead of its keys'));
+    this.#end(newest, this.#parts.refusal(message, 'end some, or watch a prefix instead of its keys'));
   }
 
   #remove(request: SharedRequest): void {
@@ -160,21 +160,21 @@ export class OpenWatches {
     for (const { watch } of served) watch.answers += 1;
     served.reverse().pop()?.resolve(answer);
     if (served.length === 0) return;
-    this.#handouts.add({ answer, waiters: served });
-    if (this.#handedBytes < sliceBytes) this.#handOut();
+    this.#deliveries.add({ answer, waiters: served });
+    if (this.#deliveredBytes < sliceBytes) this.#deliver();
   }
 
-  #handOut(): void {
-    for (const handout of this.#handouts) {
-      const { answer, waiters } = handout;
+  #deliver(): void {
+    for (const delivery of this.#deliveries) {
+      const { answer, waiters } = delivery;
       waiters.pop()?.resolve(answer);
-      this.#handouts.delete(handout);
-      if (waiters.length > 0) this.#handouts.add(handout);
-      this.#handedBytes += valueBytesOf(answer) + overheadBytes;
-      if (this.#handedBytes < sliceBytes) continue;
+      this.#deliveries.delete(delivery);
+      if (waiters.length > 0) this.#deliveries.add(delivery);
+      this.#deliveredBytes += valueBytesOf(answer) + overheadBytes;
+      if (this.#deliveredBytes < sliceBytes) continue;
       return void this.#parts.clock.after(0, () => {
-        this.#handedBytes = 0;
-        this.#handOut();
+        this.#deliveredBytes = 0;
+        this.#deliver();
       });
     }
   }

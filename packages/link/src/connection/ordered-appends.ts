@@ -55,7 +55,7 @@ export interface OrderedAppend<Result> {
 
 interface Call extends LineCaller {
   readonly append: OrderedAppend<unknown>;
-  readonly place: LinePlace;
+  readonly queueEntry: LinePlace;
   /** The time of the call, on the `QueueClock`. */
   readonly since: number;
   readonly resolve: (result: unknown) => void;
@@ -66,7 +66,7 @@ interface Call extends LineCaller {
    * The session of an earlier attempt that may have taken effect. All further attempts must use it, because only that session
    * detects the duplicate.
    */
-  doubt: SessionName | undefined;
+  sessionInDoubt: SessionName | undefined;
 }
 
 /**
@@ -81,7 +81,7 @@ interface Call extends LineCaller {
 export class OrderedAppends {
   readonly watch: QueueWatch;
   readonly #parts: OrderedAppendsParts;
-  readonly #line: AppendLine;
+  readonly #queue: AppendLine;
   readonly #waits: QueueClock;
   readonly #calls = new Set<Call>();
   #session: SessionName | undefined;
@@ -93,16 +93,16 @@ export class OrderedAppends {
    * The ticket number of the last append that has failed in doubt; 0 once a later append has succeeded. Until then, the session must be kept,
    * because only a later ticket of the same session stops that append from taking effect late.
    */
-  #stray = 0;
+  #lastInDoubt = 0;
   /** The time on the `QueueClock` of the last progress: a session began, or an attempt ended for another reason than an outage. */
-  #movedAt = 0;
+  #progressAt = 0;
   /** The error of the last attempt, if that attempt found no majority. */
   #outage: AppendError | undefined;
 
   constructor(parts: OrderedAppendsParts) {
     this.#parts = parts;
     const large = { clock: parts.clock, bytesMax: (): number => (parts.overlapsLarge() ? windowWeight : 0) };
-    this.#line = new AppendLine({ appendsMax: openMax, bytesMax: Number.POSITIVE_INFINITY, large });
+    this.#queue = new AppendLine({ appendsMax: openMax, bytesMax: Number.POSITIVE_INFINITY, large });
     this.#waits = new QueueClock(parts.clock, waitMsMax);
     this.watch = new QueueWatch(parts.clock, () => this.#longestWait, parts.warn);
   }
@@ -113,22 +113,22 @@ export class OrderedAppends {
       if (signal?.aborted) return reject(new AbortedError('none', signal.reason));
       if (kept?.hasEntered !== true && this.#isFull) return reject(overloaded());
       const startedAt = this.#parts.clock.now();
-      if (this.#line.size > 0) this.#beginWait();
-      else if (startedAt - this.#usedAt > idleMsMax) this.#wake();
+      if (this.#queue.size > 0) this.#beginWait();
+      else if (startedAt - this.#usedAt > idleMsMax) this.#resumeAfterIdle();
       const call: Call = {
         append,
         entryType,
         startedAt,
-        place: kept?.placeIn(this.#line, bytes) ?? this.#line.enter(bytes),
+        queueEntry: kept?.placeIn(this.#queue, bytes) ?? this.#queue.enter(bytes),
         since: this.#waits.now(),
         resolve,
         reject,
         hasExpired: false,
-        doubt: undefined,
+        sessionInDoubt: undefined,
         onTurn: () => this.#send(call),
         // This listener is for waiting appends only. A request that was sent listens to the signal itself.
         unwatch: whenAborted(signal, () => {
-          if (call.place.state !== 'waiting') return;
+          if (call.queueEntry.state !== 'waiting') return;
           const awaited = this.#isBeginning ? 'an answer from a member' : 'an earlier append';
           this.#fail(call, new AbortedError('none', signal?.reason, undefined, awaited));
         }),
@@ -148,20 +148,20 @@ export class OrderedAppends {
    * doubt. The query runs in that case too, because it refreshes the member's stamp. With an old stamp, the next append would be sent twice, and
    * would be in doubt if its session has expired.
    */
-  #wake(): void {
-    if (this.#stray === 0) this.#session = undefined;
+  #resumeAfterIdle(): void {
+    if (this.#lastInDoubt === 0) this.#session = undefined;
     this.#beginSession();
   }
 
   get #isFull(): boolean {
-    const { waiting, waitingBytes } = this.#line;
+    const { waiting, waitingBytes } = this.#queue;
     if (waitingBytes <= backlogBytesMax) return waiting >= waitingMax;
     const [oldest] = this.#calls;
     return waiting >= waitingMax || this.#waits.now() - (oldest as Call).since >= waitMsMax;
   }
 
   get #longestWait(): LongestWait | undefined {
-    const { first } = this.#line;
+    const { first } = this.#queue;
     const since = first?.next?.caller?.startedAt;
     if (first === undefined || since === undefined) return undefined;
     const earlier = `an earlier append of type ${showText(String(first.caller?.entryType))} with ${first.bytes} bytes`;
@@ -173,27 +173,27 @@ export class OrderedAppends {
   /** Fails the appends that wait, because they were meant for a cluster that the client has lost. */
   onLoss(error: Error): void {
     this.#session = undefined;
-    this.#stray = 0;
+    this.#lastInDoubt = 0;
     this.#failWaiting(error);
   }
 
   #ask(call: Call): void {
     if (this.#session === undefined || this.#isHalted) this.#beginSession();
-    this.#line.ask(call.place, call);
-    if (call.place.state === 'waiting') this.#waits.enter();
+    this.#queue.ask(call.queueEntry, call);
+    if (call.queueEntry.state === 'waiting') this.#waits.enter();
   }
 
   #beginSession(): void {
     if (this.#isBeginning) return;
     this.#isBeginning = true;
-    this.#line.hold(true);
+    this.#queue.hold(true);
     this.#parts.currentRound().then(
       (since) => {
         this.#isBeginning = false;
         this.#session ??= { session: randomId(this.#parts.random), since, keepsOutcome: true };
         this.#isHalted = false;
-        this.#movedAt = this.#waits.now();
-        this.#line.hold(false);
+        this.#progressAt = this.#waits.now();
+        this.#queue.hold(false);
       },
       (error: unknown) => {
         this.#isBeginning = false;
@@ -203,21 +203,21 @@ export class OrderedAppends {
   }
 
   #failWaiting(error: unknown): void {
-    this.#line.hold(true);
+    this.#queue.hold(true);
     this.#isHalted = true;
-    for (const call of Array.from(this.#calls)) if (call.place.state === 'waiting') this.#fail(call, error);
+    for (const call of Array.from(this.#calls)) if (call.queueEntry.state === 'waiting') this.#fail(call, error);
   }
 
   #send(call: Call): void {
-    const waitedMs = this.#waits.now() - Math.max(call.since, this.#movedAt);
+    const waitedMs = this.#waits.now() - Math.max(call.since, this.#progressAt);
     const outage = this.#outage;
     if (outage !== undefined && waitedMs >= waitMsMax) return this.#fail(call, withEffect(outage, 'none'));
-    const session = call.doubt ?? (this.#session as SessionName);
+    const session = call.sessionInDoubt ?? (this.#session as SessionName);
     // The timeout is shortened only by the time without progress. So an append that has waited behind successful ones gets its full time.
-    call.append.send(this.#line.ticketOf(session, call.place), waitedMs).then(
+    call.append.send(this.#queue.ticketOf(session, call.queueEntry), waitedMs).then(
       (result) => {
         this.#noteResult(undefined);
-        if (call.place.number > this.#stray) this.#stray = 0;
+        if (call.queueEntry.number > this.#lastInDoubt) this.#lastInDoubt = 0;
         this.#end(call, true);
         call.resolve(result);
       },
@@ -229,29 +229,29 @@ export class OrderedAppends {
     const { signal } = call.append;
     const isOutOfTurn = isPaxakosError(error, 'PAXAKOS_OUT_OF_TURN');
     const hasExpired = isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED');
-    if (isAppendError(error) && error.effect === 'unknown') call.doubt = session;
+    if (isAppendError(error) && error.effect === 'unknown') call.sessionInDoubt = session;
     if (hasExpired && this.#session === session) this.#session = undefined;
     if (!isOutOfTurn) this.#noteResult(isPaxakosError(error, 'PAXAKOS_NO_QUORUM') ? error : undefined);
-    if (hasExpired && this.#session === undefined && this.#line.size > 1) this.#beginSession();
+    if (hasExpired && this.#session === undefined && this.#queue.size > 1) this.#beginSession();
     // If no attempt can have used the old ticket, it is safe to send the append again in a new session.
-    const mayRenew = hasExpired && call.doubt === undefined && !call.hasExpired;
+    const mayRenew = hasExpired && call.sessionInDoubt === undefined && !call.hasExpired;
     call.hasExpired ||= hasExpired;
-    if (isPaxakosError(error, 'PAXAKOS_ABORTED') && this.#line.largeBytesBefore(call.place) > 0)
+    if (isPaxakosError(error, 'PAXAKOS_ABORTED') && this.#queue.largeBytesBefore(call.queueEntry) > 0)
       return this.#fail(call, new AbortedError('none', signal?.reason, undefined, 'an earlier append'));
     if (!isOutOfTurn && !mayRenew) return this.#fail(call, error);
     if (signal?.aborted) return this.#fail(call, new AbortedError('none', signal.reason));
-    this.#line.interrupt(call.place, isOutOfTurn);
+    this.#queue.interrupt(call.queueEntry, isOutOfTurn);
     this.#ask(call);
   }
 
   #noteResult(outage: AppendError | undefined): void {
     this.#outage = outage;
-    if (outage === undefined) this.#movedAt = this.#waits.now();
+    if (outage === undefined) this.#progressAt = this.#waits.now();
   }
 
   #fail(call: Call, error: unknown): void {
-    const isInDoubt = call.doubt !== undefined;
-    if (isInDoubt) this.#stray = Math.max(this.#stray, call.place.number);
+    const isInDoubt = call.sessionInDoubt !== undefined;
+    if (isInDoubt) this.#lastInDoubt = Math.max(this.#lastInDoubt, call.queueEntry.number);
     this.#end(call, false);
     call.reject(isInDoubt ? inDoubt(error) : error);
   }
@@ -261,7 +261,7 @@ export class OrderedAppends {
     this.#calls.delete(call);
     this.#usedAt = this.#parts.clock.now();
     const { kept } = call.append;
-    if (kept === undefined) this.#line.leave(call.place, hasSucceeded);
+    if (kept === undefined) this.#queue.leave(call.queueEntry, hasSucceeded);
     else kept.onResult(hasSucceeded);
     if (this.#calls.size > 0) return;
     this.#waits.stop();

@@ -30,7 +30,7 @@ export const idleTicks = 4;
  * A stalled client polls on every tick for this many ticks, and then only on every fourth. Its member may be overloaded, and the polls of all
  * clients would then delay the election of a leader.
  */
-export const hurriedTicks = 6;
+export const fastPollTicks = 6;
 /** The longest wait before a request is sent again, in ticks. The wait grows, because a large request or answer may still be on its way. */
 const resendTicksMax = 16;
 /** If no `welcome` has arrived for this many milliseconds, the next request is followed by a hello, which refreshes the list of members. */
@@ -115,7 +115,7 @@ export class RequestSender {
   /** Returns the highest version of the messages, or of another format, that a member reads; 0 until it has said so. */
   readonly #versionRead: (member: NodeId, format?: string) => number;
   /** Returns true if a member seems old, although its answers about its formats may only be lost. */
-  readonly #isDoubted: (member: NodeId) => boolean;
+  readonly #isVersionUncertain: (member: NodeId) => boolean;
   /** The ids of the appends that wait until the member has declared its versions. */
   readonly #unsent = new Set<number>();
   readonly #referral = new LeaderReferral();
@@ -148,14 +148,14 @@ export class RequestSender {
     choice: MemberChoice,
     send: (member: NodeInfo, message: ClientMessage) => void,
     versionRead: (member: NodeId, format?: string) => number,
-    isDoubted: (member: NodeId) => boolean = () => false,
+    isVersionUncertain: (member: NodeId) => boolean = () => false,
   ) {
     this.pace = new ClientPace(clock);
     this.#clock = clock;
     this.#choice = choice;
     this.#send = send;
     this.#versionRead = versionRead;
-    this.#isDoubted = isDoubted;
+    this.#isVersionUncertain = isVersionUncertain;
     this.#outbox = new Outbox({
       clock,
       last: Math.floor(random() * 2 ** 32) * 2 ** 16,
@@ -181,7 +181,7 @@ export class RequestSender {
       this.#send(current, { type: 'hello' });
     }
     // The question is sent in the same frame as the append. If the member itself leads, it does not answer.
-    if (request.body.type === 'append' && current !== undefined && this.#referral.takeTurn(startedAt))
+    if (request.body.type === 'append' && current !== undefined && this.#referral.shouldAsk(startedAt))
       this.#askForLeader(current);
     this.#outbox.pollLater();
     return () => {
@@ -397,7 +397,7 @@ export class RequestSender {
 
   /** Returns an error if an append must not be sent to a member that seems old, because the append would lose its order or a field. */
   #refusalFor(member: NodeId, { description, ticket }: AppendRequest): Failure['error'] | undefined {
-    if (ticket.follows === undefined || !this.#isDoubted(member)) return description?.refusalBy?.(member);
+    if (ticket.follows === undefined || !this.#isVersionUncertain(member)) return description?.refusalBy?.(member);
     return { code: 'PAXAKOS_OUT_OF_TURN', effect: 'none', message: 'the release of this member is not known' };
   }
 
@@ -438,8 +438,8 @@ export class RequestSender {
     const isWaiting = this.#calls > 0 || (!isIdle && choice.isAwaitingAnswer);
     this.#stalledTicks = isWaiting || (!isIdle && choice.isSearching) ? this.#stalledTicks + 1 : 0;
     const isCheck = !isIdle && this.#ticks % idleTicks === 0;
-    if (this.#stalledTicks > 0 && this.#stalledTicks % hurriedTicks === 0) this.onStall();
-    if (this.#stalledTicks > hurriedTicks && !isCheck) return;
+    if (this.#stalledTicks > 0 && this.#stalledTicks % fastPollTicks === 0) this.onStall();
+    if (this.#stalledTicks > fastPollTicks && !isCheck) return;
     // Sends a hello to a silent member. If the member now belongs to another cluster, it answers nothing else.
     if (choice.isGone && choice.current !== undefined && !isIdle) this.#send(choice.current, { type: 'hello' });
     else if (isCheck || isWaiting || this.#withdrawn.length > 0) this.#check();

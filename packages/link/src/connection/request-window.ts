@@ -10,17 +10,17 @@ const unknownOutcomeWeight = windowWeight / 64;
 const typesMax = 1_024;
 
 /** Requests that are sent in order: the appends of one session, or one kind of query (stale, linearizable or watch) of one service. */
-interface Line {
+interface RequestQueue {
   readonly key: string;
-  readonly waiting: Set<Place>;
+  readonly waiting: Set<WindowSlot>;
   open: number;
   /** The time of the last success. */
   answeredAt: number;
 }
 
 /** One request in the window: waiting, sent (`'open'`) or ended. */
-export interface Place {
-  readonly line: Line;
+export interface WindowSlot {
+  readonly queue: RequestQueue;
   readonly bytes: number;
   /** `undefined` for a query. */
   readonly entryType: string | undefined;
@@ -43,9 +43,9 @@ function keyOf(body: AppendRequest | QueryRequest): string {
  * other call can starve a renewal or a write (H113). Call `enter` for each request, `onAnswer` if it succeeds, and always `leave`.
  */
 export class RequestWindow {
-  readonly #lines = new Map<string, Line>();
+  readonly #queues = new Map<string, RequestQueue>();
   /** The queues that have waiting requests, in round-robin order. */
-  readonly #turns = new Set<Line>();
+  readonly #roundRobin = new Set<RequestQueue>();
   /**
    * The weight of the last outcome of each entry type. An append reserves it in advance, because a member cannot postpone producing an outcome,
    * and later renewals wait behind it.
@@ -55,72 +55,72 @@ export class RequestWindow {
   #weight = 0;
 
   /** Calls `send` as soon as the request fits into the window, possibly at once. Returns `undefined` if its queue is full. */
-  enter(body: AppendRequest | QueryRequest, entryType: string | undefined, send: () => void): Place | undefined {
+  enter(body: AppendRequest | QueryRequest, entryType: string | undefined, send: () => void): WindowSlot | undefined {
     const key = keyOf(body);
-    const line = this.#lines.get(key) ?? { key, waiting: new Set(), open: 0, answeredAt: Number.NEGATIVE_INFINITY };
-    if (line.open + line.waiting.size >= openMax) return undefined;
-    this.#lines.set(key, line);
-    const place: Place = { line, bytes: body.payload.length, entryType, send, weight: 0, state: 'waiting' };
-    if (line.waiting.size === 0 && this.#fits(place)) this.#admit(place);
+    const queue = this.#queues.get(key) ?? { key, waiting: new Set(), open: 0, answeredAt: Number.NEGATIVE_INFINITY };
+    if (queue.open + queue.waiting.size >= openMax) return undefined;
+    this.#queues.set(key, queue);
+    const slot: WindowSlot = { queue, bytes: body.payload.length, entryType, send, weight: 0, state: 'waiting' };
+    if (queue.waiting.size === 0 && this.#fits(slot)) this.#admit(slot);
     else {
-      line.waiting.add(place);
-      this.#turns.add(line);
+      queue.waiting.add(slot);
+      this.#roundRobin.add(queue);
     }
-    return place;
+    return slot;
   }
 
-  onAnswer({ entryType, line }: Place, bytes: number, now: number): void {
-    line.answeredAt = now;
+  onAnswer({ entryType, queue }: WindowSlot, bytes: number, now: number): void {
+    queue.answeredAt = now;
     if (entryType === undefined) return;
     if (this.#outcomeWeights.size > typesMax) this.#outcomeWeights.clear();
     this.#outcomeWeights.set(entryType, weightOf(bytes));
   }
 
   /** Stops counting the weight of a request that has had enough time to arrive. Watches need this, because their answers may never come. */
-  unweigh(place: Place): void {
-    this.#weight -= place.weight;
-    place.weight = 0;
-    if (this.#turns.size > 0) this.#advance();
+  unweigh(slot: WindowSlot): void {
+    this.#weight -= slot.weight;
+    slot.weight = 0;
+    if (this.#roundRobin.size > 0) this.#advance();
   }
 
-  leave(place: Place): void {
-    const { line, state } = place;
+  leave(slot: WindowSlot): void {
+    const { queue, state } = slot;
     if (state === 'over') return;
-    place.state = 'over';
+    slot.state = 'over';
     if (state === 'open') {
-      line.open -= 1;
+      queue.open -= 1;
       this.#open -= 1;
-    } else if (line.waiting.delete(place) && line.waiting.size === 0) this.#turns.delete(line);
-    if (line.open + line.waiting.size === 0) this.#lines.delete(line.key);
-    this.unweigh(place);
+    } else if (queue.waiting.delete(slot) && queue.waiting.size === 0) this.#roundRobin.delete(queue);
+    if (queue.open + queue.waiting.size === 0) this.#queues.delete(queue.key);
+    this.unweigh(slot);
   }
 
-  #weightOf({ bytes, entryType }: Place): number {
+  #weightOf({ bytes, entryType }: WindowSlot): number {
     const expected = entryType === undefined ? 0 : (this.#outcomeWeights.get(entryType) ?? unknownOutcomeWeight);
     return Math.max(weightOf(bytes), expected);
   }
 
-  #fits(place: Place): boolean {
-    if (place.line.open < quietOpenMax && place.bytes < blockBytesMin) return true;
-    return this.#open < sharedOpenMax && (this.#weight < windowWeight || this.#weightOf(place) === 0);
+  #fits(slot: WindowSlot): boolean {
+    if (slot.queue.open < quietOpenMax && slot.bytes < blockBytesMin) return true;
+    return this.#open < sharedOpenMax && (this.#weight < windowWeight || this.#weightOf(slot) === 0);
   }
 
-  #admit(place: Place): void {
-    place.state = 'open';
-    place.weight = this.#weightOf(place);
-    place.line.open += 1;
+  #admit(slot: WindowSlot): void {
+    slot.state = 'open';
+    slot.weight = this.#weightOf(slot);
+    slot.queue.open += 1;
     this.#open += 1;
-    this.#weight += place.weight;
-    place.send();
+    this.#weight += slot.weight;
+    slot.send();
   }
 
   #advance(): void {
-    for (const line of this.#turns) {
-      const first = line.waiting.values().next().value as Place;
+    for (const queue of this.#roundRobin) {
+      const first = queue.waiting.values().next().value as WindowSlot;
       if (!this.#fits(first)) continue;
-      line.waiting.delete(first);
-      this.#turns.delete(line);
-      if (line.waiting.size > 0) this.#turns.add(line);
+      queue.waiting.delete(first);
+      this.#roundRobin.delete(queue);
+      if (queue.waiting.size > 0) this.#roundRobin.add(queue);
       this.#admit(first);
     }
   }

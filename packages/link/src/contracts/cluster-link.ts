@@ -51,7 +51,10 @@ export interface ClusterLink {
     signal?: AbortSignal,
     description?: EntryDescription,
   ) => Promise<Commit<unknown>>;
-  /** Like `createAppender`, but the appends of the function take effect in the order of their calls, unless they have `ordered: false`. Only a client's link has it. */
+  /**
+   * Like `createAppender`, but the appends of the function take effect in the order of their calls, unless they have `ordered: false`.
+   * Only a client's link has this method.
+   */
   createOrderedAppender?(): (
     entry: AnyLogEntry,
     options: Pick<AppendOptions, 'signal' | 'ordered'>,

@@ -12,7 +12,7 @@ const mebibyte = 1_024 * 1_024;
  */
 const weightMax = 20 * mebibyte;
 const sharedWeight = 8 * mebibyte;
-const modestWeight = 2 * receiptWeight;
+const guaranteedWeight = 2 * receiptWeight;
 /**
  * The maximum size of the waiting answers. Beyond it, the answer to a query is discarded, and the query runs again when it can be sent. The
  * outcome of an append is lost.
@@ -86,23 +86,23 @@ export class AnswerWindows {
   readonly #clock: Clock;
   readonly #timer: DueTimer;
   readonly #send: (client: KnownClient, id: number, answer: Answer) => SentAnswer;
-  readonly #onRoom: () => void;
+  readonly #onDrained: () => void;
   readonly #windows = new Map<KnownClient, Window>();
   /** The windows that have waiting answers, in round-robin order. */
-  readonly #turns = new Set<Window>();
+  readonly #roundRobin = new Set<Window>();
   readonly #keptBytes = { query: 0, append: 0 };
   #weight = 0;
   #sweptAt = Number.NEGATIVE_INFINITY;
 
-  /** `onRoom` is called when `isBackedUp` becomes false. */
+  /** `onDrained` is called when `isBackedUp` becomes false. */
   constructor(
     { clock, dueTimer }: DecorationHost,
     send: (client: KnownClient, id: number, answer: Answer) => SentAnswer,
-    onRoom: () => void,
+    onDrained: () => void,
   ) {
     this.#clock = clock;
     this.#send = send;
-    this.#onRoom = onRoom;
+    this.#onDrained = onDrained;
     const dueAt = (): number => (this.#windows.size > 0 ? this.#sweptAt + sweepMs : Number.POSITIVE_INFINITY);
     this.#timer = dueTimer(dueAt, () => this.#sweep());
   }
@@ -114,21 +114,22 @@ export class AnswerWindows {
 
   /** Returns true if answers wait while this client has unconfirmed ones. */
   awaitsReceipt(client: KnownClient): boolean {
-    return this.#turns.size > 0 && (this.#windows.get(client)?.weight ?? 0) > 0;
+    return this.#roundRobin.size > 0 && (this.#windows.get(client)?.weight ?? 0) > 0;
   }
 
   /** Sends an answer now, or queues it until it fits into the window. */
   offer(client: KnownClient, request: DueRequest, answer: Answer): void {
     const bytes = valueBytesOf(answer);
     const weight = weightOf(bytes);
-    const hasTurn = this.confirm(client, request.id) !== undefined;
+    const hasReservation = this.confirm(client, request.id) !== undefined;
     // An older client sends no receipts, and acknowledges only four times a second. Its smaller reads bypass the window, which would slow them down.
     const isExempt = !client.sendsReceipts && request.service !== undefined && bytes < blockBytesMin;
     if (weight === 0 || isExempt) return void this.#send(client, request.id, answer);
     if (request.signal.aborted) return;
     const window = this.#windowOf(client);
-    const isFirst = window.waiting.size === 0 && (window.weight + weight <= modestWeight || this.#hasRoom(window));
-    if (hasTurn || isFirst) this.#dispatch(window, request, bytes, answer);
+    const isFirst =
+      window.waiting.size === 0 && (window.weight + weight <= guaranteedWeight || this.#hasCapacity(window));
+    if (hasReservation || isFirst) this.#dispatch(window, request, bytes, answer);
     else this.#enqueue(window, request, answer);
   }
 
@@ -166,18 +167,18 @@ export class AnswerWindows {
 
   /** Sends the waiting answers that fit into their windows. */
   advance(): void {
-    for (const window of this.#turns) {
+    for (const window of this.#roundRobin) {
       if (this.#weight >= weightMax) return;
-      if (!this.#hasRoom(window)) continue;
+      if (!this.#hasCapacity(window)) continue;
       const first = window.waiting.values().next().value as Waiting;
       this.#dequeue(window, first);
-      if (this.#turns.delete(window)) this.#turns.add(window);
+      if (this.#roundRobin.delete(window)) this.#roundRobin.add(window);
       this.#dispatch(window, first.request, first.bytes, first.answer);
     }
   }
 
-  #hasRoom({ client, weight }: Window): boolean {
-    const ownMax = this.#weight < sharedWeight ? windowWeight : modestWeight;
+  #hasCapacity({ client, weight }: Window): boolean {
+    const ownMax = this.#weight < sharedWeight ? windowWeight : guaranteedWeight;
     return weight < ownMax && this.#weight < weightMax && !this.#isSilent(client);
   }
 
@@ -215,19 +216,19 @@ export class AnswerWindows {
     if (waiting.answer !== undefined) this.#keptBytes[kind] += bytes;
     window.waiting.add(waiting);
     window.services.set(service, (window.services.get(service) ?? 0) + 1);
-    this.#turns.add(window);
+    this.#roundRobin.add(window);
   }
 
   #dequeue(window: Window, waiting: Waiting): void {
     const { answer, bytes, request } = waiting;
     waiting.unwatch();
     window.waiting.delete(waiting);
-    if (window.waiting.size === 0) this.#turns.delete(window);
+    if (window.waiting.size === 0) this.#roundRobin.delete(window);
     if (answer !== undefined) this.#keptBytes[kindOf(request)] -= bytes;
     const left = (window.services.get(request.service) as number) - 1;
     if (left > 0) return void window.services.set(request.service, left);
     window.services.delete(request.service);
-    this.#onRoom();
+    this.#onDrained();
   }
 
   #sweep(): void {

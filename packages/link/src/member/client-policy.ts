@@ -149,10 +149,10 @@ export class ClientPolicy {
     for (let at = 0; at < items.length; at += itemsAtOnce) {
       if (signal.aborted) throw new AbortedError('none', signal.reason);
       const portion = items.slice(at, at + itemsAtOnce);
-      const verdicts = await Promise.all(portion.map(isShown));
-      shown.push(...portion.filter((_, index) => verdicts[index]));
+      const results = await Promise.all(portion.map(isShown));
+      shown.push(...portion.filter((_, index) => results[index]));
     }
-    if (screen.hasDoubt) await this.#demand(sender, [listing]);
+    if (screen.hasShownRefused) await this.#demand(sender, [listing]);
     // Refuses a recipe's watch instead of hiding keys. The recipe would wait for ever for a hidden change, but after a
     // refusal it can watch fewer keys.
     if (shown.length < items.length && listing.operation === 'watch' && this.#meaningOf(listing) !== listing)

@@ -26,7 +26,7 @@ import { type Answer, encodeMemberMessage, forbiddenMark, type MemberStatement }
 import { AnswerWindows, type SentAnswer } from './answer-windows.ts';
 import { type AttemptParts, attemptFor } from './client-attempt.ts';
 import type { ClientPolicy } from './client-policy.ts';
-import { ClientRoll } from './client-roll.ts';
+import { ClientRegistry } from './client-registry.ts';
 import { type ClientTable, clientIdleMs, type KnownClient, type RunningRequest, watchesFull } from './client-table.ts';
 import { OutcomeEncoder } from './outcome-encoder.ts';
 import type { Asker, QueryRunner } from './query-runner.ts';
@@ -56,13 +56,13 @@ export class ClientServer {
   readonly #policy: ClientPolicy;
   readonly #attempts: AttemptParts;
   readonly #resequencer: Resequencer;
-  readonly #roll: ClientRoll;
+  readonly #registry: ClientRegistry;
   readonly #answers: AnswerWindows;
   /**
    * The caller for queries that run again because their answers were discarded. They have a reservation in the window, so
    * they must not wait for later answers.
    */
-  readonly #reruns: Asker = { lines: new Map(), isBackedUp: () => false };
+  readonly #reruns: Asker = { queues: new Map(), isBackedUp: () => false };
   /** The members that were last announced to the registered clients, and the timer that announces a change. */
   #announced: readonly Member[] = [];
   readonly #announcement: DueTimer;
@@ -79,16 +79,16 @@ export class ClientServer {
     this.#policy = policy;
     this.#attempts = { host, policy, outcomes: new OutcomeEncoder(host.codec) };
     this.#resequencer = new Resequencer(host.afterTransfers);
-    this.#roll = new ClientRoll(host.clock);
+    this.#registry = new ClientRegistry(host.clock);
     const answerWith = (client: KnownClient, id: number, answer: Answer): SentAnswer => {
       table.end(client, id, answer);
       return this.#send(client.id, { type: 'answer', id, answer });
     };
-    this.#answers = new AnswerWindows(host, answerWith, () => queries.turns.resume());
+    this.#answers = new AnswerWindows(host, answerWith, () => queries.scheduler.resume());
     const dueAt = (): number => (host.node.members.all === this.#announced ? this.#repeatAt : 0);
     this.#announcement = host.dueTimer(dueAt, () => this.#announce());
     host.onEvent('install', () => this.#announcement.armSoon());
-    host.onEvent('eject', () => this.#tellFault(this.#roll.ids));
+    host.onEvent('eject', () => this.#reportFault(this.#registry.ids));
     this.#channel = host.clientChannel(channelName);
     const format = host.format('clients', wireVersion);
     this.#channel.onMessage((sender, bytes) => {
@@ -105,15 +105,15 @@ export class ClientServer {
     const { clock, node } = this.#host;
     this.#repeatAt = node.members.all === this.#announced ? Number.POSITIVE_INFINITY : clock.now() + repeatMs;
     this.#announced = node.members.all;
-    for (const id of this.#roll.ids)
-      this.#send(id, { type: 'welcome', members: this.#announced }, !this.#roll.isHeld(id));
+    for (const id of this.#registry.ids)
+      this.#send(id, { type: 'welcome', members: this.#announced }, !this.#registry.isHeld(id));
   }
 
   /**
    * Reports a failed `apply` handler to clients that may have no open request. It is sent as the answer to request 0, which never exists, so
    * clients of earlier releases ignore it.
    */
-  #tellFault(clients: Iterable<NodeId>): void {
+  #reportFault(clients: Iterable<NodeId>): void {
     const { node } = this.#host;
     if (node.status !== 'disoriented') return;
     node
@@ -128,7 +128,7 @@ export class ClientServer {
   /** Listens to `apply` events only while there are clients. */
   #watchMembers(): void {
     const { node } = this.#host;
-    if (this.#roll.isEmpty) {
+    if (this.#registry.isEmpty) {
       this.#unlisten?.();
       this.#unlisten = undefined;
     } else if (this.#unlisten === undefined) {
@@ -154,16 +154,16 @@ export class ClientServer {
       return void this.#send(id, { type: 'twin', life: message.rival, rival: life, since: message.since });
     if (message.type === 'goodbye') {
       this.#table.dismiss(sender);
-      this.#roll.remove(sender);
+      this.#registry.remove(sender);
       return this.#watchMembers();
     }
     const serial = message.type === 'hello' ? undefined : 'payload' in message ? message.id : message.last;
-    const twinStatement = this.#roll.hear(sender, serial);
+    const twinStatement = this.#registry.hear(sender, serial);
     this.#watchMembers();
     if (message.type === 'hello') {
-      const hasRoom = this.#table.hasRoomFor(sender) && !this.#roll.isHeld(id);
-      this.#send(id, { type: 'welcome', members: this.#host.node.members.all }, hasRoom);
-      this.#tellFault([id]);
+      const hasCapacity = this.#table.hasCapacityFor(sender) && !this.#registry.isHeld(id);
+      this.#send(id, { type: 'welcome', members: this.#host.node.members.all }, hasCapacity);
+      this.#reportFault([id]);
     } else this.#serve(sender, message);
     if (twinStatement !== undefined) this.#send(id, twinStatement);
   }
@@ -175,7 +175,7 @@ export class ClientServer {
     else if (message.type === 'receipt') {
       client.sendsReceipts = true;
       for (const id of message.received) this.#answers.confirm(client, id);
-    } else this.#send(sender.id, this.#check(client, message), this.#table.hasRoomFor(sender));
+    } else this.#send(sender.id, this.#check(client, message), this.#table.hasCapacityFor(sender));
     if (!('payload' in message && client.sendsReceipts)) this.#answers.advance();
   }
 
@@ -188,7 +188,7 @@ export class ClientServer {
     const leader = likelyLeader.id;
     if (leader === undefined) return;
     if (leader !== node.id || (!this.#table.has(client) && this.#table.size < referredMax))
-      this.#send(client.id, { type: 'referral', leader }, this.#table.hasRoomFor(client));
+      this.#send(client.id, { type: 'referral', leader }, this.#table.hasCapacityFor(client));
   }
 
   /** Answers a probe or a tally. */
@@ -217,9 +217,9 @@ export class ClientServer {
     if (client.running.has(id) || (state !== undefined && state.type !== 'missing')) return;
     const age = this.#stamp - message.stamp;
     if (!client.sendsReceipts) this.#answers.presumeReceipt(client, message.stamp);
-    const hasRoom = this.#table.admits(client, message);
-    if (!hasRoom && isNewWatch(message)) this.#send(sender.id, { type: 'answer', id, answer: refusedWatch });
-    else if (!hasRoom) this.#send(sender.id, { type: 'status', missing: [] }, false);
+    const hasCapacity = this.#table.admits(client, message);
+    if (!hasCapacity && isNewWatch(message)) this.#send(sender.id, { type: 'answer', id, answer: refusedWatch });
+    else if (!hasCapacity) this.#send(sender.id, { type: 'status', missing: [] }, false);
     else if (isAppend && (age < 0 || age > stampMsMax)) this.#send(sender.id, { type: 'status', missing: [id] });
     else this.#begin(sender, client, message);
   }
@@ -252,7 +252,7 @@ export class ClientServer {
             message,
             caller,
             asker ?? {
-              lines: client.lines,
+              queues: client.queues,
               isBackedUp: this.#answers.isBackedUp.bind(this.#answers, client),
             },
           );
@@ -275,10 +275,10 @@ export class ClientServer {
     );
   }
 
-  #send(client: NodeId, statement: MemberStatement, hasRoom = true): SentAnswer {
+  #send(client: NodeId, statement: MemberStatement, hasCapacity = true): SentAnswer {
     const { id, round, status, members } = this.#host.node;
     const isMember = members.all.some((member) => member.id === id);
-    const isServing = hasRoom && isMember && !this.#isStopping && servingStatuses.includes(status);
+    const isServing = hasCapacity && isMember && !this.#isStopping && servingStatuses.includes(status);
     const stamp = this.#stamp;
     const bytes = encodeMemberMessage({ applied: round, stamp, isServing, ...statement });
     this.#channel.send(client, bytes);

@@ -3,7 +3,7 @@ import { RequestTable } from '@paxakos/requests';
 import { isNewWatch, openMax, type RequestMessage, toggled } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';
 import { ArrivalOrder } from './arrival-order.ts';
-import type { QueryLine } from './query-turns.ts';
+import type { QueryQueue } from './query-scheduler.ts';
 import { type Cancellation, SpareSignals } from './spare-signals.ts';
 
 /**
@@ -16,8 +16,8 @@ const bytesMax = 64 * 1024 * 1024;
 /** Established watches, and the small calls of clients that have few calls open, may use this multiple of the limits (H113). */
 const reserveFactor = 2;
 const smallAppendBytes = 4_096;
-const modestCalls = 16;
-const modestBytes = 512 * 1024;
+const lightCalls = 16;
+const lightBytes = 512 * 1024;
 /** A client is forgotten if it sends nothing for this many milliseconds. */
 export const clientIdleMs = 30_000;
 /** The maximum number of goodbyes that are remembered, each for `clientIdleMs`. Beyond it, a client that stops keeps its slot until it expires. */
@@ -56,7 +56,7 @@ export interface KnownClient {
   /** The digest of the requests that have no answer yet. */
   digest: number;
   readonly order: ArrivalOrder;
-  readonly lines: Map<string, QueryLine>;
+  readonly queues: Map<string, QueryQueue>;
   /** The number of running requests that are watches. */
   watches: number;
   /** False until the first receipt. Clients of earlier releases send none. */
@@ -117,10 +117,10 @@ export class ClientTable {
   }
 
   /** Returns true if the table can accept a small call from this sender. */
-  hasRoomFor(sender: Sender): boolean {
+  hasCapacityFor(sender: Sender): boolean {
     const client = this.#clients.get(keyOf(sender));
     if (client === undefined) return this.size < clientsMax && isBelow(this.#calls, reserveFactor);
-    return this.#hasRoomForCall(client, 0);
+    return this.#hasCapacityForCall(client, 0);
   }
 
   admits(client: KnownClient, request: RequestMessage): boolean {
@@ -128,13 +128,13 @@ export class ClientTable {
     if (isWatch(request)) return isBelow(this.#watches, isNewWatch(request) ? 1 : reserveFactor);
     // Small appends get a further reserve, because lock renewals are among them. Reads and large entries cannot use it up.
     if (request.type === 'append' && bytes <= smallAppendBytes && isBelow(this.#calls, reserveFactor + 1)) return true;
-    return this.#hasRoomForCall(client, bytes);
+    return this.#hasCapacityForCall(client, bytes);
   }
 
-  #hasRoomForCall(client: KnownClient, bytes: number): boolean {
+  #hasCapacityForCall(client: KnownClient, bytes: number): boolean {
     const calls = sizeOf(client) - client.watches;
-    const isModest = calls < modestCalls && bytes <= modestBytes;
-    return calls < openMax && isBelow(this.#calls, isModest ? reserveFactor : 1);
+    const isLight = calls < lightCalls && bytes <= lightBytes;
+    return calls < openMax && isBelow(this.#calls, isLight ? reserveFactor : 1);
   }
 
   /** Records a message, and forgets the sender's appends below `floor`. Returns `undefined` if the sender is new and the table is full. */
@@ -159,7 +159,7 @@ export class ClientTable {
       heardAt: this.#clock.now(),
       digest: 0,
       order: new ArrivalOrder(),
-      lines: new Map(),
+      queues: new Map(),
       watches: 0,
       sendsReceipts: false,
     };

@@ -9,7 +9,7 @@ export interface ItemPolicy {
 }
 
 /** A name that no application uses. The answer of `authorize` for it shows how that function treats unknown items. */
-const stranger = '\uffff';
+const unknownName = '\uffff';
 
 const withSubject = (access: ClientAccess, subject: string): ClientAccess =>
   access.key === undefined ? { ...access, name: subject } : { ...access, key: subject };
@@ -24,9 +24,9 @@ const withSubject = (access: ClientAccess, subject: string): ClientAccess =>
 export class ListingScreen {
   readonly #policy: ItemPolicy;
   readonly #within: string;
-  readonly #strangers = new Map<string, Promise<boolean>>();
+  readonly #unknownResults = new Map<string, Promise<boolean>>();
   /** True once a refused item was shown. The caller must then check the listing again, because the client may have lost all its rights meanwhile. */
-  hasDoubt = false;
+  hasShownRefused = false;
 
   /** `within` is the prefix of the listing. */
   constructor(policy: ItemPolicy, within: string) {
@@ -39,9 +39,13 @@ export class ListingScreen {
     if (meaning === undefined) return true;
     if (await this.#policy.allows(meaning)) return false;
     // The second unknown name begins with the prefix, for an `authorize` function that confines the client to that prefix.
-    const strangers = [withSubject(meaning, stranger), this.#meaningOf(withSubject(item, this.#within + stranger))];
-    for (const each of strangers) if (each?.operation === meaning.operation && (await this.#allows(each))) return true;
-    this.hasDoubt = true;
+    const unknownItems = [
+      withSubject(meaning, unknownName),
+      this.#meaningOf(withSubject(item, this.#within + unknownName)),
+    ];
+    for (const each of unknownItems)
+      if (each?.operation === meaning.operation && (await this.#allows(each))) return true;
+    this.hasShownRefused = true;
     return false;
   }
 
@@ -57,8 +61,8 @@ export class ListingScreen {
 
   #allows(access: ClientAccess): Promise<boolean> {
     const id = JSON.stringify(access);
-    const verdict = this.#strangers.get(id) ?? this.#policy.allows(access);
-    this.#strangers.set(id, verdict);
-    return verdict;
+    const isAllowed = this.#unknownResults.get(id) ?? this.#policy.allows(access);
+    this.#unknownResults.set(id, isAllowed);
+    return isAllowed;
   }
 }

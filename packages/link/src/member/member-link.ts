@@ -28,7 +28,7 @@ export class MemberLink implements ClusterLink {
   readonly recipes: InstalledRecipe[] = [];
   readonly #host: DecorationHost;
   readonly #queries: QueryRunner;
-  readonly #asker: Asker = { lines: new Map(), isBackedUp: () => false };
+  readonly #asker: Asker = { queues: new Map(), isBackedUp: () => false };
   /** The greatest round of an answer. */
   #round: RoundNum = 0;
 

@@ -12,7 +12,7 @@ import type { AsyncService, ClientService } from '../contracts/client-service.ts
 import type { QueryRequest } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';
 import type { ScreenedCaller } from './client-policy.ts';
-import { type QueryLine, QueryTurns } from './query-turns.ts';
+import { type QueryQueue, QueryScheduler } from './query-scheduler.ts';
 import { RunningQuery, type Served } from './running-query.ts';
 
 /**
@@ -28,7 +28,7 @@ const roundService = ({ problems = new Set() }: DecorationHost): ClientService =
 /** The caller of a query: a client, or the member itself. */
 export interface Asker {
   /** The caller's queue for each service that it has used. */
-  readonly lines: Map<string, QueryLine>;
+  readonly queues: Map<string, QueryQueue>;
   isBackedUp(service: string): boolean;
 }
 
@@ -53,13 +53,13 @@ export class QueryRunner {
   readonly #asyncServices = new Map<string, AsyncService>();
   /** The queries that wait for their `minRound`. */
   readonly #early = new Set<RunningQuery>();
-  readonly turns: QueryTurns;
+  readonly scheduler: QueryScheduler;
   #running = 0;
   #unlisten: (() => void) | undefined;
 
   constructor(host: DecorationHost) {
     this.#host = host;
-    this.turns = new QueryTurns(host.clock);
+    this.scheduler = new QueryScheduler(host.clock);
     this.add('round', roundService(host));
     for (const type of ['install', 'eject', 'outdated'] as const)
       host.onEvent(type, () => {
@@ -147,19 +147,19 @@ export class QueryRunner {
     let seenRound = asked.minRound;
     let isListening = false;
     const { clock } = this.#host;
-    const line = lineOf(asked);
+    const queue = queueOf(asked);
     // Most queries never wait, and need no listeners.
     const wait = (among?: Set<RunningQuery>): undefined => {
       among?.add(query);
       if (isListening) return;
       isListening = true;
       query.onEnd(this.#listen());
-      query.onEnd(() => this.turns.leave(line, query));
+      query.onEnd(() => this.scheduler.leave(queue, query));
       for (const each of [signal, this.#host.signal]) query.onEnd(whenAborted(each, () => query.wake()));
     };
     const read = (state: unknown, round: RoundNum): Result | undefined => {
       query.isSeen = true;
-      if (!this.turns.admits(line, query)) return wait();
+      if (!this.scheduler.admits(queue, query)) return wait();
       // After an ejection, the node may install an earlier snapshot, and pass through former states again.
       if (isPatient && round < seenRound) return wait(this.#early);
       seenRound = round;
@@ -168,7 +168,7 @@ export class QueryRunner {
         const value = look(state);
         return value === undefined ? wait() : asked.finish(value, round);
       } finally {
-        this.turns.spend(clock.now() - startedAt, 0);
+        this.scheduler.spend(clock.now() - startedAt, 0);
       }
     };
     for (let isStale = !isLinearizable; !signal?.aborted; ) {
@@ -192,7 +192,7 @@ export class QueryRunner {
 
   #encode({ isBinary }: Partial<ClientService>, value: unknown): Uint8Array {
     const bytes = isBinary ? (value as Uint8Array) : jsonCodec.encode(value);
-    this.turns.spend(0, bytes.length);
+    this.scheduler.spend(0, bytes.length);
     return bytes;
   }
 
@@ -224,12 +224,12 @@ export class QueryRunner {
   }
 }
 
-function lineOf({ asker, service }: Query<unknown>): QueryLine {
-  const known = asker.lines.get(service);
+function queueOf({ asker, service }: Query<unknown>): QueryQueue {
+  const known = asker.queues.get(service);
   if (known !== undefined) return known;
-  const line: QueryLine = { waiting: new Set(), isBackedUp: () => asker.isBackedUp(service) };
-  asker.lines.set(service, line);
-  return line;
+  const queue: QueryQueue = { waiting: new Set(), isBackedUp: () => asker.isBackedUp(service) };
+  asker.queues.set(service, queue);
+  return queue;
 }
 
 function wakeAll(queries: Iterable<RunningQuery>): void {

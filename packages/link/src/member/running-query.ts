@@ -11,7 +11,7 @@ export class RunningQuery implements QueryWait {
   /** True if nothing has woken the query since it last read the state. */
   isSeen = false;
   /** True if the scheduler has woken the query, so that it need not queue again. */
-  hasTurn = false;
+  isScheduled = false;
   readonly #served: Served;
   readonly #ends: (() => void)[] = [];
   #keys: readonly string[] = [];

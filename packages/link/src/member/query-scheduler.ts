@@ -12,7 +12,7 @@ const sliceMs = 10;
 const pauseMsMax = 100;
 
 /** The waiting queries of one caller to one service. They run in order. */
-export interface QueryLine {
+export interface QueryQueue {
   readonly waiting: Set<RunningQuery>;
   /** Returns true while an earlier answer still waits to be sent to the caller. */
   isBackedUp(): boolean;
@@ -25,10 +25,10 @@ export interface QueryLine {
  * A query calls `admits` before it reads, and `spend` afterwards. If `admits` returns false, the query is queued and woken later. A query that
  * ends while it waits must call `leave`.
  */
-export class QueryTurns {
+export class QueryScheduler {
   readonly #clock: Clock;
   /** The queues that have waiting queries, in round-robin order. */
-  readonly #lines = new Set<QueryLine>();
+  readonly #roundRobin = new Set<QueryQueue>();
   #bytes = 0;
   #ms = 0;
   #isPaused = false;
@@ -39,17 +39,17 @@ export class QueryTurns {
   }
 
   /** Returns true if the query may read now. Otherwise, queues the query, and wakes it later. */
-  admits(line: QueryLine, query: RunningQuery): boolean {
-    const isNext = query.hasTurn || line.waiting.size === 0;
-    query.hasTurn = false;
-    if (isNext && !this.#isPaused && !line.isBackedUp()) return true;
-    line.waiting.add(query);
-    this.#lines.add(line);
+  admits(queue: QueryQueue, query: RunningQuery): boolean {
+    const isNext = query.isScheduled || queue.waiting.size === 0;
+    query.isScheduled = false;
+    if (isNext && !this.#isPaused && !queue.isBackedUp()) return true;
+    queue.waiting.add(query);
+    this.#roundRobin.add(queue);
     return false;
   }
 
-  leave(line: QueryLine, query: RunningQuery): void {
-    if (line.waiting.delete(query) && line.waiting.size === 0) this.#lines.delete(line);
+  leave(queue: QueryQueue, query: RunningQuery): void {
+    if (queue.waiting.delete(query) && queue.waiting.size === 0) this.#roundRobin.delete(queue);
   }
 
   /** Counts work towards the current slice. */
@@ -75,11 +75,11 @@ export class QueryTurns {
 
   async #serve(): Promise<void> {
     this.#isServing = true;
-    for (let line = this.#next(); line !== undefined; line = this.#next()) {
-      const query = line.waiting.values().next().value as RunningQuery;
-      this.leave(line, query);
-      if (this.#lines.delete(line)) this.#lines.add(line);
-      query.hasTurn = true;
+    for (let queue = this.#next(); queue !== undefined; queue = this.#next()) {
+      const query = queue.waiting.values().next().value as RunningQuery;
+      this.leave(queue, query);
+      if (this.#roundRobin.delete(queue)) this.#roundRobin.add(queue);
+      query.isScheduled = true;
       query.wake();
       // Lets the woken query run, because it may use up the slice.
       await Promise.resolve();
@@ -87,8 +87,8 @@ export class QueryTurns {
     this.#isServing = false;
   }
 
-  #next(): QueryLine | undefined {
-    if (!this.#isPaused) for (const line of this.#lines) if (!line.isBackedUp()) return line;
+  #next(): QueryQueue | undefined {
+    if (!this.#isPaused) for (const queue of this.#roundRobin) if (!queue.isBackedUp()) return queue;
     return undefined;
   }
 }

@@ -20,7 +20,7 @@ const proofsMin = 3;
 const rollCallMs = 200;
 
 /** The process that had an id before the present one. */
-interface Former {
+interface FormerProcess {
   readonly life: LifeId;
   readonly serial: number;
   /** The arrival times of its first bursts of messages after the new process appeared. */
@@ -30,14 +30,14 @@ interface Former {
   isRunning?: true;
 }
 
-interface Listed {
+interface RegisteredClient {
   /** The newest process with this id: the one that this member has met most recently. */
   life: LifeId;
   /** The greatest id of a request or a check from that process. */
   serial: number;
   heardAt: number;
   heldUntil: number;
-  former: Former | undefined;
+  former: FormerProcess | undefined;
   calledAt: number;
 }
 
@@ -47,9 +47,9 @@ interface Listed {
  * The registry also detects two running processes with one id. If a new life appears under a known id, it is not served for a moment, and a roll
  * call asks the former process to answer. If that process is still running, the new one is refused. Otherwise, the new one takes over the id.
  */
-export class ClientRoll {
+export class ClientRegistry {
   readonly #clock: Clock;
-  readonly #clients = new Map<NodeId, Listed>();
+  readonly #clients = new Map<NodeId, RegisteredClient>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -82,7 +82,7 @@ export class ClientRoll {
       [listed.life, listed.serial, listed.former] = [life, listed.former.serial, undefined];
     const { former } = listed;
     if (life === former?.life) {
-      noteSign(former, serial ?? 0, now);
+      noteFormerMessage(former, serial ?? 0, now);
       listed.heldUntil = now + activeHoldMs;
     } else {
       if (life !== listed.life) {
@@ -126,14 +126,14 @@ export class ClientRoll {
     listed.heldUntil = Number.NEGATIVE_INFINITY;
   }
 
-  #moveToEnd(id: NodeId, listed: Listed): void {
+  #moveToEnd(id: NodeId, listed: RegisteredClient): void {
     this.#clients.delete(id);
     this.#clients.set(id, listed);
     if (this.#clients.size > idsMax) this.#clients.delete(this.#clients.keys().next().value as NodeId);
   }
 }
 
-function noteSign(former: Former, serial: number, now: number): void {
+function noteFormerMessage(former: FormerProcess, serial: number, now: number): void {
   const { bursts } = former;
   if (bursts.length < proofsMin && bursts.every((at) => now >= at + rollCallMs)) bursts.push(now);
   if (serial > former.serial) former.hasNews = true;
