@@ -133,8 +133,8 @@ const ofBacklogs = [
     ],
     [
       'H52 later appends overtake those that wait for their turn',
-      'this.#turns.add(append.order, append);',
-      'this.#turns.add(-append.order, append);',
+      'this.#byAge.add(append.order, append);',
+      'this.#byAge.add(-append.order, append);',
     ],
     ['H55 an append waits for its turn beyond its retry policy', 'if (beganAt <= since) append.onStall();', ';'],
   ),

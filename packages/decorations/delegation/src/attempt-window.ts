@@ -13,7 +13,7 @@ export interface WaitingAppend {
   readonly order: number;
   readonly bytes: number;
   /** Called when the attempt may begin. The append must later pass `generation` to `AttemptWindow.leave`. */
-  onTurn(generation: number): void;
+  onAdmit(generation: number): void;
   /** Called each time that the append has waited for `stallMs`, and no attempt has succeeded. */
   onStall(): void;
   /** Called if the node stops. */
@@ -37,7 +37,7 @@ export class AttemptWindow {
   /** The waiting appends, each with the time at which it began to wait. */
   readonly #waiting = new Map<WaitingAppend, number>();
   /** The waiting appends, the oldest first. A session ticket would expire if too many later appends took effect before it. */
-  readonly #turns = new DueQueue<WaitingAppend>((append) => this.#waiting.has(append));
+  readonly #byAge = new DueQueue<WaitingAppend>((append) => this.#waiting.has(append));
   #free = Number.POSITIVE_INFINITY;
   /**
    * The number of times that the window has shrunk. Attempts from earlier generations do not count towards the window, and
@@ -71,7 +71,7 @@ export class AttemptWindow {
   /** Queues an append that could not enter. Returns a function that removes it from the queue. */
   wait(append: WaitingAppend): () => void {
     this.#waiting.set(append, this.#clock.now());
-    this.#turns.add(append.order, append);
+    this.#byAge.add(append.order, append);
     this.waitingBytes += append.bytes + overheadBytes;
     this.#cancelCheck ??= this.#clock.after(this.#stallMs(), () => this.#check());
     return () => this.#remove(append);
@@ -90,9 +90,9 @@ export class AttemptWindow {
       this.#committedAt = this.#clock.now();
     }
     while (this.#waiting.size > 0 && this.enter() !== undefined) {
-      const append = this.#turns.take(Number.POSITIVE_INFINITY) as WaitingAppend;
+      const append = this.#byAge.take(Number.POSITIVE_INFINITY) as WaitingAppend;
       this.#remove(append);
-      append.onTurn(this.#generation);
+      append.onAdmit(this.#generation);
     }
   }
 
@@ -105,7 +105,7 @@ export class AttemptWindow {
     if (!this.#waiting.delete(append)) return;
     this.waitingBytes -= append.bytes + overheadBytes;
     if (this.#waiting.size > 0) return;
-    this.#turns.clear();
+    this.#byAge.clear();
     this.#cancelCheck?.();
     this.#cancelCheck = undefined;
   }

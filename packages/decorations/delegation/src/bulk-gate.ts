@@ -13,7 +13,7 @@ import { overheadBytes } from './attempt-window.ts';
 const bulkyBytesMin = 4 * 1024;
 const weightMax = 8 * 1024 * 1024;
 /** Once this many attempts are open, small entries without a ticket pass through the gate too. The same number of small entries fills `weightMax`. */
-const crowdMin = 4_096;
+const busyAttemptsMin = 4_096;
 /** At most this many later appends may overtake a waiting one, because a ticket expires if 16,384 later ones take effect before it. */
 const overtakingMax = 8_192;
 
@@ -35,7 +35,7 @@ interface GateLimits {
 }
 
 /** An append that the gate controls: a large one, or a small one under high load or behind a waiting append of its session. */
-interface Bulky {
+interface GatedAppend {
   readonly session: string | undefined;
   readonly append: RoutedAppend;
   readonly listener: AttemptListener;
@@ -54,9 +54,9 @@ export class BulkGate implements Route {
   readonly #route: Route;
   readonly #limits: GateLimits;
   readonly #load: GateLoad;
-  readonly #waiting = new Set<Bulky>();
+  readonly #waiting = new Set<GatedAppend>();
   /** The waiting appends of each session. Without a ticket, the ordered appends count as one session, and so do the others. */
-  readonly #waitingOf = new Map<string | undefined, Set<Bulky>>();
+  readonly #waitingOf = new Map<string | undefined, Set<GatedAppend>>();
   /** The `dueOrder` of each scheduled call of `#advance`. A batch of commits schedules only one call. */
   readonly #planned = new Set<number>();
   #weight = 0;
@@ -81,12 +81,12 @@ export class BulkGate implements Route {
     const session = ticket?.session ?? (isOrdered ? undefined : 'unordered');
     // An append without a ticket gets one only after the gate.
     const earlier = ticket && this.#waitingOf.get(ticket.session);
-    if (earlier !== undefined) this.#hurry(earlier, append.order - overtakingMax);
+    if (earlier !== undefined) this.#releaseSession(earlier, append.order - overtakingMax);
     // The entries of one caller keep their order. No-ops and changes of members have no value.
     const isBehind = isOrdered && this.#waitingOf.has(session) && value !== undefined;
-    const isInCrowd = this.#load.window.attempts >= crowdMin && ticket === undefined && value !== undefined;
+    const isBusy = this.#load.window.attempts >= busyAttemptsMin && ticket === undefined && value !== undefined;
     if (
-      (entry.bytes.length < bulkyBytesMin && !isBehind && !isInCrowd) ||
+      (entry.bytes.length < bulkyBytesMin && !isBehind && !isBusy) ||
       isOfLock(append) ||
       attempts > 0 ||
       rounds !== undefined ||
@@ -94,35 +94,35 @@ export class BulkGate implements Route {
     )
       return this.#route.begin(append, listener);
     const { payload } = append;
-    this.#checkRoom(payload.length);
-    const bulky: Bulky = { session, append, listener, attempt: undefined, state: 'waiting' };
+    this.#checkBacklog(payload.length);
+    const gated: GatedAppend = { session, append, listener, attempt: undefined, state: 'waiting' };
     this.#bytes += payload.length;
-    if (this.#weight < weightMax && !isBehind) this.#begin(bulky);
+    if (this.#weight < weightMax && !isBehind) this.#begin(gated);
     else {
-      this.#waiting.add(bulky);
+      this.#waiting.add(gated);
       this.#waitingBytes += payload.length;
-      this.#waitingOf.set(bulky.session, (this.#waitingOf.get(bulky.session) ?? new Set<Bulky>()).add(bulky));
+      this.#waitingOf.set(gated.session, (this.#waitingOf.get(gated.session) ?? new Set<GatedAppend>()).add(gated));
     }
     return {
       cancel: (errorOf) =>
-        bulky.state === 'waiting' ? this.#fail(bulky, errorOf('none')) : bulky.attempt?.cancel(errorOf),
+        gated.state === 'waiting' ? this.#fail(gated, errorOf('none')) : gated.attempt?.cancel(errorOf),
       drop: () => {
-        this.#end(bulky);
-        bulky.attempt?.drop();
+        this.#end(gated);
+        gated.attempt?.drop();
       },
     };
   }
 
   /** Fails the waiting appends, because the node stops. */
   close(errorOf: () => AppendError): void {
-    for (const bulky of this.#waiting) this.#fail(bulky, errorOf());
+    for (const gated of this.#waiting) this.#fail(gated, errorOf());
   }
 
   /**
    * Throws an `OverloadedError` if the backlog is too large. Uses the limit and the accounting of the queue that would hold
    * the backlog without this gate.
    */
-  #checkRoom(bytes: number): void {
+  #checkBacklog(bytes: number): void {
     if (this.#waiting.size === 0) return;
     const { delegatedBytesMax, openBytesMax, queuedBytesMax } = this.#limits;
     const total = this.#bytes + bytes;
@@ -135,24 +135,24 @@ export class BulkGate implements Route {
     if (queued > queuedBytesMax) throw new OverloadedError(queuedBytesMax);
   }
 
-  #endWait(bulky: Bulky): void {
-    if (!this.#waiting.delete(bulky)) return;
-    this.#waitingBytes -= bulky.append.payload.length;
-    const ofSession = this.#waitingOf.get(bulky.session) as Set<Bulky>;
-    ofSession.delete(bulky);
-    if (ofSession.size === 0) this.#waitingOf.delete(bulky.session);
+  #endWait(gated: GatedAppend): void {
+    if (!this.#waiting.delete(gated)) return;
+    this.#waitingBytes -= gated.append.payload.length;
+    const ofSession = this.#waitingOf.get(gated.session) as Set<GatedAppend>;
+    ofSession.delete(gated);
+    if (ofSession.size === 0) this.#waitingOf.delete(gated.session);
   }
 
   /** Throws if the attempt fails at once. */
-  #begin(bulky: Bulky): void {
-    const { append, listener } = bulky;
-    bulky.state = 'begun';
-    this.#endWait(bulky);
+  #begin(gated: GatedAppend): void {
+    const { append, listener } = gated;
+    gated.state = 'begun';
+    this.#endWait(gated);
     this.#weight += weightOf(append);
     try {
-      bulky.attempt = this.#route.begin(append, {
+      gated.attempt = this.#route.begin(append, {
         onCommit: (commit) => {
-          this.#end(bulky);
+          this.#end(gated);
           listener.onCommit(commit);
         },
         onStall: (error) => {
@@ -160,28 +160,28 @@ export class BulkGate implements Route {
           return listener.onStall(error);
         },
         onFailure: (error) => {
-          this.#end(bulky);
+          this.#end(gated);
           listener.onFailure(error);
           if (isAppendError(error) && !harmless.includes(error.code)) this.#advanceSoon(Number.POSITIVE_INFINITY);
         },
       });
     } catch (error) {
-      this.#end(bulky);
+      this.#end(gated);
       throw error;
     }
   }
 
-  #fail(bulky: Bulky, error: unknown): void {
-    this.#end(bulky);
-    realTime.queueMicrotask(() => bulky.listener.onFailure(error));
+  #fail(gated: GatedAppend, error: unknown): void {
+    this.#end(gated);
+    realTime.queueMicrotask(() => gated.listener.onFailure(error));
   }
 
-  #end(bulky: Bulky): void {
-    if (bulky.state === 'over') return;
-    if (bulky.state === 'begun') this.#weight -= weightOf(bulky.append);
-    bulky.state = 'over';
-    this.#endWait(bulky);
-    this.#bytes -= bulky.append.payload.length;
+  #end(gated: GatedAppend): void {
+    if (gated.state === 'over') return;
+    if (gated.state === 'begun') this.#weight -= weightOf(gated.append);
+    gated.state = 'over';
+    this.#endWait(gated);
+    this.#bytes -= gated.append.payload.length;
     this.#advanceSoon(Number.NEGATIVE_INFINITY);
   }
 
@@ -196,9 +196,9 @@ export class BulkGate implements Route {
 
   /** Begins the waiting attempts that fit below `weightMax`. Appends whose `order` is at most `dueOrder` begin even if they do not fit. */
   #advance(dueOrder: number): void {
-    for (const bulky of this.#waiting) {
-      if (this.#weight >= weightMax && bulky.append.order > dueOrder) return;
-      this.#letPass(bulky);
+    for (const gated of this.#waiting) {
+      if (this.#weight >= weightMax && gated.append.order > dueOrder) return;
+      this.#letPass(gated);
     }
   }
 
@@ -206,20 +206,20 @@ export class BulkGate implements Route {
    * Begins the waiting attempts of one session up to `dueOrder`, before their tickets can expire. Each also releases the oldest waiting append,
    * so that a busy session does not starve the others.
    */
-  #hurry(ofSession: ReadonlySet<Bulky>, dueOrder: number): void {
-    for (const bulky of ofSession) {
-      if (bulky.append.order > dueOrder) return;
-      const [oldest = bulky] = this.#waiting;
+  #releaseSession(ofSession: ReadonlySet<GatedAppend>, dueOrder: number): void {
+    for (const gated of ofSession) {
+      if (gated.append.order > dueOrder) return;
+      const [oldest = gated] = this.#waiting;
       this.#letPass(oldest);
-      if (bulky.state === 'waiting') this.#letPass(bulky);
+      if (gated.state === 'waiting') this.#letPass(gated);
     }
   }
 
-  #letPass(bulky: Bulky): void {
+  #letPass(gated: GatedAppend): void {
     try {
-      this.#begin(bulky);
+      this.#begin(gated);
     } catch (error) {
-      this.#fail(bulky, error);
+      this.#fail(gated, error);
     }
   }
 }
@@ -233,5 +233,5 @@ const isOfLock = ({ value }: RoutedAppend): boolean => String(value?.type).start
  * entry counts at most a quarter, so that others can pass.
  */
 function weightOf({ payload: { length } }: RoutedAppend): number {
-  return Math.min(Math.max(4 * length, weightMax / crowdMin), Math.max(length, weightMax / 16), weightMax / 4);
+  return Math.min(Math.max(4 * length, weightMax / busyAttemptsMin), Math.max(length, weightMax / 16), weightMax / 4);
 }

@@ -35,7 +35,7 @@ export interface ResultListener {
 }
 
 /** The things that all attempts of a node share. */
-export interface AttemptSurroundings {
+export interface AttemptContext {
   readonly self: NodeId;
   readonly router: AppendRouter;
   readonly window: AttemptWindow;
@@ -55,7 +55,7 @@ export interface AttemptSurroundings {
 }
 
 /** The next step of an attempt: another hop, which is local if `destination` is `undefined`, or the error with which the attempt ends. */
-type Sequel = { readonly destination: Destination | undefined } | { readonly error: unknown };
+type NextStep = { readonly destination: Destination | undefined } | { readonly error: unknown };
 
 /**
  * One attempt of an append, made of one or more hops. The first hop goes to the node that seems to lead, which may be this node. If that node
@@ -63,11 +63,11 @@ type Sequel = { readonly destination: Destination | undefined } | { readonly err
  * first have to wait in the `AttemptWindow`.
  */
 export class DelegatedAttempt implements Attempt, AttemptListener, ResultListener {
-  readonly #around: AttemptSurroundings;
+  readonly #context: AttemptContext;
   readonly #append: RoutedAppend;
   readonly #listener: AttemptListener;
   /** The current hop, or the wait for the window. */
-  #leg: Attempt | undefined;
+  #hop: Attempt | undefined;
   #isLocal = false;
   #hasEnded = false;
   /** True if the leader has answered that it is shutting down. This node may then bid without delay. */
@@ -80,8 +80,8 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
   #generation: number | undefined;
 
   /** Begins the attempt. Throws if it fails at once. */
-  constructor(around: AttemptSurroundings, append: RoutedAppend, listener: AttemptListener) {
-    this.#around = around;
+  constructor(context: AttemptContext, append: RoutedAppend, listener: AttemptListener) {
+    this.#context = context;
     this.#append = append;
     this.#listener = listener;
     try {
@@ -94,12 +94,12 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
 
   cancel(errorOf: CancelError): void {
     this.#cancelError = errorOf;
-    this.#leg?.cancel(errorOf);
+    this.#hop?.cancel(errorOf);
   }
 
   drop(): void {
     this.#hasEnded = true;
-    this.#leg?.drop();
+    this.#hop?.drop();
     this.#end('committed');
   }
 
@@ -118,7 +118,7 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
 
   /** Runs `step` in a microtask, because the current synchronous code may still inform this node of a new leader. */
   #soon(step: () => void): void {
-    this.#leg = undefined;
+    this.#hop = undefined;
     realTime.queueMicrotask(() => {
       try {
         if (!this.#hasEnded) step();
@@ -128,12 +128,12 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
     });
   }
 
-  #follow(sequel: Sequel): void {
-    if ('destination' in sequel) {
-      this.#endLeg('interrupted');
-      return this.#proceed(sequel.destination, true);
+  #follow(next: NextStep): void {
+    if ('destination' in next) {
+      this.#endHop('interrupted');
+      return this.#proceed(next.destination, true);
     }
-    const { error } = sequel;
+    const { error } = next;
     const mayRepeat = this.#append.ticket !== undefined && this.#cancelError === undefined;
     const isInterrupted = isAppendError(error) && (error.isRetryable || (error.effect === 'unknown' && mayRepeat));
     this.#end(isInterrupted ? 'interrupted' : 'refused', error);
@@ -143,42 +143,42 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
   #proceed(destination: Destination | undefined, isRedirected: boolean): void {
     const { leadership, rounds } = this.#append;
     // Appends with `round` or another `leadership` bypass the window. They may wait for a long time, or fail without any change of leader.
-    const needsRoom = rounds === undefined && leadership === 'acquire';
-    if (needsRoom) this.#generation = this.#around.window.enter();
-    if (needsRoom && this.#generation === undefined) this.#waitForTurn(destination, isRedirected);
-    else this.#beginLeg(destination);
+    const usesWindow = rounds === undefined && leadership === 'acquire';
+    if (usesWindow) this.#generation = this.#context.window.enter();
+    if (usesWindow && this.#generation === undefined) this.#waitForWindow(destination, isRedirected);
+    else this.#beginHop(destination);
   }
 
-  #beginLeg(destination: Destination | undefined): void {
-    const { local, router } = this.#around;
+  #beginHop(destination: Destination | undefined): void {
+    const { local, router } = this.#context;
     if (destination !== undefined) {
-      this.#leg = this.#around.send(destination, this.#append, this);
+      this.#hop = this.#context.send(destination, this.#append, this);
       return;
     }
     this.#isLocal = true;
     router.countLocalAttempt(1);
-    this.#append.sparesLeader = !this.#hasLeaderStopped && this.#around.sparesLeader(this.#append);
-    this.#leg = local.begin(this.#append, this);
+    this.#append.sparesLeader = !this.#hasLeaderStopped && this.#context.sparesLeader(this.#append);
+    this.#hop = local.begin(this.#append, this);
   }
 
   #end(end: AttemptEnd, error?: unknown): void {
     this.#hasEnded = true;
-    this.#around.failures?.note(this.#append, isAppendError(error) ? error : undefined);
-    this.#endLeg(end);
+    this.#context.failures?.note(this.#append, isAppendError(error) ? error : undefined);
+    this.#endHop(end);
   }
 
-  #endLeg(end: AttemptEnd): void {
+  #endHop(end: AttemptEnd): void {
     const generation = this.#generation;
-    if (this.#isLocal) this.#around.router.countLocalAttempt(-1);
+    if (this.#isLocal) this.#context.router.countLocalAttempt(-1);
     this.#isLocal = false;
-    this.#leg = undefined;
+    this.#hop = undefined;
     this.#generation = undefined;
-    if (generation !== undefined) this.#around.window.leave(generation, end);
+    if (generation !== undefined) this.#context.window.leave(generation, end);
   }
 
   /** Waits until the window admits this append. If nothing commits for a while, the wait counts as a failed attempt. */
-  #waitForTurn(destination: Destination | undefined, isRedirected: boolean): void {
-    const { queuedBytesMax, router, window } = this.#around;
+  #waitForWindow(destination: Destination | undefined, isRedirected: boolean): void {
+    const { queuedBytesMax, router, window } = this.#context;
     const append = this.#append;
     const { attempts, order } = append;
     const { lastBid } = router;
@@ -190,42 +190,42 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
       drop();
       this.onFailure(error);
     };
-    const onTurn = (generation: number): void => {
+    const onAdmit = (generation: number): void => {
       this.#generation = generation;
       this.#soon(() => {
         if (this.#cancelError !== undefined) throw this.#cancelError('none');
         // Keeps the redirect's destination unless it is outdated. Without a new bid, the router would choose the node that
         // has just refused this append.
         const isOutdated = router.lastBid !== lastBid || append.attempts !== attempts;
-        this.#beginLeg(isRedirected && !isOutdated ? destination : this.#choose(append.lastError));
+        this.#beginHop(isRedirected && !isOutdated ? destination : this.#choose(append.lastError));
       });
     };
     const onStall = (): void => {
       const error = append.lastError ?? new LostError(append.isInDoubt ? 'unknown' : 'none', router.leader);
       if (this.#listener.onStall(error) === undefined) fail(error);
     };
-    const drop = window.wait({ order, bytes, onTurn, onStall, fail });
-    this.#leg = { drop, cancel: (errorOf) => fail(errorOf('none')) };
+    const drop = window.wait({ order, bytes, onAdmit, onStall, fail });
+    this.#hop = { drop, cancel: (errorOf) => fail(errorOf('none')) };
   }
 
   #choose(error: AppendError | undefined): Destination | undefined {
     const append = this.#append;
-    const earlier = this.#around.failures?.of(append);
-    const destination = this.#around.router.next(
+    const earlier = this.#context.failures?.of(append);
+    const destination = this.#context.router.next(
       append.value,
       (earlier ?? append).attempts,
       earlier?.lastError ?? error,
     );
-    return destination !== undefined && this.#around.reaches(destination.peer, append) ? destination : undefined;
+    return destination !== undefined && this.#context.reaches(destination.peer, append) ? destination : undefined;
   }
 
   onResult(destination: Destination, result: RequestResult): void {
     if (result.type === 'committed' && this.#cancelError === undefined)
-      this.onCommit(this.#around.commitOf(result.round));
-    else this.#soon(() => this.#follow(this.#sequelOf(destination, result)));
+      this.onCommit(this.#context.commitOf(result.round));
+    else this.#soon(() => this.#follow(this.#nextStepOf(destination, result)));
   }
 
-  #sequelOf(destination: Destination, result: RequestResult): Sequel {
+  #nextStepOf(destination: Destination, result: RequestResult): NextStep {
     if (this.#cancelError !== undefined || result.type === 'committed') {
       const errorOf = this.#cancelError as CancelError;
       return { error: errorOf(isWithoutEffect(result) ? 'none' : 'unknown', `an answer from "${destination.peer}"`) };
@@ -239,7 +239,7 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
   }
 
   /** Returns the next destination after the previous one has ceased to be the likely leader. */
-  #move(): Sequel {
+  #move(): NextStep {
     const destination = this.#choose(undefined);
     if (destination === undefined || this.#hasRefused(destination.peer)) return { destination: undefined };
     this.#redirects += 1;
@@ -250,12 +250,12 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
 
   /** Returns true if a delegatee has named another leader, and no node has bid since. It would only name that leader again. */
   #hasRefused(peer: NodeId): boolean {
-    return this.#refused?.has(peer) === true && this.#refused.get(peer) === this.#around.router.lastBid;
+    return this.#refused?.has(peer) === true && this.#refused.get(peer) === this.#context.router.lastBid;
   }
 
   /** If the delegatee does not lead or cannot append, returns the next destination. Otherwise, returns the error of the attempt. */
-  #redirect({ peer }: Destination, error: AppendError): Sequel {
-    const { router, self } = this.#around;
+  #redirect({ peer }: Destination, error: AppendError): NextStep {
+    const { router, self } = this.#context;
     this.#hasLeaderStopped = error.code === 'PAXAKOS_SHUT_DOWN' && peer === router.leader;
     if (unable.has(error.code)) return { destination: undefined };
     if (error.code !== 'PAXAKOS_LOST') return { error };
@@ -265,7 +265,7 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
     this.#redirects += 1;
     if (leader === undefined || leader === self || leader === peer || this.#hasRefused(leader))
       return { destination: undefined };
-    if (this.#redirects > redirectsMax || !this.#around.reaches(leader, this.#append)) return { error };
+    if (this.#redirects > redirectsMax || !this.#context.reaches(leader, this.#append)) return { error };
     this.#refused ??= new Map();
     this.#refused.set(peer, router.lastBid);
     return { destination: { peer: leader, mustLead: true } };

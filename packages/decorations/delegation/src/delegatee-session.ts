@@ -77,7 +77,7 @@ export class DelegateeSession {
   #isFlushing = false;
   #heardAt: number;
   /** The time at which the current wait for an answer from the peer began; `undefined` if no answer is due. */
-  #owesSince: number | undefined;
+  #awaitedSince: number | undefined;
   /** The time until which the peer counts as gone. `#wasSilent` stays true until the peer answers. */
   #goneUntil = 0;
   #wasSilent = false;
@@ -120,7 +120,7 @@ export class DelegateeSession {
   /** Polls at once, because messages now take another path to the peer. The peer's silence on the old path no longer counts. */
   reroute(): void {
     this.#goneUntil = 0;
-    this.#owesSince = undefined;
+    this.#awaitedSince = undefined;
     this.#outbox.pollNow();
   }
 
@@ -161,7 +161,8 @@ export class DelegateeSession {
     this.#token = undefined;
     this.#nonce = randomId(this.#parts.random);
     const error = this.#noAnswer('it has restarted or has forgotten this node');
-    for (const request of this.#outbox.open.values()) if (!this.#leave(request, error)) this.#doubt(request, error);
+    for (const request of this.#outbox.open.values())
+      if (!this.#leave(request, error)) this.#markInDoubt(request, error);
     this.#heard();
   }
 
@@ -173,7 +174,7 @@ export class DelegateeSession {
 
   #heard(): void {
     this.#heardAt = this.#parts.clock.now();
-    this.#owesSince = undefined;
+    this.#awaitedSince = undefined;
     this.#goneUntil = 0;
     this.#wasSilent = false;
     this.#mustHear = false;
@@ -189,7 +190,7 @@ export class DelegateeSession {
       case 'failed':
         return this.#failed(request, item.error);
       case 'forgotten':
-        return this.#doubt(request, this.#noAnswer('it no longer remembers the append'));
+        return this.#markInDoubt(request, this.#noAnswer('it no longer remembers the append'));
       case 'missing':
         if (request.phase !== 'sent') return;
         request.resends += 1;
@@ -210,7 +211,7 @@ export class DelegateeSession {
     if ('effect' in error && error.effect === 'unknown' && wire.code !== 'PAXAKOS_SESSION_EXPIRED') {
       if (request.error?.code === 'PAXAKOS_ABORTED') this.#end(request);
       // The entry may have been committed nevertheless, and may soon appear in the log.
-      else this.#doubt(request, error);
+      else this.#markInDoubt(request, error);
     } else if (isCancelled && wire.code === 'PAXAKOS_ABORTED') this.#finish(request, { type: 'unreached' });
     else this.#finish(request, { type: 'failed', error });
   }
@@ -225,7 +226,7 @@ export class DelegateeSession {
   /** The requests that were cancelled in this turn. The peer is informed at the end of the turn. */
   #cancels: Request[] = [];
 
-  #doubt(request: Request, error: AppendError): void {
+  #markInDoubt(request: Request, error: AppendError): void {
     if (request.phase === 'doubtful') return;
     request.error ??= error;
     request.phase = 'doubtful';
@@ -264,18 +265,18 @@ export class DelegateeSession {
     if (cancels.length > 0) this.#send(cancels.map(({ id }) => ({ type: 'cancel', id })));
     if (this.#waiting.size === 0) return;
     if (this.#token === undefined) {
-      if (this.#owesSince === undefined) this.#greet();
+      if (this.#awaitedSince === undefined) this.#greet();
     } else if (!this.#isSuspect()) this.#sendWaiting();
-    else if (this.#owesSince === undefined) this.#send([]);
+    else if (this.#awaitedSince === undefined) this.#send([]);
   }
 
   /** Returns true if the peer may be dead. If a request were sent now, its effect could stay unknown for a long time. */
   #isSuspect(): boolean {
     if (this.#mustHear) return true;
     const now = this.#parts.clock.now();
-    if (this.#owesSince === undefined)
+    if (this.#awaitedSince === undefined)
       return this.#wasSilent || (this.#outbox.open.size === 0 && now - this.#heardAt > idleMs);
-    return now - this.#owesSince > this.#parts.times.resendMs() * 2;
+    return now - this.#awaitedSince > this.#parts.times.resendMs() * 2;
   }
 
   #sendWaiting(): void {
@@ -309,24 +310,24 @@ export class DelegateeSession {
   }
 
   #greet(): void {
-    this.#tell({ type: 'hello', nonce: this.#nonce });
+    this.#sendMessage({ type: 'hello', nonce: this.#nonce });
   }
 
   #send(items: readonly RequestItem[], floor: number = this.#outbox.floor): void {
     if (this.#token === undefined) return;
-    this.#tell({ type: 'requests', session: this.#token, floor, items });
+    this.#sendMessage({ type: 'requests', session: this.#token, floor, items });
   }
 
-  #tell(message: DelegationMessage): void {
-    this.#owesSince ??= this.#parts.clock.now();
+  #sendMessage(message: DelegationMessage): void {
+    this.#awaitedSince ??= this.#parts.clock.now();
     this.#parts.channel.send([this.#parts.info()], encodeDelegationMessage(message));
   }
 
   #tick(lateMs: number): void {
     const now = this.#parts.clock.now();
-    this.#pardon(lateMs);
-    const owedMs = now - (this.#owesSince ?? now);
-    const isSilent = owedMs >= this.#parts.times.answerMs();
+    this.#extendDeadlines(lateMs);
+    const awaitedMs = now - (this.#awaitedSince ?? now);
+    const isSilent = awaitedMs >= this.#parts.times.answerMs();
     const isUnwanted = !this.#parts.isStillWanted();
     if (isSilent) {
       this.#goneUntil = now + this.#parts.times.answerMs();
@@ -334,7 +335,7 @@ export class DelegateeSession {
     }
     // If another node leads now, that node decides what happens to the entries that this peer has proposed. So there is no point in
     // waiting for the peer.
-    const isLeft = isUnwanted && owedMs > this.#parts.times.resendMs() * 2;
+    const isLeft = isUnwanted && awaitedMs > this.#parts.times.resendMs() * 2;
     const replaced = isUnwanted ? this.#noAnswer('it no longer leads') : undefined;
     for (const request of this.#outbox.open.values()) {
       const { item, phase } = request;
@@ -350,17 +351,17 @@ export class DelegateeSession {
     this.#ask(now);
     if (!this.isIdle) return this.#outbox.pollLater();
     // Remembers the silence, so that the next request is held until the peer has answered again.
-    this.#wasSilent ||= owedMs > this.#parts.times.resendMs() * 2;
-    this.#owesSince = undefined;
+    this.#wasSilent ||= awaitedMs > this.#parts.times.resendMs() * 2;
+    this.#awaitedSince = undefined;
   }
 
   /**
    * Extends all time limits by `lateMs`, the time by which a tick is late. This process was suspended or busy for that time, so
    * it may not have read all answers from the peer yet.
    */
-  #pardon(lateMs: number): void {
+  #extendDeadlines(lateMs: number): void {
     if (lateMs <= 0) return;
-    if (this.#owesSince !== undefined) this.#owesSince += lateMs;
+    if (this.#awaitedSince !== undefined) this.#awaitedSince += lateMs;
     for (const request of this.#outbox.open.values()) request.endsAt += lateMs;
   }
 

@@ -96,7 +96,7 @@ export function delegation<S = unknown>(
       let delegator!: Delegator;
       // `keepOrder` does not exist in core 0.6.2 and earlier.
       host.keepOrder?.(() => (delegator.inFlight > 0 ? queuedBytesMax : undefined));
-      const inLine = (): { count: number; bytes: number } =>
+      const inSendQueue = (): { count: number; bytes: number } =>
         (delegator.inFlight > 0 && host.waitingAppends) || { count: 0, bytes: 0 };
       host.aroundRoute((local) => {
         delegator = new Delegator({ host: host as never, channel, format, router, local, queuedBytesMax, times });
@@ -114,10 +114,10 @@ export function delegation<S = unknown>(
           return router.isLocal ? undefined : router.leader;
         },
         get inFlight() {
-          return delegator.inFlight + delegator.gate.forOthers.count + inLine().count;
+          return delegator.inFlight + delegator.gate.forOthers.count + inSendQueue().count;
         },
         get inFlightBytes() {
-          return delegator.inFlightBytes + delegator.gate.forOthers.bytes + inLine().bytes;
+          return delegator.inFlightBytes + delegator.gate.forOthers.bytes + inSendQueue().bytes;
         },
         get working() {
           return server.working;

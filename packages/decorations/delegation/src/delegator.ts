@@ -18,7 +18,7 @@ import {
 import type { AppendRouter, Destination } from './append-router.ts';
 import { AttemptWindow } from './attempt-window.ts';
 import { BulkGate } from './bulk-gate.ts';
-import { type AttemptSurroundings, DelegatedAttempt, type ResultListener } from './delegated-attempt.ts';
+import { type AttemptContext, DelegatedAttempt, type ResultListener } from './delegated-attempt.ts';
 import { DelegateeSession, type DelegateeSessionTimes } from './delegatee-session.ts';
 import type { DelegationMessage } from './delegation-message.ts';
 import { changesVersion } from './encode-delegation-message.ts';
@@ -45,7 +45,7 @@ const payloadBytesMax = 32 * 1024 * 1024;
 const sessionsMax = 64;
 
 /** The route of this node's appends to their delegatees. */
-export class Delegator implements Route, AttemptSurroundings {
+export class Delegator implements Route, AttemptContext {
   readonly self: NodeId;
   readonly router: AppendRouter;
   readonly local: Route;

@@ -4,7 +4,7 @@ import { flushMicrotasks, TestClock } from '@paxakos/testing';
 import test from 'ava';
 import { AppendRouter } from '../src/append-router.ts';
 import { AttemptWindow } from '../src/attempt-window.ts';
-import { type AttemptSurroundings, DelegatedAttempt } from '../src/delegated-attempt.ts';
+import { type AttemptContext, DelegatedAttempt } from '../src/delegated-attempt.ts';
 import type { RequestResult } from '../src/request.ts';
 import { add } from './test-state.ts';
 
@@ -71,7 +71,7 @@ function attemptWith(router: AppendRouter, answer: (peer: string) => RequestResu
       append.isInDoubt = true;
     },
   };
-  const around: AttemptSurroundings = {
+  const around: AttemptContext = {
     failures: undefined,
     self: 'c',
     router,

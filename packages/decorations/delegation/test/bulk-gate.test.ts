@@ -11,7 +11,7 @@ function gated() {
   const route: Route = {
     begin({ order }) {
       passed.push(order);
-      if (window.enter() === undefined) window.wait({ order, bytes: 0, onTurn() {}, onStall() {}, fail() {} });
+      if (window.enter() === undefined) window.wait({ order, bytes: 0, onAdmit() {}, onStall() {}, fail() {} });
       return { cancel() {}, drop() {} };
     },
   };
