@@ -6,7 +6,7 @@ import { domainToUnicode } from 'node:url';
  * section 7: the letter case of a DNS name does not matter, nor that of the scheme and host of a URI, nor the notation of an IP address.
  */
 export function hasName(alternativeNames: string | undefined, name: string): boolean {
-  // Node.js writes a name that contains a comma or a quote as JSON, with the comma escaped. So a name cannot pose as two.
+  // Node.js prints a name that contains a comma or a quote as JSON, with the comma escaped. So this split never cuts one name into two.
   return (alternativeNames?.split(', ') ?? []).some((entry) => {
     const [, kind, printed = ''] = /^(DNS|URI|IP Address):(.*)$/s.exec(entry) ?? [];
     const value = printed.startsWith('"') ? (JSON.parse(printed) as string) : printed;
@@ -16,7 +16,7 @@ export function hasName(alternativeNames: string | undefined, name: string): boo
   });
 }
 
-/** A certificate contains an international name in its ASCII form. */
+/** Returns a DNS name, and also its Unicode form if it is an international name. A certificate contains only the ASCII form (Punycode). */
 function spellingsOf(dnsName: string): readonly string[] {
   return /(^|\.)xn--/.test(dnsName) ? [dnsName, domainToUnicode(dnsName) || dnsName] : [dnsName];
 }

@@ -24,13 +24,13 @@ const retryMsMax = 1_000;
  */
 const downBytesMax = 32_768;
 
-/** The time that Node.js first gives each IP address of a name, except the last one, in milliseconds. */
+/** The initial time that Node.js waits for one IP address of a host name before it tries the next address, in milliseconds. */
 const attemptMsMin = 250;
 
-/** The time for which a peer must send, while no attempt reaches it, before its address counts as wrong, in milliseconds. */
+/** If a peer keeps sending to this node for this many milliseconds while all attempts to connect to it fail, its address counts as wrong. */
 const runningMs = 2_000;
 
-/** What the transport knows about a peer besides one dialer. */
+/** The information about a peer that a dialer needs from the transport. */
 export interface DialedPeer {
   readonly id: NodeId;
   /** Returns the connection that the peer has opened to this node. */
@@ -39,7 +39,16 @@ export interface DialedPeer {
   isReached(): boolean;
 }
 
-/** Keeps a connection to one address of a peer. */
+/**
+ * Keeps an outgoing connection to one address of a peer, and reconnects with exponential backoff.
+ *
+ * The constructor starts the first attempt. `send` queues frames until the greeting (the handshake) has succeeded. At most one attempt or
+ * connection exists at a time, and after `close` no new one starts.
+ *
+ * A failed attempt does not show whether the peer is restarting or a setting is wrong. So the dialer reports a wrong setting only with evidence:
+ * an explicit refusal, a problem with this node's certificates, the same symptom twice in a row, or a peer that keeps sending to this node while
+ * it cannot be reached.
+ */
 export class Dialer {
   readonly address: string;
   readonly #id: NodeId;
@@ -53,14 +62,17 @@ export class Dialer {
   #isUp = false;
   /** True from a failed attempt until the peer shows that it is running. */
   #isDown = false;
-  /** The suspicion of the last failure. */
+  /** The wrong setting that `watchSilence` suspected after the last failure. It is reported only if the next failure has the same suspicion. */
   #suspicion: string | undefined;
-  /** The peer's own connection, and the time at which the first of the attempts began that have failed while it was open. */
+  /**
+   * Evidence that the peer is running: its connection to this node, and the start time of the first attempt that failed while that connection
+   * was open.
+   */
   #witness: { readonly incoming: TcpConnection | undefined; readonly since: number } | undefined;
-  /** The number of attempts in a row that something has accepted, but not greeted. A pause of either process explains one of them. */
+  /** The number of attempts in a row that connected but got no greeting. A single one proves nothing, because either process may have been paused. */
   #ungreeted = 0;
   #attemptMs = attemptMsMin;
-  /** True after an attempt that was given up because its name had moved. */
+  /** True if the last attempt was cancelled because the host name now resolves to other IP addresses. */
   #hasMoved = false;
   #isClosed = false;
   #retryMs = retryMsMin;
@@ -88,12 +100,12 @@ export class Dialer {
     if (this.#isUp) return this.#context.send(this.#connection as TcpConnection, this.#id, frame);
     const bytesMax = this.#isDown ? downBytesMax : options.queuedBytesMax;
     if (this.#queue.add(frame, bytesMax)) return;
-    // The newest frames are the most useful ones.
+    // The queue is full. Drop the old frames, because the newest ones are the most useful.
     if (this.#queue.size > 0) trouble.dropped(this.#id, this.#queue.take().length, 'the peer is not connected');
     this.#queue.add(frame, Number.POSITIVE_INFINITY);
   }
 
-  /** Ends the pause between two attempts, because the peer has shown that it is running. */
+  /** Reconnects at once instead of waiting for the backoff timer, because the peer has shown that it is running. */
   wake(): void {
     this.#isDown = false;
     if (this.#retry === undefined) return;
@@ -123,7 +135,7 @@ export class Dialer {
     connection.socket.once('connect', () => {
       this.#ungreeted += 1;
     });
-    // Some names give another address each time, so every second attempt gets its full time.
+    // Some host names resolve to a different IP address each time. So the attempt after a cancelled one is not watched, and gets its full timeout.
     if (!this.#hasMoved) watchName(connection.socket, this.#lookup, () => this.#moved(connection));
     this.#hasMoved = false;
     const suspicionOf = watchSilence(connection, this.#context.credentials !== undefined);
@@ -136,7 +148,7 @@ export class Dialer {
     const endpoint = this.#endpoint;
     // Node.js resolves the name for each connection, and tries IPv6 and IPv4 in turn.
     const families = { autoSelectFamily: true, autoSelectFamilyAttemptTimeout: this.#attemptMs };
-    // Deferred, so that `watchName` also sees an answer that comes at once.
+    // The lookup is deferred, so that `watchName` has added its listener even if the answer is synchronous.
     const lookup: LookupFunction = (...request) => realTime.nextTick(() => this.#lookup(...request));
     const target = { ...endpoint, ...families, lookup };
     if (credentials === undefined) return connect(target);
@@ -187,7 +199,7 @@ export class Dialer {
     // The jitter keeps many clients from reconnecting at the same moment.
     this.#retry = realTime.setTimeout(() => this.#dial(), this.#retryMs * (0.5 + Math.random() / 2));
     this.#retryMs = Math.min(this.#retryMs * 2, retryMsMax);
-    // Node.js abandons an address that is merely far away. The time starts low again if it leaves no room for the other addresses.
+    // An IP address that timed out may just be far away, so double the timeout. Reset it once it would leave no time for the other addresses.
     if (failure.isHasty === true) this.#attemptMs *= 2;
     if (this.#attemptMs >= this.#context.options.silenceMs) this.#attemptMs = attemptMsMin;
     const isConfirmed = suspicion !== undefined && suspicion === this.#suspicion && failure.isRefusal !== true;
@@ -195,7 +207,7 @@ export class Dialer {
     // A peer that refuses the certificate of this node does not say why.
     const own = hasConnected ? this.#context.credentials?.problem() : undefined;
     const cause = own ?? (isConfirmed ? suspicion : undefined);
-    // The former address of a peer that has moved is no trouble.
+    // Report nothing if the peer is connected at another address: this dialer then has the old address of a peer that has moved.
     if (!this.#peer.isReached()) this.#report(cause === undefined ? failure : refusal(cause), hasConnected);
   }
 
@@ -204,7 +216,7 @@ export class Dialer {
     const { incoming, since = 0 } = this.#witness ?? {};
     const isHeard = incoming !== undefined && incoming.heardAt >= since + runningMs && !incoming.socket.destroyed;
     const isRunning = isHeard && !(hasConnected && this.#ungreeted === 1);
-    // If the peer is running, its address is wrong. The peer itself cannot see that.
+    // If the peer is running but cannot be reached, its address is wrong. The peer cannot detect that itself, so it gets a notice below.
     const isMisplaced = isRunning && !isRefusal;
     const advice = isMisplaced ? 'give the node the same reachable address on all nodes' : remedy;
     const cause = `${escapeText(this.address, 300)}: ${reason}${advice === undefined ? '' : `: ${advice}`}`;

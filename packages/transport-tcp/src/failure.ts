@@ -2,13 +2,13 @@ import { escapeText } from '@paxakos/settings';
 
 /** The reason why a connection has ended, or could not be made. */
 export interface Failure {
-  /** The cause. That of a refusal ends with the remedy. */
+  /** The cause. If `isRefusal` is true, the text ends with the remedy. */
   readonly reason: string;
   /** What to do if the peer is not known to be running. */
   readonly remedy?: string;
   /** True if a setting is the cause. A peer that is down or restarting never causes this failure. */
   readonly isRefusal?: boolean;
-  /** True if Node.js has given up one IP address of a name before it could answer. */
+  /** True if Node.js timed out on one of several IP addresses of a host name. A longer timeout might have succeeded. */
   readonly isHasty?: boolean;
 }
 
@@ -17,7 +17,7 @@ export function refusal(reason: string): Failure {
   return { reason, isRefusal: true };
 }
 
-/** The errors that a peer that is down can cause. */
+/** The error codes that can simply mean that the peer is down. */
 const outages: readonly (readonly [code: RegExp, reason: string])[] = [
   [/^(ECONNREFUSED|ENOENT)$/, 'nothing listens there'],
   [/^(ENOTFOUND|EAI_)/, 'the name does not resolve'],
@@ -27,7 +27,7 @@ const outages: readonly (readonly [code: RegExp, reason: string])[] = [
 /** Matches the code for a certificate that has expired, or is not valid yet. */
 export const outdatedCode: RegExp = /^CERT_(HAS_EXPIRED|NOT_YET)/;
 
-/** The errors that only a setting causes. */
+/** The error codes that always mean that a setting is wrong. */
 const refusals: readonly (readonly [code: RegExp, reason: string])[] = [
   [/^EACCES$/, 'this process may not connect there (CODE): check its permissions'],
   [

@@ -1,13 +1,13 @@
 /** The size of the length that precedes each frame, in bytes. */
 export const lengthBytes = 4;
 
-/** Version 2 adds this number to the length of a notice, which is a frame for the transport itself. */
+/** In version 2, a length with this bit set marks a notice: a control frame that is meant for the transport itself. */
 export const noticeFlag: number = 2 ** 31;
 
 /** Splits a stream of bytes into frames. Each frame follows its length, in big-endian order. Empty frames are skipped. */
 export class FrameSplitter {
   readonly #onFrame: (frame: Uint8Array) => void;
-  /** The number of bytes of the current length that have arrived, and their value so far. */
+  /** How many of the four bytes of the length prefix have arrived, and the value of those bytes. */
   #lengthRead = 0;
   #length = 0;
   /** A frame that spans several chunks, and the number of its bytes that have arrived. */
@@ -43,7 +43,7 @@ export class FrameSplitter {
     return true;
   }
 
-  /** Takes bytes of the current frame, and returns the position after them. */
+  /** Consumes bytes of the current frame's body, and returns the position in `chunk` after them. */
   #takeBody(chunk: Uint8Array, at: number): number {
     const count = Math.min(this.#length - this.#filled, chunk.length - at);
     // A plain view, because `slice` of a Buffer does not copy.

@@ -4,8 +4,8 @@
 //   hello      proof 32 · nonce 16 · cluster · caller · listener · [chosen version 1 · silenceMs]
 //   verdict    0 · proof 32 · [silenceMs], or the code of a refusal · [what the listener has instead]
 //
-// A caller of version 1 takes the whole nonce for random, and both proofs cover it, so nobody can force an older version. The caller
-// chooses the newest version that both sides read. From version 2 on, a reader ignores further bytes at the end of a hello or a verdict.
+// A caller of version 1 treats the whole nonce as random bytes. Both proofs cover the nonce, so an attacker cannot force an older version. The
+// caller chooses the newest version that both sides support. From version 2 on, a reader ignores extra bytes at the end of a hello or a verdict.
 import { randomBytes } from 'node:crypto';
 import type { NodeId } from '@paxakos/core/contracts';
 import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';

@@ -12,7 +12,8 @@ import { type Endpoint, endpointText, showAddress } from './parse-endpoint.ts';
  * has left behind.
  */
 export async function listenAt(server: Server, endpoint: Endpoint): Promise<Endpoint> {
-  // The application may keep libuv's pool busy. These calls block no longer than `listen`, which uses the same path.
+  // The file calls here are synchronous, because the application may keep libuv's thread pool busy. They block no longer than `listen` does on
+  // the same path.
   if ('path' in endpoint && (await isAbandoned(endpoint.path))) removeSocket(endpoint.path);
   const listening = once(server, 'listening');
   // Without `exclusive`, the workers of `node:cluster` would share one port, and each of them would get some of the connections.
@@ -39,7 +40,7 @@ export async function cannotListen(endpoint: Endpoint, cause: unknown): Promise<
     code === 'EACCES'
       ? 'choose a port from 1024 up, or a directory that this user can write to'
       : 'use an address of this machine at which no other process listens';
-  // A name server that is down, or a shortage in this process, passes without another setting.
+  // These errors are temporary (the name server is down, or the process is out of resources), so they do not mean that a setting is wrong.
   const isRefusal = !['EAI_AGAIN', 'EMFILE', 'ENFILE', 'ENOMEM'].includes(code);
   return new TransportError(`${start} (${code}): ${remedy}`, { cause, isRefusal });
 }
@@ -56,7 +57,7 @@ function isSocket(path: string): boolean {
   }
 }
 
-/** `rmSync` would call a plain `lstatSync`. */
+/** Uses `unlinkSync`, because `rmSync` would call a plain `lstatSync` (see `isSocket`). */
 function removeSocket(path: string): void {
   try {
     unlinkSync(path);

@@ -5,8 +5,8 @@ import { realTime } from '@paxakos/core/plugin-kit';
 const periodMs = 250;
 
 /**
- * Resolves the host name again every `periodMs` while `socket` connects, and calls `onMoved` if it has none of the addresses that the socket
- * tries. Nothing answers at the former address of a restarted container, so the attempt would otherwise last for `silenceMs`.
+ * Resolves the host name again every `periodMs` while `socket` connects. Calls `onMoved` if the answer contains none of the IP addresses that
+ * the socket is trying. Nothing answers at the old address of a restarted container, so the attempt would otherwise hang for `silenceMs`.
  */
 export function watchName(socket: Socket, lookup: LookupFunction, onMoved: () => void): void {
   const tried = new Set<string>();

@@ -31,12 +31,12 @@ export function checkedEndpoint(option: string, address: unknown): Endpoint {
   );
 }
 
-/** Shows the address of a node. The address of a broker may stand there by mistake, so a login is left out. */
+/** Formats a node's address for a message. Hides any login, because the user may have passed a broker's address by mistake. */
 export function showAddress(address: string): string {
   return showText(address.replace(/^(.*?:\/\/)?.*@/s, '$1…@'));
 }
 
-/** Returns the address of an endpoint in its clean spelling. */
+/** Returns the address of an endpoint in its canonical form. */
 export function endpointText(endpoint: Endpoint): string {
   return 'path' in endpoint ? `unix://${endpoint.path}` : `tcp://${hostText(endpoint.host, endpoint.port)}`;
 }

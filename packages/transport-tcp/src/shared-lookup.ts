@@ -3,14 +3,14 @@ import { realTime } from '@paxakos/core/plugin-kit';
 
 type Callback = Parameters<LookupFunction>[2];
 
-/** A caller gets the previous answer after this many milliseconds. */
+/** If a lookup takes longer than this many milliseconds, the caller gets the previous answer. */
 const patienceMs = 100;
 
 /**
- * Returns a lookup function that has at most one request in progress. A request cannot be cancelled, so each new attempt to connect would
- * otherwise add one to the thread pool while the resolver does not answer. The latest caller gets the answer.
+ * Returns a lookup function that has at most one DNS request in progress. A request cannot be cancelled, so while the resolver hangs, each
+ * attempt to connect would otherwise add another request to libuv's thread pool. Only the latest caller gets the answer.
  *
- * A request also waits for the application's tasks in that pool. So if it takes long, the caller tries the previous addresses meanwhile.
+ * A request also waits behind the application's tasks in that pool. So if the request is slow, the caller gets the previous answer instead.
  */
 export function sharedLookup(lookup: LookupFunction): LookupFunction {
   let waiting: Callback | undefined;

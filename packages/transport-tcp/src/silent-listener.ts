@@ -1,15 +1,16 @@
 import { realTime } from '@paxakos/core/plugin-kit';
 import type { TcpConnection } from './tcp-connection.ts';
 
-/** The time after which a listener that has not greeted is prodded, and within which it must react, in milliseconds. */
+/** How long to wait for the listener's greeting before sending a probe, and then for the listener to close the connection, in milliseconds. */
 const patienceMs = 500;
 
 /** A node reads these bytes as two empty frames, and skips them. A TLS or HTTP server reads them as a malformed request. */
 const prod = new Uint8Array(8);
 
 /**
- * Watches a new connection for a listener that never greets. Once the connection is closed, the returned function names the setting that
- * probably caused this, or returns `undefined`. A listener that stops at that very moment looks the same, so one result proves nothing.
+ * Diagnoses a listener that accepts a connection but never greets. Call the returned function once the connection is closed: it describes the
+ * setting that is probably wrong, or returns `undefined`. A listener that happens to shut down at that moment looks the same, so one result is
+ * no proof.
  */
 export function watchSilence(connection: TcpConnection, isTls: boolean): () => string | undefined {
   const { socket } = connection;

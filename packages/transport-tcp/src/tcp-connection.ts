@@ -12,7 +12,7 @@ export const frameBytesMax = 1_048_576;
 /** The maximum size of a frame during the greeting, in bytes. */
 const greetingBytesMax = 1_024;
 
-/** The number of ticks within `silenceMs`. */
+/** The number of calls of `tick` within `silenceMs`. */
 export const ticksPerSilence = 5;
 
 /** The time that `end` waits for the other side, in milliseconds. */
@@ -21,15 +21,21 @@ const lingerMs = 250;
 /** The default of `silenceMs`. A peer of version 1 does not say which value it has. */
 export const silenceMsDefault = 5_000;
 
-/** The shortest interval between two signs of life that a peer can ask for, in milliseconds. */
+/** The shortest keep-alive interval that a peer can ask for, in milliseconds. */
 const keepAliveMsMin = 10;
 
-/** The first byte of the notice that the sender cannot reach the receiver. The cause follows as text. Other notices are ignored. */
+/** The first byte of the notice "I cannot connect to you". The cause follows as text. Notices of other types are ignored. */
 const unreachableNotice = 1;
 
 const keepAlive: Uint8Array = new Uint8Array(0);
 
-/** Sends and receives frames over one socket, and notices if the other side falls silent. */
+/**
+ * Sends and receives frames over one socket, and closes the socket if the other side sends nothing for `silenceMs`.
+ *
+ * A connection has two phases. During the greeting, it accepts only small frames, and passes them to the function given to `expect`. After
+ * `greeted`, it accepts frames of full size and sends keep-alives. The owner must call `tick` regularly in both phases. After `end` or
+ * `destroy`, no frame is delivered, and `closed` resolves to the first reason that was given.
+ */
 export class TcpConnection {
   readonly socket: Socket;
   readonly #queuedBytesMax: number;
@@ -45,7 +51,7 @@ export class TcpConnection {
   #silentTicks = 0;
   #bytesRead = 0;
   #version = 1;
-  /** Sends the signs of life if the other side needs them more often than this side ticks. */
+  /** Sends the keep-alives if the other side has a shorter `silenceMs` than this side. Otherwise, `tick` sends them. */
   #keepAliveTimer: NodeJS.Timeout | undefined;
   /** The reason why the connection is closing; `undefined` while it is open. */
   #failure: Failure | undefined;
@@ -62,12 +68,12 @@ export class TcpConnection {
     this.#silenceMs = silenceMs;
     socket.setNoDelay(true);
     socket.on('data', (chunk: Buffer) => {
-      // Before the greeting, single bytes must not keep a stranger's connection open.
+      // Data resets the timeout only after the greeting. Otherwise, an unknown caller could keep the connection open by sending single bytes.
       if (this.#isGreeted) this.#silentTicks = 0;
       this.heardAt = realTime.now();
       this.firstBytes ??= Buffer.from(chunk.subarray(0, 8));
       if (this.#failure === undefined && !this.#splitter.add(chunk)) this.destroyAsForeign();
-      // Empty frames are skipped, so the limit on each frame does not limit what a stranger can send.
+      // Limit the total bytes of the greeting too. Empty frames are skipped, so an unknown caller could otherwise send them without end.
       this.#bytesRead += chunk.length;
       if (!this.#isGreeted && this.#bytesRead > 2 * greetingBytesMax) this.destroyAsForeign();
     });
@@ -117,8 +123,8 @@ export class TcpConnection {
   }
 
   /**
-   * Sends a frame. Returns false if the queue is full. The first frames of a turn of the event loop leave at once, because a peer may be
-   * waiting for them. The others leave together at the end of the turn, because each write is expensive.
+   * Sends a frame. Returns false if the queue is full. The first frames in a turn of the event loop are written at once, because a peer may be
+   * waiting for them. Later frames are batched into one write at the end of the turn, because each write is expensive.
    */
   send(frame: Uint8Array): boolean {
     if (!this.#queue.add(frame, this.#queuedBytesMax - this.socket.writableLength)) return false;
@@ -135,7 +141,7 @@ export class TcpConnection {
   };
 
   readonly #flush = (): void => {
-    // While the socket is busy, the frames stay in the queue, which counts their true memory.
+    // While the socket applies backpressure, the frames stay in the queue, whose limit also counts their memory overhead.
     if (!this.socket.writableNeedDrain) this.#write();
   };
 
@@ -149,8 +155,8 @@ export class TcpConnection {
   }
 
   /**
-   * Sends a sign of life if the connection is idle, and closes the connection if the other side is silent. The connection counts ticks
-   * instead of time, so that a pause of this process does not count against the other side.
+   * Sends a keep-alive if the connection is idle, and closes the connection if the other side is silent. The timeout counts ticks instead of
+   * elapsed time, so that a pause of this process does not look like silence of the other side.
    */
   tick(): void {
     this.#silentTicks += 1;

@@ -44,7 +44,7 @@ export class TcpContext {
     if (!connection.send(frame)) this.trouble.dropped(to, 1, 'the peer does not read its frames fast enough');
   }
 
-  /** Delivers a frame. Only a certificate proves who the sender is. */
+  /** Delivers a frame to core. Passes the sender's id only with TLS, because only a certificate proves that id. */
   deliver(frame: Uint8Array, from: NodeId): void {
     this.#deliver(frame, this.credentials === undefined ? undefined : from);
   }

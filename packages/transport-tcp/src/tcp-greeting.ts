@@ -21,7 +21,10 @@ import type { TlsCredentials } from './tls-credentials.ts';
 
 const certificateRemedy = 'issue it with that name as a subject alternative name';
 
-/** The refusals of a greeting. Their codes begin at 1. Both sides report these texts. */
+/**
+ * The cause and the remedy for each way in which a greeting can be refused. The code on the wire is the index plus 1. Both sides report these
+ * texts.
+ */
 const refusals = [
   ['the two nodes have different keys', 'give all nodes the same key'],
   ['the two nodes belong to clusters with different names', 'give all nodes the same cluster option'],
@@ -49,17 +52,20 @@ export interface GreetingAnswers {
 }
 
 /**
- * Opens a connection. The listener sends a nonce. The caller sends the names, a nonce of its own, and a proof of the key. The listener
- * sends its verdict and its own proof. Each proof covers both nonces and the names, so it is useless on another connection.
+ * Performs the greeting: the handshake with which each connection begins. The connecting side uses `call`, and the listening side uses `answer`.
+ *
+ * The listener sends a nonce. The caller sends the cluster name, both node ids, a nonce of its own, and a proof (an HMAC) that it knows the key.
+ * The listener accepts with its own proof, or refuses with a code. Each proof covers both nonces and the names, so it cannot be replayed on
+ * another connection.
  */
 export class TcpGreeting {
   readonly #identity: GreetingIdentity;
-  /** The key as it was given, which version 1 uses, and the key without the white space and quotes that a file has left around it. */
+  /** The key exactly as it was given, for version 1, and the key without surrounding white space and quotes, for later versions. */
   readonly #keys: readonly [given: string, clean: string];
 
   constructor(identity: GreetingIdentity) {
     this.#identity = identity;
-    // Nodes without a key use a public one, so a key on only one side counts as a different key.
+    // Nodes without a key use a fixed one. So if only one side has a key, the greeting fails with "different keys".
     const { key = 'no key' } = identity;
     this.#keys = [key, cleanSetting(key).length < keyLengthMin ? key : cleanSetting(key)];
   }
@@ -135,7 +141,7 @@ export class TcpGreeting {
   }
 }
 
-/** Explains a refusal. `own` is the cluster, id or version that the listener has instead. A listener of version 1 does not send it. */
+/** Explains a refusal. `own` is the listener's actual cluster name, id or version. It is empty if the listener has version 1. */
 function reasonOf(code: RefusalCode, { cluster, from, to, version }: Hello, own: string): string {
   const instead = own === '' ? 'another one' : showText(own);
   if (code === 2) return explained(code, `${showText(from)} has ${showText(cluster)}, and the listener has ${instead}`);

@@ -9,19 +9,27 @@ import type { Endpoint } from './parse-endpoint.ts';
 import type { TcpConnection } from './tcp-connection.ts';
 import type { TcpContext } from './tcp-context.ts';
 
-/** The maximum number of connections that have not greeted yet. A new one displaces the oldest, so idle strangers cannot block the port. */
+/**
+ * The maximum number of connections that have not greeted yet. At this limit, a new one closes the oldest, so idle connections cannot block the
+ * port.
+ */
 const strangersMax = 256;
 
 /** The maximum number of connections that have greeted. */
 const callersMax = 16_384;
 
-/** The maximum number of connections under one id. Core must hear a second process with the same id, so that it can stop that process. */
+/** The maximum number of connections with the same node id. Core must receive the frames of a duplicate process, so that it can stop that process. */
 const ofOneCallerMax = 2;
 
 /** The first bytes of a TLS handshake. */
 const tlsStart = Uint8Array.of(0x16, 0x03);
 
-/** Accepts the connections of other nodes. */
+/**
+ * Accepts the connections of other nodes.
+ *
+ * Anyone can reach the port, so a new socket counts as ungreeted until its TLS handshake and its greeting have succeeded. Only then is it stored
+ * under the caller's id, and only then are its frames delivered. Both kinds of connections are limited in number.
+ */
 export class TcpListener {
   readonly #context: TcpContext;
   readonly #onCaller: (id: NodeId) => void;
@@ -65,7 +73,7 @@ export class TcpListener {
     return actual;
   }
 
-  /** Returns the newest connection that this node has opened; `undefined` if it is not connected. */
+  /** Returns the newest connection that the node `id` has opened to this listener; `undefined` if there is none. */
   connectionOf(id: NodeId): TcpConnection | undefined {
     return this.#callers.get(id)?.at(-1);
   }
@@ -146,7 +154,7 @@ export class TcpListener {
   #distrustOf(code: string): string {
     if (!outdatedCode.test(code))
       return `the certificate is not trusted (${code}): issue it for servers and clients, by an authority in tls.ca`;
-    // The same code stands for an expired authority of this node.
+    // OpenSSL gives the same code if a CA certificate of this node has expired, so check this node's own certificates first.
     const remedy = "renew it, and check the clocks. The caller's log has the date";
     return this.#context.credentials?.problem() ?? `the certificate is not valid now (${code}): ${remedy}`;
   }

@@ -61,12 +61,20 @@ const idleTicksMax = 12 * ticksPerSilence;
 /** The maximum number of addresses for one peer. If a peer has moved, core tries both its old and its new address. */
 const addressesMax = 2;
 
-/** The maximum number of peers to connect to: twice the clients of a member. `addressOf` may return an address for any invented id. */
+/**
+ * The maximum number of peers to connect to, which is twice a member's limit on clients. Without a limit, made-up ids could each get a
+ * connection.
+ */
 const peersMax = 8_192;
 
 /** The interval at which the certificates are read, in milliseconds. */
 const certificatesMs = 1_000;
 
+/**
+ * Sends to each peer that has an address through a `Dialer`, which is created for the first frame and closed when idle. A peer without an
+ * address, such as a client, gets its frames over the connection that it has opened to the `TcpListener`. One timer drives all keep-alives and
+ * timeouts. An instance can be opened only once.
+ */
 class Tcp implements TcpTransport {
   readonly frameBytesMax = frameBytesMax;
   readonly #options: CheckedTcpOptions;
@@ -79,7 +87,7 @@ class Tcp implements TcpTransport {
   #listener: TcpListener | undefined;
   #ticker: NodeJS.Timeout | undefined;
   #renewal: NodeJS.Timeout | undefined;
-  /** The problem of this node's certificates that was reported last, while it lasts. */
+  /** The last reported problem with this node's certificates; `undefined` once the problem is gone. */
   #certificateProblem: string | undefined;
   #opening: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
@@ -101,7 +109,7 @@ class Tcp implements TcpTransport {
     const used = this.#options.addressOf(node);
     if (used === undefined && this.#listed !== undefined) throw unlistedNode(node.id, this.#listed);
     const endpoint = checkedEndpoint(`address of ${showText(node.id)}`, used);
-    // A node whose list lacks this one calls it at its own address.
+    // Also check the node's own address: a peer whose bus address does not list this node connects there.
     if (this.#listed !== undefined && node.address !== undefined)
       return endpointText(checkedEndpoint(`address of ${showText(node.id)}`, node.address));
     // If `addressOf` does not simply return the address, the address may have any form.
@@ -114,7 +122,7 @@ class Tcp implements TcpTransport {
       const address = this.#addressOf(node);
       return address === undefined ? [] : { id: node.id, address };
     });
-    // A node whose list lacks one of these calls it at its own address.
+    // Also include the nodes' own addresses: a peer whose bus address does not list a node connects there.
     return this.#listed === undefined ? called : [...called, ...nodes];
   }
 
@@ -180,7 +188,8 @@ class Tcp implements TcpTransport {
     if (address !== undefined) return this.#dialerFor(context, id, address)?.send(frame);
     const incoming = this.#listener?.connectionsOf(id) ?? [];
     if (incoming.length === 0) this.#trouble.dropped(id, 1, 'the peer has no address, and is not connected');
-    // Two clients with one id must both hear the members, as on a broker, so that the later one can give up.
+    // If two clients have the same id, both must receive the frames, as they would on a broker. The later client can then notice the conflict
+    // and stop.
     for (const connection of incoming) context.send(connection, id, frame);
   }
 
@@ -219,7 +228,8 @@ class Tcp implements TcpTransport {
 
   #onCaller(id: NodeId): void {
     const dialers = this.#dialers.get(id) ?? [];
-    // The connection ends an earlier refusal, but does not show that this node can reach the peer.
+    // An incoming connection clears an earlier refusal. It does not prove that this node can reach the peer, so report nothing while all dialers
+    // are down.
     if (dialers.length === 0 || dialers.some(({ isUp }) => isUp)) this.#trouble.reconnected(id);
     for (const dialer of dialers) dialer.wake();
   }

@@ -27,7 +27,7 @@ export interface TlsOptions {
 export class TlsCredentials {
   readonly #options: TlsOptions;
   #text = '';
-  /** The authorities that the last call of `refresh` has read. */
+  /** The text of `ca` that the last call of `refresh` has read. */
   #lastCa = '';
   #check: CertificateCheck | undefined;
   current: SecureContextOptions = {};
@@ -44,13 +44,13 @@ export class TlsCredentials {
     const isSteady = String(ca) === this.#lastCa;
     this.#lastCa = String(ca);
     if (texts.join() === this.#text) return false;
-    // Without an authority, Node.js would trust all public ones.
+    // Without a CA certificate, Node.js would trust all public CAs.
     if (!texts.every((text) => String(text).includes('-----BEGIN ')))
       throw new Error('ca, cert or key is not PEM text');
     if (this.current.ca !== undefined) {
       // OpenSSL silently ignores a certificate that is cut off.
       for (const text of [ca, cert]) checkWhole(String(text));
-      // A file that ends after one of its certificates looks whole, so an authority is dropped only if two reads agree.
+      // A half-written file can end after a complete certificate, and look valid. So a CA is removed only if two reads in a row return the same text.
       if (!isSteady && !String(ca).includes(String(this.current.ca).trim())) return false;
     }
     const next = { ca, cert, key, minVersion: 'TLSv1.3' } as const;
@@ -73,7 +73,7 @@ export class TlsCredentials {
     return this.#check?.problem();
   }
 
-  /** Returns true if a trusted authority has issued the certificate at the other end to this node. */
+  /** Returns true if the other end of the socket has a trusted certificate that contains the name of the node `id`. */
   proves(socket: TLSSocket, id: NodeId): boolean {
     const name = this.#nameOf(id);
     return socket.authorized && typeof name === 'string' && hasName(socket.getPeerCertificate().subjectaltname, name);
