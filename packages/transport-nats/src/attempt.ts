@@ -4,7 +4,7 @@ import { CertificateCheck, type TlsCertificates } from '@paxakos/settings/certif
 import { tlsFor } from './tls-settings.ts';
 import { withSocketCleanup } from './with-socket-cleanup.ts';
 
-/** The certificates of each attempt that has failed, by its error. The files may have changed by the time the error is explained. */
+/** Maps the error of a failed attempt to the certificates that the attempt used. The files may have changed by the time the error is explained. */
 const usedCertificates = new WeakMap<object, TlsCertificates>();
 
 /** Returns what is wrong with the certificates that this node has used in a failed attempt, or `undefined`. */

@@ -63,7 +63,10 @@ export async function connectToServer(
   }
 }
 
-/** Tries each server once. The client gets one at a time, because the TLS options depend on the server. Rejects with the last error. */
+/**
+ * Tries each server once, and rejects with the last error. The NATS client gets one server at a time, because the TLS options depend on the
+ * server.
+ */
 async function connectToAny(
   client: NodeConnectionOptions,
   leftMs: number,
@@ -95,7 +98,7 @@ async function connectToAny(
   throw last;
 }
 
-/** Returns the logins that the options may stand for, the most likely one first. */
+/** Returns the logins to try: each secret with and without surrounding white space and quotes, the most likely variant first. */
 function loginsOf(client: NodeConnectionOptions): readonly object[] {
   let logins: readonly object[] = [{}];
   for (const name of ['user', 'pass', 'token'] as const) {
@@ -106,7 +109,7 @@ function loginsOf(client: NodeConnectionOptions): readonly object[] {
   return logins;
 }
 
-/** The client also accepts an IPv6 address without brackets. */
+/** Returns the host of a server's address. The NATS client also accepts an IPv6 address without brackets, which `readHost` does not. */
 function hostOf(server = '127.0.0.1'): string {
   const [place = ''] = server.replace(/^nats:\/\//, '').split('/', 1);
   return readHost(place)?.host ?? place;
@@ -116,7 +119,7 @@ function isRefusedLogin(cause: unknown): boolean {
   return /AuthorizationError|AuthenticationExpired/.test(describeCauses(cause));
 }
 
-/** The client itself refuses a malformed key. */
+/** Returns true if the server has refused the login, or if the NATS client has rejected a malformed NKey. */
 function isBadLogin(cause: unknown): boolean {
   return isRefusedLogin(cause) || /NKeysError|(^|; )\w*Error: nkeys?\b/.test(describeCauses(cause));
 }
@@ -162,12 +165,12 @@ function finalReason(cause: unknown, client: NodeConnectionOptions, at = address
   return undefined;
 }
 
-/** Matches the errors that come before the server has seen the certificate of this node, or that concern only its own certificate. */
+/** Matches the errors that this node's certificate cannot have caused: they occur before the server sees it, or concern the server's certificate. */
 const beforeOwnCertificate = /ENOTFOUND|EAI_AGAIN|ECONNREFUSED|UNREACH|UNABLE_TO_|SELF_SIGNED|does not support 'tls'/;
 
 /**
- * Returns the reason for a failed attempt if this node's certificates are unusable. The server just closes such a connection. This alone
- * does not end the attempts, because a server that asks for no certificate may only be restarting.
+ * Returns the reason for a failed attempt if this node's certificates are unusable. The server closes such a connection without an explanation.
+ * The caller still retries, because the server may not require a client certificate at all, and may just be restarting.
  */
 function certificateReason(cause: unknown, at: string): string | undefined {
   const text = describeCauses(cause);

@@ -24,7 +24,7 @@ interface BusStatus {
 export interface MonitorCallbacks {
   /** Called when the client abandons the connection, for example because the server no longer answers pings. */
   onStale(): void;
-  /** Called if the server refuses a subject that only groups need. */
+  /** Called if the server denies access to a subject that is needed only for sending to groups of receivers. */
   onGroupsRefused(): void;
 }
 
@@ -32,7 +32,7 @@ export interface MonitorCallbacks {
 export class ConnectionMonitor {
   readonly #bus: BusConnection;
   readonly #trouble: TroubleReporter;
-  /** Refusals of other subjects are ignored, because they concern only the application, which may share the connection. */
+  /** The transport's subjects. Permission errors for other subjects are ignored: they belong to the application, which may share the connection. */
   readonly #subjects: Subjects;
   readonly #callbacks: MonitorCallbacks;
   readonly #statuses: AsyncIterable<BusStatus> & { stop?(): void };

@@ -6,8 +6,8 @@ import { attempt } from './attempt.ts';
 type Protocol = NatsConnectionImpl['protocol'];
 
 /**
- * Lets the client reconnect as the transport first connected: with the current files, with the right name for TLS, and without leaving a
- * socket behind if `signal` is aborted. Calls `onFailure` for each attempt that fails.
+ * Patches the NATS client so that each reconnection works like the first connection: it reads the current certificate files, uses the right TLS
+ * server name, and leaves no socket open if `signal` is aborted. Calls `onFailure` for each attempt that fails.
  */
 export function guardReconnections(
   connection: NatsConnection,
@@ -40,7 +40,10 @@ export function guardReconnections(
   surviveAuthenticator(protocol);
 }
 
-/** The client closes permanently if its authenticator throws, as one does while its file is replaced. Only the attempt must fail. */
+/**
+ * Makes an authenticator that throws fail only the current attempt, as may happen while its file is replaced. By default, the client would close
+ * permanently.
+ */
 function surviveAuthenticator(protocol: Protocol): void {
   const { authenticator } = protocol.options;
   if (typeof authenticator !== 'function') return;
@@ -48,7 +51,7 @@ function surviveAuthenticator(protocol: Protocol): void {
     try {
       return authenticator(nonce);
     } catch (cause) {
-      // Without its socket, the client cannot log in without credentials.
+      // Destroy the socket, so that the client cannot go on to log in without credentials.
       protocol.transport.discard();
       protocol.connectError?.(new Error('the authenticator threw', { cause }));
       return undefined;

@@ -73,7 +73,7 @@ function withoutLogin(address: string): string {
 
 const form = 'pass an address such as nats://127.0.0.1:4222, or an array of addresses';
 
-/** Returns the addresses, cleaned. An item may be a list with commas, as an environment variable contains it. */
+/** Returns the cleaned addresses. An item may itself be a comma-separated list, such as the value of an environment variable. */
 function checkedServers(servers: ClientOptions['servers']): string[] {
   const all = [servers].flat().flatMap<unknown>((item) => (typeof item === 'string' ? splitServers(item) : [item]));
   if (all.length === 0) throw new InvalidError('servers', servers, form);

@@ -41,7 +41,7 @@ export function natsTransport(options: NatsTransportOptions = {}): NatsTransport
 /** The oldest supported server version. */
 const serverVersionMin = [2, 2] as const;
 
-/** The time after which a refused subscription that only groups need is tried again, in milliseconds. */
+/** The delay before retrying a refused subscription that is needed only for groups, in milliseconds. */
 const groupsRetryMs = 60_000;
 
 class Nats implements NatsTransport {

@@ -1,6 +1,6 @@
 import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
 
-/** The time that all steps of `open` share. */
+/** The deadline for `open`, which all its steps share. */
 export class OpenLimit extends TimeLimit {
   /** The option `openMsMax`. */
   readonly msMax: number;

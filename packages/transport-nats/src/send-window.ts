@@ -1,6 +1,6 @@
 import type { BusConnection } from './bus-connection.ts';
 
-/** The transport asks for an acknowledgement after this number of bytes, or after a quarter of the limit if that is less. */
+/** The transport asks the server for an acknowledgement (a flush) after this many bytes, or after a quarter of `queueBytesMax` if that is less. */
 const strideBytes = 256 * 1024;
 /** The approximate overhead of a message, in bytes. */
 const overheadBytes = 64;

@@ -15,7 +15,7 @@ function token(name: string): string {
 
 /** The subjects for the frames of one cluster. */
 export class Subjects {
-  /** The subject of greetings. Older releases also publish their frames for several nodes there. */
+  /** The subject on which a node announces that it has connected. Older releases also use it for frames to several nodes. */
   readonly all: string;
   /** The common prefix of these subjects. */
   readonly base: string;
@@ -36,7 +36,7 @@ export class Subjects {
     return `${this.base}.group.${group}`;
   }
 
-  /** Returns true if the transport needs a subject only for groups, and so can do without it. */
+  /** Returns true if a subject is needed only for sending to groups. The transport also works without such subjects. */
   isForGroups(subject: string): boolean {
     return subject.startsWith(this.controlOf('')) || subject.startsWith(this.ofGroup(''));
   }

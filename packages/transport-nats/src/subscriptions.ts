@@ -11,7 +11,7 @@ export class Subscriptions {
     this.#bus = bus;
   }
 
-  /** Subscribes, unless it has already. */
+  /** Subscribes to a subject, unless a subscription to it already exists. */
   add(subject: string, onData: (data: Uint8Array) => unknown, retryMs = 1_000): void {
     if (!this.#bySubject.has(subject)) this.#subscribe(subject, onData, retryMs);
   }

@@ -8,8 +8,9 @@ type TlsOptions = NonNullable<NodeConnectionOptions['tls']>;
 /**
  * Returns the TLS options for one attempt to connect. The certificate of the server must contain one of `names`.
  *
- * The client must not read the files itself, because its socket has no `error` listener meanwhile, so a reset would end the process. It
- * would also check the certificate of a server at an IP address against `localhost`.
+ * This function reads the files in advance. While the NATS client reads them, its socket has no `error` listener, so a connection reset would
+ * crash the process. It also replaces the name check, because the client would check the certificate of a server at an IP address against
+ * `localhost`.
  */
 export async function tlsFor(tls: TlsOptions, names: readonly string[]): Promise<TlsOptions> {
   // The client passes any further options on to Node.js.
