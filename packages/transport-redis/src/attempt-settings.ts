@@ -4,7 +4,10 @@ import type { RedisOptions } from 'ioredis';
 import { demandsLogin } from './check-server.ts';
 import type { Credentials } from './credentials.ts';
 
-/** Chooses the settings of each attempt to connect, and learns from the attempts that fail. */
+/**
+ * Chooses the login, the TLS options, the IP family and the protocol version for each attempt to connect. Call `apply` before an attempt, and
+ * `learn` with the error of a failed one. Both change the options object of ioredis in place.
+ */
 export class AttemptSettings {
   /** The options of the client library, which reads them for each attempt. */
   readonly #options: RedisOptions;
@@ -35,16 +38,20 @@ export class AttemptSettings {
     this.#name(this.#options.host);
   }
 
-  /** Learns from the error of an attempt. Returns true if the next attempt differs, so that this error says nothing about the settings. */
+  /**
+   * Adjusts the settings after a failed attempt. Returns true if the next attempt tries another login or protocol, so the error need not be
+   * reported yet.
+   */
   learn(error: unknown): boolean {
     if (!(error instanceof Error)) return false;
     const options = this.#options;
-    // Node.js gives each IP address of a name 250 ms, except the last one. With a family, it tries one address for the whole timeout.
+    // Node.js waits only 250 ms for each IP address of a name, except the last. If one timed out, set its family: Node.js then tries a single
+    // address for the whole timeout.
     const attempts: readonly { code?: string; address?: string }[] =
       error instanceof AggregateError ? error.errors : [];
     const abandoned = attempts.find(({ code }) => code === 'ETIMEDOUT')?.address;
     options.family = abandoned === undefined ? this.#given.family : abandoned.includes(':') ? 6 : 4;
-    // Valkey 9 demands a login before it admits that it has no HELLO, so the library does not fall back to RESP2 itself.
+    // A Valkey 9 server without HELLO answers NOAUTH instead of "unknown command", so ioredis does not fall back to RESP2 by itself.
     const isHello = (error as { command?: { name?: string } }).command?.name === 'hello';
     if (isHello && demandsLogin(error) && options.password && options.protocol !== 2) {
       options.protocol = 2;
@@ -55,7 +62,7 @@ export class AttemptSettings {
     return this.#login < this.#logins;
   }
 
-  /** Node.js checks the certificate against the host, but sends no server name by itself. */
+  /** Sets the TLS server name (SNI). Node.js checks the certificate against the host, but does not send a server name by itself. */
   #name(host = ''): void {
     const servername = this.#tls?.servername ?? serverNameOf(host);
     if (this.#tls) this.#options.tls = { ...this.#tls, ...(servername !== undefined && { servername }) };

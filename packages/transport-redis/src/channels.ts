@@ -17,7 +17,7 @@ function part(name: string): string {
 
 /** The channels for the frames of one cluster. */
 export class Channels {
-  /** The channel of greetings. Older releases also publish their frames for several nodes there. */
+  /** The channel on which a node announces that it has connected. Older releases also use it for frames to several nodes. */
   readonly all: string;
   /** A pattern that matches all these channels. It can be used in Redis access control lists. */
   readonly pattern: string;

@@ -28,7 +28,7 @@ type Login = Pick<RedisOptions, 'username' | 'password'>;
 
 /** The current login and TLS settings. */
 export interface Credentials extends Pick<RedisOptions, 'tls'> {
-  /** What the user name and the password may stand for, the most likely spelling first. */
+  /** The variants of the user name and the password to try (see `secretSpellings`), the most likely one first. */
   readonly logins?: readonly Login[];
 }
 

@@ -1,7 +1,7 @@
 /** The message that a node publishes to itself. */
 export const echoMessage: Buffer = Buffer.from('echo');
 
-/** A subscriber at a replica receives each echo a little later, so a single missing echo proves nothing. */
+/** The number of missing echoes in a row that is tolerated. A subscriber that is connected to a Redis replica receives each echo a little late. */
 const checksWithoutEchoMax = 3;
 
 /**
@@ -28,7 +28,10 @@ export class EchoCheck {
     this.#checksWithoutEcho = 0;
   }
 
-  /** Takes the answer to a command that the subscriber has just sent. Calls `onLost` if several echoes in a row are missing. */
+  /**
+   * `answer` is the reply to a command that the subscriber has just sent. Waits for it, and calls `onLost` if several echoes in a row are
+   * missing.
+   */
   async check(answer: Promise<unknown>): Promise<void> {
     const isDue = this.#isPublished;
     this.#isPublished = false;

@@ -8,10 +8,13 @@ import { Fifo, type ReceiverGroups, type TroubleReporter } from '@paxakos/core/p
 import type { Channels } from './channels.ts';
 import { overheadBytes, type Publisher } from './publisher.ts';
 
-/** The unread bytes at which a sender starts to wait. The default limits of a Redis server are 32 MB, or 8 MB for 60 s. */
+/**
+ * The window size: a sender queues further frames once a receiver has this many unread bytes. By default, Redis disconnects a subscriber whose
+ * buffer exceeds 32 MB, or 8 MB for 60 s.
+ */
 export const windowBytes: number = 2 * 1024 * 1024;
 const markBytes = windowBytes / 4;
-/** Twice the clients of a member. */
+/** The maximum number of receivers to track, which is twice a member's limit on clients. Beyond it, the oldest receiver is forgotten. */
 const peersMax = 8_192;
 const controlBytesMax = 1_024;
 
@@ -26,7 +29,10 @@ export interface FlowControlParts {
   readonly trouble: TroubleReporter;
 }
 
-/** A receiver. `sent`, `marked` and `read` are positions in the bytes that were published for it. */
+/**
+ * The state of one receiver. The byte counters say how much was published for it (`sent`), is covered by a mark (`marked`), and is acknowledged
+ * (`read`).
+ */
 interface Peer {
   readonly id: NodeId;
   sent: number;
@@ -51,7 +57,7 @@ export class FlowControl {
   send(ids: readonly NodeId[], frame: Buffer): void {
     const peers = ids.map((id) => this.#peerOf(id));
     const { groups, channels, publisher } = this.#parts;
-    // Every node of a group receives its messages, so the frame is published separately while one of its receivers is slow.
+    // A group's channel reaches all its nodes, including slow ones. So if any receiver is slow, the frame is published to each receiver separately.
     const route = peers.every(isReady) ? groups.routeOf(ids, frame.length) : undefined;
     const isShared =
       route && publisher.publish(channels.ofGroup(route.group), Buffer.concat([route.list, frame]), route.ids);
@@ -72,7 +78,7 @@ export class FlowControl {
     else this.#onRead(this.#peers.get(id), Number(bytes));
   }
 
-  /** Asks each slow peer again, because a mark or its answer may have been lost. */
+  /** Sends a new mark to each slow peer, because the previous mark or its answer may have been lost. */
   repeatMarks(): void {
     for (const peer of this.#slow) this.#mark(peer);
   }
@@ -119,7 +125,7 @@ export class FlowControl {
   }
 
   #onRead(peer: Peer | undefined, bytes: number): void {
-    // A position beyond `sent` answers a mark from before a restart or a reconnection.
+    // Ignore a position beyond `sent`: it answers a mark from before a restart or a reconnection.
     if (peer === undefined || bytes > peer.sent) return;
     peer.read = Math.max(peer.read, bytes);
     while (hasRoom(peer)) {

@@ -101,7 +101,7 @@ function certificateError(error: unknown, { server, certificates }: OpenErrorCon
   if (!certificates || !certificateSigns.test(signOf(error))) return undefined;
   const problem = new CertificateCheck(certificates).problem();
   if (problem === undefined) return undefined;
-  // The text of OpenSSL has an address in memory, and would make each attempt look like new trouble.
+  // Keep only the code. OpenSSL's message contains a memory address, which would make each attempt look like a new problem.
   const [code] = signOf(error).split(':', 1);
   const message = `no TLS connection to the Redis server at ${server}: ${problem} (${code})`;
   return new TransportError(message, { cause: new Error(signOf(error)) });

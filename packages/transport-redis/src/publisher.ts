@@ -144,7 +144,7 @@ export class Publisher {
 export interface PublisherParts {
   readonly target: ConnectionTarget;
   readonly bytesMax: number;
-  /** A message without receivers. It also shows whether the server permits this user to publish. */
+  /** The message that is published after each connect, to announce this node. It also tests whether the server lets this user publish. */
   readonly greeting: { readonly channel: string; readonly message: Buffer };
   /** Called every second while the connection is usable. */
   readonly probe: () => void;

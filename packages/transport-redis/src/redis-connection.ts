@@ -19,7 +19,7 @@ export interface ConnectionCallbacks {
   graceSeconds?(): number;
   /** Called when the connection becomes usable or unusable. */
   onChange(): void;
-  /** In a cluster, `server` is the one with which the error has occurred. `tls` has the certificates of that attempt. */
+  /** In a Redis Cluster, `server` is the server at which the error occurred. `tls` holds the certificates that the attempt used. */
   onError(error: unknown, server?: Endpoint, tls?: RedisOptions['tls']): void;
 }
 
@@ -31,7 +31,13 @@ const credentialsMsMax = 10_000;
 const connectMsMin = 3_000;
 const connectMsMax = 30_000;
 
-/** A connection that always reconnects. It sends probes to detect a server that no longer answers. */
+/**
+ * One connection to Redis, which reconnects with exponential backoff until `close` is called. The automatic reconnection of ioredis is off,
+ * because each attempt must read the credentials again and may need another server.
+ *
+ * An attempt reads the credentials, connects, waits for the login, and calls `prepare`. Only then does `downReason` become undefined. From then
+ * on, the connection calls `probe` every second, and reconnects if the server sends nothing for several probes in a row.
+ */
 export class RedisConnection {
   readonly redis: Redis;
   /** The reason why the connection cannot be used; undefined if it can be used. */
@@ -74,7 +80,7 @@ export class RedisConnection {
   /** Reads the credentials, and then connects. */
   connect(): void {
     const { redis } = this;
-    // This attempt is over once the timer has been replaced or removed.
+    // The attempt is obsolete once `#cancelTimer` has been replaced or cleared.
     const isCurrent = () => this.#cancelTimer === cancel;
     const fail = (error: unknown): void => {
       if (!isCurrent()) return;
@@ -123,7 +129,10 @@ export class RedisConnection {
     if (isOpen) await ended;
   }
 
-  /** ioredis 5, which negotiates no protocol, is ready before the server has answered the login. Any later answer shows the result. */
+  /**
+   * ioredis 5 does not negotiate a protocol, and emits `ready` before the server has answered the login. So wait for the answer to one more
+   * command.
+   */
   #awaitLogin(): void {
     const { redis } = this;
     const { stream, condition } = redis;
@@ -131,7 +140,7 @@ export class RedisConnection {
     const onAnswer = (): void => {
       if (stream === redis.stream && stream.writable) this.#onReady();
     };
-    // The permissions in the README do not include PING.
+    // Use HELLO, because the permissions that the README recommends do not include PING.
     redis.call('HELLO', 2).then(onAnswer, onAnswer);
   }
 
@@ -147,7 +156,8 @@ export class RedisConnection {
     const isCurrent = () => stream === redis.stream && redis.status === 'ready';
     this.#callbacks.prepare(redis).then(
       () => {
-        // After `reconnect`, the status stays `ready` until the socket is closed, and a check that could not be sent proves nothing.
+        // After `reconnect`, the status stays `ready` until the socket is closed. `prepare` may then resolve without reaching the server, so
+        // check `writable` too.
         if (!isCurrent() || !stream.writable || this.downReason === undefined) return;
         this.downReason = undefined;
         this.#losses = 0;
@@ -164,7 +174,7 @@ export class RedisConnection {
   #onError(error: unknown): void {
     this.#failure = error instanceof Error && error.message !== '' ? redactArguments(error.message) : undefined;
     if (error instanceof Error && 'code' in error && error.code === 'ETIMEDOUT') this.#extendConnectTimeout();
-    // An open connection can fail for other reasons than its settings.
+    // Adjust the settings only after a failed attempt to connect. The error of an established connection says nothing about them.
     if (this.#wasReady || !this.#settings.learn(error))
       this.#callbacks.onError(error, this.#server, this.redis.options.tls);
     this.followRedirect(error);

@@ -39,6 +39,10 @@ export function redisTransport(options: RedisTransportOptions = {}): RedisTransp
   return new OverRedis(resolveOptions(options));
 }
 
+/**
+ * Uses two connections: a `Subscriber`, which is opened first, and a `Publisher`, which sends through `FlowControl`. The transport counts as
+ * connected only while both are usable. If its own echoes stop arriving, it reconnects both. An instance can be opened only once.
+ */
 export class OverRedis implements RedisTransport {
   readonly frameBytesMax: number;
   readonly #options: ResolvedRedisOptions;
@@ -133,7 +137,7 @@ export class OverRedis implements RedisTransport {
         this.#onChange();
       },
       onError: (error: unknown, at?: Endpoint, tls?: TlsCertificates) => {
-        // A redirect is no fault. It must not hide the error of the server that it names.
+        // Ignore a redirect once an error has named another server. Otherwise, the redirect would hide that server's error.
         if (error instanceof Error && error.message.startsWith('MOVED ') && context.server !== server) return;
         if (at !== undefined)
           context.server = `${textOf(at)}${selector?.isFollowed(at) ? ', to which the cluster redirects,' : ''}`;

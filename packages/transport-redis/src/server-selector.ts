@@ -34,7 +34,7 @@ export class ServerSelector {
     return true;
   }
 
-  /** True if a redirect has named this server, and the options have not. */
+  /** Returns true if the server is known only from a redirect, and not from the options. */
   isFollowed(server: Endpoint): boolean {
     return !this.#known.slice(0, this.#given).some((one) => isSame(one, server));
   }
