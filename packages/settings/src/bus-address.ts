@@ -1,4 +1,4 @@
-// The grammar of all bus addresses. Its errors show only those parts of an address that cannot be a password.
+// Parses the addresses of all buses. Error messages show only those parts of an address that cannot be a password.
 import { cleanSetting, InvalidError, type NodeId, showText } from '@paxakos/core/contracts';
 import { malformedAddress, splitAddress } from '@paxakos/core/plugin-kit';
 import { hostText, readHost } from './host.ts';
@@ -43,9 +43,9 @@ export interface PeerAddress extends BusAddress {
   readonly directory?: string;
 }
 
-/** The rules of a bus without a broker. */
+/** The address syntax of a bus without a broker. */
 export interface PeerAddressRules extends AddressRules {
-  /** The scheme after which a directory follows. */
+  /** The scheme whose addresses name a directory of Unix sockets, such as `tcp+unix`. */
   readonly directoryScheme: string;
   /** Allows `*` as the host and the port at which a node listens. */
   readonly hasWildcards?: boolean;
@@ -67,7 +67,7 @@ export function readServerAddress(address: unknown, rules: AddressRules, default
   const servers = entriesOf(hosts).map((entry) => {
     const { host, port = defaultPort } = readHost(entry.trim()) ?? {};
     if (host !== undefined && port > 0) return { host, port };
-    // Without an `@`, the text after the colon may be a password. A `.env` file drops everything after a `#`.
+    // Hide the text after the colon: if the `@` is missing, it may be a password. That happens if a `.env` file cuts a password off at a `#`.
     const shown = login === '' ? entry.replace(/:.*[^\d\s\p{C}].*$/su, ':…') : entry;
     const hint = shown === entry ? '' : '; write a login as user:password@host, and # in a password as %23';
     throw invalid(`${rules.option}: server`, shown, hostRemedy + hint);
@@ -92,7 +92,7 @@ export function readPeerAddress(address: unknown, rules: PeerAddressRules): Peer
   return { ...common, listen: checkedHost(hosts, rules, rules.hasWildcards === true) };
 }
 
-/** Returns the error for a node that the list of an address lacks. */
+/** Returns the error for a node that is missing from the list of nodes in a bus address. */
 export function unlistedNode(id: NodeId, nodes: ReadonlyMap<NodeId, string>): InvalidError {
   const alike = [...nodes.keys()].find((each) => each.toLowerCase() === id.toLowerCase());
   if (alike !== undefined)
@@ -101,7 +101,7 @@ export function unlistedNode(id: NodeId, nodes: ReadonlyMap<NodeId, string>): In
       id,
       `ids are case-sensitive, so write ${showText(id)} for ${showText(alike)} in the bus address`,
     );
-  // An id with a colon may be a login that was meant for another bus.
+  // Hide the text after a colon in an id: it may be the password of a login that was meant for another bus.
   const listed = [...nodes.keys()].slice(0, 16).map((each) => showText(each.replace(/:.*/s, ':…')));
   const remedy = `add this node, as id@host:port, or give it an address; the bus address lists ${listed.join(', ')}`;
   return invalid('address: node', id, remedy);
@@ -129,7 +129,7 @@ function readParameters(query: string | undefined, rules: AddressRules): BusAddr
       );
     else {
       const remedy = known.length === 0 ? 'remove the ? and everything after it' : `use any of ${known.join(', ')}`;
-      // The value may be a secret, and so may a word without a value.
+      // Never show the value, which may be a secret. If the query has no `=` at all, the name may be a secret too.
       const shown = query?.includes('=') === true ? showText(given).slice(1, -1) : '…';
       throw new InvalidError(`${option}: ?${shown}`, undefined, remedy, 'is not supported');
     }
@@ -189,12 +189,12 @@ function readNodes(list: string, scheme: string, rules: PeerAddressRules): Reado
     nodes.set(id, host);
     return [decoded(literal, rules), host] as const;
   });
-  // A cluster may have been founded with an id such as ` b`, from a list with spaces.
+  // Also keep each id as it was written. An existing cluster may have an id such as ` b`, from a list with spaces after the commas.
   for (const [literal, host] of entries) if (!nodes.has(literal)) nodes.set(literal, host);
   return nodes;
 }
 
-/** A `URL` takes everything before the last `@` of a list for a login, and escapes the other entries. */
+/** Undoes the escaping by a `URL` object, which treats everything before the last `@` in a list of nodes as a login, and percent-encodes it. */
 function withoutUrlEscapes(list: string): string {
   if (!/^[^,@]*%40[^@]*,[^,@]*@[^@]*$/.test(list)) return list;
   const at = list.lastIndexOf(',');

@@ -17,14 +17,14 @@ interface Named {
   readonly name: string;
 }
 
-/** A certificate, and the known ones that can have signed it. A renewed authority has several. */
+/** A certificate, and the known certificates whose key has signed it. There are several if a CA certificate was renewed. */
 interface Chain extends Named {
   readonly issuers: readonly Chain[];
 }
 
 /**
- * Finds out what is wrong with a node's own certificates. The other side of a handshake refuses such a certificate without a date, and
- * often without any reason. The check knows only dates and keys, and leaves trust to the handshake.
+ * Diagnoses a node's own certificates. If they are unusable, the other side of a TLS handshake refuses them without naming a date, and often
+ * without any reason. This class checks only the validity dates and the private key. The handshake itself checks trust.
  */
 export class CertificateCheck {
   readonly #authorities: readonly Named[];
@@ -48,7 +48,7 @@ export class CertificateCheck {
   /** Returns the problem and its remedy, or `undefined` if there is none now. */
   problem(): string | undefined {
     const nowMs = Date.now();
-    // A list of authorities may keep outdated ones, as long as a valid one is left.
+    // The list of CA certificates may contain expired ones, as long as at least one is valid.
     const ofAuthorities = firstIfAll(this.#authorities.map((each) => dateProblemOf(each, nowMs)));
     return this.#keyProblem ?? (this.#chain && chainProblemOf(this.#chain, nowMs)) ?? ofAuthorities;
   }
@@ -67,14 +67,14 @@ function certificatesIn(pem: unknown): readonly X509Certificate[] {
   }
 }
 
-/** Takes each issuer out of `candidates`, so that authorities that have signed each other cause no loop. */
+/** Builds the chain of a certificate. Removes each issuer from `candidates`, so that CAs that have signed each other cause no endless recursion. */
 function chainOf(named: Named, candidates: Set<Named>): Chain {
   const { certificate } = named;
   const issuers = [...candidates].filter(
     (each) => certificate.checkIssued(each.certificate) && certificate.verify(each.certificate.publicKey),
   );
   for (const issuer of issuers) candidates.delete(issuer);
-  // Each certificate of a renewed authority has the same issuers, so each gets the same candidates.
+  // Each issuer gets its own copy of the candidates, because the old and the renewed certificate of a CA have the same issuers.
   return { ...named, issuers: issuers.map((issuer) => chainOf(issuer, new Set(candidates))) };
 }
 

@@ -1,8 +1,8 @@
 import { cleanSetting } from '@paxakos/core/contracts';
 
 /**
- * Returns what a password or a token may stand for, the most likely spelling first: without surrounding line ends, cleaned, and as given.
- * Only the server can tell whether white space or quotes belong to a secret, so try the next spelling if it refuses one.
+ * Returns the variants of a password or a token to try, the most likely one first: without surrounding line ends, cleaned, and exactly as given.
+ * Only the server knows whether white space or quotes are part of a secret, so try the next variant if the server refuses one.
  */
 export function secretSpellings(secret: string): readonly string[] {
   return [...new Set([secret.replace(/^[\ufeff\r\n]+|[\r\n]+$/g, ''), cleanSetting(secret), secret])];
