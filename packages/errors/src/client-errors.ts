@@ -2,10 +2,10 @@ import { type AppendEffect, type ClusterId, PaxakosError } from '@paxakos/core/c
 
 /** A member has refused the request of a client. The client does not repeat it. Code: `PAXAKOS_FORBIDDEN`. */
 export class ForbiddenError extends PaxakosError {
-  /** `'unknown'` only if another copy of the request was under way, and another member may have allowed it. */
+  /** `'unknown'` only if another copy of the request was in flight, and another member may have allowed that copy. */
   readonly effect: AppendEffect = 'none';
 
-  /** `what` completes the words "may not". */
+  /** `what` is the forbidden action. The message reads "this client may not <what>". */
   constructor(what: string, remedy = 'allow it in the authorize function of the members') {
     super('PAXAKOS_FORBIDDEN', `this client may not ${what}: ${remedy}`);
   }

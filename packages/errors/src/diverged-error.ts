@@ -2,7 +2,7 @@ import { PaxakosError, type RoundNum } from '@paxakos/core/contracts';
 
 /** This node's state differs from the majority's. The state diverged somewhere in rounds `from` to `to`. Code: `PAXAKOS_DIVERGED`. */
 export class DivergedError extends PaxakosError {
-  /** The sentence with which each report of different states ends. */
+  /** The sentence that is appended to every message about diverged states. */
   static readonly usualCauses: string =
     'The usual causes are an apply that uses the clock, random numbers or anything else outside the entry and the state, code that changes ' +
     'the state outside apply, a freeze or thaw that loses data, and members with different code';

@@ -3,7 +3,7 @@ import { isPaxakosError, PaxakosError } from '@paxakos/core/contracts';
 /**
  * Why a call did not get its leases.
  *
- * - `'held'`: the cluster has answered, and other callers hold one of the leases or are ahead in its line.
+ * - `'held'`: the cluster has answered, and other callers hold one of the leases or are ahead in its queue.
  * - `'noMajority'`: no majority of the members has answered in time. The leases may be free.
  * - `'noState'`: this node has discarded its state, and waits for a snapshot. The leases may be free.
  */
@@ -15,11 +15,11 @@ const obstacles: Readonly<Record<LeaseTimeoutReason, string>> = {
   noState: 'this node has no state: try again once it has installed a snapshot',
 };
 
-/** A claim could not get its leases in time. Code: `PAXAKOS_LEASE_TIMEOUT`. */
+/** A call could not acquire its leases in time. Code: `PAXAKOS_LEASE_TIMEOUT`. */
 export class LeaseTimeoutError extends PaxakosError {
-  /** The name of the lease, or the first one if the claim was for several leases. */
+  /** The name of the lease, or the first one if the call asked for several leases. */
   readonly lease: string;
-  /** Unless the reason is `'held'`, `cause` is the error that kept the claim from the cluster. */
+  /** Unless the reason is `'held'`, `cause` is the error that prevented the request from reaching the cluster. */
   readonly reason: LeaseTimeoutReason;
 
   constructor(
@@ -39,9 +39,9 @@ export class LeaseTimeoutError extends PaxakosError {
   }
 }
 
-/** The lease table is full, so it refuses new claims. Code: `PAXAKOS_LEASE_TABLE_FULL`. */
+/** The table of lease holders and waiters is full, so new requests are refused. Code: `PAXAKOS_LEASE_TABLE_FULL`. */
 export class LeaseTableFullError extends PaxakosError {
-  /** The name of the lease, or the first one if the claim was for several leases. */
+  /** The name of the lease, or the first one if the call asked for several leases. */
   readonly lease: string;
 
   constructor(names: readonly string[]) {

@@ -16,7 +16,7 @@ export class MapConflictError extends PaxakosError {
   }
 }
 
-/** The maps of the cluster have no room for this change, and nothing has changed. Code: `PAXAKOS_MAP_FULL`. */
+/** The change would exceed the limits of the maps, so nothing has changed. Code: `PAXAKOS_MAP_FULL`. */
 export class MapFullError extends PaxakosError {
   /** The name of the map, if it has reached a limit of its own. */
   declare readonly map?: string;
@@ -34,7 +34,7 @@ export class MapFullError extends PaxakosError {
   }
 }
 
-/** A watch cannot continue after its last version. Code: `PAXAKOS_MAP_COMPACTED`. */
+/** A watch cannot resume from the last version that it has seen. Code: `PAXAKOS_MAP_COMPACTED`. */
 export class MapCompactedError extends PaxakosError {
   /** `'forgotten'`: later changes are no longer known. `'unreached'`: this cluster has never had the version. */
   readonly reason: 'forgotten' | 'unreached';

@@ -1,8 +1,8 @@
 import { type NodeId, PaxakosError } from '@paxakos/core/contracts';
 
 /**
- * A delegatee has not reported the result of an append. This error is the `cause` of a `DecorationAppendError` with the effect
- * `'unknown'`. Code: `PAXAKOS_NO_ANSWER`.
+ * An append was forwarded to another node, the `delegatee`, which has not reported the result. This error is the `cause` of a
+ * `DecorationAppendError` with the effect `'unknown'`. Code: `PAXAKOS_NO_ANSWER`.
  */
 export class NoAnswerError extends PaxakosError {
   readonly delegatee: NodeId;
