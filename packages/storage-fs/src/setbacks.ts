@@ -2,10 +2,10 @@ import type { StorageTrouble } from '@paxakos/core/contracts';
 import { escapeText } from '@paxakos/settings';
 import { isFull, reasonOf } from './storage-errors.ts';
 
-/** Work that may fail without harm, because the storage can repeat it. */
+/** Background work whose failure loses no data, because the storage can retry it. */
 export type SpareWork = 'prepare the next log file' | 'record the length of the log';
 
-/** Reports the first of several failures of such work in a row, and reports when all work succeeds again. */
+/** Reports the first failure in a row of each kind of background work, and reports a recovery once all kinds succeed again. */
 export class Setbacks {
   readonly #directory: string;
   readonly #report: (trouble: StorageTrouble) => void;

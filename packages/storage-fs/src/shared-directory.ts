@@ -1,4 +1,4 @@
-// What the processes that share one member, and the command line, need to know about its directory. Applications use `startReplica`.
+// Helpers for the replicas that share one member's directory, and for the command line. Applications use `startReplica` instead.
 import type { Storage } from '@paxakos/core/contracts';
 import { DirectorySetting } from './directory/directory-setting.ts';
 import { refuseEarlyFormat } from './directory/early-format.ts';
@@ -21,7 +21,10 @@ export { withShortPath } from './lock/with-short-path.ts';
 export { type PlacedFile, placedBackup, placedFence } from './snapshots/placed-backup.ts';
 export { openStopped, type StoppedDirectory } from './stopped-directory.ts';
 
-/** The folder in which the replicas of a directory meet, and the files there that the command line uses. Releases meet under these names. */
+/**
+ * The folder through which the replicas of a directory find each other, and the files in it that the command line uses. All releases must agree
+ * on these names.
+ */
 export const replicaNames = { folder: 'replicas', operatorSocket: 'admin.sock', starter: 'starting.pid' } as const;
 
 /** The calls of `node:fs` that do not wait for libuv's pool once a storage has opened. */

@@ -69,7 +69,15 @@ interface OpenLog {
 
 const recordBytesMax = 2 ** 31 - 1;
 
-/** A segmented log and its snapshots, stored in one directory. */
+/**
+ * A segmented log and its snapshots, stored in one directory.
+ *
+ * `open` locates and locks the directory, and then checks the log. After `deferChanges`, repairs wait for the first write, so that a start that
+ * the node refuses leaves the files unchanged. `append` goes to the `LogWriter`. `saveSnapshot` waits until the covered records are durable,
+ * writes the snapshot, and only then deletes old segments. `close` waits for all pending writes before it releases the lock.
+ *
+ * After a failed write or the loss of the lock, the storage is *poisoned*: it acknowledges nothing more.
+ */
 export class StableStorage implements Storage {
   readonly #files: FileSystem;
   #directory: string;
@@ -82,12 +90,12 @@ export class StableStorage implements Storage {
   #onFailure: ((error: StorageError) => void) | undefined;
   #onTrouble: ((trouble: StorageTrouble) => void) | undefined;
   #onProgress: ((progress: StorageProgress) => void) | undefined;
-  /** The trouble that was found before the first change. */
+  /** The trouble that was found before the first change to the directory. A listener that is added later still receives it. */
   #found: StorageTrouble[] = [];
   #defersChanges = false;
   #formats: HolderTraits['formats'];
   #hasBackup = false;
-  /** Notes and conversions must not wait for a snapshot, which can take a minute. */
+  /** Separate queues, so that notes and format conversions do not wait for a snapshot, which can take a minute. */
   readonly #saving = new Turns();
   readonly #noting = new Turns();
   readonly #converting = new Turns();
@@ -185,7 +193,10 @@ export class StableStorage implements Storage {
     await this.#converting.run(() => this.#convert(log, versionMax < latestVersion ? 1 : latestVersion));
   }
 
-  /** The fence stands for as long as an earlier release would miss a snapshot. */
+  /**
+   * Converts the directory. The fence is set before an upgrade and removed after a downgrade, so an earlier release never starts without its
+   * snapshot.
+   */
   async #convert({ fence, snapshots, writer }: OpenLog, version: DirectoryVersion): Promise<void> {
     if (version === snapshots.version) return;
     try {
@@ -213,7 +224,10 @@ export class StableStorage implements Storage {
     yield* this.#read(captured, { rounds });
   }
 
-  /** Returns the blocks that may contain records of these rounds. Indexes the frames that the start has skipped, if they may. */
+  /**
+   * Returns the blocks that may contain records of these rounds. If frames that `open` has skipped may contain some too, the reader indexes them
+   * first.
+   */
   #blocksOf(segment: Segment, rounds: RoundRange): SegmentBlocks {
     const { skipped } = segment;
     const blocks = segment.blocks(rounds);
@@ -312,7 +326,7 @@ export class StableStorage implements Storage {
     }
   }
 
-  /** If the directory is lost while the storage opens, `open` or the first append fails at its own check. */
+  /** Poisons the storage. While it is still opening, this does nothing: `open` or the first append then fails its own check of the lock. */
   #fail(error: unknown): void {
     const failure = this.#log?.writer.poison(error);
     if (failure !== undefined) this.#onFailure?.(failure);

@@ -11,18 +11,18 @@ import { StableStorage } from './stable-storage.ts';
 import { checkedOptions } from './storage-options.ts';
 
 export interface StoppedDirectory {
-  /** It is open, and changes nothing before its first `append`. */
+  /** The open storage. It changes no file before its first `append`. */
   readonly storage: Storage;
   readonly log: StoredLog;
   /** The version of the format `paxakos/storage` that the directory has. */
   readonly version: number;
-  /** What the service has passed to `declareFormats` at its last start; `undefined` up to release 0.6, and in case of doubt. */
+  /** What the service passed to `declareFormats` at its last start; `undefined` up to release 0.6, and if the claim files do not agree. */
   readonly formats: Readonly<Record<string, number>> | undefined;
 }
 
 const existingOnly: FileSystem = { ...nodeFileSystem, makeDirectory: async () => false };
 
-/** A storage checks its lock before each change, so this lock prevents all of them. */
+/** A file system for reading only. The storage checks its lock before each change, and this lock fails every check. */
 const readOnly: FileSystem = {
   ...existingOnly,
   async lock(directory) {

@@ -68,8 +68,8 @@ export function isFull(error: unknown): boolean {
 const lacking: readonly string[] = ['ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EINVAL'];
 
 /**
- * Returns true if an error may mean that the file system has no hard links, or no sockets. Many file systems say so with the code for a
- * missing permission. If a permission is really missing, the attempt to do without the feature fails too.
+ * Returns true if an error may mean that the file system does not support hard links or sockets. Many file systems report that as a permission
+ * error. If a permission is really missing, the fallback fails too.
  */
 export function isUnsupported(error: unknown): boolean {
   return [...lacking, 'EPERM', 'EACCES', 'EMLINK', 'EXDEV'].includes(codeOf(error) ?? '');

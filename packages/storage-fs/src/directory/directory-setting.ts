@@ -12,8 +12,12 @@ import { isWithin, programPackage } from './program-package.ts';
 import { doubtAbout, type PathReading, readPath, separator } from './read-path.ts';
 
 /**
- * The option `directory`, and the directory that it leads to. Earlier releases took the option literally, and created directories such as
- * `data\r` or `./~/data`. A node must find its data there, both with the same option and after someone has corrected the option.
+ * Resolves the option `directory` to the directory that the node must use.
+ *
+ * A node that opens the wrong directory starts empty, without its data and its votes. Earlier releases took the option literally, and created
+ * directories such as `data\r` or `./~/data`. A node must still find its data there, both with the same option and after someone has corrected
+ * the option. So `locate` looks for data at the literal path, then at the cleaned path, and then at other misspellings of that path. It only
+ * reads, and rejects if the choice is ambiguous.
  */
 export class DirectorySetting {
   readonly #text: string;
@@ -25,7 +29,7 @@ export class DirectorySetting {
     this.#reading = readPath(text);
   }
 
-  /** The directory that the option means, as far as the text alone can tell. */
+  /** The directory that the text of the option names, without looking at the disk. */
   get expected(): string {
     return resolve(this.#base, 'path' in this.#reading ? this.#reading.path : this.#text);
   }
@@ -50,7 +54,10 @@ export class DirectorySetting {
     );
   }
 
-  /** `sudo -u` keeps a working directory that the user may not enter. Taken literally, a `file:` URL or `~/data` would lie below it. */
+  /**
+   * Resolves to false if the literal path is relative and the working directory is inaccessible, as can happen under `sudo -u`. Taken literally,
+   * a `file:` URL or `~/data` is such a relative path.
+   */
   async #isWithinReach(): Promise<boolean> {
     return (
       isAbsolute(this.#text) ||
@@ -71,7 +78,7 @@ export class DirectorySetting {
     return { directory: literal, trouble: { type: 'misspelled', reason } };
   }
 
-  /** Refuses an empty directory if the data that was probably meant lies below it, or was restored above it. */
+  /** Refuses an empty directory if the path is probably wrong: a subdirectory holds a node's data, or the parent holds a restored backup. */
   async #locateEmpty(directory: string): Promise<Located> {
     const below = await nodesBelow(directory);
     if (below.length > 0) {
@@ -86,12 +93,15 @@ export class DirectorySetting {
     if (above === undefined) return await this.#fromPackage(directory, false);
     const problem = `that directory holds no data, and lies in ${showText(above)}, which holds a node's data. A node here begins empty`;
     const remedy = `to use that data, name ${showText(above)}; for another node, choose a directory outside it`;
-    // A program may keep further nodes inside the directory of its first one, and start them in any order.
+    // Refuse only for a backup, and otherwise warn: a program may keep further nodes inside its first node's directory, and start them in any order.
     if (await holdsBackup(above)) throw this.#refusal(problem, remedy);
     return { directory, trouble: { type: 'misspelled', reason: this.#refusal(problem, remedy).message } };
   }
 
-  /** Warns if a relative path misses the data that it names in the program's package, or leads to an empty directory outside it. */
+  /**
+   * Warns if a relative path was probably meant to start at the program's package, and not at the working directory. That is the case if the
+   * path leads to other data from the package, or if it leads to an empty directory outside the package.
+   */
   async #fromPackage(directory: string, hasData: boolean): Promise<Located> {
     const path = 'path' in this.#reading ? this.#reading.path : directory;
     const home = isAbsolute(path) ? undefined : await programPackage();
@@ -122,7 +132,7 @@ export class DirectorySetting {
   }
 }
 
-/** A directory that cannot be read may hold data. Opening it then reports the cause. */
+/** Resolves to true if a directory holds a node's data. An unreadable directory counts too, so that opening it reports the real error. */
 async function holdsData(directory: string): Promise<boolean> {
   try {
     return (await readdir(directory)).some(isData);
@@ -131,14 +141,17 @@ async function holdsData(directory: string): Promise<boolean> {
   }
 }
 
-/** The folders of two releases may have links to one directory. */
+/**
+ * Resolves to true if `other` holds data and is a different directory. Compares real paths, because two deployments may link to the same
+ * directory.
+ */
 async function holdsOtherData(other: string, directory: string): Promise<boolean> {
   if (other === directory || !(await readdir(other).catch(() => [])).some(isData)) return false;
   const [one, own] = await Promise.all([other, directory].map((each) => realpath(each).catch(() => each)));
   return one !== own;
 }
 
-/** Resolves to true if all odd names in a path belong to parents that exist, such as the folder of a user. */
+/** Resolves to true if all suspicious names in a path are parent directories that already exist, such as a user's home directory. */
 async function isBelowOddParent(path: string, base: string): Promise<boolean> {
   const names = path.split(separator);
   const oddEnd = names.findLastIndex((name) => doubtAbout(name) !== undefined) + 1;
@@ -179,7 +192,7 @@ function bareName(name: string): string {
   return visible.replace(/^[ "'`]+|[ "'`]+$/g, '');
 }
 
-/** A container may run under a user that has no home directory. */
+/** Returns the home directory, or `fallback` if there is none, as for some users in a container. */
 function homeOr(fallback: string): string {
   try {
     return homedir();

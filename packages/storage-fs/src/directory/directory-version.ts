@@ -2,17 +2,20 @@
 import { join } from 'node:path';
 import { numberIn, paddedNumber } from '../files/number-in.ts';
 
-/** Version 8 follows version 1, because `formatVersionMax` limits all formats with one number, and release 0.5 has a format 7. */
+/** There are no versions 2 to 7: `formatVersionMax` limits all formats with one number, and release 0.5 already uses 7 for another format. */
 export type DirectoryVersion = 1 | 8;
 
 export const latestVersion = 8;
 export const directoryVersions: readonly number[] = [1, latestVersion];
 
-/** Jest deletes each `.snap` file that belongs to no test. */
+/** The file extension of snapshots in each version. Version 8 avoids `.snap`, because Jest deletes each such file that belongs to no test. */
 const endings = { 1: 'snap', 8: 'state' } as const;
 const snapshotName = /^snapshot-(\d{16})\.(?:snap|state)$/;
 
-/** A placed backup has this number. Releases that know none take it for the newest snapshot, and refuse its header. */
+/**
+ * The snapshot number of a backup that `paxakos restore --data` has placed. Older releases read the file as the newest snapshot, and refuse its
+ * header.
+ */
 export const backupNumber: number = Number.MAX_SAFE_INTEGER;
 
 export function snapshotNameOf(number: number, version: DirectoryVersion): string {

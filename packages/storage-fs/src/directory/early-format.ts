@@ -19,14 +19,14 @@ import { segmentPath } from '../log/segment.ts';
 import { storageErrors } from '../storage-errors.ts';
 import { backupNumber, snapshotPath, snapshotsAmong } from './directory-version.ts';
 
-/** An early snapshot has no blocks, so these bytes of core follow its header directly. */
+/** The bytes with which core begins a snapshot's data. The early format has no blocks, so there they follow the file's header directly. */
 const earlySnapshotStart = Uint8Array.of(0x50, 0x58, 0x53, 0x97, 1);
-/** The first frame of a node's log contains only its identity, which is much shorter than this. */
+/** The number of bytes to read from the start of a file. The first frame of a log contains only the node's identity, which is much shorter. */
 const headBytes = 4_096;
 
 /**
- * Rejects with a `StorageError` if a directory has the early format, which `@paxakos/migrate` converts. That format also calls itself
- * version 1, so only its content reveals it. The check takes no lock, because it must not write. It leaves all other errors to `open`.
+ * Rejects with a `StorageError` if a directory has the early format, which `@paxakos/migrate` converts. That format also has the version number
+ * 1, so only its content identifies it. The check takes no lock, because it must not write. It ignores all other errors, which `open` reports.
  */
 export async function refuseEarlyFormat(files: FileSystem, directory: string): Promise<void> {
   if (await isEarly(files, directory).catch(() => false)) throw storageErrors.earlyFormat(directory);
@@ -55,7 +55,7 @@ function beginsWithEarlyIdentity(segment: Uint8Array): boolean {
   return record[0] === 1 && record[1] === 1 && afterText(record, afterText(record, 2)) + 16 === record.length;
 }
 
-/** Returns the end of the text at `at`. Its length of at most 255 comes first, in groups of 7 bits. */
+/** Returns the offset after the string at `at`. The string begins with its length (at most 255) as a varint. */
 function afterText(record: Uint8Array, at: number): number {
   const length = record[at] ?? 0;
   return at + length + (length < 0x80 ? 1 : 2);

@@ -1,4 +1,4 @@
-// A directory in a project must outlast `git clean`, and stay out of commits and packages (H115).
+// A data directory inside a project must survive `git clean`, and must stay out of commits and published packages (H115).
 import { join } from 'node:path';
 import type { StorageTrouble } from '@paxakos/core/contracts';
 import { showText } from '@paxakos/settings';
@@ -7,7 +7,7 @@ import { shareFile } from '../files/share-file.ts';
 
 export const gitIgnoreName = '.gitignore';
 
-/** `*` would also hide the files of a user who keeps the node in a folder with sources. */
+/** Lists each pattern instead of `*`, which would also hide the user's own files if the directory contains source code. */
 const text = `# These files belong to paxakos, and may be the only copy of its data.
 /.gitignore
 /.old*
@@ -28,7 +28,7 @@ const text = `# These files belong to paxakos, and may be the only copy of its d
 /*.note.new
 `;
 
-/** A file of the user covers the data if it has one of these lines. */
+/** A `.gitignore` that the user has written protects the data if it has one of these lines. */
 const covering = /^(\/?\*{1,2}|\/?log-\*\.seg\*?)\s*$/m;
 
 /** Writes `.gitignore`, unless the directory has one with any content. Never rejects: the node works without it. */
@@ -44,7 +44,7 @@ export async function hideFromGit(directory: string): Promise<StorageTrouble | u
       ? undefined
       : exposed('does not list the files of paxakos', 'add the line * to that file');
   try {
-    // An empty one keeps a folder in git, or is left by a full disk or a power cut.
+    // Overwrite an empty file. It is either a placeholder that keeps a folder in git, or was left by a full disk or a power cut.
     await writeFile(path, text, { flag: found === undefined ? 'wx' : 'w' });
     await shareFile(path);
   } catch {

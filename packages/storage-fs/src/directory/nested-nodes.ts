@@ -1,4 +1,4 @@
-// An empty directory above or below that of a node is almost always a wrong path. A node there would found an empty cluster.
+// An empty directory just above or below a node's directory is almost always a wrong path. A node that started there would found an empty cluster.
 import { basename, dirname, join } from 'node:path';
 import { readdir } from '../files/file-calls.ts';
 import { segmentNumber } from '../log/segment.ts';
@@ -14,7 +14,7 @@ export function isData(name: string): boolean {
 
 const namesIn = (path: string): Promise<readonly string[]> => readdir(path).catch(() => []);
 
-/** File systems keep their own copies in `.snapshot` or `.zfs`, and in a mounted volume an operator can move old data only into a folder. */
+/** Skips hidden folders: file systems keep their own copies in `.snapshot` or `.zfs`, and an operator may have moved old data into `.old`. */
 const isIgnored = (name: string): boolean => name.startsWith('.') || ['lost+found', 'node_modules'].includes(name);
 
 /** Resolves to the nearest directories of nodes below `directory`. */
@@ -37,7 +37,7 @@ export async function nodeAbove(directory: string): Promise<string | undefined> 
   return !isIgnored(basename(directory)) && (await namesIn(parent)).some(isData) ? parent : undefined;
 }
 
-/** Resolves to true if a backup in `directory` waits for its node. */
+/** Resolves to true if `directory` contains a restored backup that no snapshot has replaced yet. */
 export async function holdsBackup(directory: string): Promise<boolean> {
   return snapshotsAmong(await namesIn(directory)).some(({ number }) => number === backupNumber);
 }

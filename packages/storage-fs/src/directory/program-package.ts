@@ -2,14 +2,14 @@
 import { basename, dirname, isAbsolute, join, sep } from 'node:path';
 import { realpath, stat } from '../files/file-calls.ts';
 
-/** Compilers and frameworks put a manifest of their own into these folders, such as `.next`. */
+/** Matches build folders, such as `.next`. Compilers and frameworks put a `package.json` there, but it is not the program's own. */
 const generated = /^(\..*|dist|build)$/;
 
 export const isWithin = (folder: string, path: string): boolean => join(path, sep).startsWith(join(folder, sep));
 
 /**
- * Resolves to the folder of the package that has the running program, or else to the folder of that program. A tool such as Jest or `next`
- * belongs to the package that has installed it. Resolves to `undefined` for a global tool, and if no file runs.
+ * Resolves to the folder of the package that contains the running script, or else to the folder of that script. For a tool such as Jest or
+ * `next`, this is the package that has installed the tool. Resolves to `undefined` for a global tool, and if the process runs no script.
  */
 export async function programPackage(): Promise<string | undefined> {
   // pm2 starts a file of its own, which loads the program.
@@ -26,7 +26,10 @@ export async function programPackage(): Promise<string | undefined> {
 
 const exists = async (path: string): Promise<boolean> => (await stat(path).catch(() => undefined)) !== undefined;
 
-/** The current directory has no links either. `node report` leaves the ending out, and after `node -e`, this is an argument. */
+/**
+ * Resolves symbolic links, as `process.cwd()` does. The file may not exist under this name, because `node report` omits the extension. After
+ * `node -e`, `program` is just an argument, so a relative path gives `undefined`.
+ */
 async function realPathOf(program: string): Promise<string | undefined> {
   if (!isAbsolute(program)) return undefined;
   const inFolder = async (): Promise<string> => join(await realpath(dirname(program)), basename(program));

@@ -22,7 +22,7 @@ export function readPath(setting: string): PathReading {
   return first.startsWith('~') ? { doubt: 'only ~/ stands for a home directory' } : { path: text };
 }
 
-/** Returns the reason why the names in a path are probably not meant as they are. */
+/** Returns the reason why a path probably contains a mistake, or `undefined` if it looks fine. */
 export function doubtAbout(path: string): string | undefined {
   if (hasInvisible(path)) return 'it contains an invisible character';
   if (path.split(separator).some((name) => margin.test(name)))

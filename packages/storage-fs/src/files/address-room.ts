@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 
 /**
- * Returns false if `ulimit -v` leaves this process fewer megabytes of addresses. V8 aborts the whole process if a new thread does not get
- * its own. These reads wait neither for a disk nor for libuv's pool.
+ * Returns false if `ulimit -v` leaves this process less than `megabytes` of virtual address space. V8 aborts the whole process if it cannot
+ * reserve the address space for a new thread. The synchronous reads of `/proc` wait neither for a disk nor for libuv's thread pool.
  */
 export function hasAddressRoom(megabytes: number): boolean {
   try {

@@ -1,9 +1,10 @@
-// The functions of `node:fs` that the storage needs, without the wait for libuv's pool. No other module may call `node:fs`.
+// The `node:fs` functions that the storage needs. They run on the storage's own threads, so they do not wait for libuv's thread pool. No other
+// module may call `node:fs`.
 import fs, { type BigIntStats } from 'node:fs';
 import { getEnvironmentData, isMainThread } from 'node:worker_threads';
 import { fileThreads } from './file-threads.ts';
 
-/** The facts about a file that a thread passes on. */
+/** The fields of a `stat` result that a file thread sends back. */
 export type FileStats = Pick<
   BigIntStats,
   'dev' | 'ino' | 'mode' | 'uid' | 'gid' | 'size' | 'birthtimeNs' | 'ctimeNs' | 'mtimeNs'
@@ -49,8 +50,9 @@ export const writeFile = (path: string, text: string, options?: { readonly flag:
   withPath('writeFile', path, text, options);
 
 /**
- * The threads of a worker inherit its `trackUnmanagedFds`. Such a thread closes every number that it has opened when it ends, even if that
- * number still belongs to the log, or to another file by then. So a worker opens its files itself, unless it says that it tracks none.
+ * Inside a worker, `open` and `close` use libuv's pool instead of a file thread. A file thread inherits `trackUnmanagedFds` from its parent
+ * worker. When it ends, it then closes every descriptor that it has opened, even if the log still uses that descriptor or another file has
+ * reused the number. A worker that does not track descriptors sets `paxakos.untracked`, and can use the file threads.
  */
 const openOrClose = isMainThread || getEnvironmentData('paxakos.untracked') === true ? withDescriptor : pooled;
 
@@ -69,7 +71,7 @@ export function read(descriptor: number, target: Uint8Array, position: number): 
   );
 }
 
-/** Resolves to the number of written bytes. With `syncs`, also syncs the file if these are all bytes. */
+/** Resolves to the number of bytes written. With `syncs`, also syncs the file if the write was complete. */
 export function write(
   descriptor: number,
   source: readonly Uint8Array[],

@@ -16,7 +16,7 @@ export interface OpenFile {
   close(): Promise<void>;
 }
 
-/** What the lock on a directory tells other processes about its holder. */
+/** The information about the holder that a directory's lock shows to other processes. */
 export interface HolderTraits {
   /** The highest version that the service may use of each of its state's formats. */
   readonly formats?: Readonly<Record<string, number>> | undefined;
@@ -27,7 +27,7 @@ export interface HolderTraits {
 /** The exclusive lock on a directory. */
 export interface DirectoryLock {
   readonly holders?: StorageHolders;
-  /** True if the last holder had other files, from which these were copied. */
+  /** True if the directory is a copy of the one that the last holder used. */
   readonly isOfCopy?: boolean;
   /** See `DirectoryWait.onLock`. */
   readonly olderWaiters?: number;
@@ -38,7 +38,7 @@ export interface DirectoryLock {
    * also rejects if `path` no longer leads to `file`.
    */
   check(path?: string, file?: OpenFile): Promise<void>;
-  /** Checks like `check`. Returns undefined if the last call that did so is recent enough. */
+  /** Like `check`, but returns undefined without checking if its previous check is recent enough. */
   checkIfDue(path: string, file: OpenFile): Promise<void> | undefined;
   release(): Promise<void>;
 }

@@ -9,7 +9,7 @@ export interface FileCall {
   readonly source?: readonly Uint8Array[];
   /** Syncs the file if all of `source` was written. */
   readonly syncs?: boolean;
-  /** The place for the bytes to read. */
+  /** The buffer to read into. */
   readonly target?: Uint8Array;
 }
 
@@ -18,18 +18,18 @@ interface Reply {
   readonly error?: { readonly message: string };
 }
 
-/** The size of the memory that a thread shares with its owner. A longer read or write is cut short, as the system may also do. */
+/** The size of the data buffer that a file thread shares with its parent. A longer read or write is partial, as a system call may also be. */
 const sharedBytes = 2_097_152;
 
-/** The places of the numbers that describe a write of the log. They follow the word that the thread waits on. */
+/** The indexes of a synced write's arguments in shared memory. Index 0 holds the signal word, on which the thread waits. */
 const [descriptorAt, positionAt, lengthAt] = [1, 2, 3];
-/** The values of that word. */
+/** The values of the signal word: keep waiting, perform a synced write, or go back to receiving messages. */
 const [idle, writes, listens] = [0, 1, 2];
 
 /**
- * After a synced write, the thread waits on shared memory for the next one, which takes a fifth less time than a message.
+ * The source code of the thread. After a synced write, the thread waits on shared memory for the next one, which is 20 % faster than a message.
  *
- * This is text, because bundlers lose a second file, and because minifiers and coverage tools rewrite a function.
+ * The code is a string, because bundlers would lose a separate file, and because minifiers and coverage tools would rewrite a function.
  */
 const program = `
 const fs = require('node:fs');
@@ -62,13 +62,19 @@ parentPort.on('message', (call) => {
 parentPort.postMessage({});
 `;
 
-/** A thread that makes one call to the file system at a time. It keeps the process alive only during its start and during a call. */
+/**
+ * A worker thread that makes synchronous file system calls. The caller must wait for one `run` to settle before it starts the next.
+ *
+ * A call is normally sent as a message, with its data in a shared buffer. After a synced write, the thread blocks on a signal word in shared
+ * memory instead, and receives no messages. `run` then either passes the next synced write through that memory, or first signals the thread to
+ * receive messages again. The thread keeps the process alive only during its start and during a call.
+ */
 export class FileThread {
   readonly #shared = new Uint8Array(new SharedArrayBuffer(sharedBytes));
   readonly #order = new Float64Array(new SharedArrayBuffer(32));
   readonly #word = new Int32Array(this.#order.buffer);
   readonly #worker: Worker;
-  /** True while the thread waits on the word, and receives no messages. */
+  /** True while the thread blocks on the signal word, and receives no messages. */
   #awaitsWord = false;
   #settle: ((reply: Reply) => void) | undefined;
   #hasEnded = false;
@@ -84,7 +90,7 @@ export class FileThread {
       stderr: true,
       // A file must stay open when the thread that opened it ends.
       trackUnmanagedFds: false,
-      // By default, a thread reserves 512 MB of addresses for code. If `ulimit -v` refuses them, the whole process aborts.
+      // By default, a thread reserves 512 MB of address space for code. If that exceeds `ulimit -v`, the whole process aborts.
       resourceLimits: { codeRangeSizeMb: 8 },
     });
     let message = 'the thread for files has ended';

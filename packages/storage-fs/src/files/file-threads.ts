@@ -3,25 +3,31 @@ import { hasAddressRoom } from './address-room.ts';
 import { type FileCall, FileThread } from './file-thread.ts';
 import { PoolProbe } from './pool-probe.ts';
 
-/** Each thread takes about 9 MB. If this many are busy, calls wait in order. */
+/** The maximum number of threads. Each takes about 9 MB. If all are busy, calls wait in a queue. */
 const threadsMax = 8;
-/** A thread takes about 90 MB of addresses, and must leave some for the heap of the process. */
+/** The free address space that a new thread requires, in MB. The thread takes about 90 MB, and the rest is left for the heap of the process. */
 const addressesMb = 160;
 /** Another thread starts if a call has waited this many milliseconds. The log must not wait for the syncs of a snapshot. */
 const patienceMs = 2;
-/** At this interval, in milliseconds, the threads end that have had no call since the last time. */
+/** The interval between two sweeps, in milliseconds. A sweep ends the threads that have had no call since the previous sweep. */
 const sweepMs = 10_000;
-/** Before a storage opens, calls use libuv's pool, unless they have waited this many milliseconds for it. */
+/** Until a storage opens, calls use libuv's pool, unless the measured wait for that pool reaches this many milliseconds. */
 const poolWaitMsMax = 250;
 
-/** The threads on which all storages of this process use their files. The application can fill libuv's pool, but not these threads. */
+/**
+ * The thread pool for the file calls of all storages in this process. The application can saturate libuv's pool, for example with password
+ * hashes, and the log must not wait behind that work.
+ *
+ * `run` takes an idle thread, or waits in a FIFO queue. The pool grows by one thread at a time while the queue does not move, and a periodic
+ * sweep ends unused threads. Each thread runs one call at a time. If not even one thread can start, all calls use libuv's pool from then on.
+ */
 export class FileThreads {
   /**
    * True if no thread can start. In Deno, threads do not share descriptors. With `--permission`, a thread would escape the limits of the
    * process.
    */
   usesPool: boolean = 'Deno' in globalThis || (process as { permission?: object }).permission !== undefined;
-  /** True until a storage opens. A process that only looks at a directory, as most replicas do, needs no thread for that. */
+  /** True until a storage opens. A process that only inspects a directory, as most replicas do, should not pay for a thread. */
   isSparing: boolean;
   readonly pool: PoolProbe = new PoolProbe();
   /** The most recently used thread is last, and gets the next call. */
@@ -79,7 +85,7 @@ export class FileThreads {
     } else if (this.#count > 0) {
       this.#countMax = this.#count;
     } else {
-      // This is final: a worker closes the files that it has opened through the pool when it ends, so no other thread may close them.
+      // Never switch back to threads: a worker closes the files that it opened through libuv's pool when it ends, so no other thread may close them.
       this.usesPool = true;
       for (const resolve of this.#waiting.splice(0)) resolve(undefined);
     }

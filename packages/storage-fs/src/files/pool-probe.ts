@@ -3,15 +3,18 @@ import { realTime } from '@paxakos/core/plugin-kit';
 
 /** The minimum time between two measurements, in milliseconds. */
 const intervalMs = 100;
-/** A wait is remembered for this many milliseconds, which is longer than a node remembers the write that it has delayed. */
+/**
+ * The longest wait is remembered for this many milliseconds. That is longer than a node remembers a slow write, so the wait can still explain
+ * that write.
+ */
 const keptMs = 70_000;
-/** The probe looks at its task at this interval, in milliseconds. */
+/** The interval at which the probe checks whether its task has run, in milliseconds. */
 const resolutionMs = 10;
 
-/** Measures the wait for libuv's pool with a task that needs no disk. That tells a busy pool from a slow disk. */
+/** Measures how long a task waits for libuv's thread pool. The task needs no disk, so the result distinguishes a busy pool from a slow disk. */
 export class PoolProbe {
   #startedAt = Number.NEGATIVE_INFINITY;
-  /** How long the pool had not begun the current task when the probe last looked. `undefined` between two measurements. */
+  /** How long the current task had been waiting at the last check; `undefined` between two measurements. */
   #waitedMs: number | undefined;
   #longest = { ms: 0, at: 0 };
 
@@ -23,7 +26,8 @@ export class PoolProbe {
     if (this.#waitedMs !== undefined || realTime.now() < this.#startedAt + intervalMs) return;
     this.#waitedMs = 0;
     this.#startedAt = realTime.now();
-    // The callback also waits for a blocked event loop, as during an `import()` of Node.js 24. The bytes show when the pool has worked.
+    // Poll the buffer to see when the pool has filled it. The callback can be late just because the event loop is blocked, as by `import()` in
+    // Node.js 24.
     const bytes = new Uint8Array(8);
     const look = (): void => {
       const ms = realTime.now() - this.#startedAt;

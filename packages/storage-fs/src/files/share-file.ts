@@ -12,8 +12,9 @@ export async function isOfGroup(directory: string): Promise<boolean> {
 }
 
 /**
- * Lets the other users of a directory use a file or folder that this process has just created there. Root gives it to the owner of the log,
- * whose service could otherwise never start again. In the directory of a group, that group gets access.
+ * Gives the other users of a directory access to a file or folder that this process has just created there. If this process is root, it
+ * transfers the file to the owner of the log, whose service could otherwise never start again. In a directory that a group shares, the group
+ * gets access.
  *
  * Never rejects: many volumes and containers allow neither change, and this process can use the file anyway.
  */
@@ -28,8 +29,9 @@ export async function shareFile(path: string, kind: 'file' | 'folder' = 'file'):
 }
 
 /**
- * Like `shareFile`, for a new directory of a node or one of its parents. That keeps the mode of the umask, because the group of a project's
- * folder need not be trusted with the data. Only a volume with `fsGroup` opens it, unless the umask shuts the group out.
+ * Like `shareFile`, for a node's new directory or one of its parents. Such a directory normally keeps the mode that the umask gives it, because
+ * the group of a project folder may not be trusted with the data. The group gets access only in a volume with `fsGroup`, and only if the umask
+ * lets the group read.
  */
 export async function shareDirectory(path: string): Promise<void> {
   const isShared = async (): Promise<boolean> =>
@@ -37,7 +39,7 @@ export async function shareDirectory(path: string): Promise<void> {
   await ((await isShared().catch(() => false)) ? shareFile(path, 'folder') : giveToOwner(path));
 }
 
-/** Resolves to true if the group shares each folder from this one up to a mount point of root. */
+/** Resolves to true if this folder and all its parents up to the mount point are shared by a group, and root owns the mount point. */
 async function isInGroupVolume(folder: string): Promise<boolean> {
   if (dirname(folder) === folder || !(await isOfGroup(folder))) return false;
   const [own, parent] = [await lstat(folder), await stat(dirname(folder))];
@@ -56,10 +58,13 @@ export async function giveToOwner(path: string, directory: string = dirname(path
   }
 }
 
-/** `O_PATH` of Linux, which Node.js does not name. Unlike other flags, it also opens a socket. */
+/** Linux's `O_PATH` flag, for which Node.js has no constant. Unlike other flags, it can also open a socket file. */
 const pathOnly = 0o10000000;
 
-/** Any user of the group can replace the new file by a link, and root must not open the target of that link to the group. */
+/**
+ * Like `chmod`, but never follows a symbolic link. A user of the group could replace the new file by a link, and root would then expose the
+ * link's target.
+ */
 async function chmodUnlessLink(path: string, mode: number): Promise<void> {
   if (process.platform !== 'linux') return;
   const descriptor = await open(path, pathOnly | constants.O_NOFOLLOW);
@@ -71,7 +76,10 @@ async function chmodUnlessLink(path: string, mode: number): Promise<void> {
   }
 }
 
-/** The log comes first, because a volume may belong to root. Resolves to `undefined` if root is the only user. */
+/**
+ * Resolves to the stats of a log file, or else of the directory, whichever root does not own; `undefined` if root owns both. The log is tried
+ * first, because a volume's directory may belong to root.
+ */
 async function ownerOf(directory: string): Promise<FileStats | undefined> {
   const segment = (await readdir(directory)).find((name) => segmentNumber(name) !== undefined);
   const log = segment === undefined ? undefined : await lstat(join(directory, segment)).catch(() => undefined);

@@ -18,7 +18,7 @@ import { codeOf, isUnsupported } from '../storage-errors.ts';
 import { type Claimant, decodeClaimant, encodeClaimant } from './claimant.ts';
 import { encodeRelease, fileIdOf } from './ended-holder.ts';
 
-/** A claim in a directory. */
+/** A claim is a lock file named `claim-N`, which describes the process that holds the directory or tries to. */
 export interface Claim {
   readonly number: bigint;
   readonly path: string;
@@ -31,7 +31,13 @@ const claimName = /^claim-([1-9]\d*)$/;
 const draftName = /^claim-[0-9a-f]{16}\.tmp$/;
 const claimBytesMax = 4_096;
 
-/** The claim of this process on a directory: a file named `claim-N`. Only one process at a time can have each N. */
+/**
+ * This process's claim on a directory: a lock file named `claim-N`. The file is created exclusively, so only one process at a time can have each
+ * N.
+ *
+ * `make` creates the claim. A process that has lost the race, or has changed nothing, deletes it with `withdraw`. Otherwise, the process calls
+ * `replace` to delete older claims, and finally `release`, which leaves the file in place but invalidates it.
+ */
 export class ClaimFile {
   readonly #directory: string;
   readonly #path: string;
@@ -56,7 +62,8 @@ export class ClaimFile {
       await writeFile(draft, '');
       await writeFile(draft, encodeClaimant({ ...self, file: fileIdOf(await lstat(draft)) }));
       await shareFile(draft);
-      // Earlier releases rely on a claim that appears with its complete text. They cannot run on a volume without hard links.
+      // Earlier releases expect a claim to appear atomically, which the hard link ensures. The fallback is safe, because they cannot run without
+      // hard links.
       await link(draft, path).catch(async (error: unknown) => {
         if (!isUnsupported(error)) throw error;
         await writeFile(path, encodeClaimant(self), { flag: 'wx' });
@@ -103,7 +110,7 @@ export class ClaimFile {
     if (isOwn) await unlink(this.#path).catch(ignoreAbsence);
   }
 
-  /** Empties the file, which also works if the disk is full. Then tries to note who has released it. */
+  /** Releases the claim by emptying its file, which works even on a full disk. Then tries to record in the file which process has released it. */
   async release(): Promise<void> {
     try {
       await ftruncate(this.#descriptor);
@@ -157,14 +164,17 @@ export async function localClaimOf(directory: string, holderId: string): Promise
   return { name: basename(claim.path), dev: Number(dev), ino: Number(ino) };
 }
 
-/** Deletes the claims of a new directory that no node uses. They would make it look like a copy once it is moved to its machine. */
+/**
+ * Deletes the claims in a new directory that no node uses. Otherwise, the directory would look like a copy after it is moved to its target
+ * machine.
+ */
 export async function deleteClaims(directory: string): Promise<void> {
   for (const { path } of await claimsIn(directory)) await unlink(path);
 }
 
 async function readClaim(directory: string, number: bigint): Promise<Claim> {
   const path = claimPath(directory, number);
-  // A stranger's file can have the name of a claim. Reading a named pipe, for example, would never end.
+  // An unrelated file can have the name of a claim, so read only small regular files. Reading a named pipe, for example, would never end.
   const stats = await lstat(path);
   const text = isFile(stats) && stats.size <= claimBytesMax ? await readText(path) : '';
   return { number, path, text, holder: decodeClaimant(text) };

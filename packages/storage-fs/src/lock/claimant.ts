@@ -7,12 +7,12 @@ export interface Claimant extends HolderTraits {
   /** A random id for one attempt to lock the directory. */
   readonly id: string;
   readonly hasSocket: boolean;
-  /** The `fileIdOf` the socket. Empty if it is unknown. */
+  /** The identity of its socket file (see `fileIdOf`). Empty if it is unknown. */
   readonly socketFile?: string;
-  /** The `fileIdOf` its claim. Absent up to release 0.5, and on a volume without hard links. */
+  /** The identity of its claim file (see `fileIdOf`). Absent up to release 0.5, and on a volume without hard links. */
   readonly file?: string;
   readonly pid: number;
-  /** The namespace of Linux in which `pid` is valid. Empty if it is unknown. */
+  /** The Linux PID namespace in which `pid` is valid. Empty if it is unknown. */
   readonly pidSpace?: string;
   readonly host: string;
   /** The value of `process.platform`. */
@@ -61,7 +61,10 @@ export async function thisClaimant(directory: string, id: string, hasSocket: boo
   };
 }
 
-/** macOS has no fixed numbers for the types of file systems. Its `/tmp` is on the disk that also has the folders of the users. */
+/**
+ * macOS has no fixed numbers for file system types. So a directory counts as local if it is on the device of `/tmp`, which also holds the home
+ * folders.
+ */
 async function isOnSystemDisk(dev: bigint): Promise<boolean> {
   return process.platform === 'darwin' && (await stat('/tmp').catch(() => undefined))?.dev === dev;
 }

@@ -1,17 +1,21 @@
-// The last claim of a directory says which formats its service may use. Every holder replaces it, so it is right after a rollback too.
+// A directory's last claim records which format versions its service may use. Each holder writes a new claim, so the record is also correct
+// after a rollback.
 import type { HolderTraits } from '../files/file-system.ts';
 import type { Claim } from './claim-file.ts';
 
 type Formats = HolderTraits['formats'];
 
-/** A claim above 4,096 bytes counts as void, so longer formats are left out. */
+/** A claim file above 4,096 bytes is ignored, so the formats are left out if their JSON is longer than this. */
 const formatsBytesMax = 1_024;
 
 export function fitting(formats: Formats): Formats {
   return Buffer.byteLength(JSON.stringify(formats ?? {})) <= formatsBytesMax ? formats : undefined;
 }
 
-/** Returns the formats if all claims name the same ones. A start that was killed leaves its claim beside that of the last holder. */
+/**
+ * Returns the formats if all claims agree on them. There can be several claims, because a process that is killed during its start leaves one
+ * behind.
+ */
 export function formatsIn(claims: readonly Claim[]): Formats {
   const [first, ...others] = claims.map(({ text }) => decoded(text));
   return others.every((each) => JSON.stringify(each) === JSON.stringify(first)) ? fitting(first) : undefined;

@@ -1,26 +1,26 @@
-// A copy of a directory lacks all that its original has acknowledged since. Its claim shows that it is one (H116).
+// A copy of a directory lacks everything that the node has acknowledged since the copy was made. The claim file reveals such a copy (H116).
 import type { StorageTrouble } from '@paxakos/core/contracts';
 import { showText } from '@paxakos/settings';
 import { lstat, stat } from '../files/file-calls.ts';
 import type { Claim } from './claim-file.ts';
 import type { Claimant } from './claimant.ts';
 
-/** Resolves to true if one of these claims is not the file that its holder has written. In doubt, it resolves to false. */
+/** Resolves to true if one of these claim files is a copy of the file that its holder wrote. If that is uncertain, resolves to false. */
 export async function hasCopiedClaim(directory: string, claims: readonly Claim[], self: Claimant): Promise<boolean> {
   for (const claim of claims) if (await isCopy(directory, claim, self).catch(() => false)) return true;
   return false;
 }
 
-/** The number of the device does not count, because a reboot may change it. So may an inode number, unless the disk is local. */
+/** Compares inode numbers only on a local disk, and ignores device numbers, because a reboot may change the others. */
 async function isCopy(directory: string, { path, text }: Claim, self: Claimant): Promise<boolean> {
   // A released claim has these fields too.
   const { file, inode } = JSON.parse(text) as Pick<Claimant, 'file' | 'inode'>;
   if (!file) return self.isLocal && inode.split(':')[1] !== self.inode.split(':')[1];
   const [, ino, birthNs] = file.split(':');
   const [found, folder] = [await lstat(path), await stat(directory)];
-  // Without statx, Node.js reports the last change as the birth. The lock has just changed the directory.
+  // Without statx, Node.js reports the change time as the birth time. The lock has just changed the directory, so real times differ.
   const knowsBirths = folder.birthtimeNs !== 0n && folder.birthtimeNs !== folder.ctimeNs;
-  // A copy often gets the inode number of a deleted original.
+  // Compare the birth time too, because a copy often reuses the inode number of a deleted original.
   return (self.isLocal && ino !== String(found.ino)) || (knowsBirths && birthNs !== String(found.birthtimeNs));
 }
 

@@ -34,13 +34,13 @@ export async function lockDirectory(
   const seeker = await thisClaimant(directory, randomBytes(8).toString('hex'), false);
   // A directory that is in use is refused before anything is written to it.
   let claims = await voidClaims(directory, seeker);
-  // The socket must listen before the claim exists. Otherwise, another process could take this one for dead.
+  // The socket must listen before the claim exists. Otherwise, another process could conclude that this process is dead.
   const socket = await HolderSocket.open(directory, seeker.id);
   const self = { ...seeker, hasSocket: socket.exists, socketFile: await socket.fileId() };
   let claim: ClaimFile | undefined;
   try {
     for (; ; claims = await voidClaims(directory, self)) {
-      // A command passes the formats of the service on to the next command.
+      // A CLI command copies the service's formats into its own claim, so that the next command still finds them.
       const traits = isCommand === true ? { isCommand, formats: formatsIn(claims) } : { formats: fitting(formats) };
       claim = await ClaimFile.make(directory, (claims[0]?.number ?? 0n) + 1n, { ...self, ...traits });
       if (claim === undefined) continue;
@@ -81,7 +81,7 @@ function mayHaveClaim(directory: string, id: string): Promise<boolean> {
   );
 }
 
-/** Resolves to the claims in a directory if all their holders are gone. Otherwise, refuses the directory. */
+/** Resolves to the claims in a directory if all their holders are gone. Otherwise, rejects with `PAXAKOS_STORAGE_LOCKED`. */
 async function voidClaims(directory: string, self: Claimant): Promise<readonly Claim[]> {
   for (;;) {
     const claims = await claimsIn(directory);
@@ -110,7 +110,7 @@ async function rivalAmong(directory: string, claims: readonly Claim[], self: Cla
   return (await probeSocket(directory)) === 'answers' ? { claim: undefined, liveness: 'alive' } : undefined;
 }
 
-/** Returns the id of the previous holder if its end is proven. Several claims are left by a restore, or by a start that was killed. */
+/** Resolves to the id of the previous holder if it has provably ended. Several claims, as left by a restore or a killed start, prove nothing. */
 async function endedHolder(directory: string, claims: readonly Claim[], self: Claimant): Promise<string | undefined> {
   const [claim] = claims;
   if (claim === undefined || claims.length > 1) return undefined;

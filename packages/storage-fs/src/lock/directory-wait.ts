@@ -22,7 +22,10 @@ export interface DirectoryWait {
   readonly onLock?: ((lock?: { readonly olderWaiters: number }) => unknown) | undefined;
 }
 
-/** The limits of the pause between two attempts, in milliseconds. It applies if no socket shows the end of the holder. */
+/**
+ * The shortest and the longest pause between two attempts, in milliseconds. The pause is the polling interval if the holder's socket cannot be
+ * watched.
+ */
 const pauseMsMin = 5;
 const pauseMsMax = 250;
 
@@ -39,8 +42,8 @@ export function checkWait(wait: DirectoryWait): void {
 }
 
 /**
- * Calls `lock` until it succeeds. Only `lock` decides who holds the directory: the socket of the holder just tells when to try again. If
- * `closing` is aborted, rejects with its reason.
+ * Calls `lock` until it succeeds. Only `lock` decides who holds the directory: the holder's socket just signals when to try again. If `closing`
+ * is aborted, rejects with its reason.
  */
 export async function waitForLock(
   directory: string,
@@ -65,7 +68,10 @@ interface Refusal {
   readonly since: number;
 }
 
-/** While a killed command ends, its socket neither answers nor refuses. A doubt that lasts this many milliseconds has another cause. */
+/**
+ * How long to wait for a CLI command whose state is unknown, in milliseconds. While a killed command exits, its socket briefly neither accepts
+ * nor refuses connections. If that lasts longer, it has another cause.
+ */
 const commandDoubtMsMax = 5_000;
 
 function awaitsCommand(error: StorageError, last: Refusal | undefined): boolean {
@@ -84,7 +90,7 @@ async function lockInTime(
   for (;;) {
     closing.throwIfAborted();
     if (signal?.aborted) throw new AbortedError('none', signal.reason, undefined, 'the directory');
-    // The refusal of an attempt that began earlier may be out of date.
+    // Only an attempt that begins after the timeout is the last one. The result of an attempt that began earlier may be out of date.
     const isLast = timeUp.aborted;
     const result = await lock().catch((error: unknown) => {
       if (isPaxakosError(error, 'PAXAKOS_STORAGE_LOCKED') && (!isLast || awaitsCommand(error, last))) return error;

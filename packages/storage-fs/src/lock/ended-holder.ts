@@ -1,16 +1,16 @@
 import { type FileStats, lstat } from '../files/file-calls.ts';
 import type { Claimant } from './claimant.ts';
 
-/** The text of a claim that its holder has released. It has no `id`, so no release of this package takes it for a valid claim. */
+/** The content of a released claim. It has no `id`, so no version of this package mistakes it for a valid claim. */
 interface Release extends Pick<Claimant, 'boot' | 'formats' | 'inode'> {
   readonly released: string;
-  /** The `fileIdOf` the claim. */
+  /** The identity of the claim file (see `fileIdOf`). */
   readonly file: string;
 }
 
 /**
- * Identifies a file. A copy can get the inode number of a deleted original, but Linux lets no program set the time of birth. Returns an
- * empty string if the file system does not record that time.
+ * Identifies a file by its device, inode and birth time. A copy can reuse the inode number of a deleted original, but on Linux no program can
+ * set the birth time. Returns an empty string if the file system does not record that time.
  */
 export function fileIdOf({ dev, ino, birthtimeNs }: FileStats): string {
   return birthtimeNs === 0n ? '' : `${dev}:${ino}:${birthtimeNs}`;
@@ -20,12 +20,12 @@ export function encodeRelease({ id, boot, formats, inode }: Claimant, claim: Fil
   return `${JSON.stringify({ released: id, boot, inode, file: fileIdOf(claim), formats } satisfies Release)}\n`;
 }
 
-/** Returns the id of the holder that has released the claim at `path`, if this very file received the release. */
+/** Resolves to the id of the holder that has released the claim at `path`, unless the file is a copy or was restored. */
 export async function releasedHolder(path: string, text: string, self: Claimant): Promise<string | undefined> {
   try {
     const release = JSON.parse(text) as Release;
     const stats = await lstat(path);
-    // A restore that overwrites the file in place sets the time of modification back.
+    // A restore that overwrites the file in place sets its mtime back, so that mtime and ctime differ.
     const isOriginal = isSameFile(release.file, stats) && stats.ctimeNs === stats.mtimeNs;
     return isOriginal && isHere(release, self) && typeof release.released === 'string' ? release.released : undefined;
   } catch {
@@ -33,7 +33,7 @@ export async function releasedHolder(path: string, text: string, self: Claimant)
   }
 }
 
-/** Returns the id of a holder whose socket at `path` refuses connections, if the holder has created this very socket. */
+/** Resolves to the id of a holder whose socket at `path` refuses connections, if the socket file is the original one that the holder created. */
 export async function deadHolder(path: string, holder: Claimant, self: Claimant): Promise<string | undefined> {
   const stats = await lstat(path).catch(() => undefined);
   return stats !== undefined && isSameFile(holder.socketFile, stats) && isHere(holder, self) ? holder.id : undefined;
@@ -43,7 +43,7 @@ function isSameFile(id: string | undefined, stats: FileStats): boolean {
   return id !== '' && id === fileIdOf(stats);
 }
 
-/** After a reboot, a disk cannot be told from its clone, whose original may still be in use. */
+/** Returns true for the same boot and the same directory. After a reboot, this disk could be a clone whose original is still in use. */
 function isHere({ boot, inode }: Pick<Claimant, 'boot' | 'inode'>, self: Claimant): boolean {
   return self.boot !== '' && boot === self.boot && inode === self.inode;
 }

@@ -19,7 +19,7 @@ export function guardedFiles(files: FileSystem, lock: DirectoryLock): FileSystem
   };
 }
 
-/** A `FileSystem` of the early release returns locks that have only `release`. Such a lock counts as held until then. */
+/** Adds checks that always pass to a lock that has only `release`, as returned by a `FileSystem` that was written for the early release. */
 export function withChecks(lock: DirectoryLock): DirectoryLock {
   if (typeof lock.check === 'function') return lock;
   return { check: () => Promise.resolve(), checkIfDue: () => undefined, release: () => lock.release() };

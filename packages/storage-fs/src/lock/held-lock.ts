@@ -11,7 +11,15 @@ const checkValidMs = 100;
 /** The time between two checks that no write has caused, in ms. */
 const idleCheckMs = 1_000;
 
-/** The lock that this process holds. Its checks read only metadata: they write and sync nothing. */
+/**
+ * The directory lock that this process holds.
+ *
+ * An operator can delete or replace the directory while the node runs, and writes to open files would still succeed. So `check` verifies that
+ * the claim file is still in place, before writes and once a second. The checks only read metadata. After one failed check, all later checks
+ * fail too.
+ *
+ * Call `keep` before the first change to the directory. Without that call, `release` leaves the directory as the lock found it.
+ */
 export class HeldLock implements DirectoryLock {
   readonly holders: StorageHolders;
   readonly isOfCopy: boolean;
@@ -52,7 +60,8 @@ export class HeldLock implements DirectoryLock {
     const names = await readdir(this.#directory);
     this.#isKept = true;
     await this.#claim.replace(names);
-    // The holder's socket outlives the claim for a moment. A start would then find a holder, and not know that it must wait.
+    // A CLI command keeps its candidate socket. `holder.sock` exists slightly longer than the claim, and a starting node that saw only that
+    // socket would fail instead of waiting for the command.
     if (!this.#isCommand) await this.#socket.promote(names);
   }
 

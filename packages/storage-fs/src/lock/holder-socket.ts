@@ -34,13 +34,14 @@ export class HolderSocket {
     for (let attempt = 1; ; attempt += 1) {
       const server = await listenIn(directory, draft);
       try {
-        // Node.js deletes the original path when a thread ends. The file must remain, because only its refusal proves that end.
+        // Rename the socket, because Node.js deletes the original path when a thread ends. Only a file that remains and refuses connections
+        // proves that end.
         if (server !== undefined) await rename(join(directory, draft), join(directory, name));
         else await unlink(join(directory, draft)).catch(() => {});
         return new HolderSocket(directory, id, server);
       } catch (error) {
         await server?.close();
-        // A new holder deletes the file if it finds the socket before the socket listens.
+        // Retry on ENOENT: a new holder deletes the file if it probes the socket before the socket listens.
         if (codeOf(error) !== 'ENOENT' || attempt === attemptsMax) throw error;
       }
     }
@@ -50,17 +51,17 @@ export class HolderSocket {
     return this.#server !== undefined;
   }
 
-  /** The number of connections that have sent nothing. A waiter sends a byte, unless it is of paxakos 0.4 or older. */
+  /** The number of connected waiters that run paxakos 0.4 or older. They send nothing, whereas newer waiters send one byte. */
   get silentWatchers(): number {
     return [...(this.#server?.watchers ?? [])].filter(({ bytesRead }) => bytesRead === 0).length;
   }
 
-  /** Resolves to the `fileIdOf` the socket, or to an empty string. */
+  /** Resolves to the identity of the socket file (see `fileIdOf`), or to an empty string. */
   fileId(): Promise<string> {
     return lstat(join(this.#directory, this.#name)).then(fileIdOf, () => '');
   }
 
-  /** Makes this socket the holder's. Deletes the sockets among `names` that dead candidates have left. */
+  /** Renames this socket to `holder.sock`. Deletes the sockets among `names` that dead candidates have left behind. */
   async promote(names: readonly string[]): Promise<void> {
     if (this.#server === undefined) return;
     await rename(join(this.#directory, this.#name), join(this.#directory, holderName));
@@ -71,8 +72,8 @@ export class HolderSocket {
   }
 
   /**
-   * Opens another socket if a cleaner of old files has deleted this one. Otherwise, nobody could prove the end of this process. The new one
-   * keeps the name of a candidate, because the name of the holder may belong to another process by now.
+   * Opens a new socket if the file of this one was deleted, for example by a cleanup job. Without a socket, no other process could prove that
+   * this one has ended. The new socket keeps a candidate's name, because `holder.sock` may belong to another process by now.
    */
   restore(): Promise<void> {
     const restore = async (): Promise<void> => {
@@ -89,8 +90,8 @@ export class HolderSocket {
   }
 
   /**
-   * Closes the socket. The file must remain if the directory is lost, because its path may belong to another holder now. The file must also
-   * remain if a claim may still name this process, because only a refusal proves that the claim is void.
+   * Closes the socket. `keepsFile` must be true if the lock was lost, because the path may belong to another holder now. It must also be true if
+   * a claim may still name this process, because only a socket that refuses connections proves that the claim is stale.
    */
   async close(keepsFile: boolean): Promise<void> {
     await this.#restoring;
@@ -108,7 +109,7 @@ export class HolderSocket {
 /** Connects to the socket of the claimant with this id. Without an id, connects to the socket of the holder. */
 export async function probeSocket(directory: string, id?: string): Promise<SocketState> {
   if (process.platform === 'win32') return 'missing';
-  // The names are tried in the order in which a socket has them, so a concurrent rename cannot hide the socket.
+  // Try the candidate's name first. A socket is only renamed from that name to `holder.sock`, so a concurrent rename cannot hide it.
   const state = id === undefined ? 'missing' : await stateOf(directory, `candidate-${id}.sock`);
   return state === 'missing' ? await stateOf(directory, holderName) : state;
 }

@@ -8,17 +8,17 @@ import { exists } from './liveness-of.ts';
 import { listenIn, stateOf } from './socket-file.ts';
 
 /**
- * A socket that proves the death of its process. The kernel refuses connections only once the process has ended, whatever its container,
- * and whoever has its id by then. A copy of the file refuses too, as does the file itself on another machine. So the name contains a digest
- * of the very file and of the machine.
+ * A Unix socket with which other processes can prove that this process has died. The kernel refuses connections only after the process has
+ * ended. That works across containers, and even if the PID is reused. But a copy of the socket file also refuses connections, and so does the
+ * same file on another machine. So the file's name contains a hash that identifies the file and the machine.
  *
- * The socket of a worker thread also closes if only that thread ends, and macOS also refuses if the queue of a paused process is full. The
- * name of such a socket contains the id of its process, which must have ended too.
+ * In two cases a refusal is not enough: a worker's socket closes when only that thread ends, and macOS also refuses if the backlog of a paused
+ * process is full. The name then also contains the PID, and that process must be gone too.
  */
 export interface LifeSocket {
   /** The name of the file. */
   readonly name: string;
-  /** Ends the socket, and leaves no proof: the process lives on. */
+  /** Deletes the file and closes the socket, so that the running process is not mistaken for dead. */
   close(): Promise<void>;
 }
 
@@ -29,7 +29,7 @@ export interface LifeSocket {
  */
 export type LifeState = 'dead' | 'running' | 'closed' | 'void';
 
-/** The id of the process, or 0 if the refusal is enough; and the digest. */
+/** Captures the PID, which is 0 if a refused connection is proof enough, and the hash. */
 const lifeName = /^life-(\d{1,10})-([0-9a-f]{24})\.sock$/;
 
 export const isLifeSocket = (name: string): boolean => lifeName.test(name);
@@ -39,7 +39,8 @@ export async function openLifeSocket(directory: string): Promise<LifeSocket | un
   const socket = await listenForLife(directory);
   if (socket === undefined) return undefined;
   try {
-    // Tries both parts of the proof as a host will: the final path is longer, and on some volumes a renamed file is another one.
+    // Test both parts of the proof as a host will later: the final path is longer than the draft's, and on some volumes a rename changes the
+    // file's identity.
     const [, pid, digest] = lifeName.exec(socket.name) ?? [];
     const isReached = (await stateOf(directory, socket.name)) === 'answers';
     if (isReached && digest === (await digestOf(directory, socket.name, Number(pid)))) return socket;
@@ -64,7 +65,7 @@ async function listenForLife(directory: string): Promise<LifeSocket | undefined>
     }
     const name = `life-${pid}-${digest}.sock`;
     await rename(join(directory, draft), join(directory, name));
-    // If the file remains, the socket must stay open.
+    // Close the socket only if its file was deleted. A file that refuses connections would prove a death that has not happened.
     const close = (): Promise<void> =>
       unlink(join(directory, name)).then(
         () => server.close(),
@@ -77,16 +78,19 @@ async function listenForLife(directory: string): Promise<LifeSocket | undefined>
   }
 }
 
-/** Tells what the socket with this name proves. Rejects if the file is missing. */
+/** Resolves to what the socket with this name proves about its process. Rejects if the file is missing. */
 export async function lifeStateOf(directory: string, name: string): Promise<LifeState> {
   const [, pid, digest] = lifeName.exec(name) ?? [];
   if ((await stateOf(directory, name)) !== 'refuses') return 'running';
-  // This comes after the refusal, so that a file that is replaced meanwhile proves nothing.
+  // Check the hash after the connection was refused, so that a file that was replaced in between proves nothing.
   if (digest === undefined || digest !== (await digestOf(directory, name, Number(pid)))) return 'void';
   return Number(pid) !== 0 && exists(Number(pid)) ? 'closed' : 'dead';
 }
 
-/** Describes the file as this process sees it. The id of a process means something only in the namespace that has given it. */
+/**
+ * Hashes the identity of the file and of this machine. If the name has a PID, also hashes the PID namespace, outside of which a PID means
+ * nothing.
+ */
 async function digestOf(directory: string, name: string, pid: number): Promise<string | undefined> {
   const { platform, boot, host, pidSpace } = await thisClaimant(directory, '', false);
   const file = fileIdOf(await lstat(join(directory, name)));

@@ -2,7 +2,7 @@ import { codeOf } from '../storage-errors.ts';
 import type { Claimant } from './claimant.ts';
 import type { SocketState } from './socket-file.ts';
 
-/** Tells whether the holder of a claim is running. `doubt` is the reason why this process cannot find out. */
+/** Whether the holder of a claim is running. If this process cannot find out, `unknownReason` says why. */
 export type Liveness = 'alive' | 'gone' | { readonly doubt: string };
 
 /**
@@ -18,7 +18,7 @@ export function livenessOf(holder: Claimant, self: Claimant, socket: SocketState
   if (isSameSpace && !exists(holder.pid)) return 'gone';
   const isSameInode = holder.inode === self.inode;
   if (holder.isLocal && self.isLocal) {
-    // No other machine has this disk now. Another boot means a restart or a moved disk, and another inode means a copy.
+    // No other machine can have this disk mounted. A different boot id means a reboot or a moved disk, and a different inode means a copy.
     if (socket === 'refuses' || (knowsBoots && holder.boot !== self.boot) || !isSameInode) return 'gone';
   } else if (!knowsBoots || holder.boot !== self.boot || !isSameInode) {
     return { doubt: 'the volume may be shared with another machine, on which this process cannot reach a socket' };
@@ -27,15 +27,18 @@ export function livenessOf(holder: Claimant, self: Claimant, socket: SocketState
   return socket === 'refuses' ? 'gone' : { doubt: 'its socket in the directory is missing or cannot be reached' };
 }
 
-/** Other systems have no boot id and no PID namespaces. Windows has no socket, and macOS also refuses if a paused holder's queue is full. */
+/**
+ * Decides by PID, for systems other than Linux. They have no boot id and no PID namespaces. The socket proves nothing there: Windows has none,
+ * and macOS also refuses connections if a paused holder's backlog is full.
+ */
 function livenessByPid(holder: Claimant, self: Claimant): Liveness {
-  // A laptop takes its host name from the network that it is in.
+  // A local disk counts as the same machine even under another host name, because a laptop's host name changes with its network.
   const isSameMachine = holder.host === self.host || (holder.isLocal && self.isLocal);
   if (!isSameMachine || holder.platform !== self.platform) return { doubt: 'it ran on another machine' };
   return exists(holder.pid) ? { doubt: 'a process with this id exists' } : 'gone';
 }
 
-/** Returns false only if no process has this id, not even one that has ended and that its parent has not collected. */
+/** Returns false only if no process has this PID, not even a zombie. */
 export function exists(pid: number): boolean {
   try {
     return process.kill(pid, 0);

@@ -15,10 +15,10 @@ export interface SocketServer {
   close(): Promise<void>;
 }
 
-/** The number of processes that the end of a socket wakes. Further ones poll. */
+/** The maximum number of processes that can watch a socket, and are woken when it closes. Further processes must poll. */
 const watchersMax = 256;
 
-/** A paused process accepts no connections, so its queue can fill up. Linux then reports EAGAIN. */
+/** Maps connection errors to states. EAGAIN on Linux means that the backlog is full: the process is paused, but alive. */
 const states: ReadonlyMap<string | undefined, SocketState> = new Map([
   ['EAGAIN', 'answers'],
   ['ECONNREFUSED', 'refuses'],

@@ -10,14 +10,14 @@ export async function withShortPath<T>(directory: string, name: string, use: (pa
   if (isShort(join(directory, name))) return await use(join(directory, name));
   const descriptor = await open(directory, 'r');
   try {
-    // This way needs no writable temporary directory, which many containers lack.
+    // Prefer a path through `/proc`. It needs no writable temporary directory, which many containers lack.
     const alias = `/proc/self/fd/${descriptor}`;
     const [aliased, real] = await Promise.all([stat(`${alias}/.`).catch(() => undefined), fstat(descriptor)]);
     if (aliased?.ino === real.ino && aliased.dev === real.dev) return await use(join(alias, name));
   } finally {
     await close(descriptor);
   }
-  // The temporary directory of macOS takes half of the bytes.
+  // Fall back to `/tmp` if needed: on macOS, the path of the temporary directory alone takes half of the limit.
   const parent = isShort(join(tmpdir(), 'paxakos-XXXXXX', 'd', name)) ? tmpdir() : '/tmp';
   const folder = await mkdtemp(join(parent, 'paxakos-'));
   try {

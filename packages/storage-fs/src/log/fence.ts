@@ -9,7 +9,7 @@ import { decodeSegmentHeader, type SegmentHeader, segmentHeaderBytes, versionOff
 import { makeSegment } from './make-segment.ts';
 import { segmentPath } from './segment.ts';
 
-/** The header of a first segment that has no room for frames. It belongs to no log. */
+/** The header of a stub: a first segment that has no space for frames, and belongs to no log. See `Fence`. */
 export const stubHeader: SegmentHeader = { logId: new Uint8Array(16), number: 1, capacityBytes: segmentHeaderBytes };
 
 /** What the header of the first segment says. */
@@ -29,19 +29,23 @@ export async function readFirstSegment(files: FileSystem, directory: string): Pr
 }
 
 /**
- * Keeps the releases up to 0.5 out of a directory of version 8 (H115). They see no snapshot there, so they begin with the first segment,
- * and refuse the version in its header. Once the log no longer needs that segment, a stub takes its place.
+ * Prevents releases up to 0.5 from opening a directory of version 8 (H115). They do not recognise its snapshots, so they begin with segment 1,
+ * and refuse the version in that segment's header. Segment 1 therefore acts as a fence, and must exist for as long as the directory has version
+ * 8.
+ *
+ * `set` writes the version. Once the log no longer needs segment 1, `dropRecords` replaces it with a stub that has only a header, or deletes it
+ * in version 1.
  */
 export class Fence {
   readonly #files: FileSystem;
   readonly #directory: string;
   #hasRecords: boolean;
-  /** `undefined` if the file may not have the version of the directory. */
+  /** The version that segment 1 durably has; `undefined` if that is unknown, so that `set` must write it. */
   #version: number | undefined;
-  /** A reader may be the last to need the segment, and can end at any time. */
+  /** Serialises the changes to the file. `dropRecords` can be called at any time, when the last reader of the segment finishes. */
   readonly #changes = new Turns();
 
-  /** `hasRecords`: the log needs its first segment. */
+  /** `hasRecords` is true if the log still needs its first segment. */
   constructor(files: FileSystem, directory: string, hasRecords: boolean, version: number | undefined) {
     this.#files = files;
     this.#directory = directory;
@@ -62,7 +66,7 @@ export class Fence {
     });
   }
 
-  /** Frees the room of the first segment, which the log no longer needs. */
+  /** Frees the disk space of the first segment, which the log no longer needs. */
   dropRecords(): Promise<void> {
     return this.#changes.run(() => {
       this.#hasRecords = false;
@@ -70,7 +74,10 @@ export class Fence {
     });
   }
 
-  /** The checksum of the header leaves the version out, and no frame shares its sector. */
+  /**
+   * Changes the version in place. That is safe, because the header's checksum does not cover the version, and no frame shares the header's
+   * sector.
+   */
   async #overwrite(version: DirectoryVersion): Promise<void> {
     const file = await this.#files.open(segmentPath(this.#directory, 1), 'write');
     try {

@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 
 // Every field is described in this package's docs/format.md.
 
-/** The format version of the files. Only the first segment can have another one: that of the directory. */
+/** The format version of all files except the first segment, whose header has the version of the directory. */
 export const formatVersion = 1;
 /** The offset of the version in the header of a segment or a snapshot. */
 export const versionOffset = 8;

@@ -26,9 +26,12 @@ export interface RecoveredLog extends Pick<ScannedLog, 'retainedFrom' | 'segment
   readonly logId: Uint8Array;
   /** The newest snapshot. Its data is checked when it is read. */
   readonly snapshot: SnapshotHeader | undefined;
-  /** True if the directory has a placed backup. A snapshot replaces it. */
+  /** True if the directory has a backup that `paxakos restore --data` has placed. The first snapshot replaces it. */
   readonly hasBackup: boolean;
-  /** The version of the newest snapshot's name, or else that of the first segment. `repair` gives it to the fence. */
+  /**
+   * The version of the directory: that of the newest snapshot's name, or else that of the first segment. `repair` writes it into the first
+   * segment.
+   */
   readonly version: DirectoryVersion;
   readonly fence: Fence;
   /** True if the log ends with a `close` or `seal` frame, or has no frames. Unless more is appended, it needs no `close` frame. */
@@ -91,10 +94,10 @@ export async function recoverLog(
   return { ...log, snapshot, hasBackup, version, fence, repair };
 }
 
-/** Returns the version of the fence, unless the file must be written again. */
+/** Returns the version that the first segment durably has, or `undefined` if the segment must be written again. */
 function durableVersion(first: FirstSegment | undefined, isNeeded: boolean, hasSnapshot: boolean): number | undefined {
   if (!isNeeded) return first?.isStub ? first.version : undefined;
-  // A process may have died before it synced a new version. It would have renamed the snapshot only afterwards.
+  // Without a snapshot, version 8 may not be durable: a process may have died before syncing it. Snapshots are renamed only after that sync.
   return hasSnapshot || first?.version === 1 ? first?.version : undefined;
 }
 

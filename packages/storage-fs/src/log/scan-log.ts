@@ -65,6 +65,13 @@ export async function scanLog(
   return scanner;
 }
 
+/**
+ * Checks the segments of a log in ascending order. Call `scan` for each segment, `skip` for missing ones, and `checkEnd` last.
+ *
+ * Damage is harmless if it affects only records that the snapshot covers, but only a later segment can show that. So the scanner remembers the
+ * first error instead of throwing it. If the log resumes in time, it forgets the error and the earlier segments. Otherwise, `checkEnd` throws
+ * the error. `segments` is always a part of the log without gaps.
+ */
 class LogScanner implements ScannedLog {
   readonly #files: FileSystem;
   readonly #directory: string;
@@ -124,7 +131,7 @@ class LogScanner implements ScannedLog {
       if (Buffer.compare(this.#logId, header.logId) !== 0)
         throw storageErrors.corrupt(path, 32, 'this segment belongs to a different log');
       const segment = new Segment(this.#directory, header, this.#end);
-      // After damage, only a full scan finds the frame at which the log begins anew.
+      // After damage, skip nothing: only a full scan finds the frame at which the log resumes.
       const continues = this.#damage === undefined && this.segments.at(-1)?.isSealed !== false;
       if (this.#skipsCovered && continues)
         await skipCovered(this.#files, this.#directory, opened, segment, this.#position);

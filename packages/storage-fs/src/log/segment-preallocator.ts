@@ -38,7 +38,7 @@ export class SegmentPreallocator {
     this.#setbacks = setbacks;
   }
 
-  /** Starts creating a segment, once for each number. Further attempts would fill a nearly full disk again and again. */
+  /** Starts creating a segment in the background, and tries only once. Further attempts would fill a nearly full disk again and again. */
   prepare(number: number): void {
     this.#making ??= this.#make(number).catch((error: unknown) => {
       this.#setbacks.failed('prepare the next log file', error);

@@ -16,10 +16,10 @@ export interface LogPosition {
   readonly highestRound: number;
 }
 
-/** The frames at the beginning of a segment that the start has neither checked nor indexed, because a snapshot covers them. */
+/** The frames at the beginning of a segment that `open` has neither checked nor indexed, because a snapshot covers them. */
 export interface SkippedFrames {
   readonly begin: LogPosition;
-  /** Its `highestRound` is an upper limit. */
+  /** The position after these frames. Its `highestRound` is only an upper bound. */
   readonly end: LogPosition;
   readonly endOffset: number;
   /** The index of these frames, once a reader has needed them. */

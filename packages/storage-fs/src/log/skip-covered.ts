@@ -1,5 +1,5 @@
-// A start needs none of the records that the snapshot covers, and checking hundreds of megabytes of them would take seconds. These functions
-// find the frame at which the check of the log can begin. The frames before it are checked when a peer first needs them.
+// `open` does not need the records that the snapshot covers, and checking hundreds of megabytes of them would take seconds. These functions find
+// the frame at which the check of the log can begin. The frames before it are checked when a peer first needs them.
 import type { FileSystem, OpenFile } from '../files/file-system.ts';
 import { readFully } from '../files/read-fully.ts';
 import { storageErrors } from '../storage-errors.ts';
@@ -17,14 +17,14 @@ import { SalvagedFile } from './salvaged-file.ts';
 import { scanSegment } from './scan-segment.ts';
 import { Segment, type SkippedFrames, segmentPath } from './segment.ts';
 
-/** Fewer bytes are checked at once, because that takes no longer than to skip them. */
+/** The minimum number of bytes to skip. Checking fewer bytes is as fast as skipping them. */
 const skippedBytesMin = 65_536;
 const chunkBytes = 1_048_576;
 const magic = viewOf(frameMagic).getUint32(0, true);
 
 /**
- * Advances a segment that has no frames yet past frames whose records all precede `position`. Leaves the last such frame, so that the
- * scan still checks how the needed records connect. If anything is irregular, skips nothing, and leaves the verdict to the scan.
+ * Moves the end of a newly created `Segment` past the frames whose records all precede `position`. The last such frame is not skipped, so that
+ * the scan still checks that the needed records follow it without a gap. If anything looks wrong, skips nothing, and lets the scan report it.
  */
 export async function skipCovered(
   files: FileSystem,
@@ -86,7 +86,7 @@ async function lastCoveredOffset(file: OpenFile, length: number, position: numbe
   return last;
 }
 
-/** Checks the frames that a start has skipped, and returns their index. Rejects with a `StorageError` if one of them is damaged. */
+/** Checks the frames that `open` has skipped, and returns their index. Rejects with a `StorageError` if one of them is damaged. */
 export async function scanSkipped(
   files: FileSystem,
   directory: string,

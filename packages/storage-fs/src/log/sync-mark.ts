@@ -6,7 +6,7 @@ import { codeOf } from '../storage-errors.ts';
 
 const markName = /^synced-(\d{16})$/;
 
-/** The time from a sync until the mark follows, in ms. Moving the mark with each sync would double the number of syncs. */
+/** The delay between a sync of the log and the update of the mark, in ms. Updating the mark with each sync would double the number of syncs. */
 const moveDelayMs = 1_000;
 
 /** Returns the number of records that the sync mark among these names states, or 0 if there is no mark. */
@@ -15,9 +15,11 @@ export function readSyncMark(names: readonly string[]): number {
 }
 
 /**
- * An empty file whose name states a number of records that are durable. Zeros at the end of a segment look like unused space, so only a
- * fact outside the segment can show that they have replaced records. A log never gets shorter, so a mark remains true after later appends,
- * crashes and failed moves.
+ * An empty file named `synced-N`, which states that at least N records are durable. If a disk fault overwrites the last records with zeros, they
+ * look like unused space, so only a number outside the segment can reveal the loss.
+ *
+ * The writer calls `advance` after each sync, and the mark *moves* (is renamed) in the background. N may lag behind, but never exceeds the
+ * number of durable records. A log never gets shorter, so a mark remains true after later appends, crashes and failed moves.
  */
 export class SyncMark {
   readonly #files: FileSystem;

@@ -19,13 +19,16 @@ export interface PlacedFile {
   readonly header: Uint8Array;
 }
 
-/** The bytes of the backup follow the header of a snapshot of version 2. Releases up to 0.3, which know no placed backup, refuse that. */
+/** The backup's bytes follow a snapshot header of version 2. Releases up to 0.3 do not support placed backups, and refuse that version. */
 export const placedBackup: PlacedFile = {
   name: snapshotNameOf(backupNumber, latestVersion),
   header: Uint8Array.of(...snapshotMagic, 2, 0, 0, 0),
 };
 
-/** Must be placed before the backup. Releases up to 0.5 do not see that, and would found an empty cluster beside it. */
+/**
+ * The stub of segment 1 (see `Fence`). Write it before the backup: releases up to 0.5 do not see the backup, and would otherwise found an empty
+ * cluster.
+ */
 export const placedFence: PlacedFile = {
   name: basename(segmentPath('', 1)),
   header: encodeSegmentHeader(stubHeader, latestVersion),

@@ -76,7 +76,7 @@ async function writeBlocks(file: OpenFile, seed: number, data: AsyncIterable<Uin
     if (upTo >= synced + blocksPerSync) await file.sync().then(() => (synced = upTo));
     writing = undefined;
   };
-  // A busy event loop notices the end of a write late. Meanwhile, further blocks gather for the next one.
+  // Only one write is in flight. A busy event loop notices its end late, so further blocks are collected for the next write in the meantime.
   const flush = async (): Promise<void> => {
     await writing;
     writing = write(full, index);
@@ -146,7 +146,7 @@ export async function* readBlocks(
     reading.catch(() => {});
     return reading;
   };
-  // The disk works on the next blocks while the caller decodes these.
+  // Read ahead: the disk fetches the next blocks while the caller decodes these.
   let ahead: Promise<Uint8Array> | undefined;
   try {
     for (let first = Math.floor(from / snapshotDataBytes); first < last; first += blocksAtOnce) {

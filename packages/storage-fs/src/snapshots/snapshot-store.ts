@@ -14,7 +14,7 @@ export class SnapshotStore {
   #newest: SnapshotHeader | undefined;
   #version: DirectoryVersion;
   readonly #open = new Set<SnapshotReader>();
-  /** Files are opened, placed and deleted at any time, but not while the names change. */
+  /** Serialises opening, renaming and deleting files, so that no call uses a file name while `rename` changes the version. */
   readonly #naming = new Turns();
 
   constructor(files: FileSystem, directory: string, newest: SnapshotHeader | undefined, version: DirectoryVersion) {
@@ -29,7 +29,7 @@ export class SnapshotStore {
     return this.#newest?.number ?? 0;
   }
 
-  /** The version of the names. */
+  /** The directory version, which determines the file names. */
   get version(): DirectoryVersion {
     return this.#version;
   }
@@ -53,7 +53,7 @@ export class SnapshotStore {
     return reader;
   }
 
-  /** Gives a complete and durable snapshot its name, in the version that the directory has by now. */
+  /** Renames a complete and durable snapshot to its final name, with the extension of the directory's current version. */
   place(draft: string, number: number): Promise<void> {
     return this.#naming.run(async () => {
       await this.#files.rename(draft, this.pathOf(number));
@@ -75,8 +75,8 @@ export class SnapshotStore {
   }
 
   /**
-   * Gives all files the names of this version. After a crash, a release that knows only version 1
-   * sees either the newest file or none: from an older one, it would continue with a state that it has left.
+   * Renames all snapshots to the extension of this version. The order ensures that after a crash, a release that knows only version 1 sees
+   * either the newest snapshot or none. If it saw only an older snapshot, it would resume from an outdated state.
    */
   rename(version: DirectoryVersion): Promise<void> {
     return this.#naming.run(async () => {
