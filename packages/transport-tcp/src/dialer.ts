@@ -68,7 +68,7 @@ export class Dialer {
    * Evidence that the peer is running: its connection to this node, and the start time of the first attempt that failed while that connection
    * was open.
    */
-  #witness: { readonly incoming: TcpConnection | undefined; readonly since: number } | undefined;
+  #peerActivity: { readonly incoming: TcpConnection | undefined; readonly since: number } | undefined;
   /** The number of attempts in a row that connected but got no greeting. A single one proves nothing, because either process may have been paused. */
   #ungreeted = 0;
   #attemptMs = attemptMsMin;
@@ -123,7 +123,7 @@ export class Dialer {
   #dial(): void {
     this.#retry = undefined;
     const incoming = this.#peer.incoming();
-    if (this.#witness?.incoming !== incoming) this.#witness = { incoming, since: realTime.now() };
+    if (this.#peerActivity?.incoming !== incoming) this.#peerActivity = { incoming, since: realTime.now() };
     let connection: TcpConnection;
     try {
       connection = this.#context.add(this.#open());
@@ -191,7 +191,7 @@ export class Dialer {
   }
 
   #lost(failure: Failure, suspicion?: string, hasConnected = false): void {
-    if (this.#isUp) this.#witness = undefined;
+    if (this.#isUp) this.#peerActivity = undefined;
     this.#isUp = false;
     this.#isDown = true;
     this.#connection = undefined;
@@ -200,7 +200,7 @@ export class Dialer {
     this.#retry = realTime.setTimeout(() => this.#dial(), this.#retryMs * (0.5 + Math.random() / 2));
     this.#retryMs = Math.min(this.#retryMs * 2, retryMsMax);
     // An IP address that timed out may just be far away, so double the timeout. Reset it once it would leave no time for the other addresses.
-    if (failure.isHasty === true) this.#attemptMs *= 2;
+    if (failure.hasAddressTimedOut === true) this.#attemptMs *= 2;
     if (this.#attemptMs >= this.#context.options.silenceMs) this.#attemptMs = attemptMsMin;
     const isConfirmed = suspicion !== undefined && suspicion === this.#suspicion && failure.isRefusal !== true;
     this.#suspicion = suspicion;
@@ -213,15 +213,15 @@ export class Dialer {
 
   #report({ reason, remedy, isRefusal = false }: Failure, hasConnected: boolean): void {
     const { trouble } = this.#context;
-    const { incoming, since = 0 } = this.#witness ?? {};
+    const { incoming, since = 0 } = this.#peerActivity ?? {};
     const isHeard = incoming !== undefined && incoming.heardAt >= since + runningMs && !incoming.socket.destroyed;
     const isRunning = isHeard && !(hasConnected && this.#ungreeted === 1);
     // If the peer is running but cannot be reached, its address is wrong. The peer cannot detect that itself, so it gets a notice below.
-    const isMisplaced = isRunning && !isRefusal;
-    const advice = isMisplaced ? 'give the node the same reachable address on all nodes' : remedy;
+    const isAddressWrong = isRunning && !isRefusal;
+    const advice = isAddressWrong ? 'give the node the same reachable address on all nodes' : remedy;
     const cause = `${escapeText(this.address, 300)}: ${reason}${advice === undefined ? '' : `: ${advice}`}`;
-    const prefix = isMisplaced ? `${showText(this.#id)} is running, but not at ` : '';
+    const prefix = isAddressWrong ? `${showText(this.#id)} is running, but not at ` : '';
     trouble.disconnected(this.#id, prefix + cause, { isRefusal: isRefusal || isRunning });
-    if (isRunning) incoming.tellUnreachable(cause);
+    if (isRunning) incoming.sendUnreachable(cause);
   }
 }

@@ -9,7 +9,7 @@ export interface Failure {
   /** True if a setting is the cause. A peer that is down or restarting never causes this failure. */
   readonly isRefusal?: boolean;
   /** True if Node.js timed out on one of several IP addresses of a host name. A longer timeout might have succeeded. */
-  readonly isHasty?: boolean;
+  readonly hasAddressTimedOut?: boolean;
 }
 
 /** Returns a failure that a setting has caused. */
@@ -46,13 +46,13 @@ const refusals: readonly (readonly [code: RegExp, reason: string])[] = [
 export function failureOf(error: NodeJS.ErrnoException): Failure {
   const code = String(error.code);
   const attempts: readonly NodeJS.ErrnoException[] = error instanceof AggregateError ? error.errors : [];
-  const isHasty = attempts.some((attempt) => attempt.code === 'ETIMEDOUT');
+  const hasAddressTimedOut = attempts.some((attempt) => attempt.code === 'ETIMEDOUT');
   // If a name has several addresses, the error has a code but no message.
   const message = escapeText(error.message || code, 200);
   const [, refused] = refusals.find(([pattern]) => pattern.test(code)) ?? [];
   if (refused !== undefined)
     return refusal(refused.replace(/CODE|MESSAGE/, (word) => (word === 'CODE' ? code : message)));
   const [, outage] = outages.find(([pattern]) => pattern.test(code)) ?? [];
-  if (outage === undefined) return { reason: message, isHasty };
-  return { reason: `${outage} (${code})`, remedy: 'start the node, or correct its address', isHasty };
+  if (outage === undefined) return { reason: message, hasAddressTimedOut };
+  return { reason: `${outage} (${code})`, remedy: 'start the node, or correct its address', hasAddressTimedOut };
 }

@@ -4,7 +4,7 @@ import { realTime } from '@paxakos/core/plugin-kit';
 type Callback = Parameters<LookupFunction>[2];
 
 /** If a lookup takes longer than this many milliseconds, the caller gets the previous answer. */
-const patienceMs = 100;
+const fallbackDelayMs = 100;
 
 /**
  * Returns a lookup function that has at most one DNS request in progress. A request cannot be cancelled, so while the resolver hangs, each
@@ -32,7 +32,7 @@ export function sharedLookup(lookup: LookupFunction): LookupFunction {
     waiting = callback;
     realTime.clearTimeout(timer);
     const known = previous;
-    if (known !== undefined) timer = realTime.setTimeout(() => answer(...known), patienceMs).unref();
+    if (known !== undefined) timer = realTime.setTimeout(() => answer(...known), fallbackDelayMs).unref();
     if (isInProgress) return;
     isInProgress = true;
     try {

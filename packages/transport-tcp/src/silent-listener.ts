@@ -2,10 +2,10 @@ import { realTime } from '@paxakos/core/plugin-kit';
 import type { TcpConnection } from './tcp-connection.ts';
 
 /** How long to wait for the listener's greeting before sending a probe, and then for the listener to close the connection, in milliseconds. */
-const patienceMs = 500;
+const probeTimeoutMs = 500;
 
 /** A node reads these bytes as two empty frames, and skips them. A TLS or HTTP server reads them as a malformed request. */
-const prod = new Uint8Array(8);
+const probe = new Uint8Array(8);
 
 /**
  * Diagnoses a listener that accepts a connection but never greets. Call the returned function once the connection is closed: it describes the
@@ -18,18 +18,18 @@ export function watchSilence(connection: TcpConnection, isTls: boolean): () => s
   let timer: NodeJS.Timeout | undefined;
   let expectsEndUntil = 0;
   const expectEnd = (): void => {
-    expectsEndUntil = realTime.now() + patienceMs;
+    expectsEndUntil = realTime.now() + probeTimeoutMs;
   };
-  const prodIfSilent = (): void => {
+  const probeIfSilent = (): void => {
     if (!isSilent()) return;
-    socket.write(prod);
+    socket.write(probe);
     expectEnd();
   };
   // In TLS 1.3, the handshake of the caller succeeds before the listener has checked its certificate.
   if (isTls) socket.once('secureConnect', expectEnd);
   else
     socket.once('connect', () => {
-      timer = realTime.setTimeout(prodIfSilent, patienceMs).unref();
+      timer = realTime.setTimeout(probeIfSilent, probeTimeoutMs).unref();
     });
   return () => {
     realTime.clearTimeout(timer);

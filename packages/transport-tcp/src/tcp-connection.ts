@@ -107,14 +107,14 @@ export class TcpConnection {
   }
 
   /** Tells the other side why this node cannot connect to it, if the other side reads notices. */
-  tellUnreachable(cause: string): void {
+  sendUnreachable(cause: string): void {
     if (this.#version === 1 || !this.socket.writable || this.socket.writableNeedDrain) return;
     const notice = Buffer.concat([Buffer.alloc(lengthBytes), Uint8Array.of(unreachableNotice), Buffer.from(cause)]);
     notice.writeUInt32BE(noticeFlag + notice.length - lengthBytes);
     this.socket.write(notice);
   }
 
-  /** Sets the function that receives what the other side passes to `tellUnreachable`. */
+  /** Sets the function that receives what the other side passes to `sendUnreachable`. */
   onUnreachable(listener: (cause: string) => void): void {
     if (this.#version === 1) return;
     this.#splitter.onNotice = (notice) => {

@@ -113,7 +113,7 @@ export class TcpGreeting {
       if (hello === undefined) return connection.destroyAsForeign();
       const proof = frame.subarray(0, proofBytes);
       const key = this.#keys.find((each) => isEqual(proof, proofOf(each, 'caller', challenge, bytes)));
-      const code = key === undefined ? 1 : this.#judge(connection, hello);
+      const code = key === undefined ? 1 : this.#refusalCodeOf(connection, hello);
       if (code === 0) {
         const terms = hello.version > 1 ? [writeSilence(silenceMs)] : [];
         connection.send(
@@ -129,7 +129,7 @@ export class TcpGreeting {
     });
   }
 
-  #judge(connection: TcpConnection, { cluster, from, to, version }: Hello): 0 | RefusalCode {
+  #refusalCodeOf(connection: TcpConnection, { cluster, from, to, version }: Hello): 0 | RefusalCode {
     if (version > newestVersion) return 5;
     if (cluster !== this.#identity.cluster) return 2;
     if (to !== this.#identity.self) return 3;

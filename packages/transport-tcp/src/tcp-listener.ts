@@ -13,13 +13,13 @@ import type { TcpContext } from './tcp-context.ts';
  * The maximum number of connections that have not greeted yet. At this limit, a new one closes the oldest, so idle connections cannot block the
  * port.
  */
-const strangersMax = 256;
+const ungreetedMax = 256;
 
 /** The maximum number of connections that have greeted. */
 const callersMax = 16_384;
 
 /** The maximum number of connections with the same node id. Core must receive the frames of a duplicate process, so that it can stop that process. */
-const ofOneCallerMax = 2;
+const connectionsPerIdMax = 2;
 
 /** The first bytes of a TLS handshake. */
 const tlsStart = Uint8Array.of(0x16, 0x03);
@@ -35,7 +35,7 @@ export class TcpListener {
   readonly #onCaller: (id: NodeId) => void;
   readonly #server: Server;
   /** The sockets that have not greeted yet, the oldest first. */
-  readonly #strangers = new Set<Socket>();
+  readonly #ungreeted = new Set<Socket>();
   /** The sockets of the TLS handshakes in progress, by remote address and port. */
   readonly #handshakes = new Map<string, Socket>();
   /** The connections of each caller, the newest last. */
@@ -54,13 +54,14 @@ export class TcpListener {
     const checks = { requestCert: true, rejectUnauthorized: true, handshakeTimeout: options.silenceMs };
     this.#server = createTlsServer({ ...credentials.current, ...checks }, (socket) => {
       const plain = this.#handshakes.get(remoteOf(socket));
-      if (plain !== undefined) this.#strangers.delete(plain);
+      if (plain !== undefined) this.#ungreeted.delete(plain);
       this.#accept(socket);
     });
     this.#server.on('connection', (socket: Socket) => this.#beginHandshake(socket));
     this.#server.on('tlsClientError', (_: Error, socket: TLSSocket) => {
       // Other failures are not reported, because any port scan causes them.
-      if (socket.authorizationError) this.#refusedStranger(this.#distrustOf(String(socket.authorizationError)));
+      if (socket.authorizationError)
+        this.#refusedUngreeted(this.#explainCertificateError(String(socket.authorizationError)));
       socket.destroy();
     });
   }
@@ -90,7 +91,7 @@ export class TcpListener {
 
   /** Stops listening, and closes the connections that have not greeted. Resolves once all connections are closed. */
   close(): Promise<void> {
-    for (const socket of this.#strangers) socket.destroy();
+    for (const socket of this.#ungreeted) socket.destroy();
     return new Promise((resolve) => this.#server.close(() => resolve()));
   }
 
@@ -98,22 +99,22 @@ export class TcpListener {
     const remote = remoteOf(socket);
     this.#handshakes.set(remote, socket);
     socket.once('close', () => this.#handshakes.get(remote) === socket && this.#handshakes.delete(remote));
-    this.#addStranger(socket);
+    this.#addUngreeted(socket);
   }
 
-  #addStranger(socket: Socket): void {
-    const [oldest] = this.#strangers;
-    if (oldest !== undefined && this.#strangers.size >= strangersMax) {
-      this.#strangers.delete(oldest);
+  #addUngreeted(socket: Socket): void {
+    const [oldest] = this.#ungreeted;
+    if (oldest !== undefined && this.#ungreeted.size >= ungreetedMax) {
+      this.#ungreeted.delete(oldest);
       oldest.destroy();
     }
-    this.#strangers.add(socket);
-    socket.once('close', () => this.#strangers.delete(socket));
+    this.#ungreeted.add(socket);
+    socket.once('close', () => this.#ungreeted.delete(socket));
   }
 
   #accept(socket: Socket): void {
     const connection = this.#context.add(socket);
-    this.#addStranger(socket);
+    this.#addUngreeted(socket);
     this.#context.greeting.answer(connection, {
       onAccepted: (from, terms) => this.#addCaller(from, terms, connection),
       onRefused: (from, cause, reason) => {
@@ -124,7 +125,7 @@ export class TcpListener {
     });
     void connection.closed.then(() => {
       if (connection.firstBytes?.subarray(0, tlsStart.length).equals(tlsStart) === true)
-        this.#refusedStranger('the caller uses TLS, and this node does not: set tls on all nodes');
+        this.#refusedUngreeted('the caller uses TLS, and this node does not: set tls on all nodes');
     });
   }
 
@@ -134,8 +135,8 @@ export class TcpListener {
       return this.#refused(`${callersMax} connections are open already`);
     }
     const all = [...(this.#callers.get(id) ?? []), connection];
-    if (all.length > ofOneCallerMax) all.shift()?.destroy({ reason: 'newer connections have the same id' });
-    this.#strangers.delete(connection.socket);
+    if (all.length > connectionsPerIdMax) all.shift()?.destroy({ reason: 'newer connections have the same id' });
+    this.#ungreeted.delete(connection.socket);
     this.#callers.set(id, all);
     this.#count += 1;
     void connection.closed.then(() => this.#removeCaller(id, connection));
@@ -151,7 +152,7 @@ export class TcpListener {
   }
 
   /** Explains the code with which OpenSSL has refused the certificate of a caller. */
-  #distrustOf(code: string): string {
+  #explainCertificateError(code: string): string {
     if (!outdatedCode.test(code))
       return `the certificate is not trusted (${code}): issue it for servers and clients, by an authority in tls.ca`;
     // OpenSSL gives the same code if a CA certificate of this node has expired, so check this node's own certificates first.
@@ -159,7 +160,7 @@ export class TcpListener {
     return this.#context.credentials?.problem() ?? `the certificate is not valid now (${code}): ${remedy}`;
   }
 
-  #refusedStranger(reason: string): void {
+  #refusedUngreeted(reason: string): void {
     this.#context.trouble.refused(undefined, `a connection was refused: ${reason}`);
   }
 
