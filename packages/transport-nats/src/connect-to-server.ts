@@ -111,8 +111,8 @@ function loginsOf(client: NodeConnectionOptions): readonly object[] {
 
 /** Returns the host of a server's address. The NATS client also accepts an IPv6 address without brackets, which `readHost` does not. */
 function hostOf(server = '127.0.0.1'): string {
-  const [place = ''] = server.replace(/^nats:\/\//, '').split('/', 1);
-  return readHost(place)?.host ?? place;
+  const [hostAndPort = ''] = server.replace(/^nats:\/\//, '').split('/', 1);
+  return readHost(hostAndPort)?.host ?? hostAndPort;
 }
 
 function isRefusedLogin(cause: unknown): boolean {

@@ -86,8 +86,8 @@ export class ConnectionMonitor {
 
   #onDisconnect({ data, server = data }: BusStatus): void {
     const cause = this.#serverError === undefined ? '' : `: ${this.#serverError}`;
-    const place = typeof server === 'string' ? ` (at ${escapeText(server, 200)})` : '';
-    this.#down(`the connection to the NATS server broke${cause}${place}`);
+    const location = typeof server === 'string' ? ` (at ${escapeText(server, 200)})` : '';
+    this.#down(`the connection to the NATS server broke${cause}${location}`);
   }
 
   #down(reason: string): void {

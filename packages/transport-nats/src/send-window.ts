@@ -1,7 +1,7 @@
 import type { BusConnection } from './bus-connection.ts';
 
 /** The transport asks the server for an acknowledgement (a flush) after this many bytes, or after a quarter of `queueBytesMax` if that is less. */
-const strideBytes = 256 * 1024;
+const flushEveryBytes = 256 * 1024;
 /** The approximate overhead of a message, in bytes. */
 const overheadBytes = 64;
 
@@ -32,7 +32,7 @@ export class SendWindow {
       return String(error);
     }
     this.#bytesSinceFlush += bytes;
-    if (this.#bytesSinceFlush >= Math.min(strideBytes, this.#bytesMax / 4)) this.#flush();
+    if (this.#bytesSinceFlush >= Math.min(flushEveryBytes, this.#bytesMax / 4)) this.#flush();
     return undefined;
   }
 
