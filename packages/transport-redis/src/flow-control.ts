@@ -65,7 +65,7 @@ export class FlowControl {
       if (route?.ids.includes(peer.id) === true) {
         if (isShared === true) this.#count(peer, frame);
       } else if (isReady(peer)) this.#publish(peer, frame);
-      else this.#hold(peer, frame);
+      else this.#enqueue(peer, frame);
     }
   }
 
@@ -128,7 +128,7 @@ export class FlowControl {
     // Ignore a position beyond `sent`: it answers a mark from before a restart or a reconnection.
     if (peer === undefined || bytes > peer.sent) return;
     peer.read = Math.max(peer.read, bytes);
-    while (hasRoom(peer)) {
+    while (isWindowOpen(peer)) {
       const frame = this.#shift(peer);
       if (frame === undefined) return;
       this.#publish(peer, frame);
@@ -136,7 +136,7 @@ export class FlowControl {
   }
 
   /** Queues a frame. If too much is waiting, drops the oldest frames of the peer with the longest queue. */
-  #hold(peer: Peer, frame: Buffer): void {
+  #enqueue(peer: Peer, frame: Buffer): void {
     peer.waiting.push(frame);
     this.#resize(peer, frame.length + overheadBytes);
     this.#slow.add(peer);
@@ -162,10 +162,10 @@ export class FlowControl {
   }
 }
 
-function hasRoom({ sent, read }: Peer): boolean {
+function isWindowOpen({ sent, read }: Peer): boolean {
   return sent - read < windowBytes;
 }
 
 function isReady(peer: Peer): boolean {
-  return peer.waiting.size === 0 && hasRoom(peer);
+  return peer.waiting.size === 0 && isWindowOpen(peer);
 }

@@ -15,7 +15,7 @@ export interface OpenErrorContext {
   readonly openMsMax: number;
 }
 
-type Explanation = readonly [sign: RegExp, text: (context: OpenErrorContext) => string];
+type Explanation = readonly [pattern: RegExp, text: (context: OpenErrorContext) => string];
 
 const loginErrors: readonly Explanation[] = [
   [/^WRONGPASS|invalid password/, ({ server }) => `${server} refused the login: check username and password`],
@@ -84,8 +84,8 @@ const permanentErrors: readonly Explanation[] = [
 /** Returns the error with which `open` must reject immediately, or undefined if it may try again. */
 export function permanentOpenError(error: unknown, context: OpenErrorContext): TransportError | undefined {
   if (error instanceof TransportError) return error;
-  const sign = signOf(error);
-  const text = permanentErrors.find(([pattern]) => pattern.test(sign))?.[1](context);
+  const errorText = errorTextOf(error);
+  const text = permanentErrors.find(([pattern]) => pattern.test(errorText))?.[1](context);
   return text === undefined ? undefined : (certificateError(error, context) ?? openError(text, error));
 }
 
@@ -95,16 +95,16 @@ export function refusalOf(error: unknown, context: OpenErrorContext): TransportE
 }
 
 /** Matches the errors that unusable certificates of this node can cause. A server may also just close such a connection. */
-const certificateSigns = /^(ERR_OSSL|ERR_SSL_\S*ALERT|CERT_(HAS_EXPIRED|NOT_YET)|CLOSED|ECONNRESET|EPIPE)/;
+const certificateErrors = /^(ERR_OSSL|ERR_SSL_\S*ALERT|CERT_(HAS_EXPIRED|NOT_YET)|CLOSED|ECONNRESET|EPIPE)/;
 
 function certificateError(error: unknown, { server, certificates }: OpenErrorContext): TransportError | undefined {
-  if (!certificates || !certificateSigns.test(signOf(error))) return undefined;
+  if (!certificates || !certificateErrors.test(errorTextOf(error))) return undefined;
   const problem = new CertificateCheck(certificates).problem();
   if (problem === undefined) return undefined;
   // Keep only the code. OpenSSL's message contains a memory address, which would make each attempt look like a new problem.
-  const [code] = signOf(error).split(':', 1);
+  const [code] = errorTextOf(error).split(':', 1);
   const message = `no TLS connection to the Redis server at ${server}: ${problem} (${code})`;
-  return new TransportError(message, { cause: new Error(signOf(error)) });
+  return new TransportError(message, { cause: new Error(errorTextOf(error)) });
 }
 
 /** Returns the error with which `open` rejects after `openMsMax`. */
@@ -112,39 +112,40 @@ export function openTimeoutError(error: unknown, context: OpenErrorContext): Tra
   const own = certificateError(error, context);
   if (own !== undefined) return own;
   const { server, isTls, openMsMax } = context;
-  const sign = signOf(error);
+  const errorText = errorTextOf(error);
   const late = `within ${openMsMax} ms (openMsMax)`;
-  if (sign.startsWith('REPLICA')) {
+  if (errorText.startsWith('REPLICA')) {
     return openError(`${server} did not become a primary ${late}: set url to the address of the primary`, error);
   }
-  if (isTls && /^(CLOSED|ECONNRESET|ETIMEDOUT|$)/.test(sign)) {
+  if (isTls && /^(CLOSED|ECONNRESET|ETIMEDOUT|$)/.test(errorText)) {
     return openError(
       `${server} did not begin TLS ${late}: use its port for TLS, or write redis:// and leave out tls; behind a proxy, use the name by which it routes`,
       error,
     );
   }
-  if (/^(CLOSED|ECONNRESET)/.test(sign)) {
+  if (/^(CLOSED|ECONNRESET)/.test(errorText)) {
     const remedy = 'if it speaks TLS, write rediss:// or set tls; otherwise see its log';
     return openError(`${server} closed each connection immediately: ${remedy}`, error);
   }
-  if (/^E(CONNREFUSED|CONNABORTED|TIMEDOUT|NOTFOUND|AI_|HOST|NET|PIPE|ADDR|ACCES|NOENT)/.test(sign)) {
+  if (/^E(CONNREFUSED|CONNABORTED|TIMEDOUT|NOTFOUND|AI_|HOST|NET|PIPE|ADDR|ACCES|NOENT)/.test(errorText)) {
     return openError(`${server} cannot be reached ${late}: start it, or check the url option`, error);
   }
-  if (sign === '') return openError(`${server} did not answer ${late}: check the url option, or see its log`, error);
+  if (errorText === '')
+    return openError(`${server} did not answer ${late}: check the url option, or see its log`, error);
   return openError(`${server} accepted no connection ${late}: see its log`, error);
 }
 
 function openError(text: string, error: unknown): TransportError {
-  const sign = signOf(error);
+  const errorText = errorTextOf(error);
   const message = `the Redis server at ${text}`;
   // The cause is a new error, because the error from the client library contains the command, and possibly a password.
-  if (sign === '') return new TransportError(message);
-  const isRefusal = loginErrors.some(([pattern]) => pattern.test(sign));
-  return new TransportError(`${message} (${sign})`, { cause: new Error(sign), isRefusal });
+  if (errorText === '') return new TransportError(message);
+  const isRefusal = loginErrors.some(([pattern]) => pattern.test(errorText));
+  return new TransportError(`${message} (${errorText})`, { cause: new Error(errorText), isRefusal });
 }
 
 /** Returns the error message from the server. For a system error, returns the code and the message. */
-function signOf(error: unknown): string {
+function errorTextOf(error: unknown): string {
   if (!(error instanceof Error)) return '';
   const { code } = error as NodeJS.ErrnoException;
   const message = redactArguments(error.message);
