@@ -97,7 +97,11 @@ export const replicaMutants = [
   ...mutantsOf(
     'packages/storage-fs/src/lock/life-socket.ts',
     [
-      ['H26 the copy of a life socket proves a death', 'const parts = [file, ...place];', 'const parts = [...place];'],
+      [
+        'H26 the copy of a life socket proves a death',
+        'const parts = [file, ...machine];',
+        'const parts = [...machine];',
+      ],
       [
         'H26 the end of a worker thread proves a death',
         "isMainThread && process.platform === 'linux'",

@@ -40,7 +40,7 @@ export function fsStorage(
   useNativeBytes(Buffer);
   const { expected, locate: find } = directoryLocator(checked.directory);
   const locate: typeof find = () => {
-    fileThreads.isSparing = false;
+    fileThreads.prefersPool = false;
     return find();
   };
   return new StableStorage(nodeFileSystem, {

@@ -11,12 +11,13 @@ import type {
   StoredSnapshot,
 } from '@paxakos/core/contracts';
 import { InvalidError, StorageError } from '@paxakos/core/contracts';
+import { BackgroundFailures } from './background-failures.ts';
 import { type DirectoryVersion, latestVersion } from './directory/directory-version.ts';
 import { notePath, readNote, writeNote } from './directory/note-file.ts';
 import type { DirectoryLock, FileSystem, HolderTraits } from './files/file-system.ts';
 import { makeDirectories } from './files/make-directories.ts';
 import { removeIfThere } from './files/remove-if-there.ts';
-import { Turns } from './files/turns.ts';
+import { SerialQueue } from './files/serial-queue.ts';
 import { copiedDirectory } from './lock/copied-claim.ts';
 import { type DirectoryWait, waitForLock } from './lock/directory-wait.ts';
 import { guardedFiles, withChecks } from './lock/guarded-files.ts';
@@ -27,7 +28,6 @@ import { type RecoveredLog, recoverLog } from './log/recover-log.ts';
 import { countDropped, type RetentionLimits } from './log/retention.ts';
 import type { Block, Segment } from './log/segment.ts';
 import { scanSkipped } from './log/skip-covered.ts';
-import { Setbacks } from './setbacks.ts';
 import { readPlacedBackup } from './snapshots/placed-backup.ts';
 import { writeSnapshot } from './snapshots/snapshot-file.ts';
 import { SnapshotStore } from './snapshots/snapshot-store.ts';
@@ -91,14 +91,14 @@ export class StableStorage implements Storage {
   #onTrouble: ((trouble: StorageTrouble) => void) | undefined;
   #onProgress: ((progress: StorageProgress) => void) | undefined;
   /** The trouble that was found before the first change to the directory. A listener that is added later still receives it. */
-  #found: StorageTrouble[] = [];
+  #startupTrouble: StorageTrouble[] = [];
   #defersChanges = false;
   #formats: HolderTraits['formats'];
   #hasBackup = false;
   /** Separate queues, so that notes and format conversions do not wait for a snapshot, which can take a minute. */
-  readonly #saving = new Turns();
-  readonly #noting = new Turns();
-  readonly #converting = new Turns();
+  readonly #saving = new SerialQueue();
+  readonly #noting = new SerialQueue();
+  readonly #converting = new SerialQueue();
   /** Segments that are no longer part of the log, but whose files still exist, for example because a reader needs them. */
   readonly #dropped = new Set<Segment>();
 
@@ -138,7 +138,7 @@ export class StableStorage implements Storage {
 
   onTrouble(listener: (trouble: StorageTrouble) => void): void {
     this.#onTrouble = listener;
-    for (const trouble of this.#found) this.#report(trouble);
+    for (const trouble of this.#startupTrouble) this.#report(trouble);
   }
 
   onProgress(listener: ((progress: StorageProgress) => void) | undefined): void {
@@ -275,16 +275,16 @@ export class StableStorage implements Storage {
       const recovered = await recoverLog(files, this.#directory, segmentBytes, true, (scanned, total) =>
         this.#onProgress?.({ step: 'checkLog', bytes: scanned * segmentBytes, bytesTotal: total * segmentBytes }),
       );
-      const setbacks = new Setbacks(this.#directory, (trouble) => this.#report(trouble));
+      const failures = new BackgroundFailures(this.#directory, (trouble) => this.#report(trouble));
       const repair: RecoveredLog['repair'] = async () => {
-        this.#find(await this.#options.prepare?.(this.#directory));
+        this.#addStartupTrouble(await this.#options.prepare?.(this.#directory));
         return await recovered.repair();
       };
-      const writer = new LogWriter(files, lock, this.#directory, { ...recovered, repair }, segmentBytes, setbacks);
+      const writer = new LogWriter(files, lock, this.#directory, { ...recovered, repair }, segmentBytes, failures);
       if (!this.#defersChanges) await writer.begin();
       const snapshots = new SnapshotStore(files, this.#directory, recovered.snapshot, recovered.version);
       this.#log = { lock, files, logId: recovered.logId, writer, snapshots, fence: recovered.fence };
-      if (lock.isOfCopy === true) this.#find(copiedDirectory(this.#directory));
+      if (lock.isOfCopy === true) this.#addStartupTrouble(copiedDirectory(this.#directory));
       return { ...this.#stored(recovered), ...(lock.holders && { holders: lock.holders }) };
     } catch (error) {
       await lock?.release().catch(() => {});
@@ -308,13 +308,13 @@ export class StableStorage implements Storage {
     const located = await this.#options.locate?.();
     if (located === undefined) return;
     this.#directory = located.directory;
-    this.#found = [];
-    this.#find(located.trouble);
+    this.#startupTrouble = [];
+    this.#addStartupTrouble(located.trouble);
   }
 
-  #find(trouble: StorageTrouble | undefined): void {
+  #addStartupTrouble(trouble: StorageTrouble | undefined): void {
     if (trouble === undefined) return;
-    this.#found.push(trouble);
+    this.#startupTrouble.push(trouble);
     this.#report(trouble);
   }
 

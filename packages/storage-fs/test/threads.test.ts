@@ -186,7 +186,7 @@ test.serial('H101 in a worker, an open file outlasts the threads for files', asy
       const threads = [];
       process.on('worker', (thread) => threads.push(thread));
       const { fstat, open } = await import(workerData.calls);
-      (await import(new URL('file-threads.js', workerData.calls).href)).fileThreads.isSparing = false;
+      (await import(new URL('file-threads.js', workerData.calls).href)).fileThreads.prefersPool = false;
       const descriptor = await open(workerData.directory, 'r');
       await fstat(descriptor);
       const alive = setInterval(() => {}, 1e6);

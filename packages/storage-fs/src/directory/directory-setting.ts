@@ -9,7 +9,7 @@ import type { Located } from '../stable-storage.ts';
 import { codeOf } from '../storage-errors.ts';
 import { holdsBackup, isData, nodeAbove, nodesBelow } from './nested-nodes.ts';
 import { isWithin, programPackage } from './program-package.ts';
-import { doubtAbout, type PathReading, readPath, separator } from './read-path.ts';
+import { type PathReading, pathProblemOf, readPath, separator } from './read-path.ts';
 
 /**
  * Resolves the option `directory` to the directory that the node must use.
@@ -37,11 +37,11 @@ export class DirectorySetting {
   /** Chooses the directory, and changes nothing. Rejects with an `InvalidError` if the choice is not certain. */
   async locate(): Promise<Located> {
     const literal = resolve(this.#base, this.#text);
-    if ('doubt' in this.#reading) return await this.#locateDoubtful(literal, this.#reading.doubt);
+    if ('problem' in this.#reading) return await this.#locateSuspicious(literal, this.#reading.problem);
     const { expected } = this;
     const hasData = await holdsData(expected);
     // If both hold data, the literal one has the votes that the node cast when it last ran with this option.
-    if (literal !== expected && (await this.#isWithinReach()) && (await holdsData(literal)))
+    if (literal !== expected && (await this.#isLiteralAccessible()) && (await holdsData(literal)))
       return this.#instead(literal, hasData);
     if (hasData) return await this.#fromPackage(expected, true);
     const [only, ...more] = await misspellingsOf(expected, this.#base);
@@ -58,7 +58,7 @@ export class DirectorySetting {
    * Resolves to false if the literal path is relative and the working directory is inaccessible, as can happen under `sudo -u`. Taken literally,
    * a `file:` URL or `~/data` is such a relative path.
    */
-  async #isWithinReach(): Promise<boolean> {
+  async #isLiteralAccessible(): Promise<boolean> {
     return (
       isAbsolute(this.#text) ||
       (await stat(`${this.#base}/.`).then(
@@ -68,13 +68,14 @@ export class DirectorySetting {
     );
   }
 
-  async #locateDoubtful(literal: string, doubt: string): Promise<Located> {
+  async #locateSuspicious(literal: string, problem: string): Promise<Located> {
     const remedy = 'if the name is right, pass it as a file: URL';
     if (!(await holdsData(literal))) {
-      if (!(await isBelowOddParent(this.#text, this.#base))) throw this.#refusal(doubt, `correct the path; ${remedy}`);
+      if (!(await isBelowOddParent(this.#text, this.#base)))
+        throw this.#refusal(problem, `correct the path; ${remedy}`);
       await this.#locateEmpty(literal);
     }
-    const reason = `directory is ${showText(this.#text)}, and ${doubt}. The node uses ${showText(literal)}: ${remedy}; otherwise stop the node, rename the directory, and correct the option`;
+    const reason = `directory is ${showText(this.#text)}, and ${problem}. The node uses ${showText(literal)}: ${remedy}; otherwise stop the node, rename the directory, and correct the option`;
     return { directory: literal, trouble: { type: 'misspelled', reason } };
   }
 
@@ -127,8 +128,8 @@ export class DirectorySetting {
     return { directory, trouble: { type: 'misspelled', reason } };
   }
 
-  #refusal(doubt: string, remedy: string): InvalidError {
-    return new InvalidError('directory', this.#text, remedy, `is ${showText(this.#text)}, but ${doubt}`);
+  #refusal(problem: string, remedy: string): InvalidError {
+    return new InvalidError('directory', this.#text, remedy, `is ${showText(this.#text)}, but ${problem}`);
   }
 }
 
@@ -154,7 +155,7 @@ async function holdsOtherData(other: string, directory: string): Promise<boolean
 /** Resolves to true if all suspicious names in a path are parent directories that already exist, such as a user's home directory. */
 async function isBelowOddParent(path: string, base: string): Promise<boolean> {
   const names = path.split(separator);
-  const oddEnd = names.findLastIndex((name) => doubtAbout(name) !== undefined) + 1;
+  const oddEnd = names.findLastIndex((name) => pathProblemOf(name) !== undefined) + 1;
   if (oddEnd === 0 || names.slice(oddEnd).join('') === '') return false;
   return (await stat(resolve(base, names.slice(0, oddEnd).join('/'))).catch(() => undefined)) !== undefined;
 }

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { cleanSetting, hasInvisible } from '@paxakos/settings';
 
 /** The path that a setting means, or the reason why that is not certain. */
-export type PathReading = { readonly path: string } | { readonly doubt: string };
+export type PathReading = { readonly path: string } | { readonly problem: string };
 
 export const separator: RegExp = sep === '/' ? /\// : /[\\/]/;
 const margin = /^[\s"'`‘’“”]|[\s"'`‘’“”]$/;
@@ -12,18 +12,18 @@ const margin = /^[\s"'`‘’“”]|[\s"'`‘’“”]$/;
 /** Reads a path as people type it into an environment variable or a file. */
 export function readPath(setting: string): PathReading {
   const text = cleanSetting(setting);
-  if (text === '') return { doubt: 'it is empty' };
-  const doubt = doubtAbout(text);
-  if (doubt !== undefined) return { doubt };
+  if (text === '') return { problem: 'it is empty' };
+  const problem = pathProblemOf(text);
+  if (problem !== undefined) return { problem };
   if (/^file:/i.test(text)) return readFileUrl(text);
-  if (/^[a-z][a-z\d+.-]+:\/\//i.test(text)) return { doubt: 'it is a URL, but not a file: URL' };
+  if (/^[a-z][a-z\d+.-]+:\/\//i.test(text)) return { problem: 'it is a URL, but not a file: URL' };
   const [first = ''] = text.split(separator);
   if (first === '~') return { path: join(homedir(), text.slice(1)) };
-  return first.startsWith('~') ? { doubt: 'only ~/ stands for a home directory' } : { path: text };
+  return first.startsWith('~') ? { problem: 'only ~/ stands for a home directory' } : { path: text };
 }
 
 /** Returns the reason why a path probably contains a mistake, or `undefined` if it looks fine. */
-export function doubtAbout(path: string): string | undefined {
+export function pathProblemOf(path: string): string | undefined {
   if (hasInvisible(path)) return 'it contains an invisible character';
   if (path.split(separator).some((name) => margin.test(name)))
     return 'a name in it begins or ends with a quote or a space';
@@ -32,10 +32,10 @@ export function doubtAbout(path: string): string | undefined {
 
 function readFileUrl(text: string): PathReading {
   // The parser would take `file:data` for `/data`, and would drop all that follows `?` or `#`.
-  if (!/^file:\/[^?#]*$/i.test(text)) return { doubt: 'a file: URL must have an absolute path, and no ? or #' };
+  if (!/^file:\/[^?#]*$/i.test(text)) return { problem: 'a file: URL must have an absolute path, and no ? or #' };
   try {
     return { path: fileURLToPath(text) };
   } catch {
-    return { doubt: 'it is not the URL of a local directory, such as file:///var/lib/data' };
+    return { problem: 'it is not the URL of a local directory, such as file:///var/lib/data' };
   }
 }

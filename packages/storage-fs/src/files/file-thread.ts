@@ -34,7 +34,7 @@ const [idle, writes, listens] = [0, 1, 2];
 const program = `
 const fs = require('node:fs');
 const { parentPort, workerData } = require('node:worker_threads');
-const [shared, order, word] = [new Uint8Array(workerData[0]), new Float64Array(workerData[1]), new Int32Array(workerData[1])];
+const [shared, writeArgs, word] = [new Uint8Array(workerData[0]), new Float64Array(workerData[1]), new Int32Array(workerData[1])];
 const run = ({ name, args, length, syncs }) => {
   const call = fs[name + 'Sync'];
   const value = length === undefined ? call(...args) : call(args[0], shared, 0, length, args[1]);
@@ -56,7 +56,7 @@ parentPort.on('message', (call) => {
   while (call.syncs) {
     while (Atomics.load(word, 0) === ${idle}) Atomics.wait(word, 0, ${idle});
     if (Atomics.exchange(word, 0, ${idle}) === ${listens}) return;
-    answer({ name: 'write', args: [order[${descriptorAt}], order[${positionAt}]], length: order[${lengthAt}], syncs: true });
+    answer({ name: 'write', args: [writeArgs[${descriptorAt}], writeArgs[${positionAt}]], length: writeArgs[${lengthAt}], syncs: true });
   }
 });
 parentPort.postMessage({});
@@ -71,8 +71,8 @@ parentPort.postMessage({});
  */
 export class FileThread {
   readonly #shared = new Uint8Array(new SharedArrayBuffer(sharedBytes));
-  readonly #order = new Float64Array(new SharedArrayBuffer(32));
-  readonly #word = new Int32Array(this.#order.buffer);
+  readonly #writeArgs = new Float64Array(new SharedArrayBuffer(32));
+  readonly #word = new Int32Array(this.#writeArgs.buffer);
   readonly #worker: Worker;
   /** True while the thread blocks on the signal word, and receives no messages. */
   #awaitsWord = false;
@@ -82,7 +82,7 @@ export class FileThread {
   private constructor() {
     this.#worker = new Worker(program, {
       eval: true,
-      workerData: [this.#shared.buffer, this.#order.buffer],
+      workerData: [this.#shared.buffer, this.#writeArgs.buffer],
       // The loaders and agents of the application must not run here.
       execArgv: [],
       env: {},
@@ -121,7 +121,7 @@ export class FileThread {
     const length = wanted === undefined ? undefined : Math.min(wanted, sharedBytes);
     const isSynced = syncs === true && length === wanted;
     if (isSynced && this.#awaitsWord) {
-      this.#order.set([args[0], args[1], length] as number[], descriptorAt);
+      this.#writeArgs.set([args[0], args[1], length] as number[], descriptorAt);
       this.#signal(writes);
     } else {
       if (this.#awaitsWord) this.#signal(listens);

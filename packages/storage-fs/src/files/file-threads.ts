@@ -6,9 +6,9 @@ import { PoolProbe } from './pool-probe.ts';
 /** The maximum number of threads. Each takes about 9 MB. If all are busy, calls wait in a queue. */
 const threadsMax = 8;
 /** The free address space that a new thread requires, in MB. The thread takes about 90 MB, and the rest is left for the heap of the process. */
-const addressesMb = 160;
+const addressSpaceMb = 160;
 /** Another thread starts if a call has waited this many milliseconds. The log must not wait for the syncs of a snapshot. */
-const patienceMs = 2;
+const growDelayMs = 2;
 /** The interval between two sweeps, in milliseconds. A sweep ends the threads that have had no call since the previous sweep. */
 const sweepMs = 10_000;
 /** Until a storage opens, calls use libuv's pool, unless the measured wait for that pool reaches this many milliseconds. */
@@ -28,7 +28,7 @@ export class FileThreads {
    */
   usesPool: boolean = 'Deno' in globalThis || (process as { permission?: object }).permission !== undefined;
   /** True until a storage opens. A process that only inspects a directory, as most replicas do, should not pay for a thread. */
-  isSparing: boolean;
+  prefersPool: boolean;
   readonly pool: PoolProbe = new PoolProbe();
   /** The most recently used thread is last, and gets the next call. */
   #idle: FileThread[] = [];
@@ -39,13 +39,13 @@ export class FileThreads {
   #isGrowing = false;
   #sweep: NodeJS.Timeout | undefined;
 
-  constructor(isSparing = false) {
-    this.isSparing = isSparing;
+  constructor(prefersPool = false) {
+    this.prefersPool = prefersPool;
   }
 
   /** Makes a call on a thread. If there can be no thread, calls `inPool` instead. */
   async run<T>(call: FileCall, inPool: () => Promise<T>): Promise<T> {
-    const isPooled = this.usesPool || (this.isSparing && this.pool.waitMs < poolWaitMsMax);
+    const isPooled = this.usesPool || (this.prefersPool && this.pool.waitMs < poolWaitMsMax);
     const thread = isPooled ? undefined : (this.#idle.pop() ?? (await this.#next()));
     if (thread === undefined) {
       this.pool.measure();
@@ -71,14 +71,14 @@ export class FileThreads {
     this.#isGrowing = true;
     while (this.#waiting.length > 0 && this.#count < this.#countMax) {
       const [first] = this.#waiting;
-      if (this.#count > 0) await new Promise<void>((resolve) => realTime.setTimeout(resolve, patienceMs).unref());
+      if (this.#count > 0) await new Promise<void>((resolve) => realTime.setTimeout(resolve, growDelayMs).unref());
       if (this.#waiting[0] === first) await this.#add();
     }
     this.#isGrowing = false;
   }
 
   async #add(): Promise<void> {
-    const thread = hasAddressRoom(addressesMb) ? await FileThread.start().catch(() => undefined) : undefined;
+    const thread = hasAddressRoom(addressSpaceMb) ? await FileThread.start().catch(() => undefined) : undefined;
     if (thread !== undefined) {
       this.#count += 1;
       this.#release(thread);

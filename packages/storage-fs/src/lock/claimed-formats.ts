@@ -8,7 +8,7 @@ type Formats = HolderTraits['formats'];
 /** A claim file above 4,096 bytes is ignored, so the formats are left out if their JSON is longer than this. */
 const formatsBytesMax = 1_024;
 
-export function fitting(formats: Formats): Formats {
+export function formatsIfSmall(formats: Formats): Formats {
   return Buffer.byteLength(JSON.stringify(formats ?? {})) <= formatsBytesMax ? formats : undefined;
 }
 
@@ -18,7 +18,7 @@ export function fitting(formats: Formats): Formats {
  */
 export function formatsIn(claims: readonly Claim[]): Formats {
   const [first, ...others] = claims.map(({ text }) => decoded(text));
-  return others.every((each) => JSON.stringify(each) === JSON.stringify(first)) ? fitting(first) : undefined;
+  return others.every((each) => JSON.stringify(each) === JSON.stringify(first)) ? formatsIfSmall(first) : undefined;
 }
 
 function decoded(text: string): Formats {

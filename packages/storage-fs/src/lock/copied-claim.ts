@@ -11,7 +11,7 @@ export async function hasCopiedClaim(directory: string, claims: readonly Claim[]
   return false;
 }
 
-/** Compares inode numbers only on a local disk, and ignores device numbers, because a reboot may change the others. */
+/** Ignores the device number, which a reboot may change. Compares inode numbers only on a local disk, for the same reason. */
 async function isCopy(directory: string, { path, text }: Claim, self: Claimant): Promise<boolean> {
   // A released claim has these fields too.
   const { file, inode } = JSON.parse(text) as Pick<Claimant, 'file' | 'inode'>;

@@ -4,7 +4,7 @@ import { StorageError } from '@paxakos/core/contracts';
 import type { HolderTraits } from '../files/file-system.ts';
 import { type Claim, ClaimFile, claimsIn } from './claim-file.ts';
 import { type Claimant, thisClaimant } from './claimant.ts';
-import { fitting, formatsIn } from './claimed-formats.ts';
+import { formatsIfSmall, formatsIn } from './claimed-formats.ts';
 import { hasCopiedClaim } from './copied-claim.ts';
 import { deadHolder, releasedHolder } from './ended-holder.ts';
 import { HeldLock } from './held-lock.ts';
@@ -31,17 +31,18 @@ export async function lockDirectory(
   onLost: (error: StorageError) => void,
   { formats, isCommand }: HolderTraits = {},
 ): Promise<HeldLock> {
-  const seeker = await thisClaimant(directory, randomBytes(8).toString('hex'), false);
+  const candidate = await thisClaimant(directory, randomBytes(8).toString('hex'), false);
   // A directory that is in use is refused before anything is written to it.
-  let claims = await voidClaims(directory, seeker);
+  let claims = await staleClaims(directory, candidate);
   // The socket must listen before the claim exists. Otherwise, another process could conclude that this process is dead.
-  const socket = await HolderSocket.open(directory, seeker.id);
-  const self = { ...seeker, hasSocket: socket.exists, socketFile: await socket.fileId() };
+  const socket = await HolderSocket.open(directory, candidate.id);
+  const self = { ...candidate, hasSocket: socket.exists, socketFile: await socket.fileId() };
   let claim: ClaimFile | undefined;
   try {
-    for (; ; claims = await voidClaims(directory, self)) {
+    for (; ; claims = await staleClaims(directory, self)) {
       // A CLI command copies the service's formats into its own claim, so that the next command still finds them.
-      const traits = isCommand === true ? { isCommand, formats: formatsIn(claims) } : { formats: fitting(formats) };
+      const traits =
+        isCommand === true ? { isCommand, formats: formatsIn(claims) } : { formats: formatsIfSmall(formats) };
       claim = await ClaimFile.make(directory, (claims[0]?.number ?? 0n) + 1n, { ...self, ...traits });
       if (claim === undefined) continue;
       const [highest, ...lower] = await claimsIn(directory);
@@ -82,7 +83,7 @@ function mayHaveClaim(directory: string, id: string): Promise<boolean> {
 }
 
 /** Resolves to the claims in a directory if all their holders are gone. Otherwise, rejects with `PAXAKOS_STORAGE_LOCKED`. */
-async function voidClaims(directory: string, self: Claimant): Promise<readonly Claim[]> {
+async function staleClaims(directory: string, self: Claimant): Promise<readonly Claim[]> {
   for (;;) {
     const claims = await claimsIn(directory);
     const rival = await rivalAmong(directory, claims, self);
@@ -130,5 +131,5 @@ function refusalOf(directory: string, { claim, liveness }: Rival, self: Claimant
   if (liveness === 'alive')
     return `${directory} is in use by ${who}, which is running or paused: stop the other node, and delete nothing. Only a different node may use a different directory, which lacks this data`;
   const remedy = `make sure that it has ended, and only then delete ${claim?.path}`;
-  return `${directory} may be in use by ${who} (${liveness.doubt}): ${remedy}`;
+  return `${directory} may be in use by ${who} (${liveness.unknownReason}): ${remedy}`;
 }

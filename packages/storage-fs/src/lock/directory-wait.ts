@@ -72,11 +72,11 @@ interface Refusal {
  * How long to wait for a CLI command whose state is unknown, in milliseconds. While a killed command exits, its socket briefly neither accepts
  * nor refuses connections. If that lasts longer, it has another cause.
  */
-const commandDoubtMsMax = 5_000;
+const commandExitMsMax = 5_000;
 
 function awaitsCommand(error: StorageError, last: Refusal | undefined): boolean {
   if (!('isOfCommand' in error)) return false;
-  return error.reason === 'inUse' || error.message !== last?.message || realTime.now() < last.since + commandDoubtMsMax;
+  return error.reason === 'inUse' || error.message !== last?.message || realTime.now() < last.since + commandExitMsMax;
 }
 
 async function lockInTime(

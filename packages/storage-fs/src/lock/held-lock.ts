@@ -88,12 +88,12 @@ export class HeldLock implements DirectoryLock {
     this.#isReleased = true;
     realTime.clearTimeout(this.#timer);
     const isInPlace = await this.#claim.isInPlace().catch(() => false);
-    let isVoid = false;
+    let isClaimGone = false;
     try {
       await (this.#isKept ? this.#claim.release() : this.#claim.withdraw());
-      isVoid = true;
+      isClaimGone = true;
     } finally {
-      await this.#socket.close(!isInPlace || !isVoid);
+      await this.#socket.close(!isInPlace || !isClaimGone);
     }
   }
 

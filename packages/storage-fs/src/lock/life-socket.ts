@@ -94,7 +94,7 @@ export async function lifeStateOf(directory: string, name: string): Promise<Life
 async function digestOf(directory: string, name: string, pid: number): Promise<string | undefined> {
   const { platform, boot, host, pidSpace } = await thisClaimant(directory, '', false);
   const file = fileIdOf(await lstat(join(directory, name)));
-  const place = platform === 'linux' ? [boot, pid === 0 ? 'any' : pidSpace] : [host];
-  const parts = [file, ...place];
+  const machine = platform === 'linux' ? [boot, pid === 0 ? 'any' : pidSpace] : [host];
+  const parts = [file, ...machine];
   return parts.includes('') ? undefined : createHash('sha256').update(parts.join('\n')).digest('hex').slice(0, 24);
 }

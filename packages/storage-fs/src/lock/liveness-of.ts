@@ -3,7 +3,7 @@ import type { Claimant } from './claimant.ts';
 import type { SocketState } from './socket-file.ts';
 
 /** Whether the holder of a claim is running. If this process cannot find out, `unknownReason` says why. */
-export type Liveness = 'alive' | 'gone' | { readonly doubt: string };
+export type Liveness = 'alive' | 'gone' | { readonly unknownReason: string };
 
 /**
  * Decides from the state of its socket whether a holder is running. An answer always proves that the holder runs. A refusal proves the
@@ -21,10 +21,15 @@ export function livenessOf(holder: Claimant, self: Claimant, socket: SocketState
     // No other machine can have this disk mounted. A different boot id means a reboot or a moved disk, and a different inode means a copy.
     if (socket === 'refuses' || (knowsBoots && holder.boot !== self.boot) || !isSameInode) return 'gone';
   } else if (!knowsBoots || holder.boot !== self.boot || !isSameInode) {
-    return { doubt: 'the volume may be shared with another machine, on which this process cannot reach a socket' };
+    return {
+      unknownReason: 'the volume may be shared with another machine, on which this process cannot reach a socket',
+    };
   }
-  if (!holder.hasSocket) return { doubt: 'the volume cannot contain the socket that would show whether it runs' };
-  return socket === 'refuses' ? 'gone' : { doubt: 'its socket in the directory is missing or cannot be reached' };
+  if (!holder.hasSocket)
+    return { unknownReason: 'the volume cannot contain the socket that would show whether it runs' };
+  return socket === 'refuses'
+    ? 'gone'
+    : { unknownReason: 'its socket in the directory is missing or cannot be reached' };
 }
 
 /**
@@ -34,8 +39,8 @@ export function livenessOf(holder: Claimant, self: Claimant, socket: SocketState
 function livenessByPid(holder: Claimant, self: Claimant): Liveness {
   // A local disk counts as the same machine even under another host name, because a laptop's host name changes with its network.
   const isSameMachine = holder.host === self.host || (holder.isLocal && self.isLocal);
-  if (!isSameMachine || holder.platform !== self.platform) return { doubt: 'it ran on another machine' };
-  return exists(holder.pid) ? { doubt: 'a process with this id exists' } : 'gone';
+  if (!isSameMachine || holder.platform !== self.platform) return { unknownReason: 'it ran on another machine' };
+  return exists(holder.pid) ? { unknownReason: 'a process with this id exists' } : 'gone';
 }
 
 /** Returns false only if no process has this PID, not even a zombie. */

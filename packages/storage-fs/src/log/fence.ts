@@ -2,7 +2,7 @@ import type { DirectoryVersion } from '../directory/directory-version.ts';
 import type { FileSystem } from '../files/file-system.ts';
 import { readFully } from '../files/read-fully.ts';
 import { removeIfThere } from '../files/remove-if-there.ts';
-import { Turns } from '../files/turns.ts';
+import { SerialQueue } from '../files/serial-queue.ts';
 import { writeAll } from '../files/write-all.ts';
 import { isFull } from '../storage-errors.ts';
 import { decodeSegmentHeader, type SegmentHeader, segmentHeaderBytes, versionOffset, viewOf } from './format.ts';
@@ -43,7 +43,7 @@ export class Fence {
   /** The version that segment 1 durably has; `undefined` if that is unknown, so that `set` must write it. */
   #version: number | undefined;
   /** Serialises the changes to the file. `dropRecords` can be called at any time, when the last reader of the segment finishes. */
-  readonly #changes = new Turns();
+  readonly #changes = new SerialQueue();
 
   /** `hasRecords` is true if the log still needs its first segment. */
   constructor(files: FileSystem, directory: string, hasRecords: boolean, version: number | undefined) {

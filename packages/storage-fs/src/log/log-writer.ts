@@ -1,7 +1,7 @@
 import type { LogRecord, StorageError } from '@paxakos/core/contracts';
+import type { BackgroundFailures } from '../background-failures.ts';
 import type { DirectoryLock, FileSystem, OpenFile } from '../files/file-system.ts';
 import { writeDurably } from '../files/write-all.ts';
-import type { Setbacks } from '../setbacks.ts';
 import { storageErrors } from '../storage-errors.ts';
 import { frameHeaderBytes, frameKinds, type LogFrameKind, tableEntryBytes } from './format.ts';
 import { FrameEncoder } from './frame-encoder.ts';
@@ -37,7 +37,7 @@ export class LogWriter {
   readonly #lock: DirectoryLock;
   readonly #directory: string;
   readonly #log: RecoveredLog;
-  readonly #setbacks: Setbacks;
+  readonly #failures: BackgroundFailures;
   readonly #encoder: FrameEncoder = new FrameEncoder();
   readonly #preallocator: SegmentPreallocator;
   #beginning: Promise<void> | undefined;
@@ -58,15 +58,15 @@ export class LogWriter {
     directory: string,
     log: RecoveredLog,
     capacityBytes: number,
-    setbacks: Setbacks,
+    failures: BackgroundFailures,
   ) {
     this.#files = files;
     this.#lock = lock;
     this.#directory = directory;
     this.segments = [...log.segments];
     this.#log = log;
-    this.#setbacks = setbacks;
-    this.#preallocator = new SegmentPreallocator(files, directory, log.logId, capacityBytes, log.spare, setbacks);
+    this.#failures = failures;
+    this.#preallocator = new SegmentPreallocator(files, directory, log.logId, capacityBytes, log.spare, failures);
     this.#nextSequence = this.#active.endSequence;
     this.#isClean = log.isClean;
   }
@@ -97,7 +97,7 @@ export class LogWriter {
     await this.#lock.keep?.();
     this.#file = await this.#log.repair();
     const durable = this.#active.endSequence - 1;
-    this.#mark = new SyncMark(this.#files, this.#directory, this.#log.markedRecords, durable, this.#setbacks);
+    this.#mark = new SyncMark(this.#files, this.#directory, this.#log.markedRecords, durable, this.#failures);
     if (this.#failure === undefined) return;
     this.#mark.stop();
     throw this.#failure;

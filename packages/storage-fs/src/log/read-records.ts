@@ -16,7 +16,7 @@ import type { Block, Segment } from './segment.ts';
 /** Some of the blocks of a segment. */
 export interface SegmentBlocks {
   readonly segment: Segment;
-  /** A function is called when the reader reaches the segment. */
+  /** The blocks, or a function that loads them when the reader reaches the segment. */
   readonly blocks: readonly Block[] | (() => Promise<readonly Block[]>);
 }
 

@@ -1,5 +1,5 @@
+import type { BackgroundFailures } from '../background-failures.ts';
 import type { FileSystem, OpenFile } from '../files/file-system.ts';
-import type { Setbacks } from '../setbacks.ts';
 import type { SegmentHeader } from './format.ts';
 import { makeSegment } from './make-segment.ts';
 import { segmentPath } from './segment.ts';
@@ -16,7 +16,7 @@ export class SegmentPreallocator {
   readonly #directory: string;
   readonly #logId: Uint8Array;
   readonly #capacityBytes: number;
-  readonly #setbacks: Setbacks;
+  readonly #failures: BackgroundFailures;
   /** An empty segment that already existed when the log was opened. */
   #spare: SegmentHeader | undefined;
   #making: Promise<PreparedSegment | undefined> | undefined;
@@ -28,20 +28,20 @@ export class SegmentPreallocator {
     logId: Uint8Array,
     capacityBytes: number,
     spare: SegmentHeader | undefined,
-    setbacks: Setbacks,
+    failures: BackgroundFailures,
   ) {
     this.#files = files;
     this.#directory = directory;
     this.#logId = logId;
     this.#capacityBytes = capacityBytes;
     this.#spare = spare;
-    this.#setbacks = setbacks;
+    this.#failures = failures;
   }
 
   /** Starts creating a segment in the background, and tries only once. Further attempts would fill a nearly full disk again and again. */
   prepare(number: number): void {
     this.#making ??= this.#make(number).catch((error: unknown) => {
-      this.#setbacks.failed('prepare the next log file', error);
+      this.#failures.failed('prepare the next log file', error);
       return undefined;
     });
   }
@@ -51,7 +51,7 @@ export class SegmentPreallocator {
     const made = (await this.#making) ?? (await this.#make(number));
     this.#making = undefined;
     if (made === undefined) throw new Error('the storage was closed while a segment was being created');
-    this.#setbacks.succeeded('prepare the next log file');
+    this.#failures.succeeded('prepare the next log file');
     return made;
   }
 

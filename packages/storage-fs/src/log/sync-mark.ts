@@ -1,7 +1,7 @@
 import { join } from 'node:path';
+import type { BackgroundFailures } from '../background-failures.ts';
 import type { FileSystem } from '../files/file-system.ts';
 import { numberIn, paddedNumber } from '../files/number-in.ts';
-import type { Setbacks } from '../setbacks.ts';
 import { codeOf } from '../storage-errors.ts';
 
 const markName = /^synced-(\d{16})$/;
@@ -24,7 +24,7 @@ export function readSyncMark(names: readonly string[]): number {
 export class SyncMark {
   readonly #files: FileSystem;
   readonly #directory: string;
-  readonly #setbacks: Setbacks;
+  readonly #failures: BackgroundFailures;
   /** The number in the name of the file, or 0 if there is no file. */
   #named: number;
   /** The number of the last complete move. This is lower than `#named` if the directory sync has failed. */
@@ -36,9 +36,9 @@ export class SyncMark {
   #isStopped = false;
 
   /** `marked` is the number in the existing mark. The first `durable` records must be durable. */
-  constructor(files: FileSystem, directory: string, marked: number, durable: number, setbacks: Setbacks) {
+  constructor(files: FileSystem, directory: string, marked: number, durable: number, failures: BackgroundFailures) {
     this.#files = files;
-    this.#setbacks = setbacks;
+    this.#failures = failures;
     this.#directory = directory;
     this.#named = marked;
     this.#marked = marked;
@@ -78,8 +78,8 @@ export class SyncMark {
     const to = this.#durable;
     // Only the next append or `close` repeats a failed move, so that an idle log causes no work.
     await this.#move(to).then(
-      () => this.#setbacks.succeeded('record the length of the log'),
-      (error: unknown) => this.#isStopped || this.#setbacks.failed('record the length of the log', error),
+      () => this.#failures.succeeded('record the length of the log'),
+      (error: unknown) => this.#isStopped || this.#failures.failed('record the length of the log', error),
     );
     this.#cancel = undefined;
     if (this.#durable > to) this.#schedule(moveDelayMs);

@@ -2,7 +2,7 @@ import type { StoredSnapshot } from '@paxakos/core/contracts';
 import { backupNumber, type DirectoryVersion, snapshotPath, snapshotsAmong } from '../directory/directory-version.ts';
 import type { FileSystem, OpenFile } from '../files/file-system.ts';
 import { removeIfThere } from '../files/remove-if-there.ts';
-import { Turns } from '../files/turns.ts';
+import { SerialQueue } from '../files/serial-queue.ts';
 import type { SnapshotHeader } from '../log/format.ts';
 import { storageErrors } from '../storage-errors.ts';
 import { readBlocks } from './snapshot-file.ts';
@@ -15,7 +15,7 @@ export class SnapshotStore {
   #version: DirectoryVersion;
   readonly #open = new Set<SnapshotReader>();
   /** Serialises opening, renaming and deleting files, so that no call uses a file name while `rename` changes the version. */
-  readonly #naming = new Turns();
+  readonly #naming = new SerialQueue();
 
   constructor(files: FileSystem, directory: string, newest: SnapshotHeader | undefined, version: DirectoryVersion) {
     this.#files = files;

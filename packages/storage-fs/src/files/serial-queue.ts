@@ -1,5 +1,5 @@
 /** Runs tasks one after another. A task that fails does not hold up the next one. */
-export class Turns {
+export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve();
 
   /** Resolves once all tasks so far have ended. */
