@@ -31,8 +31,8 @@ export const adminBase = (): Omit<Decoration<'admin', object, AdminNeeds>, 'inst
 });
 
 /**
- * The first connection loads `node:http`, so a host that no operator asks does not pay for it. The routes must not wait until then: an
- * installation may have deleted or replaced their files, and Node.js remembers a failed import.
+ * Loads `node:http` only for the first connection, so a host that no operator contacts does not pay for that module. The routes are imported
+ * at once: a later `npm install` may delete or replace their files, and Node.js caches a failed import.
  */
 export function operatorApi(node: AdminNode): OperatorApi {
   let serving: Promise<(socket: Socket) => void> | undefined;

@@ -13,9 +13,9 @@ export interface AdminOptions {
   readonly host?: string | undefined;
   /** The secret that a request sends as `Authorization: Bearer TOKEN`. Without it, the endpoint is read-only and shows no values. */
   readonly token?: string | undefined;
-  /** Further names under which the endpoint is reached. A name that begins with a dot stands for all names below it. */
+  /** Further host names that the `Host` header may have. A name that begins with a dot matches all its subdomains. */
   readonly allowedHosts?: readonly string[] | undefined;
-  /** The path below which the routes lie, such as `/paxakos`. Leave it out if a framework strips the prefix, as Express does. */
+  /** The path prefix of all routes, such as `/paxakos`. Leave it out if a framework strips the prefix, as Express does. */
   readonly basePath?: string | undefined;
 }
 
@@ -63,7 +63,7 @@ export function checkedOptions(options: AdminOptions): CheckedOptions {
 
 function checkedToken(given: unknown): string {
   if (typeof given !== 'string') throw new InvalidError('admin.token', undefined, tokenRemedy, 'is no string');
-  // A secret from a file ends with a line break.
+  // A secret that was read from a file usually ends with a line break.
   const token = given.trim();
   if (/^[!-~]([ -~]{0,1022}[!-~])?$/.test(token)) return token;
   throw new InvalidError('admin.token', undefined, tokenRemedy, token === '' ? 'is empty' : 'cannot be a header');

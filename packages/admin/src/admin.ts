@@ -25,7 +25,7 @@ export interface Admin extends OperatorApi {
 
 /** The decoration for one node. */
 export interface AdminDecoration extends Decoration<'admin', Admin, AdminNeeds> {
-  /** The functions of `@paxakos/metrics`, for `startNode`. The tarball of this package contains them, so it is the only one to install. */
+  /** The functions of `@paxakos/metrics`, for `startNode`. The tarball of this package bundles them, so users need no second tarball. */
   readonly metricsPackage: object;
   /** Listens before the node starts, so that probes are answered while it reads its log. `startNode` calls this function. */
   listen(this: void): Promise<void>;

@@ -21,7 +21,7 @@ export interface Problem {
 export interface ErrorAnswer extends Problem {
   /** For a change: `'none'` if it will never take effect, and `'unknown'` if it still may. */
   readonly effect?: 'none' | 'unknown';
-  /** The `reason` of the library's error. For `PAXAKOS_LEASE_TIMEOUT`, `'held'` tells a lock that is taken from an outage. */
+  /** The `reason` of the library's error. For `PAXAKOS_LEASE_TIMEOUT`, `'held'` means that another caller has the lock, and rules out an outage. */
   readonly reason?: string;
   /** For `PAXAKOS_INVALID`: the field or option that is invalid. */
   readonly option?: string;
@@ -31,11 +31,14 @@ export interface ErrorAnswer extends Problem {
 export interface ProbeAnswer {
   readonly isOk: boolean;
   readonly checks: readonly { readonly name: string; readonly isOk: boolean; readonly message?: string }[];
-  /** The causes of delays, if there are any. They alone fail no probe. */
+  /** The causes of delays, if there are any. A warning does not make the probe fail. */
   readonly warnings?: readonly Problem[];
 }
 
-/** A process that could host a member of replicas. A process of paxakos 0.4 or older tells at most its id, and may be unable to host. */
+/**
+ * A process that could host the member of a directory of replicas. A process of paxakos 0.4 or older reports at most its id, and may be unable
+ * to host.
+ */
 export interface ProcessStatus {
   readonly pid: number | null;
   readonly hostname: string | null;
@@ -44,7 +47,7 @@ export interface ProcessStatus {
   readonly release: string | null;
   /** The `version` of its member definition; `null` without a state of its own. */
   readonly version: number | null;
-  /** What it would need to continue the log, such as `the type "fee"`. */
+  /** What the code of this process lacks to apply the rest of the log, such as `the type "fee"`. */
   readonly lacks: string | null;
 }
 
@@ -63,9 +66,9 @@ export interface NodeStatus {
   readonly appliedRound: number;
   /** The number of rounds that some member knows to be committed, and that this node has not applied. */
   readonly lagRounds: number;
-  /** The members that have just answered this node directly. An older release leaves it out. */
+  /** The members that have just answered this node directly, and not through a third member. An older release omits this field. */
   readonly hears?: readonly NodeId[];
-  /** For a member of replicas: up to 128 processes of its machine, the host first. */
+  /** If replicas run this member: up to 128 processes on its machine, beginning with the host. */
   readonly processes?: readonly ProcessStatus[];
   readonly problems: readonly Problem[];
 }
@@ -80,21 +83,21 @@ export interface MemberStatus {
   readonly isVoting: boolean;
   /** True if it has a state, and lags by no more than the cluster's `concurrency`. */
   readonly isCaughtUp: boolean;
-  /** True if the other members that vote, have caught up and hear each other are a majority. */
+  /** True if this member can stop safely: the others that vote, have caught up and reach each other are still a majority. */
   readonly canStop: boolean;
   /** `null` if the member is unreachable, or runs without `admin`. */
   readonly status: Status | null;
-  /** `null` if it is unreachable. For a member without `admin`, the round up to which it has the log. */
+  /** `null` if the member is unreachable. For a member without `admin`, this is the last round that it knows to be committed. */
   readonly appliedRound: number | null;
   readonly lagRounds: number | null;
   /** The time since its last message, or since the answering node started, in milliseconds. */
   readonly silentMs: number;
-  /** As in its `NodeStatus`. */
+  /** The same as `processes` in the `NodeStatus` of this member. */
   readonly processes?: readonly ProcessStatus[];
   readonly problems: readonly Problem[];
 }
 
-/** Says how far an answer can be trusted. */
+/** Says whether an answer may be out of date. */
 export interface Freshness {
   /** True if no majority has confirmed the answer. It then shows only what the answering node knows, which may be old. */
   readonly isStale: boolean;
@@ -125,7 +128,7 @@ export interface CanStopAnswer {
 
 export interface MembersAnswer extends Freshness {
   readonly members: readonly Member[];
-  /** The members that lack an address which the bus needs. Absent if there are none. */
+  /** A warning for each member that has no address, although the bus needs one. Absent if there are none. */
   readonly warnings?: readonly Problem[];
 }
 
@@ -182,7 +185,7 @@ export interface JobAnswer {
 }
 
 export interface JobChangeAnswer {
-  /** False if the job did not exist, if `retry` has found one that has not failed, or `run-now` one that waits for no date or backoff. */
+  /** False if the job did not exist. Also false for `retry` if the job has not failed, and for `run-now` if it waits for no date or backoff. */
   readonly isChanged: boolean;
 }
 
@@ -192,7 +195,7 @@ export interface JobBatchAnswer {
   readonly count: number;
   /** The `after` for the next request, or `null` if no further job is in that state. Pass it on unchanged: it need not be a key. */
   readonly after: string | null;
-  /** Exist if jobs cannot be retried, such as those with an invalid plan: their number, and the reason for one of them. */
+  /** Present only if some jobs cannot be retried, for example because their plan is invalid: their number, and the reason for one of them. */
   readonly refusedCount?: number;
   readonly refusal?: string;
 }
@@ -202,7 +205,10 @@ export interface JobPauseAnswer {
 }
 
 export interface JobSummaries extends Page {
-  /** Overdue kinds come first, then paused ones, and then those with failed jobs. With the token, the first ten have five running and five failed jobs each. */
+  /**
+   * Overdue kinds come first, then paused ones, then those with failed jobs. With the token, `first` has up to five running and five failed
+   * jobs for each of the first ten kinds.
+   */
   readonly kinds: readonly (JobKindStatus & { readonly first: readonly Omit<JobStatus, 'data'>[] })[];
 }
 
@@ -215,7 +221,7 @@ export interface MapSummary {
   readonly keyCount: number;
   /** Exists if the map has limits of its own. */
   readonly limits?: MapLimitsAnswer;
-  /** The live values that the answering node, its replicas and its clients have evicted since it has started. Absent if there are none. */
+  /** The number of unexpired values that the answering node, its replicas and its clients have evicted since the node started. Absent if 0. */
   readonly evictedCount?: number;
   /** The first five keys, or none without the token. A value of more than 256 bytes is left out. */
   readonly first: readonly { readonly key: string; readonly valueBytes: number; readonly value?: unknown }[];
@@ -258,17 +264,17 @@ export interface CheckedLine {
   readonly line: number;
   readonly key: string;
   readonly isNew: boolean;
-  /** The growth of the map, as its limits count it. */
+  /** The number of bytes by which the map would grow, counted as for its limits. */
   readonly addedBytes: number;
   /** Exists if the schema of the map would store another value. */
   readonly isChanged?: true;
 }
 
-/** Valid lines of an import that may not mean what they say. */
+/** A warning about lines of an import that are valid, but probably mistakes. */
 export interface LineWarning {
-  /** A time to live has no date beside it, a time to live looks like a date, or a number loses digits. */
+  /** `undated`: a time to live comes without `expiresAt`. `dateAsTtl`: a time to live looks like a date. `rounded`: a number loses digits. */
   readonly code: 'undated' | 'dateAsTtl' | 'rounded';
-  /** The cause and the remedy for the first of these lines, and its number. */
+  /** The cause and the remedy for the first affected line. `line` is the number of that line. */
   readonly message: string;
   readonly line: number;
   /** The number of lines with this code. */
@@ -288,7 +294,7 @@ export interface MapCheckImportAnswer extends ImportNotes {
 }
 
 export interface MapImportAnswer extends ImportNotes {
-  /** The number of keys that were set, and of those that `keepExisting` has left as they were. */
+  /** The number of keys that were set. `keptCount` is the number of existing keys that `keepExisting` has left unchanged. */
   readonly setCount: number;
   readonly keptCount: number;
 }
@@ -299,7 +305,7 @@ export interface MapLimitsAnswer {
   readonly bytesMax: number;
   readonly keyCount: number;
   readonly bytes: number;
-  /** The rooms of schedules, and of jobs and finished dates, once they are in use. */
+  /** The separate quotas of schedules, and of jobs and finished dates. Each is absent until it is used. */
   readonly schedules?: MapLimitsAnswer;
   readonly jobs?: MapLimitsAnswer;
   /** The maps that have limits of their own, by name. */
@@ -307,13 +313,13 @@ export interface MapLimitsAnswer {
 }
 
 export interface SetLimitsAnswer extends MapLimitsAnswer {
-  /** The maps whose own limits now let them take all the space that the maps share. Absent if there are none. */
+  /** A warning for each map whose own limits now let it use up the quota that all maps share. Absent if there are none. */
   readonly warnings?: readonly Problem[];
 }
 
 export interface MapSetAnswer {
   readonly version: number;
-  /** Exists if the request has made a key permanent: the milliseconds that the key had left just before. */
+  /** Present only if the request has removed the expiry of a key: the milliseconds that the key had left until then. */
   readonly formerExpiresInMs?: number;
 }
 
@@ -339,7 +345,7 @@ export interface Overview {
   readonly clusterName?: string;
   /** The names of the parts whose decorations are on, except for `maps`. */
   readonly parts: readonly ('locks' | 'elections' | 'schedules' | 'presence')[];
-  /** Without the locks of elections and schedules. */
+  /** The locks of the application. Those that elections and schedules use internally are left out. */
   readonly locks: LocksAnswer | null;
   readonly elections: ElectionsAnswer | null;
   /** Overdue schedules come first. `histories` has the runs of each schedule, in the same order. */
@@ -353,7 +359,7 @@ export interface Overview {
   readonly recentProblems: readonly RecentProblem[];
   /** True if the request had the token. */
   readonly showsValues: boolean;
-  /** False if the node has no token that a request could send. An older release leaves it out. */
+  /** False if no token is configured on the node. An older release omits this field. */
   readonly takesToken?: boolean;
 }
 
@@ -388,7 +394,7 @@ export interface RecipeListAnswer extends Pick<LocksAnswer, 'hasMore' | 'isStale
 }
 
 export interface QueryAnswer {
-  /** `null` also stands for `undefined`. */
+  /** The result of the query. JSON has no `undefined`, so that becomes `null`. */
   readonly result: unknown;
   readonly isStale: boolean;
 }

@@ -6,7 +6,7 @@ import type { Admission } from './http/guard.ts';
 import { httpServer } from './http/http-server.ts';
 import { allRoutes } from './routes/all-routes.ts';
 
-/** No browser reaches a Unix socket, and the right to open this one stands for the token. */
+/** Admits every request. A browser cannot reach a Unix socket, and the permission to open the socket replaces the token. */
 const everyone: Admission = { checkSite: () => {}, admit: (_request, access) => access !== 'open' };
 
 /** Resolves to a function that serves all routes on a paused connection, until the node stops. */
@@ -16,7 +16,7 @@ export async function operatorServer(node: AdminNode): Promise<(socket: Socket) 
   endpoint.node = node;
   const server = httpServer(createServer, (request, response) => endpoint.handle(request, response));
   return (socket) => {
-    // In the turn of the stop, the streams still send their last lines.
+    // Wait for one turn of the event loop, so that the streams can send their last lines.
     const end = (): void => realTime.setImmediate(() => socket.destroy());
     if (node.host.signal.aborted || socket.destroyed) return end();
     socket.once('close', whenAborted(node.host.signal, end));

@@ -4,7 +4,7 @@ import type { Member, NodeId } from '@paxakos/core/contracts';
 /** The body of `/api/members/remove` and `/api/members/promote`. */
 export interface MemberRequest {
   readonly id: NodeId;
-  /** Makes the change even if the members that run now cannot carry it. */
+  /** Makes the change even if it is unsafe with the members that run now, for example because they would lose their majority. */
   readonly force?: boolean;
 }
 
@@ -25,7 +25,7 @@ export interface TransferRequest {
 }
 
 export interface ForceActiveRequest {
-  /** The id of the answering node. It keeps the request from reaching another node through a load balancer. */
+  /** The id of the answering node. If a load balancer sends the request to another node, that node refuses it. */
   readonly id: NodeId;
   /** Forces the node to vote even if a majority runs. */
   readonly force?: boolean;
@@ -48,14 +48,14 @@ export interface HoldRequest {
    * @defaultValue 10,000
    */
   readonly ttlMs?: number;
-  /** Every member can renew and release the lock, so it outlasts this node. Each renewal then needs a majority. */
+  /** If true, any member can renew and release the lock, so it survives a stop of this node. Each renewal then needs a majority. */
   readonly portable?: boolean;
 }
 
 /** The body of `/api/locks/renew` and `/api/locks/release`. */
 export interface HoldIdRequest {
   readonly hold: string;
-  /** As in the `HoldRequest`. A member that is too old refuses this field, instead of calling the lock lost. */
+  /** As in the `HoldRequest`. A member that is too old for portable locks refuses this field, and does not report the lock as lost. */
   readonly portable?: boolean;
 }
 
@@ -93,7 +93,7 @@ export interface MapImportRequest {
   readonly firstLine?: number;
   /** Leaves keys that exist as they are. */
   readonly keepExisting?: boolean;
-  /** Counts each `expiresInMs` from now, and ignores the `expiresAt` beside it. */
+  /** Counts each `expiresInMs` from now, and ignores the `expiresAt` of the same line. */
   readonly restartTtl?: boolean;
 }
 

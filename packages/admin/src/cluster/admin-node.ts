@@ -31,7 +31,7 @@ export type AdminNeeds = {
   readonly ownQueries: Need<QueryCalls, true>;
   readonly presence: Need<object, true>;
   readonly schedules: Need<Schedules, true>;
-  /** Exists on the member of replicas. */
+  /** Present only if `startReplica` runs this node. */
   readonly sharedMember: Need<{ readonly hasBus?: boolean; processes?(): readonly ProcessStatus[] }, true>;
 };
 
@@ -39,10 +39,10 @@ type AdminHost = DecorationHost<AnyLogEntry, AdminNeeds>;
 
 /** The time for which a status waits for the other members, in milliseconds. It waits twice as long for their own reports. */
 export const answerMs = 500;
-/** The same for a change. A refusal must not rest on a moment in which a member was busy. */
+/** The longer wait before a change is refused, in milliseconds. A member that is only busy for a moment must not cause a refusal. */
 export const patientMs = 3_000;
 
-/** A node, as the routes use it. */
+/** Wraps the node for the routes. It reports the node's own status, asks the other members for theirs, and checks for a majority. */
 export class AdminNode {
   readonly host: AdminHost;
   readonly link: MemberLink;
@@ -102,7 +102,10 @@ export class AdminNode {
     return this.#statusOf(await this.host.node.health({ waitMs: this.#paced(answerMs) }), askedAt);
   }
 
-  /** Asks all members. Callers share a survey, but only one that begins after their call, so no answer is older than its request. */
+  /**
+   * Asks all members for their status. Only one such survey runs at a time. Callers that arrive meanwhile share the next one, so no answer is
+   * older than its request.
+   */
   survey(): Promise<Survey> {
     this.#nextSurvey ??= this.#lastSurvey.then(() => {
       this.#nextSurvey = undefined;
@@ -113,7 +116,7 @@ export class AdminNode {
     return this.#nextSurvey;
   }
 
-  /** Asks all members, and asks again with more patience if the result is not `isGood`. */
+  /** Asks all members for their status. If the result fails `isGood`, asks once more with a longer timeout. */
   async surveyUntil(isGood: (survey: Survey) => boolean): Promise<Survey> {
     const survey = await this.survey();
     return isGood(survey) ? survey : this.#survey(patientMs);
@@ -144,7 +147,7 @@ export class AdminNode {
     }
   }
 
-  /** Refuses a request during an outage. A change that has not begun is not in doubt, and cannot take effect hours later. */
+  /** Throws if no majority answers. A change that is refused before it is appended has a known outcome, and cannot take effect hours later. */
   async demandMajority(signal: AbortSignal): Promise<void> {
     if (await this.isCurrent(2 * answerMs, signal)) return;
     signal.throwIfAborted();
@@ -152,7 +155,7 @@ export class AdminNode {
     if (!health.hasQuorum) throw noMajority(health);
   }
 
-  /** Lengthens a wait for the other members, so that a distant member does not count as down. */
+  /** Adds the round-trip time to a timeout, so that a distant member does not count as down. */
   #paced(waitMs: number): number {
     return waitMs + Math.round(this.host.pace.roundTripMs);
   }
@@ -183,7 +186,7 @@ export class AdminNode {
 
   #statusOf(health: Health, askedAt: number): NodeStatus {
     const { details, hasQuorum, lagRounds, leader, participation, round, status } = health;
-    // An answer may have come through a third member, but only a direct message ends the silence.
+    // An answer may have been relayed by a third member. Only a direct message resets `silentMs`, so a low value proves direct contact.
     const recentMs = Math.max(answerMs, this.host.clock.now() - askedAt);
     const heard = health.members.filter(({ hasAnswered, silentMs }) => hasAnswered && silentMs <= recentMs);
     const { committed, clusterId, id, members } = this.host.node;

@@ -1,19 +1,22 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
 
-/** A kubelet waits for one second by default. */
+/** The time for which a probe waits for a majority, in milliseconds. A kubelet gives up after one second by default. */
 export const confirmMs = 700;
-/** On a slow cluster, a confirmation may take this many rounds, but at most `slowMsMax` milliseconds. */
+/** On a slow cluster, a confirmation may take this many times the duration of a round, but at most `slowMsMax` milliseconds. */
 const slowRounds = 3;
 const slowMsMax = 15_000;
-/** The result of a slow confirmation serves the probes of this many milliseconds. A kubelet asks every 10 s by default. */
+/** Probes reuse the result of a slow confirmation for this many milliseconds. A kubelet asks every 10 s by default. */
 const keptMs = 15_000;
 
 type Host = Pick<DecorationHost, 'clock' | 'pace' | 'signal'> & { readonly node: { readonly status: string } };
 type Confirm = (waitMs: number, signal: AbortSignal) => Promise<boolean>;
 
 /**
- * Tells a probe whether the node is up to date. A slow cluster cannot confirm that before a kubelet gives up. Its confirmation therefore
- * outlives the probe, and the next probes get the result.
+ * Decides for the readiness probe whether the node is up to date, by a linearizable read that a majority must confirm.
+ *
+ * On a slow cluster, that read takes longer than a kubelet waits. So `run` also starts a read with a longer timeout, which continues after the
+ * probe has ended. If the quick read times out, the probe gets the last result of the past `keptMs`, and waits for the slow read only if there
+ * is none. At most one slow read runs at a time.
  */
 export class CatchUpCheck {
   readonly #host: Host;

@@ -1,7 +1,7 @@
 import type { NodeId } from '@paxakos/core/contracts';
 import type { NodeStatus } from '../answers.ts';
 
-/** Says which members hear each other directly. A member that passes messages on for others may be the next one to stop. */
+/** Records which members reach each other directly. Relayed contact does not count, because the relaying member may be the next to stop. */
 export class ContactGraph {
   readonly #reports: ReadonlyMap<NodeId, NodeStatus>;
   readonly #lackingAddress: readonly NodeId[];
@@ -16,13 +16,13 @@ export class ContactGraph {
     return others.filter((other) => other !== id && this.#areApart(id, other));
   }
 
-  /** Returns the members whose contact with each other is only assumed, because none of them has reported. */
+  /** Returns the members that have sent no report, if there are at least two. Their contact with each other is only assumed. */
   unchecked(ids: readonly NodeId[]): readonly NodeId[] {
     const unreported = ids.filter((id) => !this.#reports.has(id));
     return unreported.length > 1 ? unreported : [];
   }
 
-  /** Returns the size of a group in which all hear each other. The greedy choice may miss the largest one, which errs on the safe side. */
+  /** Returns the size of a clique: a group in which all reach each other. The greedy search may miss the largest one, which is the safe error. */
   groupSize(ids: readonly NodeId[]): number {
     const lacking = ids.map((id) => ({ id, apart: this.apartFrom(id, ids) })).filter(({ apart }) => apart.length > 0);
     const [best] = lacking.sort((a, b) => a.apart.length - b.apart.length);
@@ -39,7 +39,7 @@ export class ContactGraph {
 function misses(report: NodeStatus | undefined, id: NodeId): boolean {
   if (report === undefined) return false;
   if (report.hears !== undefined) return !report.hears.includes(id);
-  // An older release names the silent voters only in a text.
+  // An older release has no `hears`, and names the silent voters only in the message of a problem.
   return report.problems.some(({ message }) =>
     /no answer from (.*?) for \d/.exec(message)?.[1]?.split(', ').includes(id),
   );

@@ -1,4 +1,5 @@
-// The log ignores the addition of a member that it has, and takes any address. An operator must hear of both, with a command that helps.
+// Refuses changes of members that conflict with an existing member. The log itself ignores the addition of a known id, and accepts a duplicate
+// address. The operator gets an error in both cases, with a command that helps.
 import {
   cleanSetting,
   type DecorationHost,
@@ -19,7 +20,7 @@ const command = (...words: readonly string[]): string =>
 
 const conflict = (problem: string, remedy: string): Refusal => new Refusal('PAXAKOS_MEMBERS', problem, remedy, 'none');
 
-/** Returns the address as the bus spells it, or `null` if the bus cannot call the node. */
+/** Returns the address in the form that the bus uses, or `null` if the bus cannot connect to the node. */
 function spelled(host: Host, node: NodeInfo): string | undefined | null {
   try {
     return host.checkedAddress?.(node) ?? node.address;
@@ -28,7 +29,7 @@ function spelled(host: Host, node: NodeInfo): string | undefined | null {
   }
 }
 
-/** Returns the same text for all spellings of a node's address. */
+/** Normalizes the address of a node, so that all spellings of one address compare equal. */
 function placeAt(host: Host, { id, address }: NodeInfo): string | undefined {
   if (typeof address !== 'string') return undefined;
   return placeOf(spelled(host, { id, address: cleanSetting(address) }) ?? address);
@@ -47,7 +48,7 @@ export const noAddress = (id: NodeId): Problem => ({
   remedy: `record it with ${command('set-address', id, 'ADDRESS')}`,
 });
 
-/** Refuses an addition that differs from the member with the same id. A mere repetition passes. */
+/** Throws if a member has the same id as `added`, but another address or role. Adding an identical member again is allowed. */
 export function refuseOtherMember(host: Host, added: Member): void {
   const { all } = host.node.members;
   const known = all.find(({ id }) => id === added.id) ?? all.find(({ id }) => id === cleanSetting(added.id));
@@ -65,8 +66,8 @@ export function refuseOtherMember(host: Host, added: Member): void {
 }
 
 /**
- * Makes a change that gives `node` an address, unless another node has that address. `changed` is the member that moves or is replaced.
- * `node.members` knows the addresses that the bus lists, but ignores those of a bus that needs none.
+ * Runs `change`, which gives `node` an address, unless another node has that address. `changed` is the member that moves or is replaced. Both
+ * checks are needed: `node.members` also knows the addresses in the URL of the bus, but ignores addresses if the bus needs none.
  */
 export async function unlessTaken(
   host: Host,

@@ -12,9 +12,9 @@ type Plain = Readonly<Record<string, unknown>>;
 
 /** Longer messages are dropped. */
 const messageBytesMax = 65_536;
-/** Further requests of other members get no answer. */
+/** The maximum number of requests from other members that this node serves at once. Further ones get no answer. */
 const servedMax = 64;
-/** The bus may repeat a message, so a node remembers this many transfers. */
+/** The bus may deliver a message twice, so a node remembers the ids of this many requests for a transfer of leadership. */
 const rememberedMax = 64;
 
 /**
@@ -76,7 +76,7 @@ export class MemberLink {
     if (v !== 1 || typeof id !== 'string' || id.length > 64) return;
     const open = this.#open.get(id);
     if (ask === undefined && open?.peer === sender.id) open.end(answer);
-    // A node that is alone also hears strangers.
+    // Only members are served. A node that is alone also receives messages from nodes that are not members.
     if (this.#served >= servedMax || !this.#host.node.members.all.some((member) => member.id === sender.id)) return;
     if (ask === 'status') void this.#serve(sender, id, () => this.#services.status());
     else if (ask === 'transfer' && (to === undefined || typeof to === 'string') && !this.#transfers.includes(id)) {

@@ -2,10 +2,10 @@ import type { Clock, DecorationHost } from '@paxakos/core/contracts';
 import { type LogMethod, logging } from '@paxakos/logging';
 import type { RecentProblem } from '../answers.ts';
 
-/** Older problems are forgotten. */
+/** The number of problems that are kept. Older ones are dropped. */
 const problemsMax = 50;
 
-/** Keeps the last warnings and errors of a node. They are the lines of `logging`, whatever logger the application has chosen. */
+/** Keeps the last warnings and errors of a node. It installs its own instance of `logging`, so the application's logger does not matter. */
 export class RecentProblems {
   readonly #clock: Clock;
   #kept: readonly (Omit<RecentProblem, 'agoMs'> & { readonly at: number })[] = [];

@@ -4,7 +4,7 @@ import type { ClusterStatus, MemberStatus, NodeStatus, Problem } from '../answer
 import { ContactGraph } from './contact-graph.ts';
 import { noAddress } from './member-conflicts.ts';
 
-/** The answers that a node has collected. */
+/** The raw answers that a node has collected from itself and the other members. */
 export interface Findings {
   readonly own: NodeStatus;
   readonly health: Health;
@@ -30,17 +30,22 @@ const notVoting: Problem = {
 function problemsOf(report: NodeStatus | undefined, isVoter: boolean): readonly Problem[] {
   if (report === undefined) return [];
   const isJoining = isVoter && !report.isVoting && report.clusterId !== null && report.status !== 'failed';
-  // The endpoint also names the remedy for lost disks, and earlier releases do not report this problem themselves.
+  // Replace the node's own `notVoting` problem: our text also has the remedy for lost disks, and earlier releases report no such problem.
   const others = report.problems.filter(({ code }) => !isJoining || code !== notVoting.code);
   return [...others, ...(isJoining ? [notVoting] : []), ...(report.isStopping ? [stopping] : [])];
 }
 
-/** The condition of all members at one moment, and the conclusions from it. */
+/**
+ * The status of all members at one moment. It derives who leads, how many voters may fail, and whether a member can stop or be removed.
+ *
+ * A member counts towards a majority only if it votes, has caught up, is not stopping, and directly reaches the others that count. While a
+ * change of the members is under way, the old and the new voters must each keep a majority.
+ */
 export class Survey {
   readonly health: Health;
   readonly #findings: Findings;
   readonly #seen: readonly Seen[];
-  /** The voters of the next round, and those of each change that is under way. */
+  /** One list of voters for the next round, and one for each change of the members that has not taken effect yet. */
   readonly #votersByCluster: readonly (readonly NodeId[])[];
   /** The members on which the cluster can rely: they vote, have caught up, and are not stopping. */
   readonly #reliable: ReadonlySet<NodeId>;
@@ -104,7 +109,7 @@ export class Survey {
     return `after the removal of ${id}, ${this.#shortage(remaining)}`;
   }
 
-  /** Returns the voters that count without a member, although nobody has confirmed that they hear each other. */
+  /** Returns the voters that count towards a majority after `without` stops, although no report confirms that they reach each other. */
   unchecked(without: NodeId): readonly NodeId[] {
     return this.#contacts.unchecked(this.#survivors([...this.#reliable], without));
   }

@@ -1,4 +1,4 @@
-// The line that the log gets for each change that an operator requests.
+// Writes a line to the node's logger for each change that an operator requests.
 import type { IncomingMessage } from 'node:http';
 import { showText } from '@paxakos/core/contracts';
 import type { ErrorAnswer } from '../answers.ts';
@@ -6,14 +6,14 @@ import type { AdminNode } from '../cluster/admin-node.ts';
 import type { Fields } from './fields.ts';
 import type { Route } from './route.ts';
 
-/** Programs hold locks as part of their work, with a request each second. The page checks each edit, which changes nothing. */
+/** These requests are not logged. Programs renew their locks every second, and the page calls `check-set`, which changes nothing, for each edit. */
 const routinePaths: readonly string[] = [
   '/api/locks/hold',
   '/api/locks/renew',
   '/api/locks/release',
   '/api/map/check-set',
 ];
-/** Only these fields reach the log, so no value does. */
+/** Only these fields of a request are logged, so the values of maps never appear in the log. */
 const loggedFields = ['kind', 'map', 'name', 'id', 'to', 'key', 'group', 'prefix', 'state', 'if', 'force'];
 const loggedResults = ['isChanged', 'isRemoved', 'count', 'refusedCount', 'version'];
 
@@ -35,8 +35,8 @@ function outcomeOf(end: ActionEnd): string {
 }
 
 /**
- * Returns the function that logs the end of a request, or `undefined` if the request is no action. The default logger prints only
- * warnings, so an action of the page is one. Other callers may be scripts that change keys all day.
+ * Returns the function that logs the outcome of a request, or `undefined` if the request is not logged. An action on the status page is logged
+ * as a warning, because the default logger prints nothing less severe. Other callers get `info`: they may be scripts that change keys all day.
  */
 export function actionLogOf(
   node: AdminNode | undefined,

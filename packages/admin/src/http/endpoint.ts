@@ -10,14 +10,18 @@ import { answerOf, Refusal, statusOf } from './refusal.ts';
 import { Reply } from './reply.ts';
 import type { Call, Route } from './route.ts';
 
-/** Each kind of request has its own limit, so that no kind keeps out the probes or the operator. Further requests get 429. */
+/** The maximum number of concurrent requests of one kind; further ones get 429. So no kind of request can starve the probes or the operator. */
 const requestsMax = 128;
 const bodyMsMax = 30_000;
 const timeoutMsMax = 86_400_000;
-/** Balancers ask for these under any name, such as that of their backend. The answers have only fixed texts. */
+/** Load balancers send these probes with any `Host` header, such as the name of their backend. That is safe, because the answers hold no data. */
 const probePaths: readonly unknown[] = ['/livez', '/readyz'];
 
-/** Admits requests, and passes them to their routes. */
+/**
+ * Serves HTTP requests. For each, it checks `Host` and `Origin`, finds the route, checks the token, applies the concurrency limit, reads the
+ * fields, and calls the route. Any error becomes an `ErrorAnswer`. `node` is unset until the decoration is installed, and the probes work
+ * without it.
+ */
 export class Endpoint {
   node: AdminNode | undefined;
   readonly #basePath: string;
@@ -155,7 +159,7 @@ class CallLimit {
     return this.#controller.signal;
   }
 
-  /** Replaces the time limit. `effect` is that of a request whose time is up. */
+  /** Replaces the timeout. `effect` is what the timeout error reports about the request. */
   allow(ms: number | undefined, effect: 'none' | 'unknown' | undefined): void {
     this.#limit?.cancel();
     if (ms === undefined) return;

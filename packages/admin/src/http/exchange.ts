@@ -11,7 +11,7 @@ export interface Exchange {
   readonly response: ServerResponse;
   /** The result of the application's body parser. */
   readonly body: unknown;
-  /** Keeps the framework from answering. */
+  /** Stops the framework from sending its own response. */
   takeOver(): void;
 }
 
@@ -22,7 +22,7 @@ interface Wrapper {
   hijack?(): void;
 }
 
-/** Throws an `InvalidError` if the arguments offer no way to answer. */
+/** Unwraps the request and the response. Throws an `InvalidError` if one is neither an object of `node:http` nor a wrapper of one. */
 export function exchangeOf(given: Wrapper, reply: Wrapper): Exchange {
   const request = unwrapped<IncomingMessage>('request', given, 'on');
   const response = unwrapped<ServerResponse>('response', reply, 'writeHead');

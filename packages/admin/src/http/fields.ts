@@ -6,7 +6,7 @@ import { type Exchange, mountRemedy } from './exchange.ts';
 import { inexactIntegerIn } from './json-losses.ts';
 import { Refusal } from './refusal.ts';
 
-/** A map takes values of up to 1 MiB, and a client may write them less densely. */
+/** The default limit of a body. A value in a map has up to 1 MiB, and a client's JSON for it may be longer. */
 const bodyMibDefault = 2;
 
 /** The fields of a request: those of its query, and for `POST` those of its JSON body. Each getter throws an `InvalidError`. */

@@ -16,7 +16,7 @@ export type Access = 'open' | 'local' | 'token';
 /** Decides which requests an endpoint admits. */
 export type Admission = Pick<Guard, 'checkSite' | 'admit'> & { readonly takesToken?: boolean };
 
-/** Digests have one length, so the time of a comparison says nothing about the token. */
+/** Tokens are compared by their digests. All digests have the same length, so the duration of a comparison reveals nothing about the token. */
 const digestOf = (text: string): Buffer => createHash('sha256').update(text).digest();
 
 const hostIn = (text: string): string | undefined => readHost(text)?.host.toLowerCase().replace(/\.$/, '');
@@ -26,7 +26,7 @@ const hostOf = ({ headers }: IncomingMessage): string => String(headers[':author
 /** The status page sends the token in this header, because a proxy may need `Authorization` for its own password. */
 export const tokenHeader = 'paxakos-token';
 
-/** Another scheme than `Bearer` belongs to a proxy, or to the application that mounts the handler. */
+/** Returns the tokens that a request sends. Any `Authorization` scheme but `Bearer` is meant for a proxy or the application, and is ignored. */
 function tokensOf({ headers }: IncomingMessage): readonly string[] {
   const sent = [headers[tokenHeader] || undefined, /^Bearer +(.*)$/i.exec(headers.authorization ?? '')?.[1]];
   return sent.filter((each) => typeof each === 'string');
@@ -48,10 +48,11 @@ export class Guard {
     return this.#digest !== undefined;
   }
 
-  /** Refuses a request that a page of another site has caused, also under a name that the site has pointed at this machine. */
+  /** Refuses a request from a page of another site (CSRF), also if that site has pointed its own name at this machine (DNS rebinding). */
   checkSite(request: IncomingMessage, members: readonly Member[], isProbe: boolean): void {
     const [host, { origin }] = [hostOf(request), request.headers];
-    // A browser always sends a name, and another site lacks the token. On loopback, such a site must not even try tokens.
+    // A browser always sends `Host`, and a foreign page lacks the token. On loopback, even the token does not skip the check, so that a
+    // foreign page cannot guess tokens.
     const isHarmless = host === '' || isProbe || (!this.#isPrivate && this.#hasToken(request));
     if ((!isHarmless || origin !== undefined) && !this.#isOwnName(hostIn(host) ?? '', members)) {
       const remedy = `${this.#isPrivate ? 'use localhost' : 'send the right token'}, or add the name to admin.allowedHosts (--allowed-hosts)`;
@@ -67,7 +68,7 @@ export class Guard {
     }
   }
 
-  /** Returns true if the request has the token. Throws if it lacks the access. */
+  /** Returns true if the request has the token. Throws a `Refusal` if the request may not use a route with this `access`. */
   admit(request: IncomingMessage, access: Access): boolean {
     if (access === 'open') return false;
     if (this.#hasToken(request)) return true;
@@ -91,13 +92,16 @@ export class Guard {
     if (isLocalName(name) || name === host) return true;
     if (allowedHosts.some((each) => (each.startsWith('.') ? name.endsWith(each) : name === each))) return true;
     if (this.#isPrivate || name === '') return false;
-    // No site can point an IP address elsewhere. A kubelet sends that of the pod.
+    // DNS rebinding needs a name, so any IP address is safe. A kubelet sends the IP address of the pod.
     if (isIP(name) !== 0 || name === hostname().toLowerCase()) return true;
     return members.some(({ address = '' }) => hostIn(address.replace(/^\w+:\/\//, '')) === name);
   }
 }
 
-/** A proxy on this machine connects from loopback too, but it passes on another name, or says for whom it asks. */
+/**
+ * Returns true if the request comes from this machine. A local proxy also connects from loopback, but sends another `Host` or a forwarding
+ * header.
+ */
 function isLocal(request: IncomingMessage): boolean {
   const { headers, socket } = request;
   const isForwarded = ['forwarded', 'x-forwarded-for', 'x-real-ip'].some((name) => name in headers);

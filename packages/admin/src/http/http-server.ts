@@ -2,14 +2,14 @@ import type { createServer, RequestListener, Server } from 'node:http';
 
 /** Further connections are closed at once. */
 const connectionsMax = 2_048;
-/** The limits for the arrival of a request, in milliseconds. */
+/** The timeouts for receiving a request, in milliseconds. */
 const arrival = { headersTimeout: 10_000, requestTimeout: 30_000, connectionsCheckingInterval: 2_000 };
 /** A connection on which nothing moves for this many milliseconds is closed, unless a route is still working on its answer. */
 const idleMs = 30_000;
 
 /** Returns a server with the limits of an endpoint, which does not listen yet. The caller decides when `node:http` loads. */
 export function httpServer(create: typeof createServer, handle: RequestListener): Server {
-  // The checks of some balancers have no Host header, even in HTTP/1.1.
+  // The health checks of some load balancers have no Host header, even in HTTP/1.1.
   const server = create({ ...arrival, requireHostHeader: false }, (request, response) => {
     response.on('timeout', () => response.writableEnded && response.destroy());
     handle(request, response);

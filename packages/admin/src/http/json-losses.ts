@@ -3,7 +3,7 @@
 const stringsAndNumbers = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.e+-]*/gi;
 const stringsAndPunctuation = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]:,]/g;
 
-/** Returns the first integer that would become another one, such as an id of 64 bits. It may end with `.0`. */
+/** Returns the first integer that parsing would change, such as a 64-bit id. An integer that is written with `.0` counts too. */
 export const inexactIntegerIn = (json: string): string | undefined =>
   /\d{16}/.test(json) ? json.match(stringsAndNumbers)?.find(isInexactInteger) : undefined;
 
@@ -21,7 +21,7 @@ export const roundedNumberIn = (json: string): string | undefined =>
     ? json.match(stringsAndNumbers)?.find((token) => !token.startsWith('"') && isRounded(token))
     : undefined;
 
-/** Other languages print a float with more digits than it needs, such as 0.10000000000000001. Those lose nothing. */
+/** Returns true if parsing loses digits. Surplus digits that other languages print for a float, as in 0.10000000000000001, do not count. */
 function isRounded(token: string): boolean {
   const [number, digits] = [Number(token), significantDigitsOf(token)];
   if (digits === '' || digits === significantDigitsOf(String(number))) return false;
@@ -33,7 +33,7 @@ function significantDigitsOf(number: string): string {
   return /[1-9](?:\d*[1-9])?/.exec(digits)?.[0] ?? '';
 }
 
-/** An object whose end is still to come. */
+/** A JSON object whose closing brace has not been read yet. */
 interface OpenObject {
   /** The JSON of the fields so far. */
   readonly values: Map<string, string>;
@@ -43,7 +43,7 @@ interface OpenObject {
 
 /** Returns the name of the first field that one object has twice, with different values. */
 export function repeatedFieldIn(json: string): string | undefined {
-  // An array is `undefined` here.
+  // The stack of enclosing containers. `undefined` stands for an array.
   const open: (OpenObject | undefined)[] = [];
   let previous = '';
   for (const { 0: token, index } of json.matchAll(stringsAndPunctuation)) {

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 
-/** Such as a `Set` or a `StateMap`, which JSON would show as `{}`. */
+/** Returns true for a collection such as a `Set` or a `StateMap`, which JSON would show as `{}`. */
 const isCollection = (value: unknown): value is Iterable<unknown> =>
   typeof value === 'object' &&
   value !== null &&
@@ -8,7 +8,7 @@ const isCollection = (value: unknown): value is Iterable<unknown> =>
   !ArrayBuffer.isView(value) &&
   Symbol.iterator in value;
 
-/** JSON has no bytes, collections or big integers, but a codec may. */
+/** A replacer for bytes, collections and big integers, which a codec may support but JSON does not. */
 function plain(this: Readonly<Record<string, unknown>>, key: string, value: unknown): unknown {
   const original = this[key];
   if (original instanceof Uint8Array) return { $bytes: Buffer.from(original).toString('base64') };
@@ -22,7 +22,7 @@ function isPlain(value: unknown): boolean {
   return (Array.isArray(value) ? value : Object.values(value)).every(isPlain);
 }
 
-/** Returns true if a caller that reads this value, and writes it back, stores the same. */
+/** Returns true if a round trip through JSON leaves the value unchanged. */
 export const survivesJson = (value: unknown): boolean =>
   typeof value === 'string' || isDeepStrictEqual(JSON.parse(jsonOf([value])), [value]);
 

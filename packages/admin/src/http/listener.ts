@@ -51,7 +51,7 @@ export class Listener {
     const server = this.#server;
     if (server === undefined) return;
     const closed = new Promise((resolve) => server.close(resolve));
-    // In this turn, the streams still send their last lines.
+    // Wait for one turn of the event loop, so that the streams can send their last lines.
     realTime.setImmediate(() => server.closeAllConnections());
     await closed;
   }

@@ -25,7 +25,7 @@ const statuses: Readonly<Record<string, number>> = {
   PAXAKOS_ADMIN_TIMEOUT: 504,
 };
 
-/** The remedies for errors of the library, whose messages speak to programmers. */
+/** The remedies for errors of the library. Their own messages address programmers, not operators. */
 const remedies: Readonly<Record<string, string>> = {
   PAXAKOS_INVALID: 'correct the request',
   PAXAKOS_EXILED: 'ask a member, or add this node to the cluster',
@@ -54,7 +54,7 @@ export class Refusal extends Error {
 
 export const statusOf = ({ code }: ErrorAnswer): number => statuses[code] ?? 503;
 
-/** The messages of other errors can quote values, so only a caller with the token gets them. */
+/** Converts an error into an answer. Unless it is a `Refusal` or `PAXAKOS_INVALID`, its message may quote values, and needs the token. */
 export function answerOf(error: unknown, hasToken: boolean): ErrorAnswer {
   if (error instanceof Refusal) return error.answer;
   const code = isPaxakosError(error) ? error.code : 'PAXAKOS_ADMIN_INTERNAL';
@@ -63,7 +63,7 @@ export function answerOf(error: unknown, hasToken: boolean): ErrorAnswer {
   const remedy = remedies[code] ?? 'look at the status and the log of this node, or ask another member';
   return {
     ...new Refusal(code, isShown ? error.message : `the node cannot answer (${code})`, remedy, effect).answer,
-    // The reason of some errors is a sentence or a value of the application.
+    // Only a one-word reason is passed on. Other reasons are sentences, or values of the application.
     ...(typeof reason === 'string' && isShown && /^\w{1,64}$/.test(reason) && { reason }),
     ...(typeof option === 'string' && { option: escapeText(option, 200) }),
   };

@@ -3,7 +3,7 @@ import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
 import { mountRemedy } from './exchange.ts';
 import { jsonOf } from './json.ts';
 
-/** A reader that takes nothing for this many milliseconds loses its connection. */
+/** The connection is closed if the client reads nothing for this many milliseconds. */
 const stalledMs = 30_000;
 
 const safeHeaders: OutgoingHttpHeaders = {
@@ -23,7 +23,7 @@ export class Reply {
   constructor(response: ServerResponse) {
     this.#response = response;
     if (this.hasBegun) return;
-    // A framework that does not wait for the answer would send an empty 200, also for a probe that fails.
+    // If a framework ends the response without waiting for us, it must not send its default of 200: a failing probe would then pass.
     response.statusCode = 500;
     response.setHeader('paxakos-remedy', mountRemedy);
   }
@@ -71,7 +71,7 @@ export class Reply {
     if (!this.#response.writableEnded) this.#response.end();
   }
 
-  /** Ends a stream that has failed. Bytes have no place for an error, so their stream must not look complete. */
+  /** Ends a stream that has failed. A binary stream cannot carry an error line, so its connection is destroyed, and it does not look complete. */
   breakOff(lastLine: object): void {
     if (this.#response.writableEnded) return;
     if (!this.#hasLines) this.#response.destroy();

@@ -5,13 +5,13 @@ import type { Reply } from './reply.ts';
 
 /** A request that the guard has admitted. */
 export interface Call {
-  /** Reading it throws a refusal unless the node runs. */
+  /** The getter throws a `Refusal` if the node is still starting, or has stopped. */
   readonly node: AdminNode;
   /** `undefined` until the decoration is installed. */
   readonly installed: AdminNode | undefined;
   readonly fields: Fields;
   readonly hasToken: boolean;
-  /** False if the endpoint has no token that a request could send. */
+  /** False if no token is configured. */
   readonly takesToken: boolean;
   readonly acceptsJson: boolean;
   /** Aborted when the time is up, the connection closes, or the node stops. */
@@ -26,9 +26,9 @@ export interface Route {
   readonly fields?: readonly string[];
   /** The default of the field `timeoutMs`, if it is not 10 s. */
   readonly timeoutMs?: number;
-  /** A stream has no time limit by default, and counts towards a limit of its own. */
+  /** A stream has no timeout by default, and its route has a separate concurrency limit. */
   readonly isStream?: boolean;
-  /** Gives the route a limit of its own for the requests in progress. */
+  /** A separate limit for the concurrent requests to this route. */
   readonly runningMax?: number;
   /** The limit of the body in MiB, if it is not 2. */
   readonly bodyMibMax?: number;

@@ -1,12 +1,15 @@
 import { realTime } from '@paxakos/core/plugin-kit';
 
-/** After this many milliseconds of work for large answers, timers and the bus come first. All endpoints of a process share the time. */
+/**
+ * The milliseconds that large answers may use per turn of the event loop, before timers and the bus run again. All endpoints of a process
+ * share this budget.
+ */
 const turnMs = 10;
 
 let spentMs = 0;
 let nextTurn: Promise<void> | undefined;
 
-/** Runs `work` in the first turn of the event loop that has time left. Only the synchronous part of `work` counts. */
+/** Runs `work` in the first turn of the event loop that has budget left. Only the synchronous part of `work` is charged. */
 export async function inTurn<Result>(signal: AbortSignal, work: () => Result | Promise<Result>): Promise<Result> {
   while (spentMs >= turnMs) await nextTurn;
   signal.throwIfAborted();

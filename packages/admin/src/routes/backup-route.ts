@@ -5,16 +5,19 @@ import { inTurn } from '../http/turns.ts';
 
 /** The time for which a backup waits until its node is up to date, in milliseconds. */
 const currentMs = 3_000;
-/** Each backup keeps a frozen state in memory. Further ones get 429. */
+/** The maximum number of concurrent backups, because each keeps a frozen state in memory. Further requests get 429. */
 const backupsMax = 2;
 
-/** After a handler has thrown, no read confirms a round. But if the majority has stopped at the same entry, no later state can be had. */
+/**
+ * Returns true if a majority answers, and no member has applied more than `round`. After a handler has thrown, linearizable reads fail, so
+ * this is the only way to know that a backup is current.
+ */
 function isLatest({ status: cluster }: Survey, round: number): boolean {
   return cluster.hasMajority && cluster.members.every(({ appliedRound }) => (appliedRound ?? 0) <= round);
 }
 
 async function send({ node, reply, signal }: Call): Promise<void> {
-  // A backup of the last survivor is better than none, so an outage only marks it.
+  // A backup from the last surviving member is better than none, so without a majority it is only marked as stale.
   const isBehind = !(await node.isCurrent(currentMs, signal));
   const isRebuilt = node.host.node.status === 'disoriented';
   const snapshot = await node.host.node.takeSnapshot();

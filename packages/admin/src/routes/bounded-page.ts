@@ -1,9 +1,9 @@
 import { jsonOf } from '../http/json.ts';
 
-/** The member does nothing else while it builds a page. Only a page with a single item can be larger. */
+/** The size limit of a page, because building one blocks the event loop. Only a page with a single item can be larger. */
 const pageBytesMax = 1_024 * 1_024;
 
-/** Returns the first items that fit a page. It calls `itemOf` for at most one further source. */
+/** Returns the first items that fit into a page. It calls `itemOf` for at most one source beyond those. */
 export function boundedPage<Source, Item extends object>(
   sources: Iterable<Source>,
   limit: number,

@@ -1,4 +1,4 @@
-// Changes all jobs of a kind or of a group that are in one state. A request takes one batch, so its time and memory do not grow with their number.
+// Changes all jobs of a kind or of a group that are in one state. Each request handles one batch, so its time and memory are bounded.
 import { jobsMap, mapsIn } from '@paxakos/coordination/jobs';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import type { JobStatus, ListJobsOptions } from '@paxakos/schedules';
@@ -11,14 +11,14 @@ import { schedulesWith } from './schedule-routes.ts';
 type Change = 'cancel' | 'retry' | 'runNow';
 
 const batchJobsMax = 500;
-/** This many changes run at once, so that they share entries. */
+/** The number of concurrent changes. They are batched into shared log entries. */
 const changesMax = 50;
-/** The cursor names up to this many groups, and must fit into a request. */
+/** The maximum number of groups in the cursor, which must fit into a request. */
 const groupsMax = 250;
-/** A date may still lie ahead for the cluster if it has passed on this clock by less than this many milliseconds. */
+/** The tolerated clock skew, in milliseconds. A date that has just passed on this node may still be in the future for the cluster. */
 const skewMsMax = 60_000;
 
-/** One change has failed, but others may have taken effect. */
+/** Returns the error for a batch in which one change has failed. Its effect is unknown, because other changes may have succeeded. */
 function brokenOff(error: unknown): Refusal {
   const { code, message, remedy } = answerOf(error, true);
   return new Refusal(
@@ -34,10 +34,14 @@ const isDelayed = ({ at, last }: JobStatus): boolean =>
   last === null && at !== null && Date.parse(at) > Date.now() - skewMsMax;
 
 /**
- * One request. It takes the jobs in the order of their keys, but two changes must follow the order of a group instead. `runNow` lets delayed
- * jobs join their group in the order of its calls. And if `cancel` took the first waiting job early, the jobs behind it would start. So the
- * groups that a page of keys meets go into the cursor, and are finished before the next page. A job that `runNow` has started may fail or plan
- * itself again before the batches are done. Its version then exceeds that of the cursor, so it is not taken twice.
+ * Handles one request of a bulk retry, cancel or run-now. The client repeats the request with the returned cursor until that is `null`.
+ *
+ * Jobs are normally changed in the order of their keys. But the waiting jobs of a group need a special order. `runNow` must follow the group's
+ * order, because delayed jobs join their group in the order of the calls. `cancel` must remove the first job last, or the jobs behind it would
+ * start. So the groups that occur in a page of keys go into the cursor, and are finished before the next page is read.
+ *
+ * A job that `runNow` has started may fail or plan itself again before the last request. Its version then exceeds the cursor's `versionMax`,
+ * so no job is started twice.
  */
 class JobBatch {
   readonly #call: Call;
@@ -71,7 +75,7 @@ class JobBatch {
     return this.#answer(cursorTextOf({ key, groups: open, versionMax: this.#versionMax }));
   }
 
-  /** Changes the jobs whose order does not matter, and resolves to the groups of the others. */
+  /** Reads the next page of jobs, and changes those whose order does not matter. Resolves to a cursor with the groups of the other jobs. */
   async #changePage(after: string): Promise<JobCursor> {
     const group = this.#call.fields.any('group') as string | undefined;
     // In a group, only the first job can run, fail, or wait for its retry.
@@ -105,7 +109,7 @@ class JobBatch {
     return job.group !== undefined && this.#state === 'waiting' && (this.#change === 'cancel' || isDelayed(job));
   }
 
-  /** Takes this group's share of the batch. Resolves to `undefined` if the group has no further jobs. */
+  /** Changes the next jobs of one group; all open groups get an equal share of the batch. Resolves to `undefined` if the group is finished. */
   async #changeGroup(open: OpenGroup, groupCount: number): Promise<OpenGroup | undefined> {
     const [group, after, at] = open;
     const [share, width] = [Math.floor(batchJobsMax / groupCount), Math.ceil(changesMax / groupCount)];
@@ -119,7 +123,7 @@ class JobBatch {
     const jobs = await this.#list({ group, after, limit: share });
     const { signal } = this.#call;
     const anchor = after === '' ? undefined : await schedulesWith('job', this.#call).job(this.#kind, after, { signal });
-    // That job has run or was planned again, so it may have moved behind jobs that were not seen yet.
+    // The job at the cursor has run or was planned again, so it may have moved behind unseen jobs. Restart at the head of the group.
     if (anchor !== undefined && anchor.at !== at) return [group, '', null];
     const changed = await this.#changeEach((await this.#eligible(jobs)).filter(isDelayed), width);
     const last = jobs[share - 1];
@@ -143,7 +147,7 @@ class JobBatch {
 
   async #changeOne(key: string): Promise<boolean> {
     const change = this.#change;
-    // With the state, a job stays that was planned anew after the listing.
+    // The condition on the state keeps `cancel` from deleting a job that was planned again after the listing.
     const options = { ...(change === 'cancel' && { state: this.#state }), signal: this.#call.signal };
     const schedules = schedulesWith(change, this.#call);
     try {

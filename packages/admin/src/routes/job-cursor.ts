@@ -1,7 +1,7 @@
-// The `after` with which a request for all jobs continues.
+// The cursor of the bulk job routes, which travels as the text in the field `after`.
 import { InvalidError } from '@paxakos/core/contracts';
 
-/** A group with further jobs, the key of the last job that was seen in it, and the date that this job had afterwards. */
+/** An unfinished group: its name, the key of the last job that was processed in it, and the date of that job after the change. */
 export type OpenGroup = readonly [group: string, key: string, at: string | null];
 
 export interface JobCursor {
@@ -14,7 +14,7 @@ export interface JobCursor {
 
 const prefix = 'paxakos/cursor:';
 
-/** Returns a plain key if that is enough, as earlier releases do. The text is never empty. */
+/** Encodes a cursor: as a plain key if that is enough, as earlier releases do. Returns `null` if no job is left, and never an empty text. */
 export function cursorTextOf(cursor: JobCursor): string | null {
   const { key, groups, versionMax } = cursor;
   const isPlain = groups.length === 0 && (key === null || (versionMax === undefined && !key.startsWith(prefix)));

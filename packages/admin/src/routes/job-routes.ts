@@ -11,12 +11,12 @@ import type { Call, Route } from '../http/route.ts';
 import { boundedPage } from './bounded-page.ts';
 import { schedulesWith } from './schedule-routes.ts';
 
-/** The overview has this many running and failed jobs, of each of this many kinds. */
+/** The overview shows this many running and this many failed jobs for each of the first `sampledKindsMax` kinds. */
 const samplesMax = 5;
 const sampledKindsMax = 10;
 const pageLengthMax = 500;
 
-/** Keys often name a person, so they need the token, like those of maps. */
+/** Summarises the kinds of jobs. The keys of jobs often name a person, so sample jobs need the token, like the keys of maps. */
 export async function jobOverview(call: Call, limit: number, signal: AbortSignal): Promise<JobSummaries> {
   const schedules = schedulesWith('jobKinds', call);
   const all = (await schedules.jobKinds({ signal })).toSorted(

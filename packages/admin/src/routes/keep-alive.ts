@@ -4,7 +4,7 @@ import type { Call } from '../http/route.ts';
 
 const aliveMs = 1_000;
 
-/** Begins a stream, and sends a line each second, so that its reader can tell a quiet stream from a dead or cut-off one. */
+/** Begins a stream, and sends a heartbeat line each second, so that the client can distinguish an idle stream from a dead or cut-off node. */
 export function keepAlive({ node, reply, signal }: Call): void {
   let isWriting = false;
   const send = async (): Promise<void> => {

@@ -8,22 +8,22 @@ import { Refusal } from '../http/refusal.ts';
 import { expiryOf, type LineExpiry } from './line-expiry.ts';
 import { mistakeIn, shown } from './line-mistakes.ts';
 
-/** A line that is not empty. */
+/** A parsed line of an import. */
 export interface KeyLine extends LineExpiry {
   readonly line: number;
   readonly key: string;
   readonly value: unknown;
-  /** The first number that the value keeps only in a rounded form. */
+  /** The first number in the line that loses digits when it is parsed. */
   readonly rounded: string | undefined;
 }
 
 const example = 'write one object in each line, such as {"key":"a","value":1}';
-/** The JSON of `map get` and `map list` has `version` and `isConverted`, which an import ignores. `ttlMs` is the name in programs. */
+/** The allowed fields. An import ignores `version` and `isConverted`, which `map get` and `map list` print. `ttlMs` is an alias of `expiresInMs`. */
 const fieldNames: readonly string[] = ['key', 'value', 'expiresInMs', 'expiresAt', 'ttlMs', 'version', 'isConverted'];
 
 const reasonOf = (error: unknown): string => String(Object(error).message ?? error);
 
-/** `readAt` is the date from which `expiresInMs` counts. Throws a refusal for a value that would come back as another one. */
+/** Formats a key for an export. `expiresInMs` counts from the date `readAt`. Throws a `Refusal` if the value would not survive a round trip. */
 export function lineOf({ key, value, expiresInMs }: StoredKey, readAt: number): string {
   const expiry =
     expiresInMs === undefined
@@ -40,7 +40,7 @@ export function lineOf({ key, value, expiresInMs }: StoredKey, readAt: number): 
 
 /** Returns `undefined` for an empty line. Throws a refusal that names the line. */
 export function keyLineOf(given: string, line: number): KeyLine | undefined {
-  // This also removes a byte order mark, which joined files have in later lines too.
+  // `trim` also removes a byte order mark. Concatenated files can have one in any line.
   const text = given.trim();
   if (text === '') return undefined;
   const fields = fieldsOf(text, line);
@@ -76,7 +76,7 @@ function fieldsOf(text: string, line: number): Readonly<Record<string, unknown>>
 
 function decoded(text: string, line: number): Readonly<Record<string, unknown>> {
   try {
-    // The codec would drop this field in silence.
+    // The codec would silently drop a field `__proto__`, so refuse it first.
     if (text.includes('__proto__') || text.includes('\\u00')) JSON.parse(text, refuseProto);
     return jsonCodec.decode(Buffer.from(text)) as Record<string, unknown>;
   } catch (error) {

@@ -1,18 +1,18 @@
-// When an imported key ends. A line has the time that remained at its export, the date at which that time ends, or both.
+// Decides when an imported key expires. A line has the time to live that remained at the export, the date of expiry, or both.
 import { longMsMax } from '@paxakos/core/plugin-kit';
 import type { LineWarning } from '../answers.ts';
 import { mistakeIn, shown } from './line-mistakes.ts';
 
-/** The two fields of a line, in milliseconds. */
+/** The `expiresInMs` and the `expiresAt` of a line. */
 export interface LineExpiry {
   readonly ttlMs: number | undefined;
-  /** Counts from 1970. */
+  /** The date of expiry, in milliseconds since 1970. */
   readonly deadline: number | undefined;
 }
 
 type LineFields = Readonly<Record<string, unknown>>;
 
-/** September 2001 in milliseconds. A lower number is rather a date in seconds, and a higher duration exceeds 31 years. */
+/** September 2001, in milliseconds since 1970. A lower date is probably in seconds, and a higher duration (31 years) is probably a date. */
 const dateMsMin = 1e12;
 const tenYearsMs = longMsMax / 10;
 /** ISO 8601 with a time zone, also as PostgreSQL and Python write it. */
@@ -26,13 +26,13 @@ export function expiryOf(fields: LineFields, line: number): LineExpiry {
   return { ttlMs, deadline };
 }
 
-/** Returns the time to live from now on, which is 0 or less if the key has expired. `restartsTtl` ignores a date beside a duration. */
+/** Returns the remaining time to live, which is 0 or less if the key has expired. With `restartsTtl`, a line's duration overrides its date. */
 export function remainingMsOf({ ttlMs, deadline }: LineExpiry, restartsTtl: boolean): number | undefined {
   if (deadline === undefined || (restartsTtl && ttlMs !== undefined)) return ttlMs;
   return Math.min(ttlMs ?? longMsMax, deadline - Date.now());
 }
 
-/** These lines are valid, because earlier releases have exported such ones. */
+/** Returns a warning for a time to live without a date. Such a line is still valid, because earlier releases exported no dates. */
 export function doubtAboutExpiry(
   { ttlMs, deadline }: LineExpiry,
   restartsTtl: boolean,

@@ -32,7 +32,7 @@ export const rangeIn = ({ fields }: Call): Range => ({
 const stale = <Result>({ node, signal }: Call, look: (state: unknown) => Result): Promise<Result> =>
   inTurn(signal, () => node.host.node.read(look, { consistency: 'stale' }));
 
-/** A list is most wanted in an outage, so it falls back to the node's own state, and says so. */
+/** Operators need lists most in an outage. So if no majority confirms the node's state in time, a list uses it anyway, marked as stale. */
 export const isStaleNow = async ({ node, signal }: Call): Promise<boolean> =>
   !(await node.isCurrent(2 * answerMs, signal));
 
@@ -61,7 +61,7 @@ async function presenceOf(call: Call, { after, limit }: Range, isStale: boolean)
   return { groups: items, hasMore, isStale };
 }
 
-/** Returns the first locks of the application. It skips each range of other locks in one step. */
+/** Returns the first locks of the application. The locks of elections and schedules share prefixes, so each prefix is skipped in one step. */
 async function ownLocksOf(call: Call, isStale: boolean): Promise<LocksAnswer> {
   const locks: LockStatus[] = [];
   for (let after = ''; ; ) {

@@ -8,14 +8,15 @@ import type { Call, Route } from '../http/route.ts';
 import { keepAlive } from './keep-alive.ts';
 import { WaitingRoom } from './waiting-room.ts';
 
-/** The caller's clock may run 1 % slower than that of the node, as between members. */
+/** Shortens the validity that a caller gets, because its clock may run 1 % slower than the node's. The members assume the same drift. */
 const driftFactor = 0.99;
-/** A hold outlasts its connection, so the limit of streams does not bound the holds. Further ones get 429. */
+/** The maximum number of holds; further requests get 429. A hold survives its connection, so the limit of streams does not bound them. */
 const holdsMax = 1_024;
 
 /**
- * A lock that the node holds for a caller. The node keeps it for as long as any renewal has promised, even if the connection breaks,
- * because the caller may not have noticed that.
+ * A lock that the node holds on behalf of an HTTP caller. The caller calls `renew` periodically, and `end` releases the lock. Without a
+ * renewal for `ttlMs`, the hold ends by itself. A broken connection does not end it sooner: the caller may not have noticed the break, and
+ * relies on the time that its last renewal has promised.
  */
 class Hold {
   readonly #lock: Lock;
@@ -63,7 +64,7 @@ function portableOf({ node }: Call): PortableLeases {
   return portable;
 }
 
-/** Begins the stream, and waits in line. */
+/** Begins the stream, and waits for the lock. Each change of the caller's position in the queue is sent as a line. */
 async function waitFor<Taken>(
   call: Call,
   room: WaitingRoom,
@@ -81,7 +82,7 @@ async function waitFor<Taken>(
   };
   const taking =
     options.waitMs === 0 ? take(name, options) : room.admit(name, (over) => take(name, { ...options, ...over }));
-  // An invalid option rejects at once, and so gets its HTTP status.
+  // Wait briefly before the stream begins. An invalid option rejects at once, and can then still get an HTTP error status.
   await Promise.race([taking, new Promise<void>((resolve) => node.host.clock.after(0, resolve))]);
   if (!signal.aborted) keepAlive(call);
   return taking;
@@ -97,7 +98,7 @@ async function hold(call: Call, room: WaitingRoom, holds: Map<string, Hold>): Pr
       'ask another member',
       'none',
     );
-  // After a revocation or a stop, the grace keeps the lock until the last renewal has run out.
+  // After a revocation or a stop, `graceMs` keeps the lock until the caller's last renewal has expired.
   const lock = await waitFor(call, room, (name, options) =>
     locks.take(name, { ...options, graceMs: ttlMs, outlivesProcess: true }),
   );
@@ -120,7 +121,7 @@ async function hold(call: Call, room: WaitingRoom, holds: Map<string, Hold>): Pr
     : lost(`the hold of ${showText(lock.name)} was not renewed within ${ttlMs} ms`);
 }
 
-/** The node keeps nothing of a portable lock. The stream only brings a revocation sooner than the next renewal does. */
+/** Takes a portable lock, for which this node keeps no state. The stream only reports a revocation sooner than the next renewal would. */
 async function holdPortable(call: Call, room: WaitingRoom): Promise<void> {
   const { fields, node, signal } = call;
   const [portable, durationMs] = [portableOf(call), ttlOf(call)];
@@ -149,7 +150,7 @@ async function revoke({ fields, node, signal }: Call): Promise<RevokeAnswer> {
 export function lockRoutes(): readonly Route[] {
   const holds = new Map<string, Hold>();
   const room = new WaitingRoom();
-  // With limits of their own, slow requests of other kinds cannot keep out a renewal.
+  // Each of these routes has its own concurrency limit, so that slow requests of other kinds cannot block a renewal.
   const post = { method: 'POST', access: 'token', runningMax: 128 } as const;
   return [
     { ...post, path: '/api/locks/revoke', fields: ['name', 'token'], timeoutMs: 120_000, answer: revoke },

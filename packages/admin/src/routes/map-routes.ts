@@ -30,7 +30,7 @@ import { mapNamed, namesOf } from './usable-maps.ts';
 
 export const mapIn = (call: Call): ClusterMap => mapNamed(call, call.fields.text('map'));
 
-/** A script acts on a value, so it gets an old one only if it asks for that. */
+/** Reads are linearizable unless the request sets `stale`, because a script may act on the value. */
 export async function readOptions({
   fields,
   node,
@@ -58,7 +58,7 @@ async function list(call: Call): Promise<MapListAnswer> {
   const { items, hasMore } = await inTurn(call.signal, () => boundedPage(found.items, limit, decoded));
   const isStale = call.fields.flag('stale');
   if (!hasMore && !found.hasMore) return { items, hasMore, isStale };
-  // The last key comes back in a URL, which cannot hold a lone surrogate.
+  // The client sends the last key back in a URL, which cannot hold a lone surrogate. So end the page at a key without one.
   const end = items.findLastIndex(({ key }) => !/\p{Cs}/u.test(key)) + 1;
   return { items: items.slice(0, end || undefined), hasMore: true, isStale };
 }
@@ -87,7 +87,7 @@ async function set(call: Call): Promise<MapSetAnswer> {
 
 async function checkSet(call: Call): Promise<MapCheckSetAnswer> {
   const given = call.fields.any('value');
-  // A schema may change its input.
+  // The value is cloned, because a schema may mutate its input.
   const { output } = await operatedMap(mapIn(call)).trySet(call.fields.text('key'), structuredClone(given));
   const value = output === undefined ? given : output();
   return { isChanged: !isDeepStrictEqual(value, given), value };
@@ -118,12 +118,12 @@ async function setLimits(call: Call): Promise<SetLimitsAnswer> {
   const maps = node.use('maps') as MapLimitCalls;
   const given = Object.entries(fields.some('map', 'keysMax', 'bytesMax'));
   await node.demandMajority(signal);
-  // A mistyped name would limit nothing. But the limits of a map that is out of use can still be removed.
+  // Check that the map exists, because a mistyped name would limit nothing. A map that has limits passes, so they can be removed after its use.
   if (fields.any('map') !== undefined) {
     const { maps: limited = {} } = await maps.getLimits({ signal });
     if (!Object.hasOwn(limited, fields.text('map'))) mapIn(call);
   }
-  // JSON has no infinity.
+  // JSON has no `Infinity`, so the request says `'none'`.
   const limits = Object.fromEntries(
     given.map(([name, value]) => [name, name !== 'map' && value === 'none' ? Number.POSITIVE_INFINITY : value]),
   );

@@ -5,16 +5,16 @@ import { inTurn } from '../http/turns.ts';
 import { boundedPage } from './bounded-page.ts';
 import { isLibraryMap, mapNamed, namesOf, servesOthers } from './usable-maps.ts';
 
-/** The part of the probe of the maps that the page reads. The metrics read the same probe. */
+/** The part of the maps' internal statistics that the page reads. The metrics read the same object. */
 interface Probe {
   read(): Promise<{ readonly evictions?: ReadonlyMap<string, number> }>;
 }
 
 const keysMax = 5;
-/** The page asks every second, so it gets only the size of a larger value. */
+/** The page polls every second, so for a value above this limit it gets only the size. */
 const valueBytesMax = 256;
 
-/** There can be as many maps as keys, so the page chooses among this many, the oldest ones. */
+/** There can be as many maps as keys, so only this many of the oldest maps are considered. */
 const namesMax = 10_000;
 
 /** Returns the first names of the application's maps. */
@@ -63,7 +63,7 @@ export async function mapSizes(call: Call, isStale: boolean): Promise<MapSizesAn
   return { maps, hasMore: maps.length >= namesMax, isStale };
 }
 
-/** Summarises the first of the maps that the routes can use. Keys and values need the token, as they do there. */
+/** Summarises the first `limit` maps that the routes can use. Keys and values are included only with the token. */
 export async function mapSummaries(call: Call, limit: number, isStale: boolean): Promise<MapSummaries> {
   const look = (state: unknown): MapOutline[] =>
     firstNames(namesIn(call, state), limit + 1).map((name) => mapOutlineIn(state, name, call.hasToken ? keysMax : 0));

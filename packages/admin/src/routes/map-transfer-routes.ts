@@ -1,4 +1,4 @@
-// Exports and imports a map in pages. A stream would end if its reader paused, and could not tell how far an import has come.
+// Exports and imports a map in pages. A stream would time out if its reader paused, and could not report how far an import has come.
 import { isDeepStrictEqual } from 'node:util';
 import { operatedMap } from '@paxakos/coordination';
 import { InvalidError, isPaxakosError } from '@paxakos/core/contracts';
@@ -18,7 +18,7 @@ import { doubtAboutExpiry, remainingMsOf } from './line-expiry.ts';
 import { mistakeIn } from './line-mistakes.ts';
 import { mapIn, readOptions } from './map-routes.ts';
 
-/** The keys of one request. They fit into one entry. */
+/** The maximum number of lines in one import request. Their changes fit into one log entry. */
 const linesMax = 1_024;
 
 async function exportPage(call: Call): Promise<MapExportAnswer> {
@@ -51,7 +51,7 @@ function warningsOf(lines: readonly KeyLine[], restartsTtl: boolean): readonly L
   return [...warnings.values()];
 }
 
-/** Calls `work` at once for all lines that have not expired, so that they share an entry. Rejects with the error of the first that fails. */
+/** Calls `work` concurrently for all unexpired lines, so that their changes share a log entry. Rejects with the error of the first failed line. */
 async function eachLine<Result>(
   call: Call,
   work: (line: KeyLine, ttlMs: number | undefined) => Promise<Result>,
@@ -112,7 +112,7 @@ async function importLines(call: Call): Promise<MapImportAnswer> {
   return { ...counts, expiredCount, warnings };
 }
 
-/** A line has up to 4 MiB, which its quotation can double. */
+/** A line has up to 4 MiB, and escaping it as a JSON string can double that, so a body may have 9 MiB. */
 const importing = {
   method: 'POST',
   access: 'token',

@@ -35,12 +35,12 @@ function membersAnswer({ node: { host } }: Pick<Call, 'node'>, isStale: boolean)
   return { members: host.node.members.all, isStale, ...(warnings.length > 0 && { warnings }) };
 }
 
-/** Says why the members that run now cannot carry a change. */
+/** Returns the reason why a change is unsafe with the members that run now, or `undefined` if it is safe. */
 type ObstacleOf = (survey: Survey, call: Call) => string | undefined;
 
 /**
- * Refuses an unsafe change. Two changes can be safe alone, but not together. Each is announced before its survey, so one of them finds the
- * other, in a report or in the log.
+ * Throws if a change of the members is unsafe. Two concurrent changes can each be safe alone, but unsafe together. So each request raises
+ * `node.changes` before its survey. At least one of the two then sees the other, in a member's report or in the log, and is refused.
  */
 async function demandSafety(call: Call, obstacleOf: ObstacleOf): Promise<void> {
   const { node, signal } = call;
@@ -88,7 +88,7 @@ function changeRoute(
   };
 }
 
-/** Replicas without a bus refuse to host a cluster that has other members, so they could not start again after this change. */
+/** Refuses to add a member if the replicas have no bus. They do not host a cluster with other members, so they could never start again. */
 function demandBus({ node: { host } }: Call, member: Member | undefined, { force }: ForcibleChangeOptions): void {
   if (force || member === undefined || member.id === host.node.id || host.uses.sharedMember?.hasBus !== false) return;
   const problem = `the replicas of ${host.node.id} have no bus on which ${showText(member.id)} could reach them`;
@@ -104,7 +104,7 @@ async function add(members: Members, call: Call, options: ForcibleChangeOptions)
   await unlessTaken(host, { node: member, ...options }, () =>
     members.add(call.fields.any('member') as Member, options),
   );
-  // Another addition of this id may have come first.
+  // Check again, because a concurrent request may have added the same id first.
   if (member !== undefined) refuseOtherMember(host, member);
 }
 
@@ -123,7 +123,7 @@ function setAddress(members: Members, call: Call, options: ForcibleChangeOptions
 
 async function canStop(call: Call): Promise<CanStopAnswer> {
   const { id } = memberIn(call);
-  // A member that waits for a silent peer reports late.
+  // A member that is waiting for a silent peer sends its report late. So ask again with a longer timeout if reports are missing.
   const survey = await call.node.surveyUntil(
     (each) => each.stopObstacle(id) !== undefined || each.unchecked(id).length === 0,
   );
@@ -140,7 +140,7 @@ function promotionObstacle({ status }: Survey, call: Call): string | undefined {
   return isRunning || votes !== false ? undefined : `${id} does not answer, so it could not vote`;
 }
 
-/** Outlasts an election, which may also begin between the survey and the request to the leader. */
+/** Transfers the leadership. Retries while there is no leader: an election may also begin between the survey and the request to the leader. */
 async function transfer(call: Call): Promise<TransferAnswer> {
   for (let attempt = 1; attempt <= transferAttemptsMax; attempt += 1) {
     call.signal.throwIfAborted();

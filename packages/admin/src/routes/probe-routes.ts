@@ -4,8 +4,9 @@ import { confirmMs } from '../cluster/catch-up-check.ts';
 import type { Call, Route } from '../http/route.ts';
 
 /**
- * A node with these problems stays ready. Their texts contain nothing but durations, limits, ids, rounds and names of decorations. Different states concern all members at
- * once, so a failed probe would end the service, and stall the restarts that repair them.
+ * These problems are only warnings, and leave the node ready. Anyone may read them, because their texts contain only durations, limits, ids,
+ * rounds and names of decorations. `statesDiffer` affects all members at once: if it failed the probe, the whole service would go down, and
+ * the restarts that repair it would stall.
  */
 const warned: ReadonlySet<string> = new Set([
   'slowDisk',

@@ -5,7 +5,7 @@ import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
 import { plainRun, plainSchedule } from './without-values.ts';
 
-/** The packages have separate versions, so the node's schedules may lack the newer calls. */
+/** Returns the schedules API, or throws if it lacks the method `name`. The installed `@paxakos/schedules` may be older than this package. */
 export function schedulesWith(name: keyof SchedulesWithJobs, { node }: Call): SchedulesWithJobs {
   const schedules = node.use('schedules');
   if (name in schedules) return schedules as SchedulesWithJobs;
@@ -29,7 +29,7 @@ export async function scheduleOverview(call: Call, limit: number, signal: AbortS
     const histories = first.histories.map((runs) => runs.map(plainRun));
     return { schedules: first.schedules.map(plainSchedule), histories, hasMore: first.hasMore, isStale: false };
   }
-  // An older @paxakos/schedules can only list all.
+  // An older @paxakos/schedules has no `overview`, so list all schedules, and keep the first.
   const { schedules: all } = await schedulesOf(call, signal);
   const schedules = all.toSorted((one, other) => Number(other.isOverdue) - Number(one.isOverdue)).slice(0, limit);
   // A schedule may have been removed meanwhile.
@@ -64,7 +64,7 @@ async function remove(call: Call): Promise<RemoveScheduleAnswer> {
     return { isRemoved: await node.use('schedules').remove(name, { signal }) };
   } catch (error) {
     if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
-    // An invalid name has the same code, and fails here too.
+    // An unknown or invalid name has the same error code. In that case, this call throws the right error.
     await runsOf(call, name, signal);
     const problem = `a process still runs the schedule ${showText(name)}, and would create it again`;
     throw new Refusal('PAXAKOS_ADMIN_UNSAFE', problem, 'pause it, or first end its run() in all processes', 'none');

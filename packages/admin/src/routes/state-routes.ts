@@ -10,7 +10,7 @@ import { isStaleNow } from './listing-routes.ts';
 import { readOptions } from './map-routes.ts';
 
 const readBytesMax = 1_024 * 1_024;
-/** A larger entry is shown without its fields: in a list, and if it is asked for alone. */
+/** An entry above these sizes is shown without its fields. `listed` applies in a list, and `alone` to a request with a limit of 1. */
 const shownBytesMax = { listed: 64 * 1_024, alone: 4 * 1_024 * 1_024 };
 
 async function query(call: Call): Promise<QueryAnswer> {
@@ -47,7 +47,7 @@ async function log(call: Call): Promise<LogAnswer> {
   return { entries: items, retainedFrom, committed, isStale };
 }
 
-/** A member that has installed the snapshot of a peer has a gap in its log. If `from` lies there, bisects for the end of a gap. */
+/** Returns `from`, or the next stored round. Installing a peer's snapshot leaves a gap in the log, whose end a binary search finds. */
 async function firstKept({ node, signal }: Call, from: number, last: number): Promise<number> {
   let [low, high] = [from, last + 1];
   for (let round = from; low < high; round = Math.floor((low + high) / 2)) {

@@ -22,7 +22,10 @@ function hasKeys({ node }: Call, name: string): boolean {
   return keyCount > 0;
 }
 
-/** Only the maps of the node's own options can be used, so that their schemas check each value. A node that names none takes any, and the member of replicas also takes a map that has keys. */
+/**
+ * Returns a map, or throws if the routes may not use it. Normally, only the maps in the node's options are allowed, so that their schemas
+ * check each value. A node whose options name no map allows any. The member of replicas also allows any map that has keys.
+ */
 export function mapNamed(call: Call, name: string): ClusterMap {
   const names = namesOf(call);
   if (names.includes(name)) return Reflect.get(call.node.use('maps'), name) as ClusterMap;

@@ -1,15 +1,15 @@
 import { isPaxakosError, showText } from '@paxakos/core/contracts';
 import { Refusal } from '../http/refusal.ts';
 
-/** Each waiter has a connection. Beyond these numbers, a caller gets a lock only if it is free. */
+/** The limits for waiting callers, each of which uses a connection. Beyond them, a caller gets a lock only if it is free. */
 const waitersMax = 512;
 const waitersPerLockMax = 256;
 
-/** Counts the callers that wait for locks, so that they cannot crowd out the callers of other locks. */
+/** Limits the number of callers that wait for locks, in total and per lock, so that the waiters of one lock cannot use up all connections. */
 export class WaitingRoom {
   readonly #waiters = new Set<{ readonly name: string }>();
 
-  /** Calls `take` with the options that override those of the caller. */
+  /** Calls `take` with options that override the caller's: none below the limits, and `waitMs: 0` once a limit is reached. */
   async admit<Taken>(name: string, take: (options: { readonly waitMs?: 0 }) => Promise<Taken>): Promise<Taken> {
     const all = [...this.#waiters];
     if (all.length < waitersMax && all.filter((each) => each.name === name).length < waitersPerLockMax) {

@@ -3,7 +3,7 @@ import { type LockClaim, type LockStatus, type PresenceGroup, reservedNames } fr
 import type { RunResult, ScheduleStatus } from '@paxakos/schedules';
 import type { ClusterStatus, Problem, RecentProblem } from '../answers.ts';
 
-/** The library alone writes the messages with these codes. Any other message may quote an error or a value of the application. */
+/** The messages with these codes contain only text of the library. Any other message may quote an error or a value of the application. */
 const plainCodes: ReadonlySet<string> = new Set(
   `blockedLoop busyPool slowDisk slowNetwork voterBehind noVotes gapOpen memberStranded migrationFailed watchesFull jobsFailed jobsPaused loopEnded
   deadlock differs disconnected disoriented dropped lost mapsNearlyFull memberDown noAddress noMajority noStorage notMember notVoting occupied outdated reconnected recovered
@@ -12,7 +12,7 @@ const plainCodes: ReadonlySet<string> = new Set(
   ),
 );
 
-/** The name of such a lock contains the key of a job. */
+/** The prefix of the locks of running jobs. Their names contain the job's key, so they need the token. */
 export const jobLockPrefix: string = `${reservedNames.schedules.locks.prefix}job/`;
 
 export function plainProblem<Kind extends Problem | RecentProblem>(problem: Kind): Kind {

@@ -1,4 +1,4 @@
-// The buttons that act without a question, and the message that reports the outcome of an action.
+// The buttons that act without a confirmation, and the toast that reports the outcome of an action.
 import { button, byId, h, keyed } from './elements.ts';
 import { type Outcome, outcomeOf, textOf } from './failure.ts';
 import { page } from './page-state.ts';
@@ -13,7 +13,7 @@ export function clearToast(): void {
   refill(byId('toast'));
 }
 
-/** A failure stays until it is dismissed, or the next action ends. */
+/** Shows the outcome of an action. A success disappears after 8 s. A failure stays until it is dismissed, or the next action ends. */
 export function tell({ failure, value }: Outcome<string>): void {
   clearTimeout(toastTimer);
   const alert = failure

@@ -6,7 +6,7 @@ import { fill } from './patch.ts';
 import { number, sentence, span, visible } from './texts.ts';
 import { currentView } from './view.ts';
 
-/** The headline for each problem that keeps a healthy cluster from looking green. */
+/** The headlines for problems with work. Each turns the summary yellow, even if all members are healthy. */
 const stuckTitles: Readonly<Record<string, string>> = {
   jobsFailed: 'Jobs have failed',
   jobsHanging: 'Work is stuck',

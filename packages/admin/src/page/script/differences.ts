@@ -1,7 +1,7 @@
 // Describes how two JSON values differ.
 import { clipped, number } from './texts.ts';
 
-/** Further differences are only counted. */
+/** The maximum number of listed differences. Further ones are only counted. */
 const linesMax = 50;
 
 const isContainer = (value: unknown): value is Readonly<Record<string, unknown>> =>
@@ -12,7 +12,7 @@ const shown = (value: unknown): string => (value === undefined ? 'absent' : clip
 function linesAt(path: string, before: unknown, after: unknown): string[] {
   if (!isContainer(before) || !isContainer(after) || Array.isArray(before) !== Array.isArray(after))
     return before === after ? [] : [`${path || 'the value'}: ${shown(before)} → ${shown(after)}`];
-  // A field may have the name of an inherited one, such as `constructor`.
+  // Maps are used, because a field may have the name of an inherited property, such as `constructor`.
   const [former, later] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
   return [...new Set([...former.keys(), ...later.keys()])].flatMap((name) => {
     const step = Array.isArray(before) ? `[${name}]` : `${path && '.'}${name}`;

@@ -40,7 +40,7 @@ export function set(element: HTMLElement, attributes: Attributes, handlers: Hand
 
 const keys = new WeakMap<Node, string>();
 
-/** Gives an element an identity. An update reuses an element only for one with the same key. */
+/** Sets the key of an element, as in React. An update reuses an old element only for a new one with the same key. */
 export function keyed(key: string, element: HTMLElement): HTMLElement {
   keys.set(element, key);
   return element;
@@ -74,7 +74,10 @@ export function table(labels: readonly string[], rows: readonly HTMLElement[]): 
   return h('table', h('thead', h('tr', heads)), h('tbody', rows));
 }
 
-/** A screen reader hears `subject` after the label. A disabled button would lose the focus, so `isOff` only marks it. */
+/**
+ * Creates a button. A screen reader reads `subject` after the label. `isOff` sets only `aria-disabled`, because a disabled button loses the
+ * focus.
+ */
 export function button(
   label: string,
   subject: string,
@@ -87,7 +90,7 @@ export function button(
     'aria-label': subject ? `${label} ${subject}` : undefined,
     'aria-disabled': isOff || undefined,
   };
-  // The second click of a double click could hit the row that has moved up.
+  // Ignore the second click of a double click. The first may have removed the row, so the second would hit the button of the next row.
   const onclick = ({ detail }: MouseEvent): unknown => detail <= 1 && !isOff && onPress();
   return keyed(label, set(h(`button.${style}`, label), attributes, { onclick }));
 }
@@ -95,7 +98,7 @@ export function button(
 export const isOn = ({ target }: Event, selector: string): boolean =>
   target instanceof Element && target.matches(selector);
 
-// Like a double click, a key that is held down could press the button of another row.
+// Ignore the auto-repeat of Enter. Like a double click, it could press the button of another row.
 addEventListener('keydown', (event) => {
   if (event.repeat && event.key === 'Enter' && isOn(event, 'button')) event.preventDefault();
 });

@@ -24,7 +24,7 @@ export function noteFocus(): void {
   else if (!isAsking()) position = undefined;
 }
 
-/** If the row with the focus is gone, its successor gets the focus: on its name, so that a second Enter changes nothing. */
+/** If the focused row is gone, focuses the next row. Its name gets the focus and not an action button, so a second Enter changes no data. */
 export function restoreFocus(): void {
   if (!position?.card || position.element.isConnected || isAsking()) return;
   const { card, row } = position;
@@ -35,7 +35,7 @@ export function restoreFocus(): void {
   focusOn(successor ?? card.querySelector('h2'));
 }
 
-/** Makes a change, and keeps the row under the pointer, or else the focus, at its place on the screen. */
+/** Runs `change`, and then scrolls so that the row under the pointer, or else the focused element, stays where it was on the screen. */
 export function steadily(change: () => void): void {
   noteFocus();
   const anchor = document.querySelector('main tr:hover') ?? position?.element;

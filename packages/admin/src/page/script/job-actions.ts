@@ -8,7 +8,7 @@ import { ask, isOpen, type Question, showQuestion } from './question.ts';
 import { post } from './requests.ts';
 import { counted, number, quoted, sentence } from './texts.ts';
 
-/** A date may still lie ahead for the cluster if it has passed on the clock of the browser by less than this many milliseconds. */
+/** The tolerated clock skew, in milliseconds. A date that has just passed in the browser may still be in the future for the cluster. */
 const skewMsMax = 60_000;
 
 /** Warns that cancelling the first job of a group releases the jobs behind it. */

@@ -22,7 +22,7 @@ type KindCounts = Pick<JobKindStatus, 'kind' | JobState> & Partial<JobKindStatus
 interface JobsView extends View<JobStatus> {
   readonly state: JobState;
   status: KindCounts | undefined;
-  /** If it exists, `state` does not apply. A group often names a person, so the address does not have it. */
+  /** If set, the view lists this group and ignores `state`. A group often names a person, so it is kept out of the URL. */
   group?: string | undefined;
   /** The key of the job whose details are shown, and that job once it is loaded. */
   openKey?: string | undefined;
@@ -52,7 +52,7 @@ async function loadJobs(view: JobsView): Promise<Loaded<JobStatus> & Pick<JobsVi
   ]);
   const status = kinds.find((each) => each.kind === kind) ?? { kind, failed: 0, running: 0, waiting: 0 };
   if (key === undefined) return { hasMore, items: jobs, status, open: undefined };
-  // The open job stays if it leaves the list, so that an operator can finish reading it, and sees what comes of a retry.
+  // The expanded job stays visible after it leaves the list, so that an operator can finish reading it, and sees the result of a retry.
   const open = jobs.find((job) => job.key === key) ?? (await get<JobAnswer>('jobs/get', { kind, key })).job;
   return { hasMore, items: jobs, status, open: open ?? { ...view.open, key, state: 'gone' } };
 }
@@ -61,7 +61,7 @@ function stateOf(job: ShownJob): Content {
   if (job.state === 'gone') return chip(job.kind === undefined ? 'no such job' : 'done or cancelled');
   const { at, group, last, running, state } = job;
   if (running) return [chip('running', 'lead'), soft(runningOn(running))];
-  // Such a job is not due while another one holds its group.
+  // A job of a group may have reached its date, and still wait for the jobs ahead of it.
   const isQueued = group !== undefined && last === null && (at === null || Date.parse(at) <= Date.now());
   if (state === 'waiting' && isQueued) return [chip(state), soft(' in its group')];
   if (state !== 'failed') return [chip(state), soft(` due ${at === null ? 'now' : timeOf(at)}`)];
@@ -159,7 +159,7 @@ function barOf(view: JobsView): HTMLElement {
   );
 }
 
-/** Adds the open job to a list that it has left. In a group, it was ahead of the others. */
+/** Adds the expanded job to the list if it is no longer in it. In a group it goes first, because it was ahead of the remaining jobs. */
 function withOpenJob({ group, items = [], open }: JobsView): readonly ShownJob[] {
   if (open === undefined || items.some(({ key }) => key === open.key)) return items;
   return group === undefined ? [...items, open].sort((one, other) => (one.key < other.key ? -1 : 1)) : [open, ...items];

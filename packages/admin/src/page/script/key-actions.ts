@@ -1,4 +1,4 @@
-// Edits and deletes a key. Each change names the version that was shown, so it overwrites no newer one.
+// Edits and deletes a key. Each change is conditional on the version that the page has shown, so it never overwrites a newer value.
 import type { MapCheckSetAnswer, MapGetAnswer, ShownKey } from '../../answers.ts';
 import type { MapCheckSetRequest, MapDeleteRequest, MapSetRequest } from '../../requests.ts';
 import { differences } from './differences.ts';
@@ -52,9 +52,9 @@ export function editKey(map: string, item: ShownKey): void {
   const { key } = item;
   const [subject, text] = [`the key ${quoted(key)}`, jsonOf(item.value)];
   const deadline = item.expiresInMs === undefined ? '' : 'The deadline stays. ';
-  /** The key as a conflict has shown it. It is `null` if the key was gone. */
+  /** The current key, as read after a version conflict. It is `null` if the key no longer existed. */
   let newer: ShownKey | null | undefined;
-  /** What the schema makes of the present draft, once the operator has been shown that. */
+  /** The changes that the schema makes to the current draft, once the operator has seen them. */
   let shownChanges: readonly string[] = [];
   function buttonOf(): Pick<Question, 'verb' | 'tone'> {
     if (newer) return { verb: `Overwrite version ${newer.version}`, tone: 'bad' };

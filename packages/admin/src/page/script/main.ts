@@ -1,5 +1,5 @@
-// The script of the status page, which runs in the browser. The build bundles this folder into the string of `../page-script.ts`.
-// This file polls the overview, and takes and forgets the token.
+// The script of the status page, which runs in the browser. The build bundles this folder into the string of `../page-script.ts`. This file
+// polls the overview, and stores and removes the token.
 import type { Overview } from '../../answers.ts';
 import { clearToast } from './actions.ts';
 import { showCluster } from './cluster-cards.ts';
@@ -29,7 +29,7 @@ function render(): void {
   fill('session', '', canAct() && token.get() !== null && button('Lock', 'the page', lock, 'plain'));
 }
 
-/** Removes all that the token has revealed. */
+/** Forgets the token, and removes all data that needed it from the page. */
 function forget(): void {
   token.forget();
   page.overview = undefined;

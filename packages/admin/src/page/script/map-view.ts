@@ -26,7 +26,7 @@ export function mapView(name: string): View {
   return view;
 }
 
-/** Keys are most wanted in an outage, so the list then shows what this node has, and says so. */
+/** Loads a page of keys. Operators need them most in an outage, so without a majority this reads the node's own state, marked as stale. */
 function loadKeys({ cursors, name: map, prefix }: MapView): Promise<MapListAnswer> {
   const stale = page.overview?.cluster.hasMajority === false;
   return get('map/list', { map, prefix, after: cursors.at(-1), limit: pageLength, stale });

@@ -1,4 +1,4 @@
-// The address names the kind or the map of the view, but never a key, because the history of a browser needs no token.
+// The URL names the job kind or the map of the view. It never has a key, because anyone can read the browser's history without the token.
 import { focusOn } from './focus.ts';
 import { jobsView } from './jobs-view.ts';
 import { mapView } from './map-view.ts';
@@ -15,7 +15,7 @@ function viewOfAddress(former: View | undefined): View | undefined {
   return map === null ? undefined : mapView(map);
 }
 
-/** Follows the address. */
+/** Shows the view that the URL names. */
 export function navigate(): void {
   const former = currentView();
   const view = viewOfAddress(former);

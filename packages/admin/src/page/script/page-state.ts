@@ -5,7 +5,7 @@ interface PageState {
   overview: Overview | undefined;
   /** Draws the page again from what it has loaded. */
   render(): void;
-  /** Loads all that the page shows again. */
+  /** Reloads all data that the page shows. */
   refresh(): Promise<unknown>;
 }
 

@@ -25,7 +25,7 @@ const lastParts = new Map<PartName, Page>();
 
 export const forgetParts = (): void => lastParts.clear();
 
-/** The node puts urgent rows first. But a row must not move away from under the pointer, so a card that is in use keeps its order. */
+/** The node sorts urgent rows first. But a row must not move away under the pointer, so a hovered or focused card keeps its order. */
 function inSteadyOrder(card: HTMLElement, rows: HTMLElement[]): HTMLElement[] {
   if (!card.matches(':hover, :focus-within') || !card.querySelector('button')) return rows;
   const keys = Array.from(card.querySelectorAll('tbody tr'), keyOf);
@@ -62,7 +62,7 @@ function showPart<Name extends PartName, Item extends Named>(
 const cards = [...byId('cards').querySelectorAll('section')];
 const filledAt = new Map<HTMLElement, number>();
 
-/** Empty cards go last. Locks and jobs come and go, so a card moves down only after 5 s. */
+/** Moves empty cards to the end. Locks and jobs come and go, so a card moves only after it has been empty for 5 s. */
 function orderCards(): void {
   const now = performance.now();
   for (const card of cards) if (!card.hidden && !card.querySelector('.empty')) filledAt.set(card, now);

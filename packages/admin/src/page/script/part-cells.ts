@@ -77,7 +77,7 @@ const mapItem = ({ key, value, valueBytes }: MapSummary['first'][number]): Conte
   shownValue(value) || soft(` ${number(valueBytes)}\u00a0bytes`),
 ];
 
-/** Shows the tighter one of the two limits. */
+/** Shows the map's own limit of keys or of bytes, whichever is closer to being reached. */
 function ownLimit({ bytes, bytesMax, keyCount, keysMax }: MapLimitsAnswer): Content {
   const share = Math.max(keyCount / keysMax, bytes / bytesMax);
   const isByKeys = keyCount / keysMax === share;

@@ -1,7 +1,7 @@
-// Updates the document. Elements stay, and with them the focus, a selection and a half-typed text.
+// Patches the DOM in place. Elements are reused, so the focus, a selection and half-typed text survive a refresh.
 import { byId, type Content, h, handlerNames, keyOf } from './elements.ts';
 
-/** Moving an element would take the focus from it, so the others move around the one that has it. */
+/** Makes `children` the children of `parent`. Moving an element blurs it, so the others move around the focused one. */
 export function arrange(parent: Node, children: readonly Node[]): void {
   const wanted = new Set(children);
   for (const child of Array.from(parent.childNodes)) if (!wanted.has(child)) child.remove();
@@ -24,7 +24,7 @@ function patch(old: Node, next: Node): void {
   patchChildren(old, [...next.childNodes]);
 }
 
-/** An old child is reused for a new one with the same tag and key, so a button never comes to stand for another row. */
+/** Reuses an old child only for a new one with the same tag and key, so a button never ends up acting on another row. */
 function patchChildren(parent: Node, children: readonly Node[]): void {
   const idOf = (node: Node): string => `${node.nodeName} ${keyOf(node)}`;
   const unused = new Map<string, Node[]>();

@@ -11,11 +11,11 @@ export interface Question {
   readonly body: () => Content;
   /** The label of the button that starts `work`. */
   verb?: string;
-  /** A `'bad'` button destroys something, so no shortcut presses it. */
+  /** `'bad'` marks a destructive button, which Ctrl+Enter does not press. */
   tone?: '' | 'bad';
   /** Resolves to the sentence that reports the success. If it rejects, the dialog stays open. */
   readonly work?: (own: Question) => Promise<string>;
-  /** True if `work` looks at `isStopped`. */
+  /** True if `work` checks `isStopped`, so the dialog can offer a Stop button. */
   readonly canStop?: boolean;
   isStopped?: boolean;
   isBusy?: boolean;
@@ -30,7 +30,7 @@ let question: Question | undefined;
 
 export const isOpen = (own: Question): boolean => question === own;
 
-/** Only the operator and the work of the question change the dialog. A refresh never does. */
+/** Updates and redraws the dialog. Only the operator's input and `work` call this, so the periodic refresh never disturbs the dialog. */
 export function showQuestion(changes: Partial<Question> = {}): void {
   if (question === undefined) return;
   const { alert, body, canStop, hasDraft, isBusy, progress, title, tone, verb, work } = Object.assign(

@@ -13,7 +13,7 @@ export const token = {
   forget: (): void => sessionStorage.removeItem(storageKey),
 };
 
-/** An answer of the node, or of a proxy in its place. A browser hides the status of a redirect, which is therefore 0. */
+/** A response from the node, or from a proxy in front of it. A browser hides the status of a redirect, which is therefore 0. */
 interface Reply {
   readonly status: number;
   /** `undefined` unless the body is a JSON object. */
@@ -35,7 +35,8 @@ async function send(path: string, options: RequestInit): Promise<Reply | undefin
     const response = await fetch(`${location.origin}${base}api/${path}`, options);
     return { status: response.status, json: objectIn(await response.text()) };
   } catch {
-    // The policy of the page blocks a redirect to another site, such as a login. That looks like a broken connection, so a harmless read asks again.
+    // The page's content security policy blocks a redirect to another site, such as a login page. That looks like a broken connection, so send a
+    // harmless GET that does not follow redirects, to distinguish the two.
     const probe = { redirect: 'manual', headers: options.headers ?? {}, signal: options.signal ?? null } as const;
     const response = await fetch(`${location.origin}${base}api/maps`, probe).catch(() => undefined);
     return response?.type === 'opaqueredirect' ? { status: 0, json: undefined } : undefined;
@@ -44,7 +45,7 @@ async function send(path: string, options: RequestInit): Promise<Reply | undefin
 
 const isError = ({ json }: Reply): boolean => typeof json?.code === 'string' && typeof json.remedy === 'string';
 
-/** A node that has seen the header either accepts the token, or refuses it with the status 403. */
+/** Returns true if the node has not seen the `paxakos-token` header. Otherwise, it would have accepted the token or answered 403. */
 const hasMissedToken = ({ json, status }: Reply): boolean =>
   (status === 401 && json?.code === 'PAXAKOS_ADMIN_TOKEN') ||
   (json?.showsValues === false && json.takesToken !== false);
@@ -76,7 +77,8 @@ export async function request<Answer>(path: string, timeoutMs: number, body?: st
     body === undefined
       ? send(path, { headers, signal })
       : send(path, { headers: { ...headers, 'content-type': 'application/json' }, signal, method: 'POST', body });
-  // `Authorization` stays free for the password of a proxy. Even an empty header spares the page a 401, after which the browser would forget that password.
+  // `Authorization` is left for the password of a proxy. Our header is sent even if empty: the node then answers 403 and not 401, after which
+  // the browser would forget that password.
   let reply = await sendWith({ 'paxakos-token': secret ?? '' });
   // A proxy may drop the header, and a load balancer may choose a member of paxakos 0.7.3 or older, which ignores it.
   if (secret !== null && reply !== undefined && hasMissedToken(reply))

@@ -1,4 +1,4 @@
-// A view replaces the cards with one list, in pages.
+// A view replaces the cards of the overview with one paginated list.
 import { button, byId, type Content, h, keyed, link, set, soft, table } from './elements.ts';
 import { type Failure, outcomeOf, textOf } from './failure.ts';
 import { page } from './page-state.ts';
@@ -34,7 +34,7 @@ export interface View<Item extends Keyed = Keyed> extends Partial<Loaded<Item>> 
   loadedAt?: number;
   failure?: Failure | undefined;
   isTurning?: boolean;
-  /** The fields of the result become those of the view, unless a later load has begun. */
+  /** Loads the current page. The result is merged into the view, unless a later load has begun. */
   load(): Promise<Loaded<Item>>;
   show(): Listing;
 }
@@ -55,10 +55,10 @@ export async function refreshView(): Promise<void> {
   if (own === undefined) return;
   const { failure, value } = await outcomeOf(own.load());
   if (ownLoad !== loadCount) return;
-  // The last rows of a list are gone.
+  // This page has become empty, so go back to the previous one.
   if (value?.items.length === 0 && own.cursors.length > 0) return turnTo(own, own.cursors.slice(0, -1));
   Object.assign(own, value, value && { loadedAt: Date.now() }, { failure, isTurning: false });
-  // A page can have 1 MiB, which must not be fetched each second.
+  // A page can have 1 MiB, so larger pages are polled less often.
   const waitMs = (document.hidden ? 5_000 : 1_000) + JSON.stringify(own.items ?? '').length / 100;
   timer = setTimeout(() => void refreshView(), waitMs);
   page.render();
@@ -112,7 +112,7 @@ export function searchForm(label: string, onSearch: (text: string) => unknown, .
     autocapitalize: 'off',
     spellcheck: false,
   });
-  // The form in the document is an earlier one, which has taken over this handler. So `input` is not its field.
+  // Patching may have copied this handler to an older form in the document. So read the field from the event, and not from `input`.
   function onsubmit(event: Event): void {
     event.preventDefault();
     onSearch(((event.target as HTMLFormElement).elements[0] as HTMLInputElement).value);
