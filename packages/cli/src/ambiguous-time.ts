@@ -1,9 +1,9 @@
-// Finds the times that people read in two ways. A valid one keeps its meaning, because released scripts may rely on it.
+// Detects durations that have two readings, such as `6M` (minutes or months). A valid one keeps its meaning, because scripts may rely on it.
 import { showText } from '@paxakos/settings';
 import { durationMsOf } from './duration.ts';
 import { say } from './terminal/output.ts';
 
-/** What a time may mean, and a spelling that means only that. */
+/** One possible meaning of a duration, and an unambiguous way to write it. */
 type Reading = readonly [meaning: string, spelling: string];
 
 const names = { ms: 'millisecond', s: 'second', m: 'minute', h: 'hour', M: 'month' } as const;
@@ -16,7 +16,7 @@ const reading = (...parts: readonly (readonly [count: string, unit: keyof typeof
   parts.map(([count, unit]) => `${Number(count)}${unit}`).join(''),
 ];
 
-/** If the text is a valid time, the first reading is the one that counts. */
+/** Returns both readings of an ambiguous text. If the text is a valid duration, the program uses the first. */
 function readingsOf(text: string): readonly [Reading, Reading] | undefined {
   // After hours, or before seconds, an M can only be minutes.
   const [, months, rest = ''] = /^P?(\d+(?:\.\d+)?) ?M( ?\d[\d.]* ?[wdhmWDH].*)?$/.exec(text) ?? [];
@@ -40,10 +40,13 @@ function readingsOf(text: string): readonly [Reading, Reading] | undefined {
   return [reading([(fraction * 60).toFixed(1), small]), reading([whole, large], [digits, small])];
 }
 
-/** A command may read an option several times. */
+/** The warnings that were printed. A command may read an option several times, but must warn only once. */
 const warned = new Set<string>();
 
-/** Names both readings of an ambiguous time: in a warning if it is valid, and otherwise in the result, which ends the caller's error. */
+/**
+ * Explains both readings of an ambiguous duration. If the text is valid, prints a warning. Otherwise, returns a suffix for the caller's error
+ * message.
+ */
 export function checkAmbiguity(name: string, text: string, warn: (line: string) => void = say): string {
   const readings = readingsOf(text);
   if (readings === undefined) return '';

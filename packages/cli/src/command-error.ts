@@ -57,7 +57,7 @@ export class UsageError extends CommandError {
   }
 }
 
-/** Returns the error for a failed write. The error of the system names no file. */
+/** Returns the error for a failed write. It names the target, which the system's error does not. */
 export function writeError(target: string, cause: unknown): CommandError {
   const { code, message } = cause as NodeJS.ErrnoException;
   const remedy = ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(code ?? '') ? 'more free space' : 'write access';

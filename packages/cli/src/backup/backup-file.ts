@@ -16,7 +16,7 @@ export class BackupFile extends InputFile {
     return checkBackup(sourceNameOf(this.path), streamOf(this.path), (chunk) => this.keep(chunk));
   }
 
-  /** Yields the encoded state. A codec must do so synchronously. */
+  /** Yields the encoded state. It reads synchronously, because `encodeParts` of a codec must be synchronous. */
   *stateParts(): Generator<Uint8Array> {
     const reader = new SectionReader();
     for (const chunk of this.chunksAtOnce()) {

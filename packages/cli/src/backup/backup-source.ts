@@ -28,7 +28,7 @@ export async function checkBackup(
     for await (const chunk of source) {
       await copy?.(chunk);
       bytes += chunk.length;
-      // The decoder copies with `slice`, which in a `Buffer` does not copy.
+      // Yield a plain `Uint8Array`. The decoder relies on `slice` making a copy, which `Buffer.slice` does not.
       yield new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
     }
   };

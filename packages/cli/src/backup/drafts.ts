@@ -1,4 +1,4 @@
-// A result is written under another name first, so that it appears complete or not at all.
+// Output is first written under a temporary name, the draft, so that it appears complete or not at all.
 import { randomBytes } from 'node:crypto';
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { open } from 'node:fs/promises';
@@ -40,7 +40,7 @@ export async function withDrafts<Result>(
 
 export type Move = readonly [from: string, to: string];
 
-/** Makes all moves or none. It is synchronous, so that no handler of a signal runs in between. */
+/** Makes all renames, or undoes them if one fails. It is synchronous, so that no signal handler runs in between. */
 export function moveAll(moves: readonly Move[]): void {
   for (const [at, move] of moves.entries())
     try {

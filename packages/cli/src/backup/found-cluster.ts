@@ -18,8 +18,9 @@ export interface Founder {
 const foundingMsMax = 600_000;
 
 /**
- * Founds a cluster from a backup in this process, as the option `starting` does, and stops it again. The state passes through as bytes, so
- * any program and any codec can continue from the directories. The founding names the backup, which makes the members raise their tokens.
+ * Founds a cluster from a backup in this process, as the option `starting` does, and stops it again. The state is copied as bytes, so any
+ * program and any codec can continue from the directories. The founding records the backup, which makes the members raise their fencing
+ * tokens.
  */
 export async function foundCluster(
   file: BackupFile,
@@ -51,7 +52,7 @@ export async function foundCluster(
         transport: network.transport(member.id),
         storage: fsStorage({ directory: pathToFileURL(directory) }),
         starting: { as: 'founder', snapshot: file.chunks() },
-        // No other cluster can answer on this network.
+        // Do not wait for an existing cluster to answer: this in-memory network has none.
         tuning: { foundingDelayMs: 1 },
       });
       nodes.push(await node.start());

@@ -6,18 +6,19 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { UsageError, writeError } from '../command-error.ts';
 import { chunkBytes } from './backup-source.ts';
 
-/** An input that can be read several times, in constant memory. It stays the same file even if its path is replaced. */
+/** An input that can be read several times, in constant memory. It keeps the file open, so replacing its path has no effect. */
 export class InputFile {
   readonly path: string;
   /** A pipe can be read only once, so its first reader must pass each chunk to `keep`. */
   readonly isPipe: boolean;
   readonly #descriptor: number;
-  /** The sum of all reads. */
+  /** The total number of bytes read, over all passes. */
   bytesRead = 0;
 
-  /** `command` is the one that writes such files. */
+  /** `command` is the command that writes such files, for error messages. */
   constructor(path: string, command: string) {
-    // After a plain `statSync` of a pipe, Node.js stops following links in its imports, and would load packages twice under pnpm.
+    // `bigint` avoids a bug: after a plain `statSync` of a pipe, Node.js stops resolving symlinks in imports, and loads packages twice under
+    // pnpm.
     const stats = path === '-' ? undefined : statSync(path, { bigint: true });
     if (stats?.isDirectory()) throw new UsageError(`${path} is a directory: name a file that ${command} has written`);
     this.path = path;
@@ -50,7 +51,7 @@ export class InputFile {
   }
 }
 
-/** The input contains values, so not even SIGKILL must leave its copy behind. */
+/** Opens a temporary file, and unlinks it at once. The input contains user data, so not even SIGKILL may leave the copy behind. */
 function openNameless(): number {
   const path = join(tmpdir(), `paxakos-${randomUUID()}`);
   const descriptor = openSync(path, 'wx+', 0o600);

@@ -27,7 +27,7 @@ export async function inspect(path: string, given: OutputArguments): Promise<voi
   print(given, { type: 'backup', ...summary, bytes: checked.bytes }, lines);
 }
 
-/** The members are in the part that cannot be read. */
+/** Adds recovery advice to the error for a corrupt storage. The advice is general, because the list of members cannot be read. */
 export function withAdvice(cause: unknown): never {
   if (!isPaxakosError(cause, 'PAXAKOS_STORAGE_CORRUPT')) throw cause;
   const { code, message } = cause;

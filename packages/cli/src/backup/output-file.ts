@@ -21,7 +21,7 @@ export async function withOutputFile<Result>(path: string, produce: Producer<Res
 
 async function toOutput<Result>(produce: Producer<Result>): Promise<Result> {
   const result = await produce(writeOutput);
-  // Some file systems report a full disk only now.
+  // Some file systems report a full disk only at the sync.
   if (fstatSync(process.stdout.fd).isFile()) fsyncSync(process.stdout.fd);
   return result;
 }
@@ -34,7 +34,7 @@ function toFile<Result>(path: string, produce: Producer<Result>): Promise<Result
   if (path.endsWith('/')) throw new UsageError(`${path} names a folder: add the name of the file`);
   if (!existsSync(dirname(path))) throw new UsageError(`the folder ${dirname(path)} does not exist: create it first`);
   return withDrafts([dirname(path)], async ([draft = '']) => {
-    // The file contains values.
+    // Only the owner may read the file, because it contains user data.
     const file = await open(draft, 'wx', 0o600);
     try {
       const result = await produce((chunk) => file.appendFile(chunk));

@@ -24,8 +24,8 @@ export function checkPlace(directory: string, drafts: readonly string[] = []): P
 }
 
 /**
- * Puts a backup into the directory of one member. The members found their cluster from it when they start, each under a new incarnation.
- * So the machines need not share anything but the backup, and a second restore on one machine never revives an identity that has voted.
+ * Puts a backup into the directory of one member. When the members start, they found a new cluster from it, each with a new incarnation. So
+ * the machines share nothing but the backup, and a second restore on one machine never reuses an identity that has already voted.
  */
 export async function placeBackup(file: BackupFile, directory: string): Promise<void> {
   const former = await formerDirectory(directory);

@@ -5,9 +5,9 @@ import { gitIgnoreName } from '@paxakos/storage-fs/shared';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { hasLog } from './inspect.ts';
 
-/** File systems put these into an empty volume, and `mv data/* data/.old` leaves the last one. */
+/** These entries may exist in an empty directory. File systems create the first four, and `mv data/* data/.old` leaves `.gitignore` behind. */
 const volumeEntries: readonly string[] = ['lost+found', '.snapshot', '.zfs', '.DS_Store', gitIgnoreName];
-/** In a mounted volume, which cannot be renamed, the old files go into such a folder. */
+/** A mounted volume cannot be renamed, so operators move its old files into a subfolder whose name begins with `.old`. */
 const isSetAside = (name: string): boolean => name.startsWith('.old');
 
 /** Throws unless the `directories` in `folder` are empty or missing, apart from `drafts`, and `folder` belongs to no node. */
@@ -20,7 +20,7 @@ export async function checkTargets(
   const remedy = `stop all processes that use it, and keep it, but move it aside (within a volume, into a folder .old), or choose another folder with ${flag}`;
   const refusal = (problem: string): CommandError =>
     new CommandError(`${problem}: ${remedy}`, { exitCode: exitCodes.refused });
-  // A parent that this user may enter but not list holds no node of this user.
+  // If this user may not list the parent folder, it cannot be the directory of one of this user's nodes.
   if (await hasLog(folder).catch(() => false)) throw refusal(`${folder} is the directory of a node`);
   for (const directory of directories) {
     const names = existsSync(directory) ? await readdir(directory) : [];

@@ -98,7 +98,7 @@ function checkNamed(members: readonly Member[], { facts }: SnapshotImage): void 
   }
 }
 
-/** A founder counts towards the majority, so a member that has never started must not become one. */
+/** Returns the members that have ever started. Each founder counts towards the majority, so one that never ran must not become a founder. */
 function startedMembersOf({ facts }: SnapshotImage): readonly Member[] {
   const started = new Set(facts.nodes.flatMap(([id, { incarnation }]) => (incarnation === undefined ? [] : id)));
   for (const { id } of facts.members)
@@ -106,7 +106,7 @@ function startedMembersOf({ facts }: SnapshotImage): readonly Member[] {
   return facts.members.filter(({ id }) => started.has(id));
 }
 
-/** An id such as `../a` must stay in the folder. */
+/** Escapes an id for use as a folder name, so that an id such as `../a` cannot point outside the target folder. */
 function folderNameOf(id: string): string {
   return id.replace(/^\.\.?$|[/\0]/g, (text) => encodeURIComponent(text).replaceAll('.', '%2E'));
 }
@@ -118,7 +118,7 @@ async function write(
   founders: readonly Founder[],
 ): Promise<void> {
   await makeDirectory(resolve(folder));
-  // A directory that exists may be a mounted volume, which a rename can neither replace nor enter.
+  // An existing directory may be a mounted volume, and a rename cannot replace one or move files into one. So its draft is created inside it.
   const homes = founders.map(({ directory }) => (existsSync(directory) ? directory : folder));
   await withDrafts(homes, async (paths) => {
     const drafts = founders.map(({ member, directory }, at) => ({
@@ -133,13 +133,16 @@ async function write(
     const files = drafts.flatMap(({ directory, to }, at) => (homes[at] === to ? movesInto(directory, to) : []));
     const whole = drafts.filter(({ to }, at) => homes[at] !== to).map(({ directory, to }): Move => [directory, to]);
     moveAll([...files, ...whole]);
-    // A group may share the directory, but not the draft.
+    // The target directory may be shared with a Unix group. The draft was not, so its files need those permissions now.
     for (const [, path] of files) await shareFile(path);
   });
   tellOwner(folder, founders[0]?.directory ?? folder);
 }
 
-/** The log comes last. After a crash in between, a node then refuses the directory as damaged. */
+/**
+ * Returns the renames from a draft into an existing directory. The log moves last, so after a crash midway, a node refuses the directory as
+ * damaged.
+ */
 function movesInto(draft: string, directory: string): readonly Move[] {
   const names = readdirSync(draft).filter((name) => name !== gitIgnoreName || !existsSync(join(directory, name)));
   return names

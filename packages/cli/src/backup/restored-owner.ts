@@ -4,7 +4,7 @@ import { readdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { say } from '../terminal/output.ts';
 
-/** Resolves to the former directory, if it was moved aside to `.old…` within this one, or to `NAME.old…`. Its log belongs to the service. */
+/** Resolves to the previous data directory, if it was moved to `.old…` inside this one, or to `NAME.old…`. It shows which user runs the service. */
 export async function formerDirectory(directory: string): Promise<string | undefined> {
   const path = resolve(directory);
   for (const [folder, prefix] of [
@@ -12,13 +12,13 @@ export async function formerDirectory(directory: string): Promise<string | undef
     [dirname(path), `${basename(path)}.old`],
   ] as const) {
     const name = (await readdir(folder).catch(() => [])).find((each) => each.startsWith(prefix));
-    // In a folder that others may write, such as /tmp, they could claim the data under that name.
+    // Trust a sibling only if others cannot write to the parent. In /tmp, anyone could create that name, and would get the restored files.
     if (name !== undefined && (folder === path || (lstatSync(folder).mode & 0o022) === 0)) return join(folder, name);
   }
   return undefined;
 }
 
-/** Root can only guess the user of the service, so it tells its guess. `sample` is one of the files that it has written in `directory`. */
+/** As root, prints who owns the restored files, because the service's user is only a guess. `sample` is one of those files in `directory`. */
 export function tellOwner(directory: string, sample: string): void {
   if (process.geteuid?.() !== 0) return;
   const { uid } = lstatSync(sample);

@@ -13,7 +13,7 @@ interface Outcome {
 const pageLength = 256;
 const namedMax = 3;
 
-/** Returns a problem for each map that has values which its schema refuses, and a note for each empty one, whose name may be wrong. */
+/** Validates the stored values. Returns a problem for each map with invalid values, and a note for each empty map, whose name may be mistyped. */
 export async function checkValues(maps: object, schemas: object): Promise<{ problems: string[]; notes: string[] }> {
   const problems: string[] = [];
   const notes: string[] = [];

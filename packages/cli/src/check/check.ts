@@ -58,7 +58,8 @@ async function checkDirectory(path: string, copy: string, code: Code, given: Che
     return { problems: [`the log has ${unreadable}: export the codec of the service from the module`], notes: [] };
   const verdict = await judge({ directory: copy, id, cluster, isStopped: content.isClean }, code, hasOutcomes);
   if (verdict.hasPeers !== true || (await holderOf(path).catch(() => undefined)) !== undefined) return verdict;
-  // A module must fit the very data on which it will start. But schemas must fit the values that the others have stored since.
+  // The data of this stopped member may be old. That suits a module, which will start on exactly this data. But schemas must also fit the values
+  // that the other members have stored since.
   if (given.schemas !== undefined && given.stale !== true) throw staleRefusal(id);
   return { ...verdict, notes: [...verdict.notes, mayBeOld(id)] };
 }

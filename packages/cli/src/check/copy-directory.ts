@@ -4,9 +4,12 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type InspectedDirectory, inspectDirectory } from '@paxakos/storage-fs/inspect';
 
-/** Each kind of file describes no more than the later kinds contain. So a copy in this order looks like the directory after a crash. */
+/**
+ * The kinds of files, in the order of copying. A file refers only to data in files of later kinds, so a live copy looks like a directory after
+ * a crash.
+ */
 const kinds = [/^outcomes$/, /^synced-\d+$/, /^snapshot-\d+\.(snap|state)$/, /^log-\d+\.seg$/];
-/** A running member may delete a file meanwhile, or overtake the reader of its log. */
+/** The copy is retried, because a running member may delete a file, or write to its log, while it is copied. */
 const attemptsMax = 10;
 const pauseMs = 50;
 

@@ -1,4 +1,4 @@
-// Starts a real member on a copy of the data, on a bus that nobody else has. So each check of a start takes part.
+// Starts a real member on a copy of the data, with a private in-memory bus. So all the checks of a normal start run.
 import { pathToFileURL } from 'node:url';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { type DefinedMember, defineDecoration, type PaxakosNode, type SnapshotSource, startNode } from 'paxakos';
@@ -40,7 +40,7 @@ type TrialNode = PaxakosNode & {
   readonly memberVersion?: { tryMigrations(): unknown };
 };
 
-/** The remedies of a member speak of damage that is done. Here, nothing has happened yet. */
+/** The remedy for each kind of finding. The member's own remedies assume that the damage is done, but before a deployment it can be avoided. */
 const remedies: Readonly<Record<string, string>> = {
   lost: 'Let thaw read the former form, or use migrate',
   rule: 'Make the edit a new version, with previous in defineMember()',
@@ -81,7 +81,7 @@ export async function tryMember(trial: Trial, { definition, options }: Code): Pr
   } as never)) as unknown as TrialNode;
   try {
     const isAlone = node.members.all.every((member) => member.id === id);
-    // A sole member can also commit the last entries before a crash.
+    // A sole member is its own majority, so a linearizable read also commits the entries that it had only accepted before a crash.
     const consistency = node.members.all.length === 1 && isAlone ? 'linearizable' : 'stale';
     await node.read(() => {}, { consistency }).catch((error: unknown) => Promise.reject(thrown ?? error));
     await node.memberVersion?.tryMigrations();
@@ -93,7 +93,7 @@ export async function tryMember(trial: Trial, { definition, options }: Code): Pr
   }
 }
 
-/** A changed rule is harmless if no member will apply an entry that another code has applied. */
+/** Sorts findings into problems and notes. A changed rule is harmless if no member will apply an entry that the old code has already applied. */
 function verdictOf(findings: readonly Finding[], mayChangeRules: boolean): Verdict {
   const isProblem = ({ kind }: Finding): boolean => kind in remedies && !(kind === 'rule' && mayChangeRules);
   const textOf = ({ message, values }: Finding): string => (values === undefined ? message : `${message} (${values})`);

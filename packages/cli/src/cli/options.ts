@@ -65,14 +65,14 @@ function textOf(name: string, typed: string): string {
 
 /** Reads a path. `name` is its option, variable or argument. */
 export function pathOf(name: string, typed: string): string {
-  // An earlier release took each path literally, so data may exist under an odd name.
+  // An earlier release took each path literally, so data may exist under a name such as `~/x`. An existing path is therefore used as typed.
   if (!existsSync(typed)) return expanded(name, textOf(name, typed));
   if (optionLike.test(typed) || /^(~\/|file:)/i.test(typed) || cleanSetting(typed) !== typed)
     console.error(`paxakos: ${name} is ${showText(typed)}, which exists and is used: rename it if it is a mistake`);
   return typed;
 }
 
-/** A shell does not expand the `~` in `--data=~/demo`. */
+/** Expands `~` and `file:` URLs. A shell does not expand the `~` in `--data=~/demo`. */
 function expanded(name: string, path: string): string {
   if (/^["'`]|["'`]$/.test(path) && path.match(/["'`]/g)?.length === 1)
     throw new UsageError(`${name} is ${showText(path)}: remove the single quotation mark, or use a file: URL`);

@@ -23,7 +23,7 @@ import { withoutSecrets } from './without-secrets.ts';
 
 const seeHelp = 'see paxakos --help';
 
-/** A command in which a switch does not take the next argument for its value, if that may be an argument of the command. */
+/** A command whose switches never consume a positional argument. Commander would read `--json KEY` as `--json=KEY`. */
 class Program extends Command {
   override createCommand(name?: string): Command {
     return new Program(name);
@@ -80,7 +80,7 @@ function createProgram(): Command {
       optionTerm: ({ flags }) => flags.replace(' [yes|no]', ''),
       optionDescription: ({ description }) => description,
     })
-    // Commander's own error does not name the argument.
+    // We check for excess arguments ourselves, because Commander's error does not name the argument.
     .allowExcessArguments()
     .hook('preAction', (_program, { args, registeredArguments }) => {
       const extra = registeredArguments.at(-1)?.variadic ? undefined : args[registeredArguments.length];

@@ -17,7 +17,7 @@ export interface RequestOptions {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** The member ends a request at its time limit, and says why. The client waits this much longer for that answer. */
+/** The member enforces the timeout of a request, and sends an error. The client waits this many milliseconds longer for that error. */
 const answerMs = 1_000;
 /** A longer answer, or line of a stream, is refused. */
 const textLengthMax = 256 * 1_048_576;
@@ -32,7 +32,7 @@ const exitCodesByStatus: Readonly<Record<number, number>> = {
   500: exitCodes.failed,
 };
 
-/** The endpoint words these remedies for users of HTTP. */
+/** Remedies for users of the command line. They replace those of the endpoint, which speak of HTTP. */
 const remedies: Readonly<Record<string, string>> = {
   PAXAKOS_ADMIN_TOKEN: 'set PAXAKOS_TOKEN or --token-file to the token of the members',
   PAXAKOS_ADMIN_READ_ONLY: 'restart the member with a token: admin.token, or PAXAKOS_TOKEN for paxakos serve',
@@ -52,7 +52,7 @@ export function errorOf(answer: ErrorAnswer, status = 503): CommandError {
 
 /** An HTTP client for the admin endpoint of one member. Each call rejects with a `CommandError`. */
 export class AdminClient {
-  /** The directory, or the URL for people: without a user, a password, a query or a fragment, which may be secret. */
+  /** The directory or the URL, for messages. The URL has no user, password, query or fragment, because those may be secret. */
   readonly url: string;
   readonly #target: string;
   readonly #token: string | undefined;
@@ -69,7 +69,7 @@ export class AdminClient {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** True if the answers come from the directory of a stopped member of several. */
+  /** True if the answers come from a stopped member of a cluster with several members, so they may be stale. */
   get isOld(): boolean {
     return this.#directory?.isOld === true;
   }
@@ -159,7 +159,7 @@ export class AdminClient {
       ...(this.#token !== undefined && { authorization: `Bearer ${this.#token}` }),
     };
     const toHost = await this.#socketToHost(method, path, { signal, timeoutMs });
-    // With a connection of its own, a change has certainly not arrived if the connection fails.
+    // Each request opens a new connection. So if connecting fails, the change has certainly not reached the member.
     const way = toHost === undefined ? { agent: false } : { createConnection: () => toHost };
     const outgoing: ClientRequest = request(url, { method, headers, signal, timeout: timeoutMs, ...way });
     let isConnected = toHost !== undefined;

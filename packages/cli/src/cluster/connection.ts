@@ -12,7 +12,7 @@ import { accessTo } from './directory-access.ts';
 /** The port at which `serve` and `dev` listen by default. */
 export const adminPortDefault = 7_401;
 const urlDefault = `http://127.0.0.1:${adminPortDefault}`;
-/** The time for which the choice among several members waits for one that is ready, in milliseconds. */
+/** With several URLs, a command waits this many milliseconds for a member that is ready. */
 const choiceMs = 3_000;
 
 /** The values of the options that `addToken` adds. */
@@ -51,7 +51,7 @@ export function addClusterCommand(parent: Command, usage: string, description: s
   const command = parent.command(usage).description(description);
   const url = 'Admin endpoint of a member, or several with commas between them';
   addText(command, '--url <URL>', `${url} (Default: PAXAKOS_URL, or else ${urlDefault})`);
-  // PAXAKOS_DATA does not count: in the container of `paxakos serve`, it is set while commands use the URL.
+  // `--data` does not default to PAXAKOS_DATA. That variable is set in the container of `paxakos serve`, where commands must use the URL.
   addPath(command, '--data <DIR>', 'Directory of replicas or of a stopped member, instead of --url and a token');
   addPath(command, '--member <FILE>', 'With --data of a stopped member: its member module, for a state of its own');
   addToken(command);
@@ -110,7 +110,10 @@ export async function connect(given: ConnectionArguments, timeoutMsDefault?: num
   return readyClient(clientsOf(given, timeoutMsDefault));
 }
 
-/** Connects a command that reads only to prepare its change. A stopped member of several refuses that change, so it may answer the reads. */
+/**
+ * Connects a command that reads only to prepare a change. Stale reads are safe here, because a stopped member with peers refuses the change
+ * itself.
+ */
 export function connectForChange(given: ConnectionArguments, timeoutMsDefault?: number): Promise<AdminClient> {
   return connect({ ...given, stale: true }, timeoutMsDefault);
 }

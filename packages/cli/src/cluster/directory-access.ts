@@ -1,4 +1,5 @@
-// The way of each request with `--data`: to the host of the replicas, or else to a member in this process. So no command has code for that.
+// Routes each request with `--data`: to the host of the replicas if one runs, and otherwise to a member that is loaded into this process. The
+// commands work the same in both cases.
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Duplex } from 'node:stream';
@@ -33,7 +34,7 @@ export function accessTo(path: string, memberFile: string | undefined, acceptsSt
   return access;
 }
 
-/** Lets a service that waits for its directory start. */
+/** Closes all directories that this command has opened, so that a service that waits for one can start. */
 export async function closeDirectories(): Promise<void> {
   for (const access of accesses.values()) await access.close();
   if ([...accesses.values()].some(({ memberFile }) => memberFile !== undefined)) exitSoon();
@@ -46,7 +47,7 @@ export class DirectoryAccess {
   readonly #acceptsStale: boolean;
   #stopped: StoppedMember | undefined;
   #hasWarned = false;
-  /** Requests choose their way one after another. */
+  /** Serializes the choice between the host and the stopped member, so that concurrent requests open the directory only once. */
   #choosing: Promise<unknown> = Promise.resolve();
 
   constructor(path: string, memberFile: string | undefined, acceptsStale: boolean) {
@@ -59,12 +60,12 @@ export class DirectoryAccess {
     this.#acceptsStale = acceptsStale;
   }
 
-  /** True if the answers come from a stopped member of several. */
+  /** True if the answers come from a stopped member of a cluster with several members, so they may be stale. */
   get isOld(): boolean {
     return this.#stopped?.isSole === false;
   }
 
-  /** Returns the error in the words of a stopped service, if it comes from one. */
+  /** Rewords `PAXAKOS_UPGRADE` for a stopped service, which needs another remedy. Returns other errors unchanged. */
   reworded(answer: ErrorAnswer): ErrorAnswer {
     if (this.#stopped === undefined || answer.code !== 'PAXAKOS_UPGRADE') return answer;
     const message = `this change needs a format that the stopped service of ${this.path} may not read`;
@@ -85,7 +86,7 @@ export class DirectoryAccess {
     return socket;
   }
 
-  /** Each acknowledged change is durable already, so a failed stop loses nothing. */
+  /** Errors of the stop are ignored, because each acknowledged change is already durable. */
   async close(): Promise<void> {
     const stopped = this.#stopped;
     this.#stopped = undefined;
@@ -93,7 +94,7 @@ export class DirectoryAccess {
   }
 
   async #choose(request: Request, purpose: Purpose): Promise<Duplex> {
-    // A reader has no lock, so the service may have run since it has read the directory.
+    // Reopen the directory for a change. It was read without the lock, so the service may have written to it since.
     if (purpose === 'change' && this.#stopped?.purpose === 'read') await this.close();
     const end = performance.now() + request.timeoutMs;
     while (this.#stopped === undefined) {
@@ -104,7 +105,7 @@ export class DirectoryAccess {
         const { StoppedMember } = await import('../stopped/stopped-member.ts');
         this.#stopped = await StoppedMember.open(this.path, purpose, this.memberFile, this.#acceptsStale);
       } catch (error) {
-        // A service that starts meanwhile gets the lock first, or changes the files under a reader.
+        // Retry if a service has started meanwhile: it has taken the lock first, or has changed the files during our read.
         const isLocked = Object(error).code === 'PAXAKOS_STORAGE_LOCKED';
         const isOvertaken = isLocked || (purpose === 'read' && statSync(this.path).mtimeMs !== mtimeMs);
         if (!isOvertaken || performance.now() >= end) throw commandErrorOf(error);

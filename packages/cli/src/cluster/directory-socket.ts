@@ -1,4 +1,4 @@
-// The way to the host of replicas through their directory. `meeting-place.ts` of paxakos writes these files.
+// Connects to the host of replicas through the Unix socket in their directory. `meeting-place.ts` of paxakos creates these files.
 import { once } from 'node:events';
 import { existsSync, statSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
@@ -10,11 +10,11 @@ import { holderOf, replicaNames, stateOf, withShortPath } from '@paxakos/storage
 import { CommandError, exitCodes } from '../command-error.ts';
 
 const { folder: folderName, operatorSocket, starter } = replicaNames;
-/** The socket is absent between two hosts. A command waits this many milliseconds for the next one to begin. */
+/** The socket is absent while another replica takes over as the host. A command waits this many milliseconds for the takeover to begin. */
 const handOverMs = 2_000;
 const pollMs = 50;
 
-/** Returns true if `startReplica` has used the directory, or if this user may not look. */
+/** Returns true if `startReplica` has used the directory, or if this user lacks the permission to check that. */
 export function isOfReplicas(directory: string): boolean {
   try {
     return statSync(join(directory, folderName)).isDirectory();
@@ -23,7 +23,7 @@ export function isOfReplicas(directory: string): boolean {
   }
 }
 
-/** Throws a `CommandError` unless replicas have used the directory. `holding` names the process that has it. */
+/** Throws a `CommandError` unless replicas have used the directory. `holding` describes the process that holds its lock, for the message. */
 export function checkOfReplicas(directory: string, holding?: string): void {
   if (isOfReplicas(directory)) return;
   const unused = `${holding === undefined ? '' : `which ${holding}, and `}which startReplica has not used`;
@@ -58,7 +58,7 @@ export async function connectToHost(
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       const isDenied = code === 'EACCES' || code === 'EPERM';
-      // A connection needs the right to write, which the dead socket in a write-protected copy lacks too.
+      // Connecting needs write permission, so a dead socket in a read-only copy is denied too. Report the denial only if a host may be running.
       if (isDenied && (await mayBeHeld(directory)))
         throw new NoHostError('this user may not enter it', 'run the command as the user of the replicas');
       if (!isDenied && code !== 'ENOENT' && code !== 'ECONNREFUSED' && code !== 'EAGAIN') throw error;
@@ -80,14 +80,14 @@ export async function connectToHost(
   }
 }
 
-/** Resolves to false only if the claims of the directory prove that no process holds it. */
+/** Resolves to false only if the lock files of the directory prove that no process holds it. */
 const mayBeHeld = (directory: string): Promise<boolean> =>
   holderOf(directory).then(
     (holder) => holder !== undefined,
     () => true,
   );
 
-/** Resolves to true if a process runs that may take the member over. Each one keeps a socket in the folder. */
+/** Resolves to true if a replica runs that could take over as the host. Each replica listens on its own socket in the folder. */
 async function hasReplica(directory: string): Promise<boolean> {
   const folder = join(directory, folderName);
   for (const name of await readdir(folder).catch(() => []))

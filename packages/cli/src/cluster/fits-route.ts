@@ -36,7 +36,7 @@ const fieldsByPath: Readonly<Record<string, string>> = {
   '/api/status': 'isVoting',
 };
 
-/** Returns false for the answer of another server. Some say 200 to any request, which must not pass for a success. */
+/** Returns false if the answer lacks the field of its route. Some other servers answer 200 to any request, which must not count as a success. */
 export function fitsRoute(path: string, answer: object): boolean {
   const field = path.startsWith('/api/members') ? 'members' : fieldsByPath[path];
   return field === undefined || field in answer;

@@ -8,14 +8,14 @@ type Change = 'cancel' | 'retry' | 'run-now';
 export type Selection = { readonly kind: string; readonly state?: string; readonly group?: string | undefined };
 type Total = Omit<JobBatchAnswer, 'after'>;
 
-/** An older member gets this many requests at once, so that they share entries. */
+/** The number of concurrent requests to a member without bulk routes. Concurrent changes are batched into shared log entries. */
 const requestsMax = 16;
 
 /** Rethrows the error of a request, or says that the member is too old for `what`. */
 export async function refuseOldMember(client: AdminClient, what: string, error: unknown): Promise<never> {
   const { code, option } = Object(error instanceof CommandError && error.cause) as Partial<ErrorAnswer>;
   if (code !== 'PAXAKOS_ADMIN_NOT_FOUND' && option !== 'request.group') throw error;
-  // A wrong URL and a member without schedules have the same code as an unknown route. This request then rejects.
+  // A wrong URL and a member without schedules give the same code as an unknown route. In those cases, this request throws the right error.
   await client.get('/api/jobs');
   throw new CommandError(`nothing was changed, because the member is too old for ${what}: upgrade paxakos there`, {
     code: 'PAXAKOS_UPGRADE',
@@ -23,7 +23,7 @@ export async function refuseOldMember(client: AdminClient, what: string, error: 
   });
 }
 
-/** Changes the selected jobs. It takes each key once, even if its job fails again. */
+/** Changes the selected jobs, batch by batch. Each job is changed only once, even if it fails again meanwhile. */
 export async function changeAll(client: AdminClient, change: Change, selection: Selection): Promise<Total> {
   let total: Total = { count: 0 };
   try {

@@ -111,7 +111,7 @@ async function cancel(kind: string, key: string | undefined, given: ChangeArgume
 async function cancelAll(client: AdminClient, selection: Required<Selection>, given: ChangeArguments): Promise<void> {
   const { group, kind, state } = selection;
   const place = `${group === undefined ? '' : `the group ${showText(group)} of `}the kind ${showText(kind)}`;
-  // Without a terminal, the command must not ask, because scripts rely on that. A script can inherit the terminal as its input.
+  // Ask only if both input and output are a terminal. Scripts rely on not being asked, and a script can inherit the terminal as its input.
   const asks = process.stdin.isTTY && process.stdout.isTTY && given.yes !== true;
   const waiting = asks && state === 'waiting' ? await countWaiting(client, selection) : 0;
   if (waiting > 0)
@@ -129,7 +129,7 @@ async function cancelAll(client: AdminClient, selection: Required<Selection>, gi
 }
 
 async function countWaiting(client: AdminClient, selection: Selection): Promise<number> {
-  // The list of kinds may lack this one, because it ends after 1,000.
+  // The list of kinds is cut off after 1,000. If it lacks this kind, count the jobs page by page.
   const status = selection.group === undefined ? await statusOf(client, selection.kind) : undefined;
   if (status !== undefined) return status.waiting;
   let count = 0;

@@ -92,7 +92,7 @@ async function printJob(kind: string, key: string, given: JobArguments): Promise
 async function pause(kind: string, given: ConnectionArguments): Promise<void> {
   const client = await connect(given);
   const answer = await client.post<JobPauseAnswer>('/api/jobs/pause', { kind });
-  // The kind may be misspelled, while the operator believes that its jobs have stopped.
+  // Show the counts, so that the operator notices a misspelled kind, and does not believe that its jobs have stopped.
   const status = (await client.get<JobKindsAnswer>('/api/jobs')).kinds.find((each) => each.kind === kind);
   const jobs = status && `: ${status.waiting} waiting, ${status.running} still running`;
   print(given, answer, [`the kind ${showText(kind)} is paused${jobs ?? ''}`]);
@@ -104,7 +104,7 @@ async function resume(kind: string, given: ConnectionArguments): Promise<void> {
   const client = await connect(given);
   const answer = await client.post<JobPauseAnswer>('/api/jobs/resume', { kind });
   print(given, answer, [`the kind ${showText(kind)} is not paused`]);
-  // The kind may be misspelled, while the operator believes that its jobs run again.
+  // List the kinds that are still paused, so that the operator notices a misspelled kind.
   const paused = (await client.get<JobKindsAnswer>('/api/jobs')).kinds.filter(({ isPaused }) => isPaused);
   if (paused.length > 0)
     say(

@@ -121,7 +121,7 @@ async function getKey(map: string, key: string, given: MapArguments): Promise<vo
     throw new CommandError(`the map ${showText(map)} has no key ${showText(key)}`, { exitCode: exitCodes.notFound });
   if (given.json === true) return print(given, item, []);
   printValue(item.value, given);
-  // Scripts take standard output for the value.
+  // The expiry goes to standard error, because scripts read standard output as the value.
   if (item.expiresInMs !== undefined) say(`expires in ${formatDuration(item.expiresInMs)}`);
 }
 
@@ -147,7 +147,7 @@ async function setKey(map: string, key: string, typed: string, given: MapArgumen
 async function deletePrefix(map: string, given: MapArguments): Promise<void> {
   const { prefix = '' } = given;
   if (given.if !== undefined) throw new UsageError('--if needs a single key: leave it out, or pass a key');
-  // An unset variable of the shell gives this prefix too.
+  // Ask first, because an unset shell variable also gives an empty prefix.
   if (prefix === '')
     await confirm(given, [`The prefix is empty, so this deletes all keys of the map ${showText(map)}.`]);
   const client = await connect(given, longMs);
@@ -172,7 +172,7 @@ async function listMaps(given: MapArguments): Promise<void> {
   if (given.prefix !== undefined) throw new UsageError('--prefix needs a map: pass one that paxakos map list shows');
   if (given.reverse === true) throw new UsageError('--reverse needs a map: pass one that paxakos map list shows');
   const client = await connect(given);
-  // The route of the sizes answers without a majority too. That of the limits needs one, and waits for the latest state.
+  // `/api/maps/sizes` may answer with stale data. So first call `/api/maps/limits`, which needs a majority, and waits for the latest state.
   if (given.stale !== true) await client.get('/api/maps/limits');
   const answer = await client.get<MapSizesAnswer>('/api/maps/sizes');
   warnIfStale(answer);

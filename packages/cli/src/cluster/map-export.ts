@@ -31,7 +31,7 @@ export async function exportMap(map: string, path: string, given: ExportArgument
       } while (cursor !== undefined);
     };
     const copying = withNewMember(client, map, copy());
-    // The line of progress would land amid the keys.
+    // Show no progress if the keys go to the terminal, because both would mix.
     await (isShown ? copying : withProgress(() => `exported ${countOf(count, 'key')}`, copying));
   });
   warnIfStale({ isStale });

@@ -15,17 +15,20 @@ export interface LineBatch {
 /** A value has up to 1 MiB, and other programs may write it with more escapes. */
 const lineBytesMax = 4 * 2 ** 20;
 const pipeBytesMax = 16 * 2 ** 30;
-/** A member inside Express may have its parser in front, which refuses more than 100 kB. A longer line travels alone. */
+/** The size limit of a batch. Express's body parser, which may sit in front of the member, refuses more than 100 kB. A longer line is sent alone. */
 const batchBytesMax = 96_000;
 const batchLinesMax = 1_024;
 
 const tooLong = 'exceeds 4 MiB: write each key in a line of its own, with a value of up to 1 MiB';
-/** The first bytes of a file, in hex. The mark of UTF-32 begins like that of UTF-16. */
+/** The byte order marks, in hex. The mark of UTF-32LE begins like that of UTF-16LE, and must not match. */
 const encodingsByMark = { 'utf-16le': /^fffe(?!0000)/, 'utf-16be': /^feff/ } as const;
-/** The bytes of `{"`, if they are read as one character of either byte order. */
+/** Matches a UTF-8 line that was decoded as UTF-16: its opening `{"` becomes one of these characters, depending on the byte order. */
 const utf8AsUtf16 = /^[\u227b\u7b22]/;
 
-/** In UTF-16, each ASCII character has one zero byte beside it, and in UTF-32 three. A line that is empty has only its mark or its CR. */
+/**
+ * Guesses the encoding of a line that is not UTF-8 text. An ASCII character has one zero byte in UTF-16, and three in UTF-32. An empty line
+ * has only a byte order mark or a CR.
+ */
 function encodingProblemOf(bytes: Buffer): string {
   const text = bytes.toString('latin1').replaceAll('\0', '\u2400');
   const remedy = 'save the whole file as UTF-8. In Windows PowerShell, > and >> write UTF-16';
@@ -61,7 +64,7 @@ export class MapFile extends InputFile {
     await withProgress(() => `received ${sizeOf(bytes)}`, copy());
   }
 
-  /** Yields at least one batch. Empty lines are included, so that the member can number the others. */
+  /** Yields at least one batch. Empty lines are included, so that the member reports correct line numbers. */
   async *batches(): AsyncGenerator<LineBatch> {
     const splitter = new LineSplitter(lineBytesMax, (bytes) => this.#textOf(bytes));
     let [firstLine, bytes] = [1, 0];

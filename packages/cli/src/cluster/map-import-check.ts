@@ -1,4 +1,4 @@
-// The first pass of an import. The member judges each line, and this file judges what only the whole input shows.
+// The first pass of an import. The member validates each line. This file checks the input as a whole: repeated keys, and the quotas.
 import type { CheckedLine, LineWarning, MapCheckImportAnswer, MapLimitsAnswer } from '@paxakos/admin';
 import { showText } from '@paxakos/settings';
 import { CommandError, exitCodes, UsageError } from '../command-error.ts';
@@ -15,7 +15,7 @@ export interface ImportTask {
   readonly fields: { readonly map: string; readonly keepExisting: boolean; readonly restartTtl?: true };
 }
 
-/** The live keys of an input, how many of them the map lacks, and the keys that have expired. */
+/** The number of unexpired keys in the input, how many of those are new to the map, and the number of expired keys. */
 export interface ImportPlan {
   readonly count: number;
   readonly newCount: number;
@@ -24,7 +24,7 @@ export interface ImportPlan {
 
 /** No cluster can hold more keys. */
 const keysMax = 4_000_000;
-/** The search for a repeated key examines this many equal hashes. Hardly any of them is a coincidence. */
+/** The search for repeated keys examines at most this many duplicate hashes. That is enough, because nearly all of them are real repeats. */
 const suspectsMax = 1_024;
 
 async function* checkedBatches({ client, file, fields }: ImportTask): AsyncGenerator<MapCheckImportAnswer> {
@@ -37,7 +37,7 @@ async function* checkedBatches({ client, file, fields }: ImportTask): AsyncGener
 /** Changes nothing. Rejects for the first invalid line, for a repeated key, and if the keys do not fit. */
 export async function checkImport(task: ImportTask): Promise<ImportPlan> {
   const room = new Room(task.fields.map, await task.client.get<MapLimitsAnswer>('/api/maps/limits'));
-  // The system provides only the pages that are used, so a key costs eight bytes.
+  // The operating system allocates only the memory pages that are touched, so this array costs eight bytes per actual key.
   const hashes = new Float64Array(keysMax);
   let [count, expiredCount, changedCount, firstChanged] = [0, 0, 0, 0];
   const warnings = new Map<string, LineWarning>();
@@ -77,7 +77,7 @@ function hashOf(key: string): number {
   return (high >>> 11) * 2 ** 32 + (low >>> 0);
 }
 
-/** Keeping all keys would take too much memory. So only if hashes are equal, another pass compares their keys. */
+/** Throws if a key occurs twice. Only hashes are kept, to save memory. If two hashes are equal, a second pass compares their keys. */
 async function refuseRepeats(task: ImportTask, hashes: Float64Array): Promise<void> {
   hashes.sort();
   const suspects = new Set<number | undefined>();
@@ -94,7 +94,7 @@ async function refuseRepeats(task: ImportTask, hashes: Float64Array): Promise<vo
     }
 }
 
-/** Follows the size of a map through an import, which needs room at each line, even if later lines free some. */
+/** Tracks the size of a map through an import. The quotas must hold after each line, even if later lines make the map smaller again. */
 class Room {
   addedKeys = 0;
   #addedBytes = 0;
@@ -118,7 +118,7 @@ class Room {
     if (this.#rooms.some(isExceeded)) this.#firstExcess ??= line;
   }
 
-  /** Throws if a line has exceeded a limit. The message has the commands that make room for all lines. */
+  /** Throws if a line has exceeded a limit. The message has the commands that raise the limits enough for all lines. */
   demand(): void {
     if (this.#firstExcess === undefined) return;
     const needs = this.#rooms.flatMap((room) => {

@@ -16,7 +16,7 @@ export interface ImportArguments extends ConnectionArguments {
   readonly restartTtl?: boolean;
 }
 
-/** The keys that an import has set or kept, those that it has kept, and those that it has skipped. */
+/** `count` is the number of keys that were set or kept, `keptCount` that of the kept ones, and `expiredCount` that of the skipped ones. */
 interface ImportCounts {
   readonly count: number;
   readonly keptCount: number;
@@ -39,7 +39,7 @@ export async function importMap(map: string, path: string, given: ImportArgument
     });
     const planned = { ...plan, keptCount: keepExisting ? plan.count - plan.newCount : 0 };
     const { count, keptCount, expiredCount } = isDryRun ? planned : await setKeys(task, plan);
-    // Only the check tells new keys from replaced ones. A key that has expired since then is assumed to be a new one.
+    // Only the check distinguishes new keys from replaced ones. A key that has expired since the check is assumed to have been a new one.
     const newCount = keepExisting ? count - keptCount : Math.max(0, plan.newCount - (plan.count - count));
     const replacedCount = count - newCount - keptCount;
     const [fresh, existing] = [newCount, count - newCount].map((each) => each.toLocaleString('en'));
@@ -54,7 +54,7 @@ export async function importMap(map: string, path: string, given: ImportArgument
   }
 }
 
-/** The check uses `POST`, after whose failure the client suspects a change. */
+/** Rewords an error from before the first change. The client reports a failed `POST` as an unknown outcome, but the check changes nothing. */
 function beforeChanges(error: CommandError, name: string): CommandError {
   if (error.code === 'INTERNAL') return error;
   const { cause, code, exitCode } = error;
@@ -91,7 +91,7 @@ async function setKeys({ client, file, fields }: ImportTask, plan: ImportPlan): 
   } catch (cause) {
     const { code, exitCode, message } = commandErrorOf(cause);
     if (count === 0 && exitCode !== exitCodes.unknownOutcome) throw beforeChanges(commandErrorOf(cause), file.name);
-    // The client's own remedy warns against a repetition, which is safe here.
+    // Drop the client's own remedy, which warns against repeating the request. Repeating an import is safe.
     const reason = code === clientCodes.unreachable ? `${client.url} does not answer` : message;
     throw new CommandError(`${state()}. The cause: ${reason}`, { cause, code, exitCode: exitCodes.unknownOutcome });
   } finally {

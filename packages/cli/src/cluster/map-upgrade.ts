@@ -15,7 +15,7 @@ export async function withNewMember<Result>(client: AdminClient, map: string, wo
   }
 }
 
-/** Awaits the check of these lines. Release 0.7.3 refuses their dates as an unknown field, and would advise deleting them. */
+/** Awaits the check of these lines. Release 0.7.3 refuses `expiresAt` as an unknown field, so its error is replaced by the advice to upgrade. */
 export async function withDatesAdvice<Result>(
   client: AdminClient,
   map: string,
@@ -25,7 +25,7 @@ export async function withDatesAdvice<Result>(
   try {
     return await checking;
   } catch (error) {
-    // A member that knows `restartTtl` knows dates too. Any other one rejects here, as too old.
+    // A member that knows `restartTtl` also knows `expiresAt`. An older member rejects this request, which `withNewMember` then explains.
     if (Object(error).code === 'PAXAKOS_INVALID' && lines.some(hasDate))
       await client.post('/api/map/check-import', { map, lines: [], restartTtl: true });
     throw error;
@@ -43,7 +43,7 @@ function hasDate(line: string): boolean {
 async function isTooOld(client: AdminClient, map: string, { cause, code }: CommandError): Promise<boolean> {
   if (code === 'PAXAKOS_INVALID') return newFields.includes((cause as Partial<ErrorAnswer> | undefined)?.option ?? '');
   if (code !== 'PAXAKOS_ADMIN_NOT_FOUND') return false;
-  // An unknown map and a wrong URL have the same code as an unknown route.
+  // An unknown map and a wrong URL give the same code as an unknown route. If an old route works for this map, the new route is what is missing.
   return client.get('/api/map/list', { map, limit: 1, stale: true }).then(
     () => true,
     () => false,

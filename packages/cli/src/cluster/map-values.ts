@@ -1,4 +1,4 @@
-// Values on their way between a shell and a map. Each conversion that the user may not expect gets a warning.
+// Converts values between the command line and a map. Each conversion that the user may not expect gets a warning.
 import { showText } from '@paxakos/settings';
 import { CommandError, UsageError } from '../command-error.ts';
 import { jsonOf, print, say, visible } from '../terminal/output.ts';
@@ -12,7 +12,7 @@ export interface ValueArguments {
 const inputBytesMax = 2 * 1_048_576;
 /** The strings, colons and numbers of valid JSON. */
 const jsonTokens = /"[^"\\]*(?:\\.[^"\\]*)*"|:|-?\d[\d.e+-]*/gi;
-/** A part of JSON, JSON within the quotes of another shell, or a literal of another language. */
+/** Matches text that was probably meant as JSON: a fragment, JSON with leftover shell quotes, or a literal of another language. */
 const nearlyJson =
   /^["'`“‘]|"\s*:|[}\]][,;]?$|^(true|false|null|none|undefined|nan|-?infinity|[+-]?\d*[.,]\d*(?<=\d.?))[,;]?$/i;
 
@@ -29,7 +29,7 @@ export async function readValue(typed: string, given: ValueArguments): Promise<u
   return value;
 }
 
-/** Says how the `value` of a text may differ from what the user means. */
+/** Returns a warning if `value`, which was parsed from `text`, may differ from what the user means. */
 export function doubtAbout(text: string, value: unknown): string | undefined {
   if (text.trim() === '')
     return `the input is empty, so the value becomes ${showText(text)}: pass --text if you mean that`;

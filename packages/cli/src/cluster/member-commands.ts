@@ -122,7 +122,7 @@ async function forceActive(named: string | undefined, given: ChangeArguments): P
   print(given, answer, [`${id} votes again`]);
 }
 
-/** A forced vote concerns one node, so the command must not choose among several. */
+/** Finds the URL of the named member. A forced vote affects one specific node, so the command must not pick any ready member. */
 async function memberNamed(
   named: string | undefined,
   given: ConnectionArguments,
@@ -139,7 +139,7 @@ async function memberNamed(
   throw failure ?? new UsageError(`no URL leads to ${named}: set --url to the admin endpoint of this member`);
 }
 
-/** A node that votes before it has the log of the survivors could lose more than the lost disks had. */
+/** Waits until the node has the log of the surviving voters. If it voted earlier, entries that they still have could be lost too. */
 async function caughtUp(client: AdminClient, id: string, given: ConnectionArguments): Promise<void> {
   const end = performance.now() + (millisecondsOf('--timeout', given.timeout) ?? longMs);
   for (; performance.now() < end; await sleep(200)) {
@@ -147,7 +147,7 @@ async function caughtUp(client: AdminClient, id: string, given: ConnectionArgume
     const own = members.find((member) => member.id === id);
     const survivors = members.filter((member) => member.id !== id && member.isVoting);
     const hasAll = survivors.every(({ appliedRound }) => (appliedRound ?? 0) <= (own?.appliedRound ?? 0));
-    // If a majority runs, the member refuses the request.
+    // If a majority runs, stop waiting: the member will refuse the forced vote anyway.
     if (hasMajority || (own?.isCaughtUp === true && survivors.length > 0 && hasAll)) return;
   }
   const message = `${id} has not fetched the log of a voter that still has its disk: start that voter, or restore a backup`;

@@ -31,7 +31,7 @@ export function addStatusCommands(program: Command): void {
   addSwitch(status, '--watch', 'Keep showing the members until Ctrl-C');
   addText(status, '--can-stop <ID>', 'Exit 0 only if the cluster keeps its majority without this member');
   status.action(async ({ data, ...others }: StatusArguments) => {
-    // As released, --url comes before --data in this command.
+    // For compatibility with earlier releases, this command accepts both options, and --url takes precedence over --data.
     const given = { ...others, ...(others.url === undefined && data !== undefined && { data }) };
     const { canStop, watch = false } = given;
     if (canStop !== undefined && watch)
@@ -57,7 +57,7 @@ async function printStatus(given: StatusArguments): Promise<void> {
     process.exitCode = isWhole && !cluster.members.some(hasThrown) ? 0 : exitCodes.failed;
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    // A node of the demonstration has routes of its own.
+    // The URL may belong to a node of `paxakos demo`, which has other routes.
     if (error.code === clientCodes.noEndpoint) await printDemoStatus([{ name: client.url, url: client.url }], json);
     else if (error.code !== clientCodes.unreachable) throw error;
     else {
@@ -78,7 +78,7 @@ async function printCanStop(id: string, given: ConnectionArguments): Promise<voi
   process.exitCode = answer.canStop ? 0 : exitCodes.failed;
 }
 
-/** In a terminal, redraws the screen. Otherwise, prints the status whenever it has changed. Outlasts an outage. */
+/** In a terminal, redraws the screen. Otherwise, prints the status whenever it has changed. Keeps polling during an outage. */
 async function watchStatus(given: ConnectionArguments): Promise<never> {
   const isScreen = process.stdout.isTTY && given.json !== true && process.env.TERM !== 'dumb';
   for (let shown = ''; ; await sleep(watchMs)) {
@@ -121,7 +121,7 @@ async function printReady(given: ConnectionArguments & { readonly wait?: string 
   process.exitCode = isReady ? 0 : exitCodes.failed;
 }
 
-/** A script that has just started the first replica of a directory asks before that process has created it. */
+/** Waits until a replica has set up the directory. A script may run `paxakos ready` right after it has started the first replica. */
 async function untilOfReplicas(directory: string, end: number): Promise<void> {
   while (!isOfReplicas(directory) && performance.now() < end) await sleep(readyPollMs);
 }

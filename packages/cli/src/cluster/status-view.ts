@@ -13,7 +13,7 @@ export function statusLines(cluster: ClusterStatus): string[] {
     member.address ?? '-',
   ]);
   const problems = cluster.members.flatMap(({ id, problems }) =>
-    // The row of the missing member says so once.
+    // Leave out `memberDown`: the table already shows that member as unreachable.
     problems.filter(({ code }) => code !== 'memberDown').map(({ message, remedy }) => `${id}: ${message}: ${remedy}`),
   );
   return [

@@ -1,4 +1,5 @@
-// The process between `paxakos locks run` and its command. It keeps the deadline, so the command ends even if its caller is killed or paused.
+// The guard is a helper process between `paxakos locks run` and the user's command. It enforces the lock's deadline, so the command ends in time
+// even if `paxakos` is killed or paused.
 import { spawn } from 'node:child_process';
 import { write } from 'node:fs';
 import { constants } from 'node:os';
@@ -20,7 +21,7 @@ export type GuardRequest =
   | { readonly type: 'lost'; readonly mayLinger: boolean }
   | { readonly type: 'signal'; readonly signal: NodeJS.Signals };
 
-/** A message from the guard. After `ended`, only the `survivors` run, which belong to another user. */
+/** A message from the guard. After `ended`, no process of the command runs, except for `survivors`, which belong to another user. */
 export type GuardReport =
   | { readonly type: 'listening' }
   | { readonly type: 'started'; readonly pid: number }
@@ -71,7 +72,7 @@ class Guard {
   #killAt = 0;
   #isLost = false;
   #hasOverrun = false;
-  /** Until this time, the processes are busy with a request to end. A second signal would cut their cleanup short. */
+  /** Until this time, the processes are handling a signal that asked them to end. A second signal would cut their cleanup short. */
   #endingUntil = 0;
   #warning = '';
 
@@ -107,12 +108,12 @@ class Guard {
   renew(deadline: number): void {
     if (this.#isLost || this.#tree === undefined) return;
     const leftMs = deadline - machineNow();
-    // A fifth of the time remains as a margin for a late timer.
+    // Send SIGKILL while a fifth of the remaining time is left, as a margin for a late timer.
     this.#killAt = deadline - leftMs / 5;
     this.#at(this.#killAt - Math.min(graceMs, leftMs / 5), () => this.lose(true));
   }
 
-  /** Ends the command. With `mayLinger`, the lock is safe until the deadline, so the command first gets SIGTERM. */
+  /** Ends the command. With `mayLinger`, the lock is still safe until the deadline, so SIGTERM comes first. Otherwise, SIGKILL comes at once. */
   lose(mayLinger: boolean): void {
     const tree = this.#tree;
     if (tree === undefined || (this.#isLost && mayLinger)) return;
@@ -140,7 +141,7 @@ class Guard {
     const warning = `paxakos: WARNING: ${danger}process ${pids.join(', ')} of the command still runs, and cannot be ended because it belongs to another user (EPERM): end it as that user`;
     if (pids.length === 0 || warning === this.#warning) return;
     this.#warning = warning;
-    // A full pipe must not block the timers.
+    // Write asynchronously, so that a full pipe does not block the timers.
     write(2, `${escapeText(warning, 4_000)}\n`, () => {});
   }
 
@@ -149,7 +150,10 @@ class Guard {
     this.#timer = setTimeout(act, Math.max(0, time - machineNow()));
   }
 
-  /** What the command has left behind would run without the lock. It gets the grace time, while the deadline still applies. */
+  /**
+   * Ends the children that the command has left behind, because they would run without the lock. They get `graceMs`, but never beyond the
+   * deadline.
+   */
   async #ended(tree: ProcessTree, exitCode: number): Promise<void> {
     const isLost = this.#isLost;
     tree.hasLeader = false;

@@ -10,7 +10,7 @@ import { runExitCodes } from './run-exit-codes.ts';
 /** How a command has ended. `failed` means that it could not start. */
 export type Outcome = Extract<GuardReport, { readonly type: 'unstarted' | 'failed' | 'ended' }>;
 
-/** The caller's side of the guard. */
+/** Starts the guard process, and talks to it for `paxakos locks run`. If the guard dies, this class kills the command itself. */
 export class GuardedCommand {
   readonly #guard: ChildProcess;
   #isStarted = false;
@@ -35,7 +35,7 @@ export class GuardedCommand {
     });
   }
 
-  /** Starts a guard without a command, so that its start costs no time of the lock. */
+  /** Starts the guard before the lock is requested, so that its startup does not use up the lock's time to live. */
   static async prepare(env: NodeJS.ProcessEnv): Promise<GuardedCommand> {
     try {
       // In a session of its own, the guard is not paused by Ctrl-Z, nor killed with the caller's process group.

@@ -21,7 +21,12 @@ export interface Grant {
 const releaseMs = 2_000;
 const retryMs = 50;
 
-/** Renews a lock, and tells the guard for how long it is valid. */
+/**
+ * Keeps a granted lock alive, and sends each new deadline to the guard. Call `confirm` before the command starts, and `keep` while it runs.
+ * Afterwards, call `end` and then `release`. If a member does not answer, the next one in `clients` is tried, round robin.
+ *
+ * Invariant: `deadline` counts from the time at which a renewal was sent, so it is never later than the lock's expiry in the cluster.
+ */
 export class Hold {
   readonly #grant: Grant;
   readonly #guarded: GuardedCommand;
@@ -39,7 +44,7 @@ export class Hold {
     setMaxListeners(0, this.#ended.signal);
   }
 
-  /** Resolves to true once the lock is valid. The grant may have been on its way for any time, so only a renewal shows that. */
+  /** Resolves to true once a renewal has succeeded. The grant alone proves nothing, because it may have been delayed for any length of time. */
   async confirm(): Promise<boolean> {
     const { ttlMs } = this.#grant;
     const end = machineNow() + ttlMs;
@@ -49,7 +54,7 @@ export class Hold {
     return this.deadline > machineNow() && this.lossReason === undefined;
   }
 
-  /** Renews the lock until it is lost, or until `end`. If no renewal succeeds, the guard ends the command before the deadline. */
+  /** Renews the lock until it is lost, or `end` is called. If no renewal succeeds, the guard ends the command before the deadline. */
   async keep(): Promise<void> {
     for (let isRenewed = true; this.lossReason === undefined && !this.#ended.signal.aborted; ) {
       const stepMs = Math.max(retryMs, (this.deadline - machineNow()) / 8);
@@ -79,7 +84,7 @@ export class Hold {
     return sleep(ms, false as const, { signal: this.#ended.signal }).catch(() => false);
   }
 
-  /** Turns to the next member unless this one renews the lock within `patienceMs`. A later answer still counts. */
+  /** Tries one renewal, and switches to the next member unless it succeeds within `patienceMs`. A late answer still extends the deadline. */
   async #attempt(patienceMs: number): Promise<boolean> {
     const { signal } = this.#ended;
     const isRenewed = !signal.aborted && (await Promise.race([this.#renew(), this.#pause(patienceMs)]));

@@ -23,7 +23,7 @@ const memberFaults: readonly unknown[] = [
 
 const answerOf = ({ cause }: CommandError): Partial<ErrorAnswer> => Object(cause);
 
-// An older release has these facts only in its message.
+// An older release sends no `option` or `reason`, so these two functions fall back to its message.
 function lacksPortable(error: CommandError): boolean {
   const { option, message = '' } = answerOf(error);
   return (option ?? message.split(' ')[0]) === 'request.portable';
@@ -34,13 +34,16 @@ function wasHeld(error: CommandError): boolean {
   return reason === undefined ? message.includes('held by another caller') : reason === 'held';
 }
 
-/** The wait for a lock. With several members, it asks for a lock that each of them can renew, and outlasts their restarts. */
+/**
+ * Waits for a lock. With several members, it requests a portable lock, which any of them can renew, and retries at another member if one
+ * stops. It gives up once as many attempts in a row have failed as there are members.
+ */
 export class LockWait {
   readonly #clients: Clients;
   readonly #request: LockRequest;
   readonly #options: { readonly timeoutMs: number; readonly signal: AbortSignal };
   readonly #end: number;
-  /** The attempts that have failed since a member last had this process in line. */
+  /** The number of failed attempts since a member last reported this process as waiting in the queue. */
   #failures = 0;
   #said = '';
 
@@ -92,7 +95,7 @@ export class LockWait {
         this.#tell(`in place ${line.place}`);
       }
       if (line.type !== 'held') continue;
-      // From now on, the deadline notices silence.
+      // Turn off the socket's timeout. From now on, the lock's deadline covers a silent member.
       response.socket?.setTimeout(0);
       const clients = [client, ...this.#clients.filter((each) => portable && each !== client)];
       return { id: { hold: line.hold, ...mode }, token: line.token, ttlMs: fields.ttlMs, clients, lines };
@@ -105,7 +108,10 @@ export class LockWait {
     this.#said = state;
   }
 
-  /** Names the holders. An outage must not look like a held lock, because scripts take that for "the job runs elsewhere". */
+  /**
+   * Returns the error for a timeout, with the lock's holders. An outage gets another exit code, because scripts read "busy" as "the job runs
+   * elsewhere".
+   */
   async #timeout(client: AdminClient, cause: CommandError): Promise<CommandError> {
     const { name, waitMs = 0 } = this.#request;
     const options = { cause, code: cause.code };

@@ -5,8 +5,8 @@ import { say } from '../terminal/output.ts';
 const remedy = 'put the options of paxakos first, and -- before the command';
 
 /**
- * Checks the flags that follow the command without a `--` before it. They count as options of `paxakos`, but may be meant for the command.
- * Throws a `UsageError` if one would admit further holders, or is no option. Warns about the others.
+ * Checks the flags that follow the user's command if no `--` precedes it. `paxakos` consumes them, although they may be meant for that
+ * command. Throws a `UsageError` for an unknown flag, and for one that would allow several holders. Warns about the others.
  */
 export function checkMisplacedFlags({ options }: Command, args: readonly string[]): void {
   const taken: string[] = [];
@@ -23,7 +23,7 @@ export function checkMisplacedFlags({ options }: Command, args: readonly string[
     const [, flag = '', inline] = /^(--[^=]*|-.)(?:=(.*))?/s.exec(arg) ?? [];
     const option = options.find(({ long }) => long === flag);
     const value = inline ?? (option?.required ? args[++at] : undefined);
-    // The parser reports this one, or prints the help.
+    // An unknown flag before the command is left to Commander, which reports it or prints the help.
     if (operands < 2 && option === undefined) return;
     if (operands < 2) continue;
     if (option === undefined) throw new UsageError(`${flag} follows the command, but would not reach it: ${remedy}`);

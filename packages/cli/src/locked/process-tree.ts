@@ -18,9 +18,9 @@ interface Delivery {
  */
 export class ProcessTree {
   readonly #leader: number;
-  /** Remembered, because a child loses its link to the tree if its parent ends first. */
+  /** All sessions that were seen in the tree. A child whose parent has ended can only be recognized by its session. */
   readonly #sessions: Set<number>;
-  /** Set it to false once the leader has ended, because another process may get its id. */
+  /** Set this to false once the leader has ended, because its pid may be reused. */
   hasLeader = true;
 
   constructor(leader: number) {
@@ -28,12 +28,12 @@ export class ProcessTree {
     this.#sessions = new Set([leader]);
   }
 
-  /** Sends a signal to each process once, or only to the leader. The signal 0 only looks. */
+  /** Sends a signal to each process once, or only to the leader. The signal 0 only checks which processes exist. */
   signal(signal: NodeJS.Signals | 0, scope: 'all' | 'leader' = 'all'): Delivery {
     const delivery: Delivery = { reached: [], refused: [] };
     const leader = this.hasLeader ? [this.#leader] : [];
     const all = scope === 'all' ? this.#pids() : leader;
-    // With `hidepid`, the list lacks a leader that has changed its user.
+    // If /proc is mounted with `hidepid`, it does not list a leader that has switched to another user.
     const hidden = leader.filter((pid) => scope === 'all' && !existsSync(`/proc/${pid}/stat`));
     for (const pid of all === undefined ? [-this.#leader] : [...all, ...hidden]) {
       try {
@@ -72,7 +72,7 @@ export class ProcessTree {
   }
 }
 
-/** A `/proc` of another PID namespace would name the wrong processes. */
+/** Returns true if `/proc` lists the processes of our own PID namespace. That of another namespace would have the wrong pids. */
 const hasProcessList = (): boolean => process.platform === 'linux' && factsOf('self')[0]?.pid === process.pid;
 
 function runningProcesses(): readonly ProcessFacts[] | undefined {
@@ -83,7 +83,7 @@ function runningProcesses(): readonly ProcessFacts[] | undefined {
 function factsOf(name: string): readonly ProcessFacts[] {
   try {
     const text = readFileSync(`/proc/${name}/stat`, 'latin1');
-    // The name of the program stands in parentheses, and may contain any character.
+    // The name of the program is in parentheses, and may contain any character, so parse from the last `)`.
     const [state, parent, , session] = text.slice(text.lastIndexOf(')') + 2).split(' ');
     return state === 'Z' ? [] : [{ pid: Number.parseInt(text, 10), parent: Number(parent), session: Number(session) }];
   } catch {

@@ -30,7 +30,7 @@ export async function runLocked(name: string, typed: readonly string[], given: R
   const ignored = ignoredSignals(given.ignoreSignal);
   const relay = new SignalRelay(ignored);
   const request = requestOf(name, given);
-  // The file may be a pipe, which can be read only once.
+  // Read the token only once, because its file may be a pipe.
   const token = tokenOf(given);
   const clients = clientsOf(given, undefined, token);
   const timeoutMs = millisecondsOf('--timeout', given.timeout) ?? 10_000;

@@ -26,8 +26,8 @@ export function ignoredSignals(option = ''): readonly NodeJS.Signals[] {
 }
 
 /**
- * Returns the ignored signals that the parent has passed on; none without `/proc`. Some it ignores only for itself: a shell SIGTERM and
- * SIGQUIT, and a program that waits for its child, such as `time`, SIGINT.
+ * Returns the ignored signals that this process has inherited from its parent; none without `/proc`. Signals that a parent typically ignores
+ * only for itself are left out: SIGTERM and SIGQUIT for a shell, and SIGINT for a program that waits for its child, such as `time`.
  */
 function ignoredByParent(): readonly NodeJS.Signals[] {
   try {
@@ -40,12 +40,12 @@ function ignoredByParent(): readonly NodeJS.Signals[] {
   }
 }
 
-/** Looks for the traces of `nohup`, which has replaced itself by this process. */
+/** Guesses whether `nohup` has started this process. `nohup` calls exec, so it is not the parent, and only its side effects are visible. */
 function isUnderNohup(): boolean {
   if (/(^|\/)nohup$/.test(process.env._ ?? '')) return true;
   try {
     if (readlinkSync('/proc/self/fd/1').endsWith('/nohup.out')) return true;
-    // It replaces a terminal by an input that is open only for writing.
+    // If standard input was a terminal, `nohup` replaces it with /dev/null, opened only for writing.
     return (
       readlinkSync('/proc/self/fd/0') === '/dev/null' &&
       /^flags:\s*\d*1$/m.test(readFileSync('/proc/self/fdinfo/0', 'latin1'))
@@ -60,13 +60,13 @@ export function ignoring(signals: readonly NodeJS.Signals[], command: readonly s
   if (signals.length === 0) return command;
   const names = signals.map((signal) => signal.slice(3));
   const option = `--ignore-signal=${names.join(',')}`;
-  // Only the `env` of GNU has the option. Unlike a shell, it keeps every variable.
+  // Prefer GNU `env`, the only one with this option, because a shell may drop environment variables.
   if (!command[0]?.includes('=') && spawnSync('/usr/bin/env', [option, '--version']).status === 0)
     return ['/usr/bin/env', option, '--', ...command];
   return ['/bin/sh', '-c', `trap '' ${names.join(' ')}; exec "$@"`, 'paxakos', ...command];
 }
 
-/** Receives the signals of this process. Until there is a `target`, only a signal that asks for the end has an effect. */
+/** Forwards the signals of this process to `target`. Until `target` is set, a terminating signal ends this process, and others are ignored. */
 export class SignalRelay {
   target: ((signal: NodeJS.Signals) => void) | undefined;
   readonly #passed = new Set<NodeJS.Signals>();
@@ -76,14 +76,14 @@ export class SignalRelay {
     for (const signal of forwardedSignals) process.on(signal, () => ignored.includes(signal) || this.#pass(signal));
   }
 
-  /** Call it once the command has ended. A signal that asks for the end then waits for `finish`, so that the lock is released first. */
+  /** Call this once the command has ended. A terminating signal is then deferred until `finish`, so that the lock is released first. */
   holdBack(): void {
     this.target = (signal) => {
       if (endingSignals.includes(signal)) this.#late ??= signal;
     };
   }
 
-  /** Sets the exit code. This process dies of a signal that has ended the command, or that came too late for it. */
+  /** Sets the exit code. If a forwarded signal has ended the command, or a signal was deferred, this process dies of that signal too. */
   finish(exitCode: number): void {
     const signal = this.#late ?? [...this.#passed].find((each) => exitCodeFor(each) === exitCode);
     process.exitCode = signal === undefined ? exitCode : dieOf(signal);

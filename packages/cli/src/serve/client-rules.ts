@@ -3,7 +3,7 @@ import type { Authorize, ClientRequest } from 'paxakos';
 
 export type Operation = ClientRequest['operation'];
 
-/** One text, or all that begin with it. */
+/** Matches one exact text, or with `isPrefix` all texts that begin with it. */
 export interface Range {
   readonly text: string;
   readonly isPrefix: boolean;
@@ -21,7 +21,7 @@ export interface Rule {
   readonly clients: readonly Range[];
   readonly names: readonly Range[];
   readonly keys: readonly Range[];
-  /** True if a denial leaves its names out of a wider list, instead of refusing that list. */
+  /** True if a denial only hides its names from a list. Otherwise, it refuses each list that could contain them. */
   readonly isFilter?: boolean;
 }
 
@@ -41,7 +41,7 @@ export const covers = (outer: Range, inner: Range): boolean =>
 export function authorizeBy(given: readonly Rule[], warn: (message: string) => void): Authorize {
   const rules = given.flatMap(withImplied);
   let mustWarn = rules.some(({ clients, isProven }) => isProven !== true && clients.some(({ text }) => text !== ''));
-  // Only with the third parameter does the member try its queries on copies of the state.
+  // Keep `_state`: only if this function has three parameters does the member try its queries on copies of the state.
   return (request, explain, _state) => {
     if (mustWarn && !request.isProven) {
       mustWarn = false;
@@ -60,11 +60,11 @@ export function authorizeBy(given: readonly Rule[], warn: (message: string) => v
   };
 }
 
-/** A watch or a list must not show what a client is denied to read. */
+/** Returns a rule with the denials that it implies. A watch or a list must not reveal what a client may not read. */
 export function withImplied(rule: Rule): readonly Rule[] {
   if (rule.allows) return [rule];
   const below = (prefix: string): Range[] => rule.names.map((name) => ({ ...name, text: prefix + name.text }));
-  // The lock of a job's run has its kind, a line break, and its key.
+  // The name of a running job's lock ends with the kind, a line break, and the key.
   const jobLocks = below('paxakos/schedule/job/').map(({ text, isPrefix }) => ({
     text: isPrefix ? text : `${text}\n`,
     isPrefix: true,
@@ -83,7 +83,7 @@ function matches(
   rule: Rule,
   { client, isProven, operation, name, key, isPrefix = false, within }: ClientRequest,
 ): boolean {
-  // A request for a range is allowed only as a whole, and denied for any part.
+  // An allow rule must cover the whole requested range. A deny rule matches if it overlaps any part of it.
   const meets = (ranges: readonly Range[], asked: Range): boolean =>
     ranges.some((range) => covers(range, asked) || (!rule.isFilter && !rule.allows && covers(asked, range)));
   const isList = operation === 'listLocks' && within === undefined;

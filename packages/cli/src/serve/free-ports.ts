@@ -25,8 +25,8 @@ export async function freePorts(name: string, text: string, count: number): Prom
 const portOf = (server: Server): number => (server.address() as AddressInfo).port;
 
 /**
- * Keeps the system from giving the port to another program before a member listens there. An idle connection does that: it outlives its
- * server, and does not hinder a server that asks for this port by its number.
+ * Keeps the operating system from giving the port to another program before a member listens on it. An idle connection achieves that: it stays
+ * open after its server has closed, and does not block a new server that binds this port explicitly.
  */
 async function reserve(server: Server): Promise<void> {
   const keep = (socket: Socket): Socket => socket.on('error', () => {}).unref();

@@ -7,7 +7,7 @@ interface Value {
   isIn(this: void, rule: Rule): boolean;
 }
 
-/** A member translates the locks and the map of these recipes before it asks the rules, so their raw names are never matched. */
+/** A member maps requests for the internal locks and maps of these recipes to recipe operations first. So a rule with a raw name never matches. */
 const translations = [
   { prefix: /^election\//, raw: ['lock', 'readLock'], operations: ['elect', 'readElection'] },
   { prefix: /^paxakos\/presence\//, raw: ['lock', 'readLock'], operations: ['join', 'readPresence'] },
@@ -38,7 +38,7 @@ function fieldsOf(rule: Rule): readonly (readonly Value[])[] {
   ];
 }
 
-/** Returns the first rule for each combination of values; `undefined` if a combination has none. */
+/** Returns the rules that match first, over all combinations of the values. Returns `undefined` if some combination matches no rule. */
 function decidersOf(rules: readonly Rule[], [values, ...rest]: readonly (readonly Value[])[]): Set<Rule> | undefined {
   if (rules.length === 0) return undefined;
   if (values === undefined) return new Set(rules.slice(0, 1));
@@ -51,7 +51,7 @@ function decidersOf(rules: readonly Rule[], [values, ...rest]: readonly (readonl
   return all;
 }
 
-/** Returns the first of the earlier rules that alone matches all that a rule names, and decides the other way. */
+/** Returns the first earlier rule that covers all of `rule` by itself, and makes the opposite decision. */
 export function overruling(rule: Rule, earlier: readonly Rule[]): Rule | undefined {
   const fields = fieldsOf(rule);
   return earlier.find(
@@ -59,7 +59,7 @@ export function overruling(rule: Rule, earlier: readonly Rule[]): Rule | undefin
   );
 }
 
-/** Returns what is wrong with each rule that has no effect, or a part without one. Each text follows the name of its rule. */
+/** Returns a problem for each rule that is wholly or partly without effect. Each text continues a sentence that begins with the rule's name. */
 export function idleRules(rules: readonly Rule[]): readonly (readonly [Rule, string])[] {
   const earlier: Rule[] = [];
   return rules.flatMap((rule) => {
@@ -81,7 +81,7 @@ function shadowOf(rule: Rule, earlier: readonly Rule[]): string | undefined {
     if (opponent !== undefined) return `never applies, ${moveBefore(opponent)}`;
     return `never applies, because rule ${first.number} in line ${first.line} decides the same first: delete it, or narrow that rule`;
   }
-  // A rule for `*` is meant for all that earlier rules leave over.
+  // Look for single values that an earlier rule overrides. `*` is exempt, because it is meant as a catch-all.
   for (const [at, values] of fields.entries())
     for (const value of values.length === 1 || (at === 0 && rule.isForAll) ? [] : values) {
       const opponent = value.text === '*' ? undefined : opponentIn(decidersOf(earlier, fields.with(at, [value])));

@@ -1,4 +1,5 @@
-// A rule names operations, but its author knows the methods. With a dot, the name of a method would pass for the operation of a recipe.
+// Translates method names into operations, for error messages. Authors of rules often write a method such as `maps.setLimits`, which would
+// otherwise be accepted as the operation of a recipe, because it has a dot.
 import { type Operation, ofRecipes, type Rule } from './client-rules.ts';
 import { spelled, wordLike } from './rule-spelling.ts';
 
@@ -31,7 +32,7 @@ const operationsOf: Readonly<Record<string, Readonly<Record<string, readonly Ope
   },
   '': { append: ['append'], 'query watch': ['query'] },
 };
-/** What a rule must allow besides, for a method to work. */
+/** The further operations that the rules must allow for a method to work. */
 const needsOf: Readonly<Record<string, readonly Operation[]>> = {
   'maps.increment': ['read'],
   'maps.transaction': ['read'],
@@ -55,7 +56,7 @@ export function fieldsForMethod(verb: string, text: string): string | undefined 
   if (owner !== undefined && api === undefined) return undefined;
   const all = (api === undefined ? ['', ...apis] : [api]).flatMap((each) => Object.entries(operationsOf[each] ?? {}));
   const found = all.filter(([methods]) => wordLike(method, methods.split(' ')));
-  // A recipe may be called `lock`, but no recipe can take the name of `locks`.
+  // For an unknown method, suggest all operations of the API only if its name is exact: `lock` may be a recipe, but `locks` cannot be one.
   const meant = found.length === 0 && api !== undefined && api === owner ? all : found;
   if (meant.length === 0) return undefined;
   const name = /limits?$/i.test(method) ? 'paxakos/limits' : map;
@@ -67,7 +68,7 @@ export function fieldsForMethod(verb: string, text: string): string | undefined 
   return `"${verb}": ${operations}${name === undefined ? '' : `, "name": ${JSON.stringify(name)}`}`;
 }
 
-/** Returns a warning for each operation whose recipe a member does not seem to have. A recipe is free to name its operations otherwise. */
+/** Returns a warning for each operation whose recipe the member seems to lack. It is no error, because a recipe may use another prefix. */
 export function absentRecipes(rules: readonly Rule[] | undefined, node: object): readonly string[] {
   return (rules ?? []).flatMap(({ line, number, operations }) =>
     operations.flatMap((operation) => {

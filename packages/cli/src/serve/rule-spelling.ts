@@ -1,4 +1,4 @@
-// Guesses what the author of a rule has meant by a text that the rules take literally.
+// Detects likely typos in the texts of a rule, which are matched literally, and guesses what the author has meant.
 import { cleanSetting, hasInvisible } from '@paxakos/settings';
 
 export type TextField = 'client' | 'name' | 'key';
@@ -24,7 +24,7 @@ const cleaned = (text: string): string =>
     .replace(/ +\*$/, '*')
     .normalize();
 
-/** Returns a text with the only wildcard that rules have: a `*` at the end. */
+/** Converts a regular expression or a glob into the only pattern that rules support: a prefix with `*` at the end. */
 function withWildcard(text: string): string {
   const plain = text.replace(/^\^|(?<=.)\$$/g, '').replaceAll('\\.', '.');
   // A dot before the star may be part of a name, as in `billing.*`.
@@ -33,7 +33,7 @@ function withWildcard(text: string): string {
   return /[-/:._]$/.test(plain) ? `${plain}*` : plain;
 }
 
-/** Returns `undefined` for a text that looks as intended. */
+/** Returns the likely mistake in a text, or `undefined` if there is none. */
 export function doubtAbout(text: string, field: TextField): Doubt | undefined {
   if (text.includes('\uFFFD')) return { problem: 'has a character that is no UTF-8', meant: 'save the file as UTF-8' };
   if (/\$\{\w+\}|^\$[A-Z_]{2,}$|\{\{.*\}\}/.test(text))
@@ -63,6 +63,6 @@ export function wordLike(text: string, known: readonly string[]): string | undef
   return known.find((word) => stemOf(word) === stemOf(text));
 }
 
-/** Returns texts as the value of a field. */
+/** Formats texts as the JSON value of a field: one string, or an array. */
 export const spelled = (texts: readonly string[]): string =>
   texts.length === 1 ? JSON.stringify(texts[0]) : `[${texts.map((text) => JSON.stringify(text)).join(', ')}]`;

@@ -1,5 +1,5 @@
-// Reads the file of `--rules`. A rule that never matches protects nothing, so it refuses what it does not understand, and warns about what
-// is valid but probably a mistake.
+// Reads the file of `--rules`. A rule that never matches protects nothing. So anything unknown in the file is an error, and a valid rule that is
+// probably a mistake gets a warning.
 import { showText } from '@paxakos/settings';
 import type { Node } from 'jsonc-parser';
 import { pathOf } from '../cli/options.ts';
@@ -12,7 +12,7 @@ import { fieldsForMethod } from './rule-methods.ts';
 import { doubtAbout, itemsIn, spelled, type TextField, wordLike } from './rule-spelling.ts';
 import { example, parseRules } from './rules-syntax.ts';
 
-/** A member may try all rules for each request. */
+/** The number of rules is limited, because a member may have to try all of them for each request. */
 const rulesMax = 1_000;
 const fieldNames = ['allow', 'deny', 'client', 'proven', 'name', 'key', 'comment'];
 
@@ -48,9 +48,9 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
   write: ['set', 'delete'],
 };
 
-/** One rule in its file. */
+/** Reports problems of one rule, with its position in the file. */
 interface Source {
-  /** Returns the words that say where a part of the rule stands. */
+  /** Describes where a part of the rule is, such as `rule 2 in line 5 of --rules FILE`. */
   placeOf(node: Node): string;
   warn(problem: string): void;
 }
@@ -109,7 +109,7 @@ function ruleOf(source: Source, node: Node): Omit<Rule, 'number' | 'line'> {
   };
 }
 
-/** Returns the value of each field. As in `JSON.parse`, the last one of a name counts. */
+/** Returns the value of each field. If a field occurs twice, the last value counts, as in `JSON.parse`. */
 function fieldsOf(source: Source, rule: Node): ReadonlyMap<string, Node> {
   const fields = new Map<string, Node>();
   for (const { children } of (rule.type === 'object' && rule.children) || []) {

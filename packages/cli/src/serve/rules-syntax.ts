@@ -1,16 +1,16 @@
-// Parses the file of `--rules`: JSON with comments and trailing commas. No error quotes the file, which could be that of a secret.
+// Parses the file of `--rules`: JSON with comments and trailing commas. No error quotes the content, because a wrong path could name a secret.
 import { type Node, type ParseError, parseTree, printParseErrorCode } from 'jsonc-parser';
 import { UsageError } from '../command-error.ts';
 
 export const example = '[{ "deny": "revoke" }, { "allow": "*" }]';
 
-/** The tree of a file. */
+/** The syntax tree of a rules file. */
 export interface Parsed {
   readonly root: Node | undefined;
   lineOf(this: void, node: Node): number;
 }
 
-/** The remedies for the characters at which other formats and word processors fail. */
+/** The remedies for characters that come from other formats or from word processors, and are invalid in JSON. */
 const remedies: readonly (readonly [RegExp, string])[] = [
   [/^['“”„‘’]/, 'use straight double quotes'],
   [/^#/, 'begin a comment with //'],
@@ -19,7 +19,7 @@ const remedies: readonly (readonly [RegExp, string])[] = [
 
 /** `file` names the file in errors. */
 export function parseRules(file: string, content: string): Parsed {
-  // Blanks take the place of a byte order mark and its like, so that the lines keep their numbers.
+  // Replace a leading byte order mark and similar white space with spaces. Line breaks stay, so the line numbers remain correct.
   const text = content.trimEnd().replace(/^\s+/, (start) => start.replace(/[^\r\n]/g, ' '));
   const starts = [0, ...Array.from(text.matchAll(/\r\n?|\n/g), (end) => end.index + end[0].length)];
   const lineOf = ({ offset }: { readonly offset: number }): number => starts.findLastIndex((at) => at <= offset) + 1;

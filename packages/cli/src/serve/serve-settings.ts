@@ -52,7 +52,7 @@ export interface MemberSettings {
 /** Reads the settings from the options, or else from the environment. Throws a `UsageError` if one is missing or invalid. */
 export const settingsOf: (given: ServeArguments, host?: string) => MemberSettings = withUsageErrors(readSettings);
 
-/** Commander calls the value of `--bus-file` `busFile`. */
+/** Converts Commander's name of an option back into its flag: `busFile` becomes `--bus-file`. */
 const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
 
 function readSettings(given: ServeArguments, host: string = hostname()): MemberSettings {

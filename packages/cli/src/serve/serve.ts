@@ -21,7 +21,7 @@ export async function serve(settings: MemberSettings, given: OutputArguments): P
   if (node.failure instanceof IdentityError) waitForOperator(node.failure, url, settings);
 }
 
-/** Stays alive and never ready, because a restart might let the member vote with a cloned or restored directory. */
+/** Keeps the process alive, but never ready. If it exited, an automatic restart might let the member vote with a cloned or restored directory. */
 function waitForOperator({ code }: IdentityError, url: string, { id, admin }: MemberSettings): void {
   const remedy = `stop it, and delete nothing. ${recoveryAdvice()}`;
   say(`${id} waits for an operator: ${remedy}`);
@@ -30,7 +30,7 @@ function waitForOperator({ code }: IdentityError, url: string, { id, admin }: Me
     response.writeHead(isOk ? 200 : 503, { 'content-type': 'application/json' });
     response.end(JSON.stringify({ isOk, code, message: 'the member has an identity conflict', remedy }));
   });
-  // The endpoint of the node may still be closing.
+  // Retry until the port is free, because the node's own endpoint may still be closing.
   const listen = (): void => void server.listen(Number(new URL(url).port || 80), admin.host ?? '127.0.0.1');
   server.on('error', () => setTimeout(listen, 100));
   listen();

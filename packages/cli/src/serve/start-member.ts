@@ -11,7 +11,7 @@ export interface ServedMember {
   readonly url: string;
 }
 
-/** The flags for the options of the library. */
+/** The command-line flag for each option of the library, for error messages. */
 const flags: ReadonlyMap<string, string> = new Map([
   ['admin.port', '--admin-port'],
   ['admin.host', '--admin-host'],

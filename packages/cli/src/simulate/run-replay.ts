@@ -62,7 +62,7 @@ function openTrace(path: string): Trace {
   }
 }
 
-/** Only `close` throws, because the simulation would take an error for a fault of its cluster. */
+/** Writes the trace to a file. A write error is thrown only by `close`, because the simulation would report it as a failure of the cluster. */
 function fileTrace(path: string, file: number): Trace {
   let failure: unknown;
   return {

@@ -1,9 +1,11 @@
 import type { LogRecord, RoundNum, RoundRange, Storage, StorageError, StoredLog, StoredSnapshot } from '@paxakos/core';
 
 /**
- * Stands between a stand-in and the directory of a stopped service. Records stay in memory until `letThrough` is called, which is safe
- * because no message leaves a stand-in. Snapshots, notes and conversions never reach the directory: a command only extends the log, so the
- * stored state and its formats stay as the service has written them.
+ * Wraps the storage of a stopped service for the stand-in: the temporary member that a command runs in its own process.
+ *
+ * Appended records stay in memory until `letThrough` is called, so a read or a refused change writes nothing. Acknowledging them early is
+ * safe, because a stand-in sends no message to other members. Snapshots, notes and format conversions never reach the directory: a command
+ * only appends to the log, so the stored state and its formats stay as the service has written them.
  */
 export class HeldStorage implements Storage {
   readonly #storage: Storage;
@@ -20,7 +22,7 @@ export class HeldStorage implements Storage {
     return this.#storage.retainedFrom;
   }
 
-  /** Writes the records so far, and from now on each further one. */
+  /** Writes the buffered records, and passes all later ones straight to the storage. */
   letThrough(): Promise<void> {
     const held = this.#held ?? [];
     this.#held = undefined;

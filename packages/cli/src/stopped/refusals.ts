@@ -1,15 +1,15 @@
-// Decides what a command may do with the data of a stopped service. In case of doubt, it may do nothing.
+// Decides what a command may do with the data of a stopped service. A command is refused unless it is known to be safe.
 import { isPaxakosError } from '@paxakos/core';
 import { showText } from '@paxakos/settings';
 import type { StandIn } from 'paxakos/stand-in';
 import { CommandError, exitCodes } from '../command-error.ts';
 
-/** What a command has found in a directory. */
+/** The stand-in that has loaded a directory, and the facts that decide what a command may do with it. */
 export interface Findings extends StandIn {
   readonly directory: string;
-  /** The formats that the service has declared, if it has. */
+  /** The format versions that the service has recorded in its directory, if any. */
   readonly declared: Readonly<Record<string, number>> | undefined;
-  /** Describes an entry that the codec of the command does not restore. */
+  /** Describes a log entry that this command's codec cannot decode correctly, if there is one. */
   readonly unreadable: string | undefined;
   readonly hasSnapshot: boolean;
   readonly hasBackup: boolean;
@@ -24,16 +24,16 @@ export const refusal = (message: string, cause?: unknown): CommandError =>
 export const mayBeOld = (id: string): string =>
   `${id} is stopped, and is one of several members, so its data can be old`;
 
-/** The others may have acknowledged writes since. The exit code is that of any member that does not answer. */
+/** The error for a read without `--stale`: the other members may have newer writes. Its exit code is that of an unreachable member. */
 export const staleRefusal = (id: string): CommandError =>
   new CommandError(`${mayBeOld(id)}: ask a member that runs, or pass --stale to accept this data`, {
     exitCode: exitCodes.unavailable,
   });
 
-/** The routes of the parts that a service may lack. The stand-in has them all. */
+/** The routes of maps, locks, schedules and jobs. The stand-in always has these features, but the real service may lack them. */
 const coordinationPaths = /^\/api\/(maps?|locks|schedules|jobs)(\/|$)/;
 
-/** True if the service is known to apply the entries of maps and locks. Any other one would stop at such an entry for ever. */
+/** True if the service is known to apply the entries of maps and locks. A service that does not would halt at such an entry permanently. */
 function isCoordinated({ content, declared, hasSnapshot }: Findings): boolean {
   if (declared !== undefined) return 'maps' in declared;
   return !(content instanceof Error) && (content.hasMaps || (hasSnapshot && !content.hasOwn));
@@ -57,7 +57,7 @@ function stateRefusal(findings: Findings): CommandError | undefined {
   if (isCoordinated(findings)) return undefined;
   if (declared !== undefined && (content.hasMaps || content.hasLocks))
     return refusal(`the service of ${directory} applies the entries of locks or maps itself: start it, and use --url`);
-  // With another codec, the maps could hide in what looks like an own state.
+  // If the service uses another codec, its maps may only look like the application's own state.
   if (declared === undefined && !hasModule && content.hasOwn && !content.hasLocks)
     return refusal(`${directory} holds only a state of the service's own: ${passModule}`);
   return undefined;
@@ -66,7 +66,7 @@ function stateRefusal(findings: Findings): CommandError | undefined {
 /** Returns the reason why a reader must not use this route. */
 export function readRefusal(findings: Findings, path: string): CommandError | undefined {
   const { content, declared, directory, hasModule, unreadable } = findings;
-  // The log shows the entry at which a member stops.
+  // The log can always be read, because operators need it to see the entry at which a member has halted.
   if (path === '/api/log') return undefined;
   if (declared !== undefined && !isCoordinated(findings) && coordinationPaths.test(path)) {
     const message = `the service of ${directory} has no maps, locks or schedules: name the directory of another service`;
@@ -76,7 +76,7 @@ export function readRefusal(findings: Findings, path: string): CommandError | un
   // If a handler has thrown, the backup ends before that entry.
   if (content instanceof Error)
     return hasModule && isPaxakosError(content, 'PAXAKOS_DISORIENTED') ? undefined : stateRefusal(findings);
-  // A service without maps could not read the empty maps in such a backup.
+  // The stand-in's backup would contain empty maps, which a service without maps could not read.
   if (!isCoordinated(findings) && !content.hasOwn && !content.hasLocks)
     return refusal(`${directory} holds no data yet, so a backup would be empty: start the service first`);
   return stateRefusal(findings);

@@ -1,6 +1,6 @@
 import { Duplex } from 'node:stream';
 
-/** One end of a connection within this process. A socket file would change the directory, or need another writable one. */
+/** One end of an in-memory connection. A real Unix socket would add a file to the data directory, or need another writable directory. */
 class End extends Duplex {
   other!: End;
   #written: (() => void) | undefined;
@@ -12,7 +12,7 @@ class End extends Duplex {
   }
 
   override _write(chunk: Buffer, _encoding: string, written: () => void): void {
-    // As with a real socket, the reader never runs within the call of the writer.
+    // Deliver asynchronously, as a real socket does, so that the reader never runs inside the writer's call.
     setImmediate(() => {
       if (this.other.push(chunk)) written();
       else this.other.#written = written;
@@ -30,7 +30,7 @@ class End extends Duplex {
     destroyed(error);
   }
 
-  /** `node:http` calls this. The routes have their own time limits, and cannot fall silent. */
+  /** Does nothing, but `node:http` calls it. The routes have their own timeouts, and an in-memory connection cannot hang. */
   setTimeout(): this {
     return this;
   }

@@ -16,14 +16,14 @@ import { socketPair } from './socket-pair.ts';
 import { ownerOf } from './stored-owner.ts';
 import { unreadableEntryIn } from './unreadable-entry.ts';
 
-/** Only release 0.6 and later ones open a directory of this version, and they all read these formats. */
+/** Only release 0.6 and later can open a directory of this version, and all those releases can read these formats. */
 const sinceDirectoryVersion = { version: 8, formats: { leases: 3, coordination: 2, maps: 8 } } as const;
 
 export class StoppedMember {
   readonly purpose: Purpose;
   readonly #findings: Findings;
 
-  /** Rejects, and leaves the directory as it was, if it does not allow the purpose. */
+  /** Loads a directory into a stand-in member. If it cannot be used for `purpose`, rejects and leaves the directory unchanged. */
   static async open(
     directory: string,
     purpose: Purpose,
@@ -67,7 +67,10 @@ export class StoppedMember {
   }
 }
 
-/** Returns the versions that a change may begin to use. A directory of version 1 may still have processes of any older release. */
+/**
+ * Returns the highest format versions that a change may use. A directory of version 1 may still be used by any older release, so it allows no
+ * new format.
+ */
 function usableFormats({ formats, version }: StoppedDirectory): Readonly<Record<string, number>> {
   if (version < sinceDirectoryVersion.version) return {};
   return formats ?? sinceDirectoryVersion.formats;
@@ -86,7 +89,7 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     const formats = purpose === 'change' ? usableFormats(stopped) : {};
     // A service declares its formats only with the default codec.
     const declared = member?.codec === undefined ? stopped.formats : undefined;
-    // The snapshot of another codec fails to thaw, so only the entries after it need this search.
+    // A snapshot of another codec already fails to thaw, so only the entries after the snapshot need the codec check.
     const replayed = { from: (snapshot?.round ?? 0) + 1, to: Number.MAX_SAFE_INTEGER };
     const unreadable = declared ? undefined : await unreadableEntryIn(stopped.storage.read(replayed), member?.codec);
     const standIn = await startStandIn({ ...owner, storage, hasBackup, member, formats, admin: localAdmin() });
@@ -96,7 +99,8 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     if (purpose === 'read') return findings;
     const refused = changeRefusal(findings);
     if (refused !== undefined) throw refused;
-    // The first write replaces the claim that shows a copy, so the service could not warn of it any more.
+    // Print the warning about a copied directory here. Our first write replaces the lock record that reveals the copy, so the service cannot
+    // warn later.
     stopped.storage.onTrouble?.(({ reason, type }) => {
       if (type === 'copied') say(`warning: ${reason}`);
     });
@@ -114,7 +118,7 @@ function noCluster(directory: string): CommandError {
   return new CommandError(message, { exitCode: exitCodes.notFound });
 }
 
-/** The storage has checked the bytes of the snapshot, so its state needs other code. */
+/** Adds the advice to pass `--member` to a snapshot error. The storage has verified the checksums, so the cause is missing code, not damage. */
 function withModuleAdvice(error: unknown, directory: string): unknown {
   if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT')) return error;
   const cause = error.cause instanceof Error ? `: ${error.cause.message}` : '';

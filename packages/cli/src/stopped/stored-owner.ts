@@ -2,13 +2,16 @@ import type { StoredLog } from '@paxakos/core';
 import { decodeRecord, openSnapshot } from '@paxakos/core/formats';
 import type { StoppedDirectory } from '@paxakos/storage-fs/shared';
 
-/** The names under which a member can start from a directory. */
+/** The node id and the cluster name that a directory belongs to. */
 export interface Owner {
   readonly id: string;
   readonly cluster: string;
 }
 
-/** Resolves to the owner of a directory, if it has one, and to its content. That content can be read only once, so this is a fresh view. */
+/**
+ * Resolves to the owner of a directory, if it has one. Finding it consumes the beginning of the log, so use the returned `log`, which is
+ * complete.
+ */
 export async function ownerOf({ storage, log }: StoppedDirectory): Promise<{ owner?: Owner; log: StoredLog }> {
   const stored = await storage.openSnapshot();
   try {
@@ -37,7 +40,7 @@ async function ownerIn(snapshot: AsyncIterable<Uint8Array>): Promise<Owner> {
   return { id: image.node, cluster: image.cluster };
 }
 
-/** Lets `look` read the beginning of a source. Resolves to the whole source. */
+/** Lets `look` read the beginning of a source. Resolves to an iterable that replays those chunks, and then yields the rest. */
 async function peeked(
   source: AsyncIterable<Uint8Array>,
   look: (head: AsyncIterable<Uint8Array>) => Promise<void>,

@@ -1,11 +1,11 @@
-// Notices a log that another codec has written. A codec such as SuperJSON writes valid JSON, so decoding does not fail. The state would
-// ignore each of its entries as malformed, and a command would show empty maps.
+// Detects a log that another codec has written. A codec such as SuperJSON writes valid JSON, so decoding does not fail. But the state would
+// ignore each entry as malformed, and a command would show empty maps.
 import { type Codec, jsonCodec } from '@paxakos/core';
 import type { Entry } from '@paxakos/core/contracts';
 import { decodeRecord, payloadOf, typeOf } from '@paxakos/core/formats';
 import { showText } from '@paxakos/settings';
 
-/** The fields that show whether a codec has restored an entry. The entries of maps and locks contain bytes. */
+/** The fields that show whether an entry was decoded correctly. The entries of maps and locks must contain a `Uint8Array`. */
 interface Payload {
   readonly type?: unknown;
   readonly bytes?: unknown;
@@ -14,7 +14,7 @@ interface Payload {
 
 const batchTypes: readonly string[] = ['map/batch', 'lease/batch'];
 
-/** Describes the first entry that `codec` does not restore. A service keeps its codec, so one entry of each type is enough. */
+/** Describes the first entry that `codec` cannot decode correctly. A service never changes its codec, so one entry of each type is enough. */
 export async function unreadableEntryIn(
   records: AsyncIterable<Uint8Array>,
   codec: Codec = jsonCodec,
@@ -25,7 +25,8 @@ export async function unreadableEntryIn(
       const type = typeOf(entry);
       if (entry.kind !== 'application' || readable.has(type)) continue;
       if (!isRestored(entry, codec)) return `an entry of the type ${showText(type)} that another codec has written`;
-      // This entry has proven both the structure and the bytes. A transaction may only delete, and then has no bytes.
+      // A decoded batch proves that the codec handles both objects and bytes. A transaction proves less, because one that only deletes has no
+      // bytes.
       if (batchTypes.includes(type)) return undefined;
       if (type !== 'map/transact') readable.add(type);
     }
@@ -45,7 +46,7 @@ function isRestored(entry: Entry, codec: Codec): boolean {
     if (batchTypes.includes(type)) return payload.bytes instanceof Uint8Array;
     if (type === 'map/transact')
       return payload.operations?.every(({ value }) => value === undefined || value instanceof Uint8Array) === true;
-    // Each entry is encoded with its type, but another codec need not return it.
+    // With the default codec, the decoded entry must have its type. A custom codec need not return that field.
     return codec !== jsonCodec || payload.type === type;
   } catch {
     return false;

@@ -4,12 +4,12 @@ import { constants } from 'node:os';
 export const exitCodeFor = (signal: NodeJS.Signals): number => 128 + constants.signals[signal];
 
 /**
- * Returns the exit code for a signal that this process has handled. If it then exits with that code, it dies of the signal instead, after
- * its other work. Otherwise, a shell would conclude that the program has dealt with Ctrl-C, and would continue its script.
+ * Returns the exit code for a signal that this process has handled. If the process later exits with that code, it kills itself with the signal
+ * instead. Otherwise, a shell would conclude that the program has dealt with Ctrl-C, and would continue its script.
  */
 export function dieOf(signal: NodeJS.Signals): number {
   const code = exitCodeFor(signal);
-  // The first process of a container survives the signal, and exits with the code.
+  // As PID 1 of a container, the process survives the signal, and exits with the code.
   process.on('exit', (actual) => actual === code && process.removeAllListeners(signal).kill(process.pid, signal));
   return code;
 }

@@ -1,4 +1,4 @@
-// Everything that the commands for clusters print. Names and values come from users, so none of their characters may control the terminal.
+// Prints the output of the cluster commands. Names and values come from users, so their control characters are escaped.
 import { escapeText } from '@paxakos/settings';
 
 /** The characters that JSON allows in a string, but that a terminal may obey. */

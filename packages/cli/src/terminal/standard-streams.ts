@@ -6,7 +6,7 @@ import { say } from './output.ts';
 
 /** A shell reports this code for a program whose reader has gone. */
 const brokenPipeCode = 141;
-/** These commands must outlast their output. */
+/** These commands keep running if their standard output fails. */
 const servers: readonly string[] = ['serve', 'dev', 'demo', 'node', 'run', 'guard'];
 
 /** Makes each write to standard output complete, or else fail the command. `commandName` returns the command that runs. */
@@ -26,7 +26,7 @@ export function guardStandardStreams(commandName: () => string): void {
   });
 }
 
-/** For a file, Node.js makes one system call, and ignores how many bytes the file has taken. */
+/** Makes each write to a file complete. Node.js makes one system call for a file, and ignores a partial write, for example on a full disk. */
 function completeWrites(stream: Writable & { readonly fd: number }): void {
   if (stream instanceof Socket) return;
   stream._write = (chunk: Buffer, _encoding, done): void => {

@@ -42,7 +42,7 @@ export class NodeServer {
       ['/events', get((_request, response, query) => streamEvents(this.#node, response, query.get('types')))],
       ['/', get((_request, response) => void response.end(help))],
     ]);
-    // A single request may stream the entire load, and so outlast the default timeout.
+    // A single request may stream the entire load, which can take longer than the default timeout.
     this.#server = createServer({ requestTimeout: 0 }, (request, response) => this.#serve(request, response));
   }
 
