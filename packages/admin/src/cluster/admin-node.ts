@@ -16,7 +16,7 @@ import { CatchUpCheck } from './catch-up-check.ts';
 import { lackingAddress } from './member-conflicts.ts';
 import { MemberLink } from './member-link.ts';
 import { RecentProblems } from './recent-problems.ts';
-import { type Findings, Survey } from './survey.ts';
+import { Survey, type SurveyAnswers } from './survey.ts';
 
 /** The endpoint shows and operates these decorations, if they were added before it. */
 export type AdminNeeds = {
@@ -40,7 +40,7 @@ type AdminHost = DecorationHost<AnyLogEntry, AdminNeeds>;
 /** The time for which a status waits for the other members, in milliseconds. It waits twice as long for their own reports. */
 export const answerMs = 500;
 /** The longer wait before a change is refused, in milliseconds. A member that is only busy for a moment must not cause a refusal. */
-export const patientMs = 3_000;
+export const longAnswerMs = 3_000;
 
 /** Wraps the node for the routes. It reports the node's own status, asks the other members for theirs, and checks for a majority. */
 export class AdminNode {
@@ -119,7 +119,7 @@ export class AdminNode {
   /** Asks all members for their status. If the result fails `isGood`, asks once more with a longer timeout. */
   async surveyUntil(isGood: (survey: Survey) => boolean): Promise<Survey> {
     const survey = await this.survey();
-    return isGood(survey) ? survey : this.#survey(patientMs);
+    return isGood(survey) ? survey : this.#survey(longAnswerMs);
   }
 
   /** Resolves to true if, within `waitMs`, a majority confirms that this node has applied all that was committed before the call. */
@@ -151,7 +151,7 @@ export class AdminNode {
   async demandMajority(signal: AbortSignal): Promise<void> {
     if (await this.isCurrent(2 * answerMs, signal)) return;
     signal.throwIfAborted();
-    const health = await this.host.node.health({ waitMs: this.#paced(patientMs - 2 * answerMs) });
+    const health = await this.host.node.health({ waitMs: this.#paced(longAnswerMs - 2 * answerMs) });
     if (!health.hasQuorum) throw noMajority(health);
   }
 
@@ -172,7 +172,7 @@ export class AdminNode {
     const askedAt = this.host.clock.now();
     const health = await node.health({ waitMs: this.#paced(waitMs), progress: true });
     await asking;
-    const findings: Findings = {
+    const answers: SurveyAnswers = {
       own: this.#statusOf(health, askedAt),
       lackingAddress: lackingAddress(this.host),
       health,
@@ -181,7 +181,7 @@ export class AdminNode {
       members: node.members.all,
       waitMs,
     };
-    return new Survey(findings, openRounds(), node.committed);
+    return new Survey(answers, openRounds(), node.committed);
   }
 
   #statusOf(health: Health, askedAt: number): NodeStatus {

@@ -21,7 +21,7 @@ const command = (...words: readonly string[]): string =>
 const conflict = (problem: string, remedy: string): Refusal => new Refusal('PAXAKOS_MEMBERS', problem, remedy, 'none');
 
 /** Returns the address in the form that the bus uses, or `null` if the bus cannot connect to the node. */
-function spelled(host: Host, node: NodeInfo): string | undefined | null {
+function busAddressOf(host: Host, node: NodeInfo): string | undefined | null {
   try {
     return host.checkedAddress?.(node) ?? node.address;
   } catch {
@@ -30,15 +30,15 @@ function spelled(host: Host, node: NodeInfo): string | undefined | null {
 }
 
 /** Normalizes the address of a node, so that all spellings of one address compare equal. */
-function placeAt(host: Host, { id, address }: NodeInfo): string | undefined {
+function normalizedAddress(host: Host, { id, address }: NodeInfo): string | undefined {
   if (typeof address !== 'string') return undefined;
-  return placeOf(spelled(host, { id, address: cleanSetting(address) }) ?? address);
+  return placeOf(busAddressOf(host, { id, address: cleanSetting(address) }) ?? address);
 }
 
 /** Returns the members that the bus cannot call, because they have no address. */
 export function lackingAddress(host: Host): readonly NodeId[] {
   return host.node.members.all
-    .filter((each) => each.address === undefined && spelled(host, each) === null)
+    .filter((each) => each.address === undefined && busAddressOf(host, each) === null)
     .map(({ id }) => id);
 }
 
@@ -54,7 +54,7 @@ export function refuseOtherMember(host: Host, added: Member): void {
   const known = all.find(({ id }) => id === added.id) ?? all.find(({ id }) => id === cleanSetting(added.id));
   if (known === undefined) return;
   const { id, address = 'no address' } = known;
-  if (typeof added.address === 'string' && placeAt(host, added) !== placeAt(host, known))
+  if (typeof added.address === 'string' && normalizedAddress(host, added) !== normalizedAddress(host, known))
     throw conflict(
       `${id} is already a member, at ${address}`,
       `to move it, use ${command('set-address', id, added.address)}`,
@@ -79,9 +79,9 @@ export async function unlessTaken(
   change: () => Promise<void>,
 ): Promise<void> {
   if (node === undefined || force) return await change();
-  const place = placeAt(host, node);
+  const wanted = normalizedAddress(host, node);
   const others = host.node.members.all.filter(({ id }) => ![node.id, cleanSetting(node.id), changed].includes(id));
-  const holder = place === undefined ? undefined : others.find((other) => placeAt(host, other) === place);
+  const holder = wanted === undefined ? undefined : others.find((other) => normalizedAddress(host, other) === wanted);
   if (holder !== undefined) throw taken(host, holder, node, changed);
   await change().catch((error: unknown) => {
     throw isPaxakosError(error, 'PAXAKOS_MEMBERS') && error.holder ? taken(host, error.holder, node, changed) : error;

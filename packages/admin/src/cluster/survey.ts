@@ -5,7 +5,7 @@ import { ContactGraph } from './contact-graph.ts';
 import { noAddress } from './member-conflicts.ts';
 
 /** The raw answers that a node has collected from itself and the other members. */
-export interface Findings {
+export interface SurveyAnswers {
   readonly own: NodeStatus;
   readonly health: Health;
   /** The members that run `admin` report their own status. */
@@ -43,7 +43,7 @@ function problemsOf(report: NodeStatus | undefined, isVoter: boolean): readonly 
  */
 export class Survey {
   readonly health: Health;
-  readonly #findings: Findings;
+  readonly #answers: SurveyAnswers;
   readonly #seen: readonly Seen[];
   /** One list of voters for the next round, and one for each change of the members that has not taken effect yet. */
   readonly #votersByCluster: readonly (readonly NodeId[])[];
@@ -51,13 +51,13 @@ export class Survey {
   readonly #reliable: ReadonlySet<NodeId>;
   readonly #contacts: ContactGraph;
 
-  constructor(findings: Findings, { clusters, from, to }: OpenRounds, committed: number) {
-    const { health, own } = findings;
+  constructor(answers: SurveyAnswers, { clusters, from, to }: OpenRounds, committed: number) {
+    const { health, own } = answers;
     this.health = health;
-    this.#findings = findings;
-    this.#contacts = new ContactGraph(new Map([...findings.reports, [own.id, own]]), findings.lackingAddress);
+    this.#answers = answers;
+    this.#contacts = new ContactGraph(new Map([...answers.reports, [own.id, own]]), answers.lackingAddress);
     // Before a node has joined, its log lists no members.
-    const members = findings.members.length > 0 ? findings.members : [own, ...health.members].map(({ id }) => ({ id }));
+    const members = answers.members.length > 0 ? answers.members : [own, ...health.members].map(({ id }) => ({ id }));
     this.#seen = members.map((member) => this.#see(member, to - from + 1));
     this.#votersByCluster = clusters
       .filter((_, at) => (clusters[at + 1]?.from ?? Number.POSITIVE_INFINITY) > committed + 1)
@@ -69,7 +69,7 @@ export class Survey {
   }
 
   get status(): ClusterStatus {
-    const { own, version } = this.#findings;
+    const { own, version } = this.#answers;
     const leader = this.#leader;
     return {
       node: own.id,
@@ -91,7 +91,7 @@ export class Survey {
 
   /** True if the endpoint of another member is changing the voters. */
   get hasRivalChange(): boolean {
-    return [...this.#findings.reports.values()].some((report) => report.isChangingMembers);
+    return [...this.#answers.reports.values()].some((report) => report.isChangingMembers);
   }
 
   /** Returns the reason why the cluster would stop without this member; `undefined` if it would not. */
@@ -119,7 +119,7 @@ export class Survey {
   }
 
   #contactProblems(id: NodeId): readonly Problem[] {
-    const { lackingAddress } = this.#findings;
+    const { lackingAddress } = this.#answers;
     const apart = this.#reliable.has(id) ? this.#contacts.apartFrom(id, [...this.#reliable]) : [];
     const remedy = apart.some((other) => lackingAddress.includes(other))
       ? 'record the missing addresses'
@@ -134,7 +134,7 @@ export class Survey {
     const causes = Object.entries({
       'down, behind or not voting': voters.filter((id) => id !== without && !this.#reliable.has(id)),
       'not all hear each other': apart,
-      'no address': apart.filter((id) => this.#findings.lackingAddress.includes(id)),
+      'no address': apart.filter((id) => this.#answers.lackingAddress.includes(id)),
     }).flatMap(([cause, ids]) => (ids.length === 0 ? [] : `${cause}: ${ids.join(', ')}`));
     const count = `${this.#contacts.groupSize(left)} of the voters ${voters.join(', ')} would vote, but a majority is ${majorityOf(voters.length)}`;
     return causes.length === 0 ? count : `${count} (${causes.join('; ')})`;
@@ -150,7 +150,7 @@ export class Survey {
   }
 
   get #leader(): NodeId | null {
-    const { own } = this.#findings;
+    const { own } = this.#answers;
     if (!own.hasMajority) return null;
     const last = this.#seen.find(({ id, isReachable }) => id === own.leader && isReachable);
     if (last !== undefined && (last.status ?? 'leading') === 'leading') return last.id;
@@ -158,12 +158,12 @@ export class Survey {
   }
 
   #reportOf(id: NodeId): NodeStatus | undefined {
-    const { own, reports } = this.#findings;
+    const { own, reports } = this.#answers;
     return id === own.id ? own : reports.get(id);
   }
 
   #see({ id, address, votes }: Member, windowRounds: number): Seen {
-    const { health, own, waitMs } = this.#findings;
+    const { health, own, waitMs } = this.#answers;
     const peer = health.members.find((member) => member.id === id);
     const report = this.#reportOf(id);
     // A member that has lost its disk does not answer the check, but sends other messages.
@@ -191,7 +191,7 @@ export class Survey {
   }
 
   #absence(id: NodeId, peer: MemberHealth | undefined): Problem {
-    const { own } = this.#findings;
+    const { own } = this.#answers;
     if (own.clusterId === null)
       return {
         code: 'unasked',

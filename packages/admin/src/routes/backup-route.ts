@@ -1,7 +1,7 @@
 import type { Survey } from '../cluster/survey.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
-import { inTurn } from '../http/turns.ts';
+import { inTimeSlice } from '../http/time-slice.ts';
 
 /** The time for which a backup waits until its node is up to date, in milliseconds. */
 const currentMs = 3_000;
@@ -27,7 +27,7 @@ async function send({ node, reply, signal }: Call): Promise<void> {
     'paxakos-stale': String(isStale),
     'paxakos-rebuilt': String(isRebuilt),
   });
-  for await (const part of snapshot) await inTurn(signal, () => reply.write(part));
+  for await (const part of snapshot) await inTimeSlice(signal, () => reply.write(part));
 }
 
 export function backupRoute(): Route {

@@ -19,7 +19,7 @@ const groupsMax = 250;
 const skewMsMax = 60_000;
 
 /** Returns the error for a batch in which one change has failed. Its effect is unknown, because other changes may have succeeded. */
-function brokenOff(error: unknown): Refusal {
+function partialFailure(error: unknown): Refusal {
   const { code, message, remedy } = answerOf(error, true);
   return new Refusal(
     code,
@@ -153,7 +153,7 @@ class JobBatch {
     try {
       return await schedules[change](this.#kind, key, options);
     } catch (error) {
-      if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw brokenOff(error);
+      if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw partialFailure(error);
       // A job with an invalid plan cannot be retried, and must not hold back the others.
       this.#refusals.push(error.message);
       return false;

@@ -5,8 +5,8 @@ import { jsonCodec } from '@paxakos/core';
 import { InvalidError, showText } from '@paxakos/core/contracts';
 import { inexactIntegerIn, repeatedFieldIn, roundedNumberIn } from '../http/json-losses.ts';
 import { Refusal } from '../http/refusal.ts';
+import { lineError, shown } from './line-errors.ts';
 import { expiryOf, type LineExpiry } from './line-expiry.ts';
-import { mistakeIn, shown } from './line-mistakes.ts';
 
 /** A parsed line of an import. */
 export interface KeyLine extends LineExpiry {
@@ -46,31 +46,31 @@ export function keyLineOf(given: string, line: number): KeyLine | undefined {
   const fields = fieldsOf(text, line);
   const unknown = Object.keys(fields).find((name) => !fieldNames.includes(name));
   if (unknown !== undefined)
-    throw mistakeIn(
+    throw lineError(
       line,
       `has the unknown field ${showText(unknown)}`,
       'use only "key", "value", "expiresInMs" and "expiresAt"',
     );
   const { key, value } = fields;
   if (key === undefined || value === undefined)
-    throw mistakeIn(line, `lacks the field "${key === undefined ? 'key' : 'value'}"`, example);
-  if (typeof key !== 'string') throw mistakeIn(line, `has the key ${shown(key)}`, 'write the key as a JSON string');
+    throw lineError(line, `lacks the field "${key === undefined ? 'key' : 'value'}"`, example);
+  if (typeof key !== 'string') throw lineError(line, `has the key ${shown(key)}`, 'write the key as a JSON string');
   return { line, key, value, rounded: roundedNumberIn(text), ...expiryOf(fields, line) };
 }
 
 function fieldsOf(text: string, line: number): Readonly<Record<string, unknown>> {
-  if (text.includes('\0')) throw mistakeIn(line, 'has zero bytes, as UTF-16 has', 'convert the file to UTF-8');
+  if (text.includes('\0')) throw lineError(line, 'has zero bytes, as UTF-16 has', 'convert the file to UTF-8');
   if (!text.startsWith('{') || !text.endsWith('}')) {
     const remedy = /^[[{]/.test(text) ? `${example}; jq -c converts indented JSON, and jq -c '.[]' an array` : example;
-    throw mistakeIn(line, `is ${showText(text, 60)}, which is no complete JSON object`, remedy);
+    throw lineError(line, `is ${showText(text, 60)}, which is no complete JSON object`, remedy);
   }
   const fields = decoded(text, line);
   const inexact = inexactIntegerIn(text);
   if (inexact !== undefined)
-    throw mistakeIn(line, `has the number ${inexact.slice(0, 60)}, which would lose digits`, 'write it as a string');
+    throw lineError(line, `has the number ${inexact.slice(0, 60)}, which would lose digits`, 'write it as a string');
   const repeated = repeatedFieldIn(text);
   if (repeated !== undefined)
-    throw mistakeIn(line, `has the field ${showText(repeated)} twice, and would lose one value`, 'keep one of them');
+    throw lineError(line, `has the field ${showText(repeated)} twice, and would lose one value`, 'keep one of them');
   return fields;
 }
 
@@ -81,10 +81,10 @@ function decoded(text: string, line: number): Readonly<Record<string, unknown>> 
     return jsonCodec.decode(Buffer.from(text)) as Record<string, unknown>;
   } catch (error) {
     const advice = text.includes('\r') ? 'end each line with LF or CRLF, and not with CR alone' : example;
-    if (error instanceof SyntaxError) throw mistakeIn(line, `is not valid JSON (${error.message})`, advice);
+    if (error instanceof SyntaxError) throw lineError(line, `is not valid JSON (${error.message})`, advice);
     const isMarker = error instanceof InvalidError && error.option.startsWith('$');
     const remedy = isMarker ? `if this is a field of your own, write "$${error.option}"` : 'correct the line';
-    throw mistakeIn(line, `has an invalid value (${reasonOf(error)})`, remedy);
+    throw lineError(line, `has an invalid value (${reasonOf(error)})`, remedy);
   }
 }
 

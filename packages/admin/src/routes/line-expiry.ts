@@ -1,7 +1,7 @@
 // Decides when an imported key expires. A line has the time to live that remained at the export, the date of expiry, or both.
 import { longMsMax } from '@paxakos/core/plugin-kit';
 import type { LineWarning } from '../answers.ts';
-import { mistakeIn, shown } from './line-mistakes.ts';
+import { lineError, shown } from './line-errors.ts';
 
 /** The `expiresInMs` and the `expiresAt` of a line. */
 export interface LineExpiry {
@@ -22,7 +22,7 @@ const isoDate = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(?:Z|([+-]
 export function expiryOf(fields: LineFields, line: number): LineExpiry {
   const [ttlMs, deadline] = [ttlMsOf(fields, line), deadlineOf(fields, line)];
   if (ttlMs === undefined && deadline !== undefined && deadline > Date.now() + longMsMax)
-    throw mistakeIn(line, 'expires in more than 100 years', 'leave "expiresAt" out for a permanent key');
+    throw lineError(line, 'expires in more than 100 years', 'leave "expiresAt" out for a permanent key');
   return { ttlMs, deadline };
 }
 
@@ -33,7 +33,7 @@ export function remainingMsOf({ ttlMs, deadline }: LineExpiry, restartsTtl: bool
 }
 
 /** Returns a warning for a time to live without a date. Such a line is still valid, because earlier releases exported no dates. */
-export function doubtAboutExpiry(
+export function expiryWarning(
   { ttlMs, deadline }: LineExpiry,
   restartsTtl: boolean,
 ): Pick<LineWarning, 'code' | 'message'> | undefined {
@@ -50,12 +50,12 @@ export function doubtAboutExpiry(
 function ttlMsOf(fields: LineFields, line: number): number | undefined {
   const [name, other] = ['expiresInMs', 'ttlMs'].filter((each) => (fields[each] ?? null) !== null);
   if (name === undefined) return undefined;
-  if (other !== undefined) throw mistakeIn(line, `has both "${name}" and "${other}"`, 'keep one of them');
+  if (other !== undefined) throw lineError(line, `has both "${name}" and "${other}"`, 'keep one of them');
   const ms = fields[name];
   if (typeof ms === 'number' && ms >= 1 && ms <= longMsMax) return ms;
   const remedy =
     'write the remaining milliseconds as a number, from 1 up to 100 years, or a date as "expiresAt", or leave the field out for a permanent key';
-  throw mistakeIn(line, `has the "${name}" ${shown(ms)}`, remedy);
+  throw lineError(line, `has the "${name}" ${shown(ms)}`, remedy);
 }
 
 function deadlineOf({ expiresAt = null }: LineFields, line: number): number | undefined {
@@ -63,7 +63,7 @@ function deadlineOf({ expiresAt = null }: LineFields, line: number): number | un
   const ms = typeof expiresAt === 'string' ? parsedDate(expiresAt) : expiresAt;
   if (typeof ms === 'number' && (typeof expiresAt === 'string' || ms >= dateMsMin)) return Math.floor(ms);
   const remedy = 'write a date with its time zone, such as "2030-01-31T12:00:00Z", or the milliseconds since 1970';
-  throw mistakeIn(line, `has the "expiresAt" ${shown(expiresAt)}`, remedy);
+  throw lineError(line, `has the "expiresAt" ${shown(expiresAt)}`, remedy);
 }
 
 function parsedDate(text: string): number | undefined {

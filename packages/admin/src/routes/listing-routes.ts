@@ -2,7 +2,7 @@ import { eachGroupIn, type LockStatus, locksIn, reservedNames } from '@paxakos/c
 import type { ElectionsAnswer, LocksAnswer, Overview, PresenceAnswer } from '../answers.ts';
 import { answerMs } from '../cluster/admin-node.ts';
 import type { Call, Route } from '../http/route.ts';
-import { inTurn } from '../http/turns.ts';
+import { inTimeSlice } from '../http/time-slice.ts';
 import { boundedPage } from './bounded-page.ts';
 import { jobOverview, jobRoutes } from './job-routes.ts';
 import { mapSizes, mapSummaries } from './map-summaries.ts';
@@ -30,7 +30,7 @@ export const rangeIn = ({ fields }: Call): Range => ({
 });
 
 const stale = <Result>({ node, signal }: Call, look: (state: unknown) => Result): Promise<Result> =>
-  inTurn(signal, () => node.host.node.read(look, { consistency: 'stale' }));
+  inTimeSlice(signal, () => node.host.node.read(look, { consistency: 'stale' }));
 
 /** Operators need lists most in an outage. So if no majority confirms the node's state in time, a list uses it anyway, marked as stale. */
 export const isStaleNow = async ({ node, signal }: Call): Promise<boolean> =>

@@ -6,7 +6,7 @@ import type { HoldLine, RenewAnswer, RevokeAnswer } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
 import { keepAlive } from './keep-alive.ts';
-import { WaitingRoom } from './waiting-room.ts';
+import { WaiterLimit } from './waiter-limit.ts';
 
 /** Shortens the validity that a caller gets, because its clock may run 1 % slower than the node's. The members assume the same drift. */
 const driftFactor = 0.99;
@@ -67,7 +67,7 @@ function portableOf({ node }: Call): PortableLeases {
 /** Begins the stream, and waits for the lock. Each change of the caller's position in the queue is sent as a line. */
 async function waitFor<Taken>(
   call: Call,
-  room: WaitingRoom,
+  waiters: WaiterLimit,
   take: (name: string, options: TakeLockOptions) => Promise<Taken>,
 ): Promise<Taken> {
   const { fields, node, signal } = call;
@@ -81,14 +81,14 @@ async function waitFor<Taken>(
     onPlace: (place) => send(call, { type: 'waiting', place }),
   };
   const taking =
-    options.waitMs === 0 ? take(name, options) : room.admit(name, (over) => take(name, { ...options, ...over }));
+    options.waitMs === 0 ? take(name, options) : waiters.admit(name, (over) => take(name, { ...options, ...over }));
   // Wait briefly before the stream begins. An invalid option rejects at once, and can then still get an HTTP error status.
   await Promise.race([taking, new Promise<void>((resolve) => node.host.clock.after(0, resolve))]);
   if (!signal.aborted) keepAlive(call);
   return taking;
 }
 
-async function hold(call: Call, room: WaitingRoom, holds: Map<string, Hold>): Promise<void> {
+async function hold(call: Call, waiters: WaiterLimit, holds: Map<string, Hold>): Promise<void> {
   const { node, signal } = call;
   const [locks, ttlMs] = [node.use('locks'), ttlOf(call)];
   if (holds.size >= holdsMax)
@@ -99,7 +99,7 @@ async function hold(call: Call, room: WaitingRoom, holds: Map<string, Hold>): Pr
       'none',
     );
   // After a revocation or a stop, `graceMs` keeps the lock until the caller's last renewal has expired.
-  const lock = await waitFor(call, room, (name, options) =>
+  const lock = await waitFor(call, waiters, (name, options) =>
     locks.take(name, { ...options, graceMs: ttlMs, outlivesProcess: true }),
   );
   const id = randomUUID();
@@ -122,10 +122,12 @@ async function hold(call: Call, room: WaitingRoom, holds: Map<string, Hold>): Pr
 }
 
 /** Takes a portable lock, for which this node keeps no state. The stream only reports a revocation sooner than the next renewal would. */
-async function holdPortable(call: Call, room: WaitingRoom): Promise<void> {
+async function holdPortable(call: Call, waiters: WaiterLimit): Promise<void> {
   const { fields, node, signal } = call;
   const [portable, durationMs] = [portableOf(call), ttlOf(call)];
-  const { id, token } = await waitFor(call, room, (name, options) => portable.take(name, { ...options, durationMs }));
+  const { id, token } = await waitFor(call, waiters, (name, options) =>
+    portable.take(name, { ...options, durationMs }),
+  );
   if (signal.aborted) return portable.release(id);
   send(call, { type: 'held', hold: id, token });
   for await (const { holders } of node.use('locks').watch(fields.text('name'), { signal })) {
@@ -149,7 +151,7 @@ async function revoke({ fields, node, signal }: Call): Promise<RevokeAnswer> {
 
 export function lockRoutes(): readonly Route[] {
   const holds = new Map<string, Hold>();
-  const room = new WaitingRoom();
+  const waiters = new WaiterLimit();
   // Each of these routes has its own concurrency limit, so that slow requests of other kinds cannot block a renewal.
   const post = { method: 'POST', access: 'token', runningMax: 128 } as const;
   return [
@@ -160,7 +162,7 @@ export function lockRoutes(): readonly Route[] {
       fields: ['name', 'waitMs', 'shared', 'limit', 'label', 'ttlMs', 'portable'],
       runningMax: holdsMax,
       isStream: true,
-      answer: (call) => (call.fields.flag('portable') ? holdPortable(call, room) : hold(call, room, holds)),
+      answer: (call) => (call.fields.flag('portable') ? holdPortable(call, waiters) : hold(call, waiters, holds)),
     },
     {
       ...post,

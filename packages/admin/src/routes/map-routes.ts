@@ -22,7 +22,7 @@ import type {
 } from '../answers.ts';
 import { survivesJson } from '../http/json.ts';
 import type { Call, Route } from '../http/route.ts';
-import { inTurn } from '../http/turns.ts';
+import { inTimeSlice } from '../http/time-slice.ts';
 import { boundedPage } from './bounded-page.ts';
 import { keepAlive } from './keep-alive.ts';
 import { rangeFields, rangeIn } from './listing-routes.ts';
@@ -48,14 +48,17 @@ function decoded(item: StoredKey): ShownKey {
 
 async function get(call: Call): Promise<MapGetAnswer> {
   const item = await operatedMap(mapIn(call)).get(call.fields.text('key'), await readOptions(call));
-  return { item: item ? await inTurn(call.signal, () => decoded(item)) : null, isStale: call.fields.flag('stale') };
+  return {
+    item: item ? await inTimeSlice(call.signal, () => decoded(item)) : null,
+    isStale: call.fields.flag('stale'),
+  };
 }
 
 async function list(call: Call): Promise<MapListAnswer> {
   const { prefix, after, limit } = rangeIn(call);
   const range = { prefix, after, limit, ...call.fields.some('before'), reverse: call.fields.flag('reverse') };
   const found = await operatedMap(mapIn(call)).page(range, await readOptions(call));
-  const { items, hasMore } = await inTurn(call.signal, () => boundedPage(found.items, limit, decoded));
+  const { items, hasMore } = await inTimeSlice(call.signal, () => boundedPage(found.items, limit, decoded));
   const isStale = call.fields.flag('stale');
   if (!hasMore && !found.hasMore) return { items, hasMore, isStale };
   // The client sends the last key back in a URL, which cannot hold a lone surrogate. So end the page at a key without one.
@@ -72,7 +75,9 @@ async function watch(call: Call): Promise<void> {
   const changes = deferredMap(mapIn(call)).watch(keys, { signal, ...(after !== undefined && { after }) });
   keepAlive(call);
   for await (const change of changes)
-    await inTurn(signal, () => reply.line({ type: 'change', ...change, value: change.value?.() } satisfies WatchLine));
+    await inTimeSlice(signal, () =>
+      reply.line({ type: 'change', ...change, value: change.value?.() } satisfies WatchLine),
+    );
 }
 
 async function set(call: Call): Promise<MapSetAnswer> {

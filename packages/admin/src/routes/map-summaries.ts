@@ -1,7 +1,7 @@
 import { deferredMap, type MapOutline, mapNamesIn, mapOutlineIn } from '@paxakos/coordination';
 import type { MapSizesAnswer, MapSummaries, MapSummary } from '../answers.ts';
 import type { Call } from '../http/route.ts';
-import { inTurn } from '../http/turns.ts';
+import { inTimeSlice } from '../http/time-slice.ts';
 import { boundedPage } from './bounded-page.ts';
 import { isLibraryMap, mapNamed, namesOf, servesOthers } from './usable-maps.ts';
 
@@ -59,7 +59,7 @@ export async function mapSizes(call: Call, isStale: boolean): Promise<MapSizesAn
       name,
       keyCount: mapOutlineIn(state, name, 0).keyCount,
     }));
-  const maps = await inTurn(call.signal, () => call.node.host.node.read(look, { consistency: 'stale' }));
+  const maps = await inTimeSlice(call.signal, () => call.node.host.node.read(look, { consistency: 'stale' }));
   return { maps, hasMore: maps.length >= namesMax, isStale };
 }
 
@@ -67,7 +67,7 @@ export async function mapSizes(call: Call, isStale: boolean): Promise<MapSizesAn
 export async function mapSummaries(call: Call, limit: number, isStale: boolean): Promise<MapSummaries> {
   const look = (state: unknown): MapOutline[] =>
     firstNames(namesIn(call, state), limit + 1).map((name) => mapOutlineIn(state, name, call.hasToken ? keysMax : 0));
-  const outlines = await inTurn(call.signal, () => call.node.host.node.read(look, { consistency: 'stale' }));
+  const outlines = await inTimeSlice(call.signal, () => call.node.host.node.read(look, { consistency: 'stale' }));
   const all = await Promise.all(outlines.map((outline) => withValues(call, outline)));
   const { evictions } = (await probeOf(call)?.read()) ?? {};
   const { items, hasMore } = boundedPage(all, limit, (summary): MapSummary => {

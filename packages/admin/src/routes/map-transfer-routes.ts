@@ -12,10 +12,10 @@ import type {
 } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
-import { inTurn } from '../http/turns.ts';
+import { inTimeSlice } from '../http/time-slice.ts';
 import { type KeyLine, keyLineOf, lineOf } from './key-lines.ts';
-import { doubtAboutExpiry, remainingMsOf } from './line-expiry.ts';
-import { mistakeIn } from './line-mistakes.ts';
+import { lineError } from './line-errors.ts';
+import { expiryWarning, remainingMsOf } from './line-expiry.ts';
 import { mapIn, readOptions } from './map-routes.ts';
 
 /** The maximum number of lines in one import request. Their changes fit into one log entry. */
@@ -28,7 +28,7 @@ async function exportPage(call: Call): Promise<MapExportAnswer> {
   const range = { prefix: fields.text('prefix', ''), after, limit: 2 * linesMax };
   const { items, hasMore } = await operatedMap(mapIn(call)).page(range, await readOptions(call));
   const readAt = Date.now();
-  const lines = await inTurn(signal, () => items.map((item) => lineOf(item, readAt)));
+  const lines = await inTimeSlice(signal, () => items.map((item) => lineOf(item, readAt)));
   const cursor = Buffer.from(items.at(-1)?.key ?? '', 'utf16le').toString('base64url');
   return { lines, isStale: fields.flag('stale'), ...(hasMore && { cursor }) };
 }
@@ -42,8 +42,8 @@ function warningsOf(lines: readonly KeyLine[], restartsTtl: boolean): readonly L
   };
   for (const each of lines) {
     const { line, rounded } = each;
-    const doubt = doubtAboutExpiry(each, restartsTtl);
-    if (doubt !== undefined) add(line, doubt);
+    const warning = expiryWarning(each, restartsTtl);
+    if (warning !== undefined) add(line, warning);
     if (rounded === undefined) continue;
     const problem = `has the number ${rounded.slice(0, 60)}, which is rounded to ${Number(rounded)}`;
     add(line, { code: 'rounded', message: `${problem}: to keep all digits, write it as a string` });
@@ -61,19 +61,19 @@ async function eachLine<Result>(
   if (!Array.isArray(texts) || texts.length > linesMax || !texts.every((text) => typeof text === 'string'))
     throw new InvalidError('lines', undefined, 'pass an array of up to 1,024 strings', 'is no list of lines');
   const firstLine = fields.integer('firstLine', 1, 2 ** 48) ?? 1;
-  const lines = await inTurn(signal, () => texts.flatMap((text, at) => keyLineOf(text, firstLine + at) ?? []));
+  const lines = await inTimeSlice(signal, () => texts.flatMap((text, at) => keyLineOf(text, firstLine + at) ?? []));
   await node.demandMajority(signal);
   const restartsTtl = fields.flag('restartTtl');
   const live = lines
     .map((line) => ({ line, ttlMs: remainingMsOf(line, restartsTtl) }))
     .filter(({ ttlMs = 1 }) => ttlMs > 0);
-  const settled = await inTurn(signal, () => Promise.allSettled(live.map(({ line, ttlMs }) => work(line, ttlMs))));
+  const settled = await inTimeSlice(signal, () => Promise.allSettled(live.map(({ line, ttlMs }) => work(line, ttlMs))));
   const liveLines = live.map(({ line }) => line);
   const results = settled.map((result, at) => {
     if (result.status === 'fulfilled') return result.value;
     if (!isPaxakosError(result.reason, 'PAXAKOS_INVALID')) throw result.reason;
     const { line } = liveLines[at] as KeyLine;
-    throw mistakeIn(line, `is refused (${result.reason.message})`, 'correct or remove the line');
+    throw lineError(line, `is refused (${result.reason.message})`, 'correct or remove the line');
   });
   return { results, expiredCount: lines.length - live.length, warnings: warningsOf(liveLines, restartsTtl) };
 }

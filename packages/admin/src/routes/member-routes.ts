@@ -1,6 +1,6 @@
 import { cleanSetting, type ForcibleChangeOptions, type Member, type Members, showText } from '@paxakos/core/contracts';
 import type { CanStopAnswer, MembersAnswer, TransferAnswer } from '../answers.ts';
-import { answerMs, noMajority, patientMs } from '../cluster/admin-node.ts';
+import { answerMs, longAnswerMs, noMajority } from '../cluster/admin-node.ts';
 import { lackingAddress, noAddress, refuseOtherMember, unlessTaken } from '../cluster/member-conflicts.ts';
 import type { Survey } from '../cluster/survey.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
@@ -51,7 +51,7 @@ async function demandSafety(call: Call, obstacleOf: ObstacleOf): Promise<void> {
   const remedy = 'start, connect or remove these members first, or force the change';
   if (obstacle !== undefined) throw new Refusal('PAXAKOS_ADMIN_UNSAFE', obstacle, remedy, 'none');
   const isAlone = node.changes === 1 && !survey.hasRivalChange;
-  if (isAlone && (await node.isCurrent(patientMs, signal)) && listed() === before) return;
+  if (isAlone && (await node.isCurrent(longAnswerMs, signal)) && listed() === before) return;
   const problem = 'another change of the members may be in progress';
   throw new Refusal('PAXAKOS_ADMIN_UNSAFE', problem, 'make one change at a time, and try again', 'none');
 }

@@ -30,7 +30,7 @@ const readyChecks = ['started', 'running', 'member', 'votes', 'caughtUp'] as con
 /** The reason why each check fails; `false` if it passes. The texts are fixed, because anyone may read them. */
 type Failures = Readonly<Record<string, string | false>>;
 
-interface Findings {
+interface ProbeResult {
   readonly failures: Failures;
   readonly warnings?: readonly Problem[];
 }
@@ -40,7 +40,7 @@ function endOf({ installed }: Call): string | false {
   return (status === 'failed' || status === 'stopped') && `the node has ${status}`;
 }
 
-async function readiness(call: Call): Promise<Findings> {
+async function readiness(call: Call): Promise<ProbeResult> {
   const { installed, signal } = call;
   if (installed?.hasStarted !== true)
     return { failures: { started: 'the node is reading its log, or opening its bus' } };
@@ -72,7 +72,7 @@ async function readiness(call: Call): Promise<Findings> {
 
 function report(
   { acceptsJson, reply }: Call,
-  { failures, warnings = [] }: Findings,
+  { failures, warnings = [] }: ProbeResult,
   excluded: readonly string[] = [],
 ): void {
   const checks = Object.entries(failures)

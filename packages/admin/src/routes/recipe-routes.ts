@@ -1,10 +1,10 @@
 import { showText } from '@paxakos/core/contracts';
 import { unlessAborted } from '@paxakos/core/plugin-kit';
 import type { RecipeListAnswer, RecipesAnswer } from '../answers.ts';
-import { noMajority, patientMs } from '../cluster/admin-node.ts';
+import { longAnswerMs, noMajority } from '../cluster/admin-node.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
-import { inTurn } from '../http/turns.ts';
+import { inTimeSlice } from '../http/time-slice.ts';
 import { boundedPage } from './bounded-page.ts';
 import { isStaleNow, rangeIn } from './listing-routes.ts';
 
@@ -23,9 +23,9 @@ async function listOf(call: Call): Promise<RecipeListAnswer> {
     isStale
       ? noMajority({ details: [] })
       : new Refusal('PAXAKOS_ABORTED', `the listing of ${name} took more than 3 s`, 'pass a lower limit', 'none');
-  const all = await node.within(patientMs, call.signal, (signal) =>
+  const all = await node.within(longAnswerMs, call.signal, (signal) =>
     unlessAborted(
-      inTurn(signal, () => list({ after, limit: limit + 1, signal })),
+      inTimeSlice(signal, () => list({ after, limit: limit + 1, signal })),
       signal,
       late,
     ),

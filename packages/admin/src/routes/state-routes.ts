@@ -4,7 +4,7 @@ import type { LogAnswer, LogItem, QueryAnswer } from '../answers.ts';
 import { jsonOf } from '../http/json.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
-import { inTurn } from '../http/turns.ts';
+import { inTimeSlice } from '../http/time-slice.ts';
 import { boundedPage } from './bounded-page.ts';
 import { isStaleNow } from './listing-routes.ts';
 import { readOptions } from './map-routes.ts';
@@ -21,7 +21,7 @@ async function query(call: Call): Promise<QueryAnswer> {
     throw new Refusal('PAXAKOS_ADMIN_NOT_FOUND', 'this member has no queries', remedy, 'none');
   }
   const [name, argument, options] = [fields.text('name'), argumentIn(call), await readOptions(call)];
-  const result: unknown = await inTurn(signal, () => queries.query(name, argument, options));
+  const result: unknown = await inTimeSlice(signal, () => queries.query(name, argument, options));
   return { result: result ?? null, isStale: fields.flag('stale') };
 }
 
@@ -43,7 +43,7 @@ async function log(call: Call): Promise<LogAnswer> {
   const from = await firstKept(call, Math.max(wanted ?? committed - limit + 1, retainedFrom), committed);
   const found = await readLog({ from, to: Math.min(from + limit - 1, committed) }, readBytesMax);
   const bytesMax = shownBytesMax[limit === 1 ? 'alone' : 'listed'];
-  const { items } = await inTurn(signal, () => boundedPage(found, limit, (each) => itemOf(each, bytesMax)));
+  const { items } = await inTimeSlice(signal, () => boundedPage(found, limit, (each) => itemOf(each, bytesMax)));
   return { entries: items, retainedFrom, committed, isStale };
 }
 

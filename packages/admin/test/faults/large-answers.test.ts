@@ -2,7 +2,7 @@
 import { furtherMap } from '@paxakos/coordination';
 import { memoryNetwork } from '@paxakos/core/memory';
 import test, { type ExecutionContext } from 'ava';
-import { inTurn } from '../../src/http/turns.ts';
+import { inTimeSlice } from '../../src/http/time-slice.ts';
 import { type AdminMember, ask, startAlone, startMember, token } from '../admin-cluster.ts';
 
 const mebibyte = 1_024 * 1_024;
@@ -64,7 +64,7 @@ test.serial(
     };
     const signalOf = (name: string) => (name === 'unwanted' ? AbortSignal.abort() : new AbortController().signal);
     await new Promise(setImmediate);
-    await Promise.allSettled(['a', 'unwanted', 'b', 'c'].map((name) => inTurn(signalOf(name), work(name))));
+    await Promise.allSettled(['a', 'unwanted', 'b', 'c'].map((name) => inTimeSlice(signalOf(name), work(name))));
     t.deepEqual(steps, ['a', 'timer', 'b', 'timer', 'c']);
   },
 );

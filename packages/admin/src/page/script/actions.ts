@@ -14,7 +14,7 @@ export function clearToast(): void {
 }
 
 /** Shows the outcome of an action. A success disappears after 8 s. A failure stays until it is dismissed, or the next action ends. */
-export function tell({ failure, value }: Outcome<string>): void {
+export function showToast({ failure, value }: Outcome<string>): void {
   clearTimeout(toastTimer);
   const alert = failure
     ? h('div.alert.bad', h('span', textOf(failure)), button('Dismiss', '', clearToast, 'plain'))
@@ -31,7 +31,7 @@ export function actionButton(label: string, subject: string, work: () => Promise
   async function act(): Promise<void> {
     pending.add(id);
     page.render();
-    tell(await outcomeOf(work()));
+    showToast(await outcomeOf(work()));
     await page.refresh();
     pending.delete(id);
     page.render();

@@ -36,7 +36,7 @@ export function restoreFocus(): void {
 }
 
 /** Runs `change`, and then scrolls so that the row under the pointer, or else the focused element, stays where it was on the screen. */
-export function steadily(change: () => void): void {
+export function keepingScrollPosition(change: () => void): void {
   noteFocus();
   const anchor = document.querySelector('main tr:hover') ?? position?.element;
   const before = anchor?.getBoundingClientRect();

@@ -7,7 +7,7 @@ import { allButtons, jobButtons, kindButton } from './job-actions.ts';
 import { page } from './page-state.ts';
 import { get } from './requests.ts';
 import { counted, listed, number, oneLine, runningOn, sentence, timeOf } from './texts.ts';
-import { type Listing, type Loaded, pageLength, refreshView, searchForm, turnTo, type View } from './view.ts';
+import { goToPage, type Listing, type Loaded, pageLength, refreshView, searchForm, type View } from './view.ts';
 
 export const jobStates = ['failed', 'running', 'waiting'] as const;
 export type JobState = (typeof jobStates)[number];
@@ -103,7 +103,7 @@ function openJob(view: JobsView, openKey?: string, open?: ShownJob): Promise<voi
 
 async function listGroup(view: JobsView, group: string | undefined): Promise<void> {
   Object.assign(view, { group, items: undefined, openKey: undefined, open: undefined });
-  const loading = turnTo(view, []);
+  const loading = goToPage(view, []);
   page.render();
   focusOn(byId('view').querySelector('h2'));
   await loading;

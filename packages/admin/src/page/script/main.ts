@@ -5,7 +5,7 @@ import { clearToast } from './actions.ts';
 import { showCluster } from './cluster-cards.ts';
 import { button, byId, type Tone } from './elements.ts';
 import { type Failure, outcomeOf, textOf } from './failure.ts';
-import { steadily } from './focus.ts';
+import { keepingScrollPosition } from './focus.ts';
 import { navigate } from './navigation.ts';
 import { canAct, page } from './page-state.ts';
 import { forgetParts, showParts } from './part-cards.ts';
@@ -89,7 +89,7 @@ async function poll(): Promise<void> {
   else showFailure(failure);
 }
 
-page.render = () => steadily(render);
+page.render = () => keepingScrollPosition(render);
 page.refresh = () => Promise.all([poll(), refreshView()]);
 
 byId('login').addEventListener('submit', (event) => {

@@ -5,7 +5,7 @@ import { deleteKey, editKey, viewKey } from './key-actions.ts';
 import { page } from './page-state.ts';
 import { get } from './requests.ts';
 import { clipped, counted, quoted, span } from './texts.ts';
-import { type Listing, pageLength, searchForm, turnTo, type View } from './view.ts';
+import { goToPage, type Listing, pageLength, searchForm, type View } from './view.ts';
 
 const labels = ['Key', 'Value', 'Version', 'Expires', 'Actions'];
 
@@ -60,7 +60,7 @@ function showKeys(view: MapView): Listing {
   const keyCount = page.overview?.maps?.maps.find((each) => each.name === name)?.keyCount;
   function search(text: string): void {
     view.prefix = text;
-    void turnTo(view, []);
+    void goToPage(view, []);
   }
   const oninput = ({ target }: Event): void => search((target as HTMLInputElement).value);
   const title = h(

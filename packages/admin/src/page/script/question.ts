@@ -1,5 +1,5 @@
 // The dialog that asks before a destructive action, and holds the editor of a value.
-import { tell } from './actions.ts';
+import { showToast } from './actions.ts';
 import { button, byId, type Content, h, isOn, keyed, set } from './elements.ts';
 import { outcomeOf, textOf } from './failure.ts';
 import { noteFocus, restoreFocus } from './focus.ts';
@@ -88,7 +88,7 @@ async function confirm(): Promise<void> {
     focusSafely();
   } else {
     if (isOpen(own)) closeQuestion();
-    if (canAct()) tell(outcome);
+    if (canAct()) showToast(outcome);
   }
   await page.refresh();
 }

@@ -33,7 +33,7 @@ export interface View<Item extends Keyed = Keyed> extends Partial<Loaded<Item>> 
   cursors: readonly string[];
   loadedAt?: number;
   failure?: Failure | undefined;
-  isTurning?: boolean;
+  isPaging?: boolean;
   /** Loads the current page. The result is merged into the view, unless a later load has begun. */
   load(): Promise<Loaded<Item>>;
   show(): Listing;
@@ -56,33 +56,33 @@ export async function refreshView(): Promise<void> {
   const { failure, value } = await outcomeOf(own.load());
   if (ownLoad !== loadCount) return;
   // This page has become empty, so go back to the previous one.
-  if (value?.items.length === 0 && own.cursors.length > 0) return turnTo(own, own.cursors.slice(0, -1));
-  Object.assign(own, value, value && { loadedAt: Date.now() }, { failure, isTurning: false });
+  if (value?.items.length === 0 && own.cursors.length > 0) return goToPage(own, own.cursors.slice(0, -1));
+  Object.assign(own, value, value && { loadedAt: Date.now() }, { failure, isPaging: false });
   // A page can have 1 MiB, so larger pages are polled less often.
   const waitMs = (document.hidden ? 5_000 : 1_000) + JSON.stringify(own.items ?? '').length / 100;
   timer = setTimeout(() => void refreshView(), waitMs);
   page.render();
 }
 
-export function turnTo(own: View, cursors: readonly string[]): Promise<void> {
-  Object.assign(own, { cursors, isTurning: true });
+export function goToPage(own: View, cursors: readonly string[]): Promise<void> {
+  Object.assign(own, { cursors, isPaging: true });
   return refreshView();
 }
 
 function pager(own: View): Content {
   const { cursors, hasMore, items = [] } = own;
   if (cursors.length === 0 && !hasMore) return undefined;
-  async function turn(to: readonly string[]): Promise<void> {
-    if (own.isTurning) return;
-    await turnTo(own, to);
+  async function showPage(to: readonly string[]): Promise<void> {
+    if (own.isPaging) return;
+    await goToPage(own, to);
     if (byId('view').getBoundingClientRect().top < 0) byId('view').scrollIntoView();
   }
-  const turnButton = (label: string, to: readonly string[], isOff: boolean): HTMLElement =>
-    button(label, 'page', () => turn(to), 'plain', isOff);
+  const pageButton = (label: string, to: readonly string[], isOff: boolean): HTMLElement =>
+    button(label, 'page', () => showPage(to), 'plain', isOff);
   const buttons = [
-    turnButton('First', [], cursors.length === 0),
-    turnButton('Previous', cursors.slice(0, -1), cursors.length === 0),
-    turnButton('Next', [...cursors, items.at(-1)?.key ?? ''], !hasMore),
+    pageButton('First', [], cursors.length === 0),
+    pageButton('Previous', cursors.slice(0, -1), cursors.length === 0),
+    pageButton('Next', [...cursors, items.at(-1)?.key ?? ''], !hasMore),
   ];
   return keyed('pager', h('div.bar.pager', soft(`Page ${number(cursors.length + 1)}`), h('div.buttons', buttons)));
 }

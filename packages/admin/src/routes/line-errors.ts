@@ -1,7 +1,7 @@
 import { Refusal } from '../http/refusal.ts';
 
 /** Returns the refusal of one line of an import. */
-export function mistakeIn(line: number, problem: string, remedy: string): Refusal {
+export function lineError(line: number, problem: string, remedy: string): Refusal {
   return new Refusal('PAXAKOS_INVALID', `line ${line} ${problem}`, remedy, 'none');
 }
 

@@ -6,7 +6,7 @@ const waitersMax = 512;
 const waitersPerLockMax = 256;
 
 /** Limits the number of callers that wait for locks, in total and per lock, so that the waiters of one lock cannot use up all connections. */
-export class WaitingRoom {
+export class WaiterLimit {
   readonly #waiters = new Set<{ readonly name: string }>();
 
   /** Calls `take` with options that override the caller's: none below the limits, and `waitMs: 0` once a limit is reached. */
