@@ -6,7 +6,7 @@ import test from 'ava';
 import { checkAmbiguity } from '../src/ambiguous-time.ts';
 import { millisecondsOf } from '../src/cli/settings.ts';
 import { clientsOf } from '../src/cluster/connection.ts';
-import { doubtAbout, valueIn } from '../src/cluster/map-values.ts';
+import { conversionWarning, valueIn } from '../src/cluster/map-values.ts';
 import { UsageError } from '../src/command-error.ts';
 import { settingsOf } from '../src/serve/serve-settings.ts';
 import { jsonOf, tableOf } from '../src/terminal/output.ts';
@@ -128,7 +128,7 @@ test('a time with two readings gets a message that names both', (t) => {
 });
 
 test('a value gets a warning only if it may become something else than was meant', (t) => {
-  const doubtOf = (text: string) => doubtAbout(text, valueIn(text)) ?? '';
+  const warningOf = (text: string) => conversionWarning(text, valueIn(text)) ?? '';
   for (const [texts, pattern] of [
     [['1.10', '1.0', '12e3', '-0', '1e-999', '{"a":[0.12345678901234567890]}'], /becomes the number/],
     [['', ' \n'], /is empty/],
@@ -136,7 +136,7 @@ test('a value gets a warning only if it may become something else than was meant
     [['{"a":1,"a":2}'], /repeats a field/],
     [['1.1', '1.10.0', '"1.10"', '{ "a\\"1.0": [true, -2] }', "it's on", '.', JSON.stringify('\n'.repeat(1e6))], /^$/],
   ] as const)
-    for (const text of texts) t.regex(doubtOf(text), pattern, text.slice(0, 40));
+    for (const text of texts) t.regex(warningOf(text), pattern, text.slice(0, 40));
 });
 
 test('without a URL, a command asks the member that serve starts with the same variables', (t) => {

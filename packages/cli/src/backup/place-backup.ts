@@ -16,10 +16,10 @@ import { withProgress } from '../terminal/progress.ts';
 import type { BackupFile } from './backup-file.ts';
 import { moveAll, withDrafts } from './drafts.ts';
 import { checkTargets } from './restore-targets.ts';
-import { formerDirectory, tellOwner } from './restored-owner.ts';
+import { formerDirectory, reportOwner } from './restored-owner.ts';
 
 /** Throws unless `directory` is empty or missing, and its parent belongs to no node. */
-export function checkPlace(directory: string, drafts: readonly string[] = []): Promise<void> {
+export function checkTargetDirectory(directory: string, drafts: readonly string[] = []): Promise<void> {
   return checkTargets('--data', dirname(resolve(directory)), [directory], drafts);
 }
 
@@ -44,14 +44,14 @@ export async function placeBackup(file: BackupFile, directory: string): Promise<
       throw writeError(directory, cause);
     });
     // A node may have started there meanwhile.
-    await checkPlace(directory, drafts);
+    await checkTargetDirectory(directory, drafts);
     moveAll([
       [fence, join(directory, placedFence.name)],
       [backup, join(directory, placedBackup.name)],
     ]);
     await hideFromGit(directory);
   });
-  tellOwner(directory, join(directory, placedBackup.name));
+  reportOwner(directory, join(directory, placedBackup.name));
 }
 
 async function write(

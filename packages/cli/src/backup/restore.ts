@@ -11,9 +11,9 @@ import { withProgress } from '../terminal/progress.ts';
 import { BackupFile } from './backup-file.ts';
 import { type Move, moveAll, withDrafts } from './drafts.ts';
 import { type Founder, foundCluster } from './found-cluster.ts';
-import { checkPlace, placeBackup } from './place-backup.ts';
+import { checkTargetDirectory, placeBackup } from './place-backup.ts';
 import { checkTargets } from './restore-targets.ts';
-import { tellOwner } from './restored-owner.ts';
+import { reportOwner } from './restored-owner.ts';
 
 /** The options of `paxakos restore`. */
 export interface RestoreArguments extends ConfirmArguments, OutputArguments {
@@ -27,7 +27,7 @@ export async function restoreOne(path: string, directory: string, given: Restore
   const file = new BackupFile(path);
   try {
     const { image } = await file.check();
-    await checkPlace(directory);
+    await checkTargetDirectory(directory);
     await confirmLoss(given, image);
     await placeBackup(file, directory);
     const { cluster, facts, round } = image;
@@ -136,7 +136,7 @@ async function write(
     // The target directory may be shared with a Unix group. The draft was not, so its files need those permissions now.
     for (const [, path] of files) await shareFile(path);
   });
-  tellOwner(folder, founders[0]?.directory ?? folder);
+  reportOwner(folder, founders[0]?.directory ?? folder);
 }
 
 /**

@@ -19,7 +19,7 @@ export async function formerDirectory(directory: string): Promise<string | undef
 }
 
 /** As root, prints who owns the restored files, because the service's user is only a guess. `sample` is one of those files in `directory`. */
-export function tellOwner(directory: string, sample: string): void {
+export function reportOwner(directory: string, sample: string): void {
   if (process.geteuid?.() !== 0) return;
   const { uid } = lstatSync(sample);
   const owner = uid === 0 ? 'root' : `the user ${uid}`;

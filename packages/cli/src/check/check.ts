@@ -16,7 +16,7 @@ import { type OutputArguments, print } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import { copyDirectory } from './copy-directory.ts';
 import { loadSchemas } from './load-schemas.ts';
-import { type Code, type Trial, tryMember, type Verdict } from './trial-member.ts';
+import { type CheckResult, type Code, type Trial, tryMember } from './trial-member.ts';
 
 export interface CheckArguments extends OutputArguments {
   readonly member?: string;
@@ -32,11 +32,11 @@ export async function check(path: string, given: CheckArguments): Promise<void> 
   const source = sourceNameOf(path);
   const { problems, notes } = await withDrafts([tmpdir()], async ([copy = '']) => {
     const renamed = (text: string): string => text.replaceAll(copy, () => source);
-    const verdict = await (given.data === undefined
+    const result = await (given.data === undefined
       ? checkBackup(path, copy, code)
       : checkDirectory(path, copy, code, given)
     ).catch((error: Error) => Promise.reject(Object.assign(error, { message: renamed(error.message) })));
-    return { ...verdict, problems: verdict.problems.map(renamed) };
+    return { ...result, problems: result.problems.map(renamed) };
   });
   const name = given.member ?? given.schemas ?? 'this release, without a member module,';
   const isFit = problems.length === 0;
@@ -45,7 +45,7 @@ export async function check(path: string, given: CheckArguments): Promise<void> 
   if (!isFit) throw new CommandError(`${name} does not fit ${source}`, { isPrinted: true });
 }
 
-async function checkDirectory(path: string, copy: string, code: Code, given: CheckArguments): Promise<Verdict> {
+async function checkDirectory(path: string, copy: string, code: Code, given: CheckArguments): Promise<CheckResult> {
   if (!(await hasLog(path))) throw await noLog(path);
   const content = await withProgress(() => `copying ${path}`, copyDirectory(path, copy));
   const hasOutcomes = existsSync(join(copy, 'outcomes'));
@@ -56,29 +56,29 @@ async function checkDirectory(path: string, copy: string, code: Code, given: Che
   const unreadable = await unreadableEntryIn((await inspectDirectory(copy)).records, codec);
   if (unreadable !== undefined)
     return { problems: [`the log has ${unreadable}: export the codec of the service from the module`], notes: [] };
-  const verdict = await judge({ directory: copy, id, cluster, isStopped: content.isClean }, code, hasOutcomes);
-  if (verdict.hasPeers !== true || (await holderOf(path).catch(() => undefined)) !== undefined) return verdict;
+  const result = await runTrial({ directory: copy, id, cluster, isStopped: content.isClean }, code, hasOutcomes);
+  if (result.hasPeers !== true || (await holderOf(path).catch(() => undefined)) !== undefined) return result;
   // The data of this stopped member may be old. That suits a module, which will start on exactly this data. But schemas must also fit the values
   // that the other members have stored since.
   if (given.schemas !== undefined && given.stale !== true) throw staleRefusal(id);
-  return { ...verdict, notes: [...verdict.notes, mayBeOld(id)] };
+  return { ...result, notes: [...result.notes, mayBeOld(id)] };
 }
 
-async function checkBackup(path: string, copy: string, code: Code): Promise<Verdict> {
+async function checkBackup(path: string, copy: string, code: Code): Promise<CheckResult> {
   const file = new BackupFile(path);
   try {
     const { node: id, cluster } = (await file.check()).image;
-    return await judge({ directory: copy, id, cluster, backup: file.chunks(), isStopped: true }, code, false);
+    return await runTrial({ directory: copy, id, cluster, backup: file.chunks(), isStopped: true }, code, false);
   } finally {
     file.close();
   }
 }
 
-async function judge(trial: Trial, code: Code, hasOutcomes: boolean): Promise<Verdict> {
-  const unfit = (error: unknown): Verdict => ({ problems: [withCauses(error)], notes: [] });
-  const verdict = await withProgress(() => 'trying the code', tryMember(trial, code)).catch(unfit);
-  if (hasOutcomes || code.definition?.state === undefined) return verdict;
-  return { ...verdict, notes: [...verdict.notes, 'this data records no outcomes, so a changed rule goes unnoticed'] };
+async function runTrial(trial: Trial, code: Code, hasOutcomes: boolean): Promise<CheckResult> {
+  const unfit = (error: unknown): CheckResult => ({ problems: [withCauses(error)], notes: [] });
+  const result = await withProgress(() => 'trying the code', tryMember(trial, code)).catch(unfit);
+  if (hasOutcomes || code.definition?.state === undefined) return result;
+  return { ...result, notes: [...result.notes, 'this data records no outcomes, so a changed rule goes unnoticed'] };
 }
 
 function withCauses(error: unknown, causesMax = 3): string {

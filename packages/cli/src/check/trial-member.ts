@@ -20,7 +20,7 @@ export interface Code {
   readonly options: MapOptions | undefined;
 }
 
-export interface Verdict {
+export interface CheckResult {
   /** Each of these forbids the deployment. */
   readonly problems: readonly string[];
   readonly notes: readonly string[];
@@ -28,7 +28,7 @@ export interface Verdict {
   readonly hasPeers?: boolean;
 }
 
-interface Finding {
+interface EditFinding {
   readonly kind: string;
   readonly message: string;
   readonly values?: string;
@@ -36,7 +36,7 @@ interface Finding {
 
 type TrialNode = PaxakosNode & {
   readonly maps: object;
-  readonly editGuard?: { examine(): Promise<readonly Finding[]> };
+  readonly editGuard?: { examine(): Promise<readonly EditFinding[]> };
   readonly memberVersion?: { tryMigrations(): unknown };
 };
 
@@ -48,7 +48,7 @@ const remedies: Readonly<Record<string, string>> = {
 };
 
 /** Rejects if the member could not start or serve. */
-export async function tryMember(trial: Trial, { definition, options }: Code): Promise<Verdict> {
+export async function tryMember(trial: Trial, { definition, options }: Code): Promise<CheckResult> {
   const { directory, id, cluster, backup } = trial;
   let thrown: Error | undefined;
   const ejections = defineDecoration()({
@@ -86,7 +86,7 @@ export async function tryMember(trial: Trial, { definition, options }: Code): Pr
     await node.read(() => {}, { consistency }).catch((error: unknown) => Promise.reject(thrown ?? error));
     await node.memberVersion?.tryMigrations();
     const values = await checkValues(node.maps, { ...definition?.maps, ...options?.maps });
-    const { problems, notes } = verdictOf((await node.editGuard?.examine()) ?? [], isAlone && trial.isStopped);
+    const { problems, notes } = checkResultOf((await node.editGuard?.examine()) ?? [], isAlone && trial.isStopped);
     return { problems: [...problems, ...values.problems], notes: [...notes, ...values.notes], hasPeers: !isAlone };
   } finally {
     await node.stop();
@@ -94,9 +94,10 @@ export async function tryMember(trial: Trial, { definition, options }: Code): Pr
 }
 
 /** Sorts findings into problems and notes. A changed rule is harmless if no member will apply an entry that the old code has already applied. */
-function verdictOf(findings: readonly Finding[], mayChangeRules: boolean): Verdict {
-  const isProblem = ({ kind }: Finding): boolean => kind in remedies && !(kind === 'rule' && mayChangeRules);
-  const textOf = ({ message, values }: Finding): string => (values === undefined ? message : `${message} (${values})`);
+function checkResultOf(findings: readonly EditFinding[], mayChangeRules: boolean): CheckResult {
+  const isProblem = ({ kind }: EditFinding): boolean => kind in remedies && !(kind === 'rule' && mayChangeRules);
+  const textOf = ({ message, values }: EditFinding): string =>
+    values === undefined ? message : `${message} (${values})`;
   return {
     problems: findings.filter(isProblem).map((each) => `${textOf(each)}. ${remedies[each.kind]}`),
     notes: findings.filter((each) => !isProblem(each)).map(textOf),

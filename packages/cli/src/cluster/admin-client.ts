@@ -59,9 +59,9 @@ export class AdminClient {
   readonly #timeoutMs: number;
   readonly #directory: DirectoryAccess | undefined;
 
-  /** `place` is the URL of an endpoint, or the access to a directory. */
-  constructor(place: string | DirectoryAccess, token: string | undefined, timeoutMs: number) {
-    const [url, directory] = typeof place === 'string' ? [place] : ['http://localhost', place];
+  /** `destination` is the URL of an endpoint, or the access to a directory. */
+  constructor(destination: string | DirectoryAccess, token: string | undefined, timeoutMs: number) {
+    const [url, directory] = typeof destination === 'string' ? [destination] : ['http://localhost', destination];
     this.url = directory?.path ?? url.replace(/^(\w+:\/*).*@/s, '$1').replace(/[?#].*/s, '');
     this.#directory = directory;
     this.#target = url.replace(/[?#].*/s, '');
@@ -160,8 +160,8 @@ export class AdminClient {
     };
     const toHost = await this.#socketToHost(method, path, { signal, timeoutMs });
     // Each request opens a new connection. So if connecting fails, the change has certainly not reached the member.
-    const way = toHost === undefined ? { agent: false } : { createConnection: () => toHost };
-    const outgoing: ClientRequest = request(url, { method, headers, signal, timeout: timeoutMs, ...way });
+    const connection = toHost === undefined ? { agent: false } : { createConnection: () => toHost };
+    const outgoing: ClientRequest = request(url, { method, headers, signal, timeout: timeoutMs, ...connection });
     let isConnected = toHost !== undefined;
     let response: IncomingMessage | undefined;
     outgoing.once('socket', (socket) =>

@@ -110,17 +110,17 @@ async function cancel(kind: string, key: string | undefined, given: ChangeArgume
 
 async function cancelAll(client: AdminClient, selection: Required<Selection>, given: ChangeArguments): Promise<void> {
   const { group, kind, state } = selection;
-  const place = `${group === undefined ? '' : `the group ${showText(group)} of `}the kind ${showText(kind)}`;
+  const scope = `${group === undefined ? '' : `the group ${showText(group)} of `}the kind ${showText(kind)}`;
   // Ask only if both input and output are a terminal. Scripts rely on not being asked, and a script can inherit the terminal as its input.
   const asks = process.stdin.isTTY && process.stdout.isTTY && given.yes !== true;
   const waiting = asks && state === 'waiting' ? await countWaiting(client, selection) : 0;
   if (waiting > 0)
-    await confirm(given, [`This deletes ${jobsOf(waiting, 'waiting')} of ${place}. It cannot be undone.`]);
+    await confirm(given, [`This deletes ${jobsOf(waiting, 'waiting')} of ${scope}. It cannot be undone.`]);
   const blocked = state === 'failed' ? await countBlocked(client, selection) : 0;
   const sequel = `${jobsOf(blocked, 'later')} of ${group === undefined ? 'their groups' : 'the group'} will start`;
   if (asks && group !== undefined && blocked > 0)
     await confirm(given, [
-      `This deletes only the failed job of ${place}, and then ${sequel}.`,
+      `This deletes only the failed job of ${scope}, and then ${sequel}.`,
       'To delete those too, cancel them first, with --state waiting.',
     ]);
   const { count } = await changeAll(client, 'cancel', selection);

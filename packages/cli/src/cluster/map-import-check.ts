@@ -36,7 +36,7 @@ async function* checkedBatches({ client, file, fields }: ImportTask): AsyncGener
 
 /** Changes nothing. Rejects for the first invalid line, for a repeated key, and if the keys do not fit. */
 export async function checkImport(task: ImportTask): Promise<ImportPlan> {
-  const room = new Room(task.fields.map, await task.client.get<MapLimitsAnswer>('/api/maps/limits'));
+  const quotaCheck = new QuotaCheck(task.fields.map, await task.client.get<MapLimitsAnswer>('/api/maps/limits'));
   // The operating system allocates only the memory pages that are touched, so this array costs eight bytes per actual key.
   const hashes = new Float64Array(keysMax);
   let [count, expiredCount, changedCount, firstChanged] = [0, 0, 0, 0];
@@ -52,19 +52,19 @@ export async function checkImport(task: ImportTask): Promise<ImportPlan> {
         if (count === keysMax)
           throw new UsageError(`line ${each.line} exceeds the 4,000,000 keys that maps can hold: import fewer`);
         hashes[count++] = hashOf(each.key);
-        room.add(each);
+        quotaCheck.add(each);
         if (each.isChanged && changedCount++ === 0) firstChanged = each.line;
       }
     }
     await refuseRepeats(task, hashes.subarray(0, count));
   };
   await withProgress(() => `checked ${countOf(count, 'key')}`, checkAll());
-  room.demand();
+  quotaCheck.throwIfExceeded();
   if (changedCount > 0)
     say(`warning: the schema of the map changes ${countOf(changedCount, 'value')}, first in line ${firstChanged}`);
   for (const each of warnings.values())
     say(`warning: ${each.message}${each.count === 1 ? '' : ` (${countOf(each.count, 'such line')})`}`);
-  return { count, newCount: room.addedKeys, expiredCount };
+  return { count, newCount: quotaCheck.addedKeys, expiredCount };
 }
 
 /** Returns 53 bits from two multiplicative hashes. */
@@ -95,41 +95,41 @@ async function refuseRepeats(task: ImportTask, hashes: Float64Array): Promise<vo
 }
 
 /** Tracks the size of a map through an import. The quotas must hold after each line, even if later lines make the map smaller again. */
-class Room {
+class QuotaCheck {
   addedKeys = 0;
   #addedBytes = 0;
   #addedBytesMax = 0;
   #firstExcess: number | undefined;
   /** The limits of all maps, and those of this map if it has some. */
-  readonly #rooms: readonly (MapLimitsAnswer & { readonly map?: string })[];
+  readonly #quotas: readonly (MapLimitsAnswer & { readonly map?: string })[];
 
   constructor(map: string, all: MapLimitsAnswer) {
     const own = Object.entries(all.maps ?? {}).filter(([name]) => name === map);
-    this.#rooms = [all, ...own.map(([, room]) => ({ ...room, map }))];
+    this.#quotas = [all, ...own.map(([, quota]) => ({ ...quota, map }))];
   }
 
   add({ line, isNew, addedBytes }: CheckedLine): void {
     this.addedKeys += Number(isNew);
     this.#addedBytes += addedBytes;
     this.#addedBytesMax = Math.max(this.#addedBytesMax, this.#addedBytes);
-    const isExceeded = (room: MapLimitsAnswer): boolean =>
-      (isNew && room.keyCount + this.addedKeys > room.keysMax) ||
-      (addedBytes > 0 && room.bytes + this.#addedBytes > room.bytesMax);
-    if (this.#rooms.some(isExceeded)) this.#firstExcess ??= line;
+    const isExceeded = (quota: MapLimitsAnswer): boolean =>
+      (isNew && quota.keyCount + this.addedKeys > quota.keysMax) ||
+      (addedBytes > 0 && quota.bytes + this.#addedBytes > quota.bytesMax);
+    if (this.#quotas.some(isExceeded)) this.#firstExcess ??= line;
   }
 
   /** Throws if a line has exceeded a limit. The message has the commands that raise the limits enough for all lines. */
-  demand(): void {
+  throwIfExceeded(): void {
     if (this.#firstExcess === undefined) return;
-    const needs = this.#rooms.flatMap((room) => {
-      const [keys, bytes] = [room.keyCount + this.addedKeys, room.bytes + this.#addedBytesMax];
+    const needs = this.#quotas.flatMap((quota) => {
+      const [keys, bytes] = [quota.keyCount + this.addedKeys, quota.bytes + this.#addedBytesMax];
       const lacks = [
-        ...(keys > room.keysMax ? [[countOf(room.keysMax, 'key'), `--keys ${keys}`]] : []),
-        ...(bytes > room.bytesMax ? [[sizeOf(room.bytesMax), `--bytes ${Math.ceil(bytes / 2 ** 20)}MiB`]] : []),
+        ...(keys > quota.keysMax ? [[countOf(quota.keysMax, 'key'), `--keys ${keys}`]] : []),
+        ...(bytes > quota.bytesMax ? [[sizeOf(quota.bytesMax), `--bytes ${Math.ceil(bytes / 2 ** 20)}MiB`]] : []),
       ];
       if (lacks.length === 0) return [];
       const [limits, flags] = [0, 1].map((at) => lacks.map((lack) => lack[at]));
-      const [owner, flag] = room.map === undefined ? ['all maps', ''] : ['this map', ` --map ${showText(room.map)}`];
+      const [owner, flag] = quota.map === undefined ? ['all maps', ''] : ['this map', ` --map ${showText(quota.map)}`];
       return {
         limit: `${limits?.join(' and ')} for ${owner}`,
         command: `paxakos map limits${flag} ${flags?.join(' ')}`,

@@ -58,9 +58,11 @@ export async function importMap(map: string, path: string, given: ImportArgument
 function beforeChanges(error: CommandError, name: string): CommandError {
   if (error.code === 'INTERNAL') return error;
   const { cause, code, exitCode } = error;
-  const isDoubted = exitCode === exitCodes.unknownOutcome;
-  const reason = isDoubted ? `the member has stopped answering during the check (${code}): try again` : error.message;
-  const options = { cause, code, exitCode: isDoubted ? exitCodes.unavailable : exitCode };
+  const isOutcomeUnknown = exitCode === exitCodes.unknownOutcome;
+  const reason = isOutcomeUnknown
+    ? `the member has stopped answering during the check (${code}): try again`
+    : error.message;
+  const options = { cause, code, exitCode: isOutcomeUnknown ? exitCodes.unavailable : exitCode };
   return new CommandError(`nothing was imported from ${name}: ${reason}`, options);
 }
 

@@ -52,23 +52,23 @@ async function run(given: LimitsArguments): Promise<void> {
     ...rowsOf('', answer),
     ...rowsOf(' of schedules', schedules),
     ...rowsOf(' of jobs and finished dates', jobs),
-    ...own.flatMap(([name, room]) => rowsOf(` of map ${showText(name)}`, room)),
+    ...own.flatMap(([name, quota]) => rowsOf(` of map ${showText(name)}`, quota)),
   ];
   print(given, answer, tableOf([['LIMIT', 'USED', 'MAX', 'SHARE'], ...rows]));
   for (const { message, remedy } of answer.warnings ?? []) say(`warning: ${message}: ${remedy}`);
   if (isFull(answer)) say('warning: the maps are full: delete keys, or raise the limit');
   if (isFull(schedules)) say('warning: the quota of schedules is used up: remove some, or raise the limit');
   if (isFull(jobs)) say('warning: the quota of jobs is used up: handle or cancel some, or raise the limit');
-  for (const [name, room] of own)
-    if (isFull(room)) say(`warning: the map ${showText(name)} is full: delete keys, or raise its limit with --map`);
+  for (const [name, quota] of own)
+    if (isFull(quota)) say(`warning: the map ${showText(name)} is full: delete keys, or raise its limit with --map`);
 }
 
-const isFull = (room: MapLimitsAnswer | undefined): boolean =>
-  room !== undefined && (room.keyCount >= room.keysMax || room.bytes >= room.bytesMax);
+const isFull = (quota: MapLimitsAnswer | undefined): boolean =>
+  quota !== undefined && (quota.keyCount >= quota.keysMax || quota.bytes >= quota.bytesMax);
 
-function rowsOf(suffix: string, room: MapLimitsAnswer | undefined): string[][] {
-  if (room === undefined) return [];
-  const { keyCount, keysMax, bytes, bytesMax } = room;
+function rowsOf(suffix: string, quota: MapLimitsAnswer | undefined): string[][] {
+  if (quota === undefined) return [];
+  const { keyCount, keysMax, bytes, bytesMax } = quota;
   const count = (number: number): string => Math.round(number).toLocaleString('en');
   const share = (used: number, max: number): string => `${Math.floor((100 * used) / max)} %`;
   const sizes =

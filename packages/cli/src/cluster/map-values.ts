@@ -22,15 +22,15 @@ export async function readValue(typed: string, given: ValueArguments): Promise<u
   if (given.raw === true) return exact;
   const text = typed === '-' ? exact.replace(/^\ufeff|\r?\n$/g, '') : exact;
   const value = given.text === true ? text : valueIn(text);
-  const doubt = given.text === true ? undefined : doubtAbout(text, value);
-  if (doubt !== undefined) say(`warning: ${doubt}`);
+  const warning = given.text === true ? undefined : conversionWarning(text, value);
+  if (warning !== undefined) say(`warning: ${warning}`);
   if (value === text && text.includes('\n') && typed === '-' && exact.endsWith('\n'))
     say('warning: the last line end is not stored: pass --raw to keep every byte');
   return value;
 }
 
 /** Returns a warning if `value`, which was parsed from `text`, may differ from what the user means. */
-export function doubtAbout(text: string, value: unknown): string | undefined {
+export function conversionWarning(text: string, value: unknown): string | undefined {
   if (text.trim() === '')
     return `the input is empty, so the value becomes ${showText(text)}: pass --text if you mean that`;
   if (value === text) {

@@ -5,7 +5,7 @@ import { integerOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
 import { addReadingCommand, type ConnectionArguments, connect, withoutMajority } from './connection.ts';
-import { doubtAbout, valueIn } from './map-values.ts';
+import { conversionWarning, valueIn } from './map-values.ts';
 import { warnIfStale } from './pages.ts';
 
 interface StateArguments extends ConnectionArguments {
@@ -42,8 +42,8 @@ async function runQuery(name: string, typed: string | undefined, given: StateArg
 
 function argumentIn(typed: string): unknown {
   const value = valueIn(typed);
-  const doubt = doubtAbout(typed, value);
-  if (doubt !== undefined) say(`warning: ${doubt}`);
+  const warning = conversionWarning(typed, value);
+  if (warning !== undefined) say(`warning: ${warning}`);
   return value;
 }
 

@@ -75,7 +75,7 @@ export class Demo {
   #isStopping = false;
   #stopped: Promise<void> | undefined;
   /** `true` if the states passed the check, `false` if they did not, and `undefined` before the check. */
-  verdict: boolean | undefined;
+  hasPassed: boolean | undefined;
 
   constructor(parts: DemoParts) {
     this.#parts = parts;
@@ -151,10 +151,10 @@ export class Demo {
       `${formatCount(measured.acknowledged, 'operation')} acknowledged, ${formatNumber(measured.appendsPerSecond)} per second`,
     );
     const report = await this.#verify();
-    this.verdict = isClean(report);
+    this.hasPassed = isClean(report);
     const { lost, appliedTwice, altered, equal, forgotten, value, rememberedFrom } = report;
     const count = formatCount(acknowledgedOperations.size - forgotten, 'acknowledged operation');
-    if (!this.verdict) this.#say(`the check FAILED: examine the data in ${directory.path}`);
+    if (!this.hasPassed) this.#say(`the check FAILED: examine the data in ${directory.path}`);
     else this.#say(`checked: the three states are equal, and contain ${count}, each exactly once`);
     if (rememberedFrom !== undefined) await acknowledgedOperations.forgetBefore(rememberedFrom);
     if (forgotten > 0)
@@ -194,11 +194,11 @@ export class Demo {
   async #verify(): Promise<VerificationReport> {
     for (;;) {
       this.#enter('waiting until all nodes have caught up');
-      const applied = await this.#group.level();
+      const applied = await this.#group.waitUntilCaughtUp();
       this.#enter('comparing the states');
       const states = await Promise.all(this.#group.nodes.map((node) => this.#stateOf(node)));
       const size = Math.round((states[0]?.length ?? 0) / 1_024);
-      if ((await this.#group.level()) !== applied) continue;
+      if ((await this.#group.waitUntilCaughtUp()) !== applied) continue;
       this.#say(
         `all nodes have applied ${formatCount(applied, 'operation')}; comparing states of ${formatNumber(size)} KiB`,
       );

@@ -137,7 +137,7 @@ export class FailoverBenchmark {
     const { group } = this.#parts;
     const until = performance.now() + spareMsMax;
     while (performance.now() < until) {
-      await group.level();
+      await group.waitUntilCaughtUp();
       const node = await group.findLeader();
       if (node === undefined) await this.probe();
       else if (group.canSpare(node)) return this.#kill(node);

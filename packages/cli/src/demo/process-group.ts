@@ -4,7 +4,7 @@ import { nodeIds } from './data-directory.ts';
 import { NodeProcess, type NodeProcessListener, type NodeProcessParts } from './node-process.ts';
 
 const refreshMs = 200;
-const levelMsMax = 60_000;
+const catchUpMsMax = 60_000;
 /**
  * A node is far behind if it trails another node by more than this many applied rounds. The bound is not 0, because the nodes report their
  * rounds at slightly different times.
@@ -75,8 +75,8 @@ export class ProcessGroup {
    * Resolves to that number. Rounds are not compared across nodes, because a feature may append an entry between one node's answer and the
    * next.
    */
-  async level(): Promise<number> {
-    const until = performance.now() + levelMsMax;
+  async waitUntilCaughtUp(): Promise<number> {
+    const until = performance.now() + catchUpMsMax;
     let before: number | undefined;
     for (;;) {
       const all = await Promise.all(this.nodes.map((node) => node.refresh()));

@@ -83,7 +83,7 @@ async function runIn(directory: DataDirectory, options: DemoOptions, view: DemoV
     const signal = await Promise.race([work(demo, options, interrupted.promise), interrupted.promise]);
     await demo.stop();
     view.close();
-    if (demo.verdict !== undefined) return demo.verdict ? 0 : 1;
+    if (demo.hasPassed !== undefined) return demo.hasPassed ? 0 : 1;
     return signal === undefined ? 1 : dieOf(signal);
   } finally {
     demo.kill();

@@ -31,7 +31,7 @@ export class Hold {
   readonly #grant: Grant;
   readonly #guarded: GuardedCommand;
   readonly #ended = new AbortController();
-  #turn = 0;
+  #clientIndex = 0;
   /** The time on `machineNow` until which the lock is valid. */
   deadline = 0;
   /** Set once the lock is known to be lost. */
@@ -70,25 +70,25 @@ export class Hold {
   /** Resolves to false if no member has confirmed the release. */
   async release(): Promise<boolean> {
     const { clients, id } = this.#grant;
-    for (const end = this.#turn + clients.length; this.#turn < end; this.#turn++)
+    for (const end = this.#clientIndex + clients.length; this.#clientIndex < end; this.#clientIndex++)
       if (await this.#client.post('/api/locks/release', { ...id }, releaseMs).catch(() => false)) return true;
     return false;
   }
 
   get #client(): AdminClient {
     const { clients } = this.#grant;
-    return clients[this.#turn % clients.length] as AdminClient;
+    return clients[this.#clientIndex % clients.length] as AdminClient;
   }
 
   #pause(ms: number): Promise<false> {
     return sleep(ms, false as const, { signal: this.#ended.signal }).catch(() => false);
   }
 
-  /** Tries one renewal, and switches to the next member unless it succeeds within `patienceMs`. A late answer still extends the deadline. */
-  async #attempt(patienceMs: number): Promise<boolean> {
+  /** Tries one renewal, and switches to the next member unless it succeeds within `waitMs`. A late answer still extends the deadline. */
+  async #attempt(waitMs: number): Promise<boolean> {
     const { signal } = this.#ended;
-    const isRenewed = !signal.aborted && (await Promise.race([this.#renew(), this.#pause(patienceMs)]));
-    if (!isRenewed && !signal.aborted) this.#turn += 1;
+    const isRenewed = !signal.aborted && (await Promise.race([this.#renew(), this.#pause(waitMs)]));
+    if (!isRenewed && !signal.aborted) this.#clientIndex += 1;
     return isRenewed;
   }
 

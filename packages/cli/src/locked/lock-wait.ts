@@ -65,7 +65,7 @@ export class LockWait {
         const { code, message } = cause;
         if (code === 'PAXAKOS_LEASE_TIMEOUT') throw await this.#timeout(client, cause);
         if (code === 'PAXAKOS_ADMIN_BUSY' && performance.now() < this.#end)
-          this.#tell('until the queue has a free place');
+          this.#reportWait('until the queue has a free place');
         else if (!memberFaults.includes(code) || ++this.#failures >= this.#clients.length)
           throw new CommandError(message, { cause, code, exitCode: runExitCodes.failed });
       }
@@ -89,10 +89,10 @@ export class LockWait {
       const line = next.value;
       if (line.type === 'error') throw errorOf(line);
       if (line.type === 'alive') staleLines = line.isStale ? staleLines + 1 : 0;
-      if (staleLines === 3) this.#tell('but no majority answers');
+      if (staleLines === 3) this.#reportWait('but no majority answers');
       if (line.type === 'waiting') {
         this.#failures = 0;
-        this.#tell(`in place ${line.place}`);
+        this.#reportWait(`in place ${line.place}`);
       }
       if (line.type !== 'held') continue;
       // Turn off the socket's timeout. From now on, the lock's deadline covers a silent member.
@@ -103,7 +103,7 @@ export class LockWait {
     throw new CommandError('the member has ended the wait: try again', { code: clientCodes.unreachable });
   }
 
-  #tell(state: string): void {
+  #reportWait(state: string): void {
     if (state !== this.#said) say(`waiting for the lock ${this.#request.name}, ${state}`);
     this.#said = state;
   }

@@ -60,7 +60,7 @@ export function overruling(rule: Rule, earlier: readonly Rule[]): Rule | undefin
 }
 
 /** Returns a problem for each rule that is wholly or partly without effect. Each text continues a sentence that begins with the rule's name. */
-export function idleRules(rules: readonly Rule[]): readonly (readonly [Rule, string])[] {
+export function ineffectiveRules(rules: readonly Rule[]): readonly (readonly [Rule, string])[] {
   const earlier: Rule[] = [];
   return rules.flatMap((rule) => {
     const problems = [shadowOf(rule, earlier), rawNameOf(rule, rules), partialListOf(rule, rules)];

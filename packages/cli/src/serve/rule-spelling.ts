@@ -4,7 +4,7 @@ import { cleanSetting, hasInvisible } from '@paxakos/settings';
 export type TextField = 'client' | 'name' | 'key';
 
 /** A text that probably matches less than its author expects. */
-export interface Doubt {
+export interface LikelyTypo {
   readonly problem: string;
   /** The texts that were probably meant, or else a remedy. */
   readonly meant: readonly string[] | string;
@@ -34,7 +34,7 @@ function withWildcard(text: string): string {
 }
 
 /** Returns the likely mistake in a text, or `undefined` if there is none. */
-export function doubtAbout(text: string, field: TextField): Doubt | undefined {
+export function likelyTypoIn(text: string, field: TextField): LikelyTypo | undefined {
   if (text.includes('\uFFFD')) return { problem: 'has a character that is no UTF-8', meant: 'save the file as UTF-8' };
   if (/\$\{\w+\}|^\$[A-Z_]{2,}$|\{\{.*\}\}/.test(text))
     return { problem: 'is taken literally, because rules have no variables', meant: 'write the value itself' };

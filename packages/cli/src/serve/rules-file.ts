@@ -7,9 +7,9 @@ import { contentOf, settingOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import { say } from '../terminal/output.ts';
 import { type Operation, ofRecipes, type Range, type Rule } from './client-rules.ts';
-import { idleRules, overruling } from './idle-rules.ts';
+import { ineffectiveRules, overruling } from './ineffective-rules.ts';
 import { fieldsForMethod } from './rule-methods.ts';
-import { doubtAbout, itemsIn, spelled, type TextField, wordLike } from './rule-spelling.ts';
+import { itemsIn, likelyTypoIn, spelled, type TextField, wordLike } from './rule-spelling.ts';
 import { example, parseRules } from './rules-syntax.ts';
 
 /** The number of rules is limited, because a member may have to try all of them for each request. */
@@ -51,7 +51,7 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
 /** Reports problems of one rule, with its position in the file. */
 interface Source {
   /** Describes where a part of the rule is, such as `rule 2 in line 5 of --rules FILE`. */
-  placeOf(node: Node): string;
+  locationOf(node: Node): string;
   warn(problem: string): void;
 }
 
@@ -69,7 +69,7 @@ export function rulesOf(given: string | undefined, warn: (message: string) => vo
     `rule ${number} in line ${line} of ${file}`;
   const rules = nodes.map((node, at): Rule => {
     const source: Source = {
-      placeOf: (part) => nameOf({ number: at + 1, line: lineOf(part) }),
+      locationOf: (part) => nameOf({ number: at + 1, line: lineOf(part) }),
       warn: (problem) => warn(`warning: ${problem}`),
     };
     return { number: at + 1, line: lineOf(node), ...ruleOf(source, node) };
@@ -83,7 +83,7 @@ export function rulesOf(given: string | undefined, warn: (message: string) => vo
         `${nameOf(rule)} never applies, because the first match decides: move it before rule ${earlier.number} in line ${earlier.line}`,
       );
   }
-  for (const [rule, problem] of idleRules(rules)) warn(`warning: ${nameOf(rule)} ${problem}`);
+  for (const [rule, problem] of ineffectiveRules(rules)) warn(`warning: ${nameOf(rule)} ${problem}`);
   return rules;
 }
 
@@ -91,13 +91,15 @@ function ruleOf(source: Source, node: Node): Omit<Rule, 'number' | 'line'> {
   const fields = fieldsOf(source, node);
   const allows = fields.has('allow');
   if (allows === fields.has('deny'))
-    throw new UsageError(`${source.placeOf(node)} needs either "allow" or "deny", as in ${example}`);
+    throw new UsageError(`${source.locationOf(node)} needs either "allow" or "deny", as in ${example}`);
   const proven = fields.get('proven');
   if (proven !== undefined && proven.type !== 'boolean')
-    throw new UsageError(`"proven" in ${source.placeOf(proven)} is no boolean: write true or false`);
+    throw new UsageError(`"proven" in ${source.locationOf(proven)} is no boolean: write true or false`);
   const verb = allows ? 'allow' : 'deny';
   const named = textsOf(source, verb, fields.get(verb) as Node);
-  const operations = named.flatMap((text) => operationsOf(verb, source.placeOf(text), text.value, fields.has('key')));
+  const operations = named.flatMap((text) =>
+    operationsOf(verb, source.locationOf(text), text.value, fields.has('key')),
+  );
   return {
     allows,
     operations,
@@ -118,7 +120,7 @@ function fieldsOf(source: Source, rule: Node): ReadonlyMap<string, Node> {
     if (!fieldNames.includes(name)) {
       const meant = wordLike(name, fieldNames);
       const remedy = meant ? `write "${meant}"` : `use ${fieldNames.join(', ')}; a prefix is "name": "jobs/*"`;
-      throw new UsageError(`${source.placeOf(key)} has the field ${showText(name)}: ${remedy}`);
+      throw new UsageError(`${source.locationOf(key)} has the field ${showText(name)}: ${remedy}`);
     }
     const former = fields.get(name);
     if (former !== undefined && name !== 'comment') {
@@ -126,14 +128,14 @@ function fieldsOf(source: Source, rule: Node): ReadonlyMap<string, Node> {
         ...new Set([former, value].flatMap((each) => each.children ?? each).map((each) => `${each.value}`)),
       ];
       const remedy = name === 'proven' ? 'delete one' : `write "${name}": ${spelled(both)}, or two rules`;
-      source.warn(`${source.placeOf(key)} has "${name}" twice, and only the last one counts: ${remedy}`);
+      source.warn(`${source.locationOf(key)} has "${name}" twice, and only the last one counts: ${remedy}`);
     }
     fields.set(name, value);
   }
   return fields;
 }
 
-function operationsOf(verb: string, place: string, text: string, hasKey: boolean): readonly Operation[] {
+function operationsOf(verb: string, location: string, text: string, hasKey: boolean): readonly Operation[] {
   const possible = allOperations.filter((operation) => hasKeys[operation] || !hasKey);
   const found = possible.filter((operation) => text === '*' || text === operation);
   if (found.length > 0) return text === '*' && !hasKey ? [...found, ofRecipes] : found;
@@ -143,7 +145,7 @@ function operationsOf(verb: string, place: string, text: string, hasKey: boolean
     (item) => wordLike(item, ['*', ...possible]) ?? synonyms[wordLike(item, Object.keys(synonyms)) ?? ''] ?? '',
   );
   const guess = meant.length > 0 && !meant.includes('') ? `; you may mean ${spelled(meant)}` : '';
-  const where = `"${verb}" in ${place}`;
+  const where = `"${verb}" in ${location}`;
   if (fields !== undefined && guess === '' && !Object.hasOwn(hasKeys, text))
     throw new UsageError(
       `${where} has ${showText(text)}, which is no operation, and would never match: write ${fields}`,
@@ -158,11 +160,11 @@ function rangesOf(source: Source, field: TextField, given: Node | undefined): re
   return textsOf(source, field, given).map((node) => {
     const text: string = node.value;
     const isInvalid = text.slice(0, -1).includes('*');
-    const doubt = doubtAbout(text, field);
-    if (doubt !== undefined || isInvalid) {
-      const { problem = 'is no pattern', meant = 'use * only at the end' } = doubt ?? {};
+    const typo = likelyTypoIn(text, field);
+    if (typo !== undefined || isInvalid) {
+      const { problem = 'is no pattern', meant = 'use * only at the end' } = typo ?? {};
       const remedy = typeof meant === 'string' ? meant : `write ${spelled(meant)}`;
-      const message = `"${field}" in ${source.placeOf(node)} has ${showText(text)}, which ${problem}: ${remedy}`;
+      const message = `"${field}" in ${source.locationOf(node)} has ${showText(text)}, which ${problem}: ${remedy}`;
       if (isInvalid) throw new UsageError(message);
       source.warn(message);
     }
@@ -175,6 +177,6 @@ function textsOf(source: Source, field: string, given: Node): readonly Node[] {
   const wrong = list.length === 0 ? given : list.find(({ type, value }) => type !== 'string' || value === '');
   if (wrong === undefined) return list;
   throw new UsageError(
-    `"${field}" in ${source.placeOf(wrong)} is empty, or no text: write a string, or a list of strings`,
+    `"${field}" in ${source.locationOf(wrong)} is empty, or no text: write a string, or a list of strings`,
   );
 }

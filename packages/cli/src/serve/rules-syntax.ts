@@ -33,9 +33,9 @@ export function parseRules(file: string, content: string): Parsed {
   const [error] = errors;
   if (error === undefined) return { root, lineOf };
   const line = lineOf(error);
-  const place = `line ${line}, column ${error.offset - (starts[line - 1] as number) + 1}`;
+  const location = `line ${line}, column ${error.offset - (starts[line - 1] as number) + 1}`;
   const problem = printParseErrorCode(error.error).replace(/\B[A-Z]/g, ' $&');
   const [, remedy = `write a list such as ${example}`] =
     remedies.find(([start]) => start.test(text.slice(error.offset))) ?? [];
-  throw new UsageError(`${file} is no valid JSON in ${place} (${problem.toLowerCase()}): ${remedy}`);
+  throw new UsageError(`${file} is no valid JSON in ${location} (${problem.toLowerCase()}): ${remedy}`);
 }

@@ -58,7 +58,7 @@ const flagOf = (name: string): string => `--${name.replace(/[A-Z]/g, '-$&').toLo
 function readSettings(given: ServeArguments, host: string = hostname()): MemberSettings {
   const flags = Object.entries(given).map(([name, value]) => [flagOf(name), value]);
   const source = new SettingSource(process.env, Object.fromEntries(flags));
-  const { bus, busDefault, ...place } = clusterSettingsOf(source, host);
+  const { bus, busDefault, ...membership } = clusterSettingsOf(source, host);
   const [list, replicas] = [source.get('--members'), source.get('--replicas')];
   if (list !== undefined && replicas !== undefined)
     say(`warning: ${replicas.name} has no effect without --service: list all founders in ${list.name}`);
@@ -66,13 +66,13 @@ function readSettings(given: ServeArguments, host: string = hostname()): MemberS
   const member = module && { file: given.member ?? pathOf(module.name, module.text), busDefault };
   const transport = bus?.text ?? (member ? undefined : busDefault);
   if (transport === undefined && member === undefined)
-    throw source.missing('--bus', `a bus such as nats://host:4222, or set the --address of ${place.id}`);
+    throw source.missing('--bus', `a bus such as nats://host:4222, or set the --address of ${membership.id}`);
   if (/^memory:/i.test(transport ?? ''))
     throw new UsageError('the bus is memory:, which no other process can reach: use paxakos dev');
   const data = settingOf('--data', given.data);
   if (data === undefined) throw source.missing('--data', 'a directory that survives a restart');
   return {
-    ...place,
+    ...membership,
     ...(transport !== undefined && { transport }),
     ...(member && { member }),
     storage: given.data ?? pathOf(data.name, data.text),

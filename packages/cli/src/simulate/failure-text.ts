@@ -41,15 +41,15 @@ export function passedText(result: SimulationResult): string {
 function factsOf(result: SimulationResult): string[] {
   const { events, faults, fingerprint, violation, worldMs } = result;
   const atMs = Math.round(violation?.atMs ?? worldMs);
-  const places = placesIn(result);
+  const positions = positionsIn(result);
   return [
     `  ${formatNumber(events)} events in ${formatNumber(atMs)} simulated ms; fingerprint ${fingerprint}`,
     `  ${formatCount(faults.length, 'fault')}${faults.length === 0 ? '' : ', with their positions for --keep:'}`,
-    ...faults.map((fault, index) => `  ${String(places[index]).padStart(4)}  ${fault}`),
+    ...faults.map((fault, index) => `  ${String(positions[index]).padStart(4)}  ${fault}`),
   ];
 }
 
 /** Returns each fault's position in the seed's full fault plan. */
-function placesIn({ faults, replay }: SimulationResult): readonly (number | string)[] {
+function positionsIn({ faults, replay }: SimulationResult): readonly (number | string)[] {
   return /--keep ([\d,]+)/.exec(replay)?.[1]?.split(',') ?? faults.map((_, index) => index);
 }

@@ -10,7 +10,7 @@ import { Tally } from './tally.ts';
 const waitMsMax = { interrupted: 5_000, over: 20_000 };
 
 /** The result of running a failed seed again. */
-export interface SeedFinding {
+export interface RerunResult {
   /** `true` if a second run in a new thread failed in exactly the same way; `undefined` if there was no second run. */
   readonly repeats: boolean | undefined;
   /** A run with fewer faults that fails in the same way; `undefined` if the failure was not shrunk. */
@@ -19,7 +19,7 @@ export interface SeedFinding {
 
 /** A campaign that has ended. */
 export interface FinishedCampaign extends CampaignEnd {
-  readonly findings: ReadonlyMap<number, SeedFinding>;
+  readonly reruns: ReadonlyMap<number, RerunResult>;
 }
 
 /** Runs many seeds in several threads. Ends early if time runs out, if `signal` is aborted, or after ten failures. */
@@ -40,7 +40,7 @@ class Campaign {
   readonly #timeUp = new AbortController();
   /** Aborted when no further seed may start. */
   readonly #over: AbortSignal;
-  readonly #findings = new Map<number, SeedFinding>();
+  readonly #reruns = new Map<number, RerunResult>();
   readonly #workers = new Set<SeedWorker>();
   readonly #running = new Set<number>();
   readonly #startedAt = performance.now();
@@ -79,7 +79,7 @@ class Campaign {
       elapsedMs,
       unfinished: [...this.#running].sort((a, b) => a - b),
       isInterrupted: this.#interruption.aborted && (!this.#task.isEndless || this.#tally.runs === 0),
-      findings: this.#findings,
+      reruns: this.#reruns,
     };
   }
 
@@ -105,10 +105,10 @@ class Campaign {
     const worker = this.#open();
     const again = await worker.run(seed);
     const repeats = again.fingerprint === fingerprint && failureLine(again) === failureLine(result);
-    this.#findings.set(seed, { repeats, shrunk: undefined });
+    this.#reruns.set(seed, { repeats, shrunk: undefined });
     if (this.#task.shrinks && repeats) {
       this.#progress.event(`seed ${seed}: looking for fewer faults`);
-      this.#findings.set(seed, { repeats, shrunk: await worker.shrink(seed) });
+      this.#reruns.set(seed, { repeats, shrunk: await worker.shrink(seed) });
     }
     this.#workers.delete(worker);
     await worker.close();

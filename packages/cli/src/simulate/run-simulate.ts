@@ -45,9 +45,9 @@ function beginning({ from, isEndless, jobs, seeds, settings, timeMs }: CampaignT
   return `simulating ${what}, profile ${settings.profile}: from seed ${from}, ${bounds.join(', ')}; jobs: ${jobs}`;
 }
 
-function failureTexts({ settings, shrinks }: CampaignTask, { findings, tally }: FinishedCampaign): string[] {
+function failureTexts({ settings, shrinks }: CampaignTask, { reruns, tally }: FinishedCampaign): string[] {
   return tally.failures.flatMap((failure) => {
-    const { repeats, shrunk } = findings.get(failure.seed) ?? {};
+    const { repeats, shrunk } = reruns.get(failure.seed) ?? {};
     const texts = [failureText(failure, settings)];
     if (repeats === undefined) texts.push('  the run was not repeated, because no time was left');
     if (repeats === false)

@@ -58,7 +58,7 @@ export interface ReplayTask {
 /** Converts the arguments into a task. Throws a `UsageError` if they are invalid. */
 export function simulateTask(given: SimulateArguments): CampaignTask | ReplayTask {
   if (given.state === undefined)
-    refuseBeside(
+    refuseOptions(
       given,
       ['majority'],
       'needs nodes with decorations',
@@ -76,8 +76,8 @@ export function simulateTask(given: SimulateArguments): CampaignTask | ReplayTas
 
 function campaignOf(given: SimulateArguments, settings: RunSettings): CampaignTask {
   const { endless: isEndless, time, shrink: shrinks } = given;
-  refuseBeside(given, ['keep', 'trace'], 'needs a single run', 'select the run with --seed');
-  if (isEndless) refuseBeside(given, ['seeds', 'time'], 'cannot be combined with --endless', 'leave out one of them');
+  refuseOptions(given, ['keep', 'trace'], 'needs a single run', 'select the run with --seed');
+  if (isEndless) refuseOptions(given, ['seeds', 'time'], 'cannot be combined with --endless', 'leave out one of them');
   const readings = checkAmbiguity('--time', time ?? '');
   const timeMs = time === undefined ? Number.POSITIVE_INFINITY : parseDuration(time);
   if (timeMs === undefined || (timeMs > timeMsMax && time !== undefined))
@@ -92,7 +92,7 @@ function campaignOf(given: SimulateArguments, settings: RunSettings): CampaignTa
 
 function replayOf(given: SimulateArguments, text: string, settings: RunSettings): ReplayTask {
   const seed = integer('seed', text, 0, Number.MAX_SAFE_INTEGER);
-  refuseBeside(
+  refuseOptions(
     given,
     ['seeds', 'from', 'time', 'endless', 'jobs'],
     'cannot be combined with --seed',
@@ -106,7 +106,7 @@ function replayOf(given: SimulateArguments, text: string, settings: RunSettings)
   return { kind: 'replay', settings, seed, keep: keep === undefined ? undefined : keptOf(keep), trace, shrinks };
 }
 
-function refuseBeside(
+function refuseOptions(
   given: SimulateArguments,
   names: readonly (keyof SimulateArguments)[],
   problem: string,

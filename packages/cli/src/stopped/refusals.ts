@@ -5,7 +5,7 @@ import type { StandIn } from 'paxakos/stand-in';
 import { CommandError, exitCodes } from '../command-error.ts';
 
 /** The stand-in that has loaded a directory, and the facts that decide what a command may do with it. */
-export interface Findings extends StandIn {
+export interface LoadedDirectory extends StandIn {
   readonly directory: string;
   /** The format versions that the service has recorded in its directory, if any. */
   readonly declared: Readonly<Record<string, number>> | undefined;
@@ -34,14 +34,14 @@ export const staleRefusal = (id: string): CommandError =>
 const coordinationPaths = /^\/api\/(maps?|locks|schedules|jobs)(\/|$)/;
 
 /** True if the service is known to apply the entries of maps and locks. A service that does not would halt at such an entry permanently. */
-function isCoordinated({ content, declared, hasSnapshot }: Findings): boolean {
+function isCoordinated({ content, declared, hasSnapshot }: LoadedDirectory): boolean {
   if (declared !== undefined) return 'maps' in declared;
   return !(content instanceof Error) && (content.hasMaps || (hasSnapshot && !content.hasOwn));
 }
 
 /** Returns the reason why the state of the stand-in may differ from that of the service. */
-function stateRefusal(findings: Findings): CommandError | undefined {
-  const { content, declared, directory, hasModule, unreadable } = findings;
+function stateRefusal(loaded: LoadedDirectory): CommandError | undefined {
+  const { content, declared, directory, hasModule, unreadable } = loaded;
   if (unreadable !== undefined)
     return refusal(`the log in ${directory} has ${unreadable}: ${passModule}, with its codec`);
   if (content instanceof Error) {
@@ -54,7 +54,7 @@ function stateRefusal(findings: Findings): CommandError | undefined {
     const remedy = hasModule ? 'pass a corrected module with --member FILE' : `${passModule}, with its codec`;
     return refusal(`the log in ${directory} cannot be applied (${content.message}): ${remedy}`, content);
   }
-  if (isCoordinated(findings)) return undefined;
+  if (isCoordinated(loaded)) return undefined;
   if (declared !== undefined && (content.hasMaps || content.hasLocks))
     return refusal(`the service of ${directory} applies the entries of locks or maps itself: start it, and use --url`);
   // If the service uses another codec, its maps may only look like the application's own state.
@@ -64,27 +64,27 @@ function stateRefusal(findings: Findings): CommandError | undefined {
 }
 
 /** Returns the reason why a reader must not use this route. */
-export function readRefusal(findings: Findings, path: string): CommandError | undefined {
-  const { content, declared, directory, hasModule, unreadable } = findings;
+export function readRefusal(loaded: LoadedDirectory, path: string): CommandError | undefined {
+  const { content, declared, directory, hasModule, unreadable } = loaded;
   // The log can always be read, because operators need it to see the entry at which a member has halted.
   if (path === '/api/log') return undefined;
-  if (declared !== undefined && !isCoordinated(findings) && coordinationPaths.test(path)) {
+  if (declared !== undefined && !isCoordinated(loaded) && coordinationPaths.test(path)) {
     const message = `the service of ${directory} has no maps, locks or schedules: name the directory of another service`;
-    return stateRefusal(findings) ?? new CommandError(message, { exitCode: exitCodes.notFound });
+    return stateRefusal(loaded) ?? new CommandError(message, { exitCode: exitCodes.notFound });
   }
-  if (path !== '/api/backup' || unreadable !== undefined) return stateRefusal(findings);
+  if (path !== '/api/backup' || unreadable !== undefined) return stateRefusal(loaded);
   // If a handler has thrown, the backup ends before that entry.
   if (content instanceof Error)
-    return hasModule && isPaxakosError(content, 'PAXAKOS_DISORIENTED') ? undefined : stateRefusal(findings);
+    return hasModule && isPaxakosError(content, 'PAXAKOS_DISORIENTED') ? undefined : stateRefusal(loaded);
   // The stand-in's backup would contain empty maps, which a service without maps could not read.
-  if (!isCoordinated(findings) && !content.hasOwn && !content.hasLocks)
+  if (!isCoordinated(loaded) && !content.hasOwn && !content.hasLocks)
     return refusal(`${directory} holds no data yet, so a backup would be empty: start the service first`);
-  return stateRefusal(findings);
+  return stateRefusal(loaded);
 }
 
 /** Returns the reason why nothing must be written to the directory. */
-export function changeRefusal(findings: Findings): CommandError | undefined {
-  const { directory, hasBackup, isJustRestored, isSole, node } = findings;
+export function changeRefusal(loaded: LoadedDirectory): CommandError | undefined {
+  const { directory, hasBackup, isJustRestored, isSole, node } = loaded;
   const startFirst = 'start the service, and repeat the command';
   if (hasBackup || (isSole && isJustRestored))
     return refusal(`${directory} holds a restored backup, from which no service has started yet: ${startFirst}`);
@@ -93,7 +93,7 @@ export function changeRefusal(findings: Findings): CommandError | undefined {
     const problem = `${directory} belongs to ${node.id}, one of several members (${members}), and a change needs their majority`;
     return refusal(`${problem}: start the members, and repeat the command on one that runs`);
   }
-  const ofState = stateRefusal(findings);
-  if (ofState !== undefined || isCoordinated(findings)) return ofState;
+  const ofState = stateRefusal(loaded);
+  if (ofState !== undefined || isCoordinated(loaded)) return ofState;
   return refusal(`nothing in ${directory} shows that its service has maps, locks or schedules: ${startFirst}`);
 }

@@ -10,7 +10,15 @@ import { CommandError, exitCodes } from '../command-error.ts';
 import { say } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import { HeldStorage } from './held-storage.ts';
-import { changeRefusal, type Findings, mayBeOld, passModule, readRefusal, refusal, staleRefusal } from './refusals.ts';
+import {
+  changeRefusal,
+  type LoadedDirectory,
+  mayBeOld,
+  passModule,
+  readRefusal,
+  refusal,
+  staleRefusal,
+} from './refusals.ts';
 import type { Purpose } from './route-purposes.ts';
 import { socketPair } from './socket-pair.ts';
 import { ownerOf } from './stored-owner.ts';
@@ -21,7 +29,7 @@ const sinceDirectoryVersion = { version: 8, formats: { leases: 3, coordination: 
 
 export class StoppedMember {
   readonly purpose: Purpose;
-  readonly #findings: Findings;
+  readonly #loaded: LoadedDirectory;
 
   /** Loads a directory into a stand-in member. If it cannot be used for `purpose`, rejects and leaves the directory unchanged. */
   static async open(
@@ -33,37 +41,37 @@ export class StoppedMember {
     if (!(await hasLog(directory))) throw await noLog(directory);
     const member = memberFile === undefined ? undefined : (await loadMember(memberFile)).definition;
     const loading = load(directory, purpose, member).catch(withAdvice);
-    const findings = await withProgress(() => `reading ${directory}`, loading);
+    const loaded = await withProgress(() => `reading ${directory}`, loading);
     if (purpose === 'change') say(`no process serves ${directory}, so this command writes to its log`);
-    if (findings.isSole) return new StoppedMember(purpose, findings);
+    if (loaded.isSole) return new StoppedMember(purpose, loaded);
     if (!acceptsStale) {
-      await findings.node.stop().catch(() => {});
-      throw staleRefusal(findings.node.id);
+      await loaded.node.stop().catch(() => {});
+      throw staleRefusal(loaded.node.id);
     }
-    say(`warning: ${mayBeOld(findings.node.id)}`);
-    return new StoppedMember(purpose, findings);
+    say(`warning: ${mayBeOld(loaded.node.id)}`);
+    return new StoppedMember(purpose, loaded);
   }
 
-  private constructor(purpose: Purpose, findings: Findings) {
+  private constructor(purpose: Purpose, loaded: LoadedDirectory) {
     this.purpose = purpose;
-    this.#findings = findings;
+    this.#loaded = loaded;
   }
 
   get isSole(): boolean {
-    return this.#findings.isSole;
+    return this.#loaded.isSole;
   }
 
   /** Returns a connection for a request to this route. */
   connect(path: string): Duplex {
-    const refused = readRefusal(this.#findings, path);
+    const refused = readRefusal(this.#loaded, path);
     if (refused !== undefined) throw refused;
     const [ofClient, ofServer] = socketPair();
-    Reflect.get(this.#findings.node, 'admin').serveOperator(ofServer);
+    Reflect.get(this.#loaded.node, 'admin').serveOperator(ofServer);
     return ofClient;
   }
 
   async close(): Promise<void> {
-    await this.#findings.node.stop();
+    await this.#loaded.node.stop();
   }
 }
 
@@ -76,9 +84,9 @@ function usableFormats({ formats, version }: StoppedDirectory): Readonly<Record<
   return formats ?? sinceDirectoryVersion.formats;
 }
 
-async function load(directory: string, purpose: Purpose, member: DefinedMember | undefined): Promise<Findings> {
+async function load(directory: string, purpose: Purpose, member: DefinedMember | undefined): Promise<LoadedDirectory> {
   const stopped = await openStopped(directory, purpose);
-  let findings: Findings | undefined;
+  let loaded: LoadedDirectory | undefined;
   try {
     const { owner, log } = await ownerOf(stopped);
     if (owner === undefined) throw noCluster(directory);
@@ -94,10 +102,10 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     const unreadable = declared ? undefined : await unreadableEntryIn(stopped.storage.read(replayed), member?.codec);
     const standIn = await startStandIn({ ...owner, storage, hasBackup, member, formats, admin: localAdmin() });
     const facts = { directory, declared, unreadable, hasBackup, hasSnapshot: snapshot !== undefined };
-    findings = { ...standIn, ...facts, hasModule: member !== undefined };
+    loaded = { ...standIn, ...facts, hasModule: member !== undefined };
     if (standIn.node.clusterId === undefined) throw noCluster(directory);
-    if (purpose === 'read') return findings;
-    const refused = changeRefusal(findings);
+    if (purpose === 'read') return loaded;
+    const refused = changeRefusal(loaded);
     if (refused !== undefined) throw refused;
     // Print the warning about a copied directory here. Our first write replaces the lock record that reveals the copy, so the service cannot
     // warn later.
@@ -105,9 +113,9 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
       if (type === 'copied') say(`warning: ${reason}`);
     });
     await storage.letThrough();
-    return findings;
+    return loaded;
   } catch (error) {
-    await findings?.node.stop().catch(() => {});
+    await loaded?.node.stop().catch(() => {});
     await stopped.storage.close();
     throw withModuleAdvice(error, directory);
   }
