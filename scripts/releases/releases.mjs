@@ -1,4 +1,4 @@
-// Reads the records of the released commits in the folder `tests/releases`. docs/compatibility.md describes their files.
+// Reads the records of the released commits in the folder `tests/releases`. docs/release-tests.md describes their files.
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { extract } from 'tar';

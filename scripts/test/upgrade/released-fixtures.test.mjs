@@ -1,5 +1,5 @@
 // Goal: the programs of each release still compile and run, and its data still opens (H41). Method: copy the fixtures in `tests/releases` next to
-// the tarballs of the working tree, and run them there. docs/compatibility.md describes the fixtures.
+// the tarballs of the working tree, and run them there. docs/release-tests.md describes the fixtures.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
