@@ -40,7 +40,7 @@ export const replicaMutants = [
     ],
     ['paxakos', 'hosting/make-way'],
   ),
-  ...of('folder/meeting-place', [
+  ...of('folder/replicas-folder', [
     'H100 other users reach the socket of a copied directory',
     'files.chmod(folder, 0o700)',
     'files.lstat(folder)',
@@ -84,12 +84,12 @@ export const replicaMutants = [
   ),
   ...ofRules(
     'hosting/standby',
-    ['H100 stuck heirs keep all others from taking over', "word !== 'stuck'", 'word.length > 0'],
+    ['H100 stuck heirs keep all others from taking over', "status !== 'stuck'", 'status.length > 0'],
     ['H100 paused heirs keep all others from taking over', '&& misses <= missesMax', '&& misses >= 0'],
-    ['H100 loading heirs block the start of a reserve', '=== loadingLooksMax', '=== -loadingLooksMax'],
+    ['H100 loading heirs block the start of a reserve', '=== loadingPollsMax', '=== -loadingPollsMax'],
     ['H100 an unfit process waits for a host for ever', '>= msMax)', ">= msMax && this.stage !== 'running')"],
   ),
-  ...ofRules('folder/heir-line', [
+  ...ofRules('folder/heir-sockets', [
     'H100 a new module relies on the heirs of the old one',
     'options + moduleStamp',
     'options + moduleStamp.slice(0, 0)',

@@ -24,10 +24,10 @@ export async function runThread(version: number, task: unknown, functions?: obje
   const report = ({ error, ...state }: TakeoverState & { readonly error?: Error }): void =>
     post({ type: 'state', state, error: portable(error) });
   const context = { log, signal: stopping.signal, connected: connected.signal, report };
-  const { checkedMaps, member, ...place } = task as ThreadTask;
+  const { checkedMaps, member, ...location } = task as ThreadTask;
   const { definition, schemaPort } = functions as { readonly definition?: object; readonly schemaPort: MessagePort };
   const maps = { ...member.maps, ...remoteSchemas(schemaPort, checkedMaps) };
-  const failure = await hostMember({ ...place, member: { ...member, maps, member: definition } }, context).catch(
+  const failure = await hostMember({ ...location, member: { ...member, maps, member: definition } }, context).catch(
     portable,
   );
   post({ type: 'ended', error: failure ?? undefined });

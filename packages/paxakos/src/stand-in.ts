@@ -47,7 +47,7 @@ interface Combined {
   readonly raisedIn: string | undefined;
 }
 
-const lookMs = 10;
+const pollMs = 10;
 /** A founder that has already promised itself to other founders would wait for ever. */
 const foundingMsMax = 5_000;
 const stale = { consistency: 'stale' } as const;
@@ -104,7 +104,7 @@ function contentOf(state: unknown): StandInContent {
 }
 
 async function until(isOver: () => boolean): Promise<void> {
-  while (!isOver()) await new Promise<void>((resolve) => realTime.setTimeout(resolve, lookMs));
+  while (!isOver()) await new Promise<void>((resolve) => realTime.setTimeout(resolve, pollMs));
 }
 
 function nodeOptions({ id, cluster, storage, hasBackup, member, formats }: StandInOptions): AnyOptions {

@@ -4,10 +4,10 @@ import test from 'ava';
 import { defineMember } from '../src/index.ts';
 import { release } from '../src/release.ts';
 import { abilitiesOf, cardlessStandby, lackOf, standbyOf } from '../src/replica/census/abilities.ts';
-import { OldestRelease, type Signs } from '../src/replica/census/oldest-release.ts';
+import { type CardlessObservation, OldestRelease } from '../src/replica/census/oldest-release.ts';
 import { member, state } from './bank.ts';
 
-const nobody: Signs = { waiters: 0, heirs: 0, inherited: 'gone' };
+const nobody: CardlessObservation = { waiters: 0, heirs: 0, inherited: 'gone' };
 const unused = { formats: {}, entryTypes: [] };
 
 test('release: is the version of the package', (t) => {
@@ -24,7 +24,7 @@ test('H106: a waiter without the socket of an heir is of 0.3, also while a loadi
 });
 
 test('H106: a new host waits for the standbys of the former one, but without a limit only for a paused one', (t) => {
-  const waitsFor = (inherited: Signs['inherited']): number[] => {
+  const waitsFor = (inherited: CardlessObservation['inherited']): number[] => {
     const oldest = new OldestRelease('0.3');
     return [0, 900, 9_000, 900_000].filter((now) => oldest.step({ ...nobody, inherited }, now) === '0.3');
   };

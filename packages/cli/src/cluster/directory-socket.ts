@@ -1,4 +1,4 @@
-// Connects to the host of replicas through the Unix socket in their directory. `meeting-place.ts` of paxakos creates these files.
+// Connects to the host of replicas through the Unix socket in their directory. `replicas-folder.ts` of paxakos creates these files.
 import { once } from 'node:events';
 import { existsSync, statSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';

@@ -1,6 +1,6 @@
 import { TransportError } from '@paxakos/core';
 import { carriedAdapters } from '../packages/carried-packages.ts';
-import { installedPackage, placesBeside, placesOfApplication } from '../packages/installed-packages.ts';
+import { applicationModulePaths, installedPackage, libraryModulePaths } from '../packages/installed-packages.ts';
 import { isInRange } from '../packages/version-range.ts';
 import { loadPackage } from './load-package.ts';
 
@@ -38,7 +38,8 @@ export async function loadAdapter(transport: string): Promise<object | undefined
       `${bus} needs ${name} ${range}, but ${found} is installed: ${adviceFor(driver)}. To keep your version, add the package ${transport}, which brings its own`,
     );
   // A bundle has no manifest, so there only the exports show an unfit driver.
-  const { version } = installedPackage(name, placesBeside) ?? installedPackage(name, placesOfApplication) ?? {};
+  const { version } =
+    installedPackage(name, libraryModulePaths) ?? installedPackage(name, applicationModulePaths) ?? {};
   if (version !== undefined && !isInRange(version, range)) throw unfit(version);
   const exports = (await loadPackage([name]))?.exports;
   if (exports === undefined)
@@ -54,7 +55,7 @@ export async function loadAdapter(transport: string): Promise<object | undefined
 }
 
 function adviceFor({ name, advised }: Driver): string {
-  if (!placesBeside().some((place) => place.includes('/.pnpm/'))) return `run "npm install ${name}@${advised}"`;
+  if (!libraryModulePaths().some((path) => path.includes('/.pnpm/'))) return `run "npm install ${name}@${advised}"`;
   // pnpm refuses a package with an install script, unless it is allowed.
   return `run "pnpm add ${name === 'zeromq' ? '--allow-build=zeromq ' : ''}${name}@${advised}"`;
 }

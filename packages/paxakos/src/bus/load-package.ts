@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { TransportError } from '@paxakos/core';
-import { folderOf, placesOfApplication } from '../packages/installed-packages.ts';
+import { applicationModulePaths, folderOf } from '../packages/installed-packages.ts';
 import { requireAt } from '../packages/require-at.ts';
 
 /** Names no command, because on a registry without this project, `npm install` with our name could fetch the package of a stranger. */
@@ -23,7 +23,7 @@ interface LoadedPackage {
  */
 export async function loadPackage(names: readonly string[]): Promise<LoadedPackage | undefined> {
   for (const name of names) {
-    const exports = (await importBeside(name)) ?? (await importForApplication(name));
+    const exports = (await importFromLibrary(name)) ?? (await importForApplication(name));
     if (exports !== undefined) return { name, exports };
   }
   return undefined;
@@ -40,7 +40,7 @@ export async function loadLocalAdmin(): Promise<LoadedPackage['exports'] | undef
   }
 }
 
-async function importBeside(name: string): Promise<LoadedPackage['exports'] | undefined> {
+async function importFromLibrary(name: string): Promise<LoadedPackage['exports'] | undefined> {
   try {
     // A bundler includes a package only if its name is a literal. Inside `try`, a bundler also accepts that the package is missing.
     if (name === '@paxakos/admin') return await import('@paxakos/admin');
@@ -66,7 +66,7 @@ async function importBeside(name: string): Promise<LoadedPackage['exports'] | un
  * elsewhere, for example globally.
  */
 async function importForApplication(name: string): Promise<LoadedPackage['exports'] | undefined> {
-  const found = folderOf(name, placesOfApplication());
+  const found = folderOf(name, applicationModulePaths());
   if (found === undefined) return undefined;
   try {
     return (await import(pathToFileURL(join(found, entryOf(found))).href)) as LoadedPackage['exports'];
@@ -77,7 +77,7 @@ async function importForApplication(name: string): Promise<LoadedPackage['export
 
 /** Loads a package from the application's dependencies synchronously. Returns `undefined` if it is not installed. */
 export function requireForApplication(name: string): LoadedPackage['exports'] | undefined {
-  const found = folderOf(name, placesOfApplication());
+  const found = folderOf(name, applicationModulePaths());
   if (found === undefined) return undefined;
   try {
     const entry = join(found, entryOf(found));

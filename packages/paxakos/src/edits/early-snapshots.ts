@@ -1,7 +1,7 @@
 import type { DecorationHost, RoundNum } from '@paxakos/core';
 
 /** A snapshot follows once no entry has come between two looks, which are this many milliseconds apart. */
-const lookMs = 250;
+const pollMs = 250;
 /** The least time between two such snapshots, in milliseconds. Each one costs as much as several appends. */
 const gapMs = 10_000;
 
@@ -12,12 +12,12 @@ const gapMs = 10_000;
 export function earlySnapshots(host: DecorationHost, isWanted: () => boolean): (round: RoundNum) => void {
   let last = 0;
   let seen = 0;
-  let lookAt = Number.POSITIVE_INFINITY;
+  let pollAt = Number.POSITIVE_INFINITY;
   let allowedAt = 0;
-  const look = (): void => {
+  const poll = (): void => {
     const isQuiet = seen === last;
     seen = last;
-    lookAt = isQuiet ? Number.POSITIVE_INFINITY : host.clock.now() + lookMs;
+    pollAt = isQuiet ? Number.POSITIVE_INFINITY : host.clock.now() + pollMs;
     if (!isQuiet || !isWanted()) return;
     allowedAt = host.clock.now() + gapMs;
     // The log keeps the entries, and the node itself reports a failing disk or `freeze`.
@@ -26,11 +26,11 @@ export function earlySnapshots(host: DecorationHost, isWanted: () => boolean): (
       .then((snapshot) => snapshot.close())
       .catch(() => {});
   };
-  const timer = host.dueTimer(() => lookAt, look);
+  const timer = host.dueTimer(() => pollAt, poll);
   return (round) => {
     last = round;
-    if (lookAt !== Number.POSITIVE_INFINITY) return;
-    lookAt = Math.max(host.clock.now() + lookMs, allowedAt);
+    if (pollAt !== Number.POSITIVE_INFINITY) return;
+    pollAt = Math.max(host.clock.now() + pollMs, allowedAt);
     timer.arm();
   };
 }

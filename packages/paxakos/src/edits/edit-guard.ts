@@ -13,14 +13,14 @@ import {
   consentVariable,
   converted,
   differenceText,
-  type Finding,
+  type EditFinding,
   forgotten,
   lastingTrial,
   lost,
   otherReplay,
   refusal,
   wayBack,
-} from './findings.ts';
+} from './edit-findings.ts';
 import { formerStates, keepFormerState } from './former-states.ts';
 import { forgottenBy } from './freeze-trial.ts';
 import { Journal } from './journal.ts';
@@ -30,8 +30,8 @@ import { ownForm, versionKey } from './own-form.ts';
 import { type Difference, rehearseSamples } from './rehearsal.ts';
 import { Sampler } from './sampler.ts';
 import { attempt, type StateCopies } from './state-copies.ts';
-import { past, present } from './surroundings.ts';
 import { compareLargeThaw, misreadKind, type ThawChange, tryRenamedFields, trySmallThaw } from './thaw-trial.ts';
+import { past, present } from './trial-environment.ts';
 import { digestOf, idDigestOf, resultDigestOf } from './value-digest.ts';
 import { fieldsOf, hasNoLeafOf, kindOf } from './value-leaves.ts';
 
@@ -62,7 +62,7 @@ export class EditGuard {
   readonly #parts: GuardParts;
   readonly #journal: Journal;
   readonly #sampler: Sampler;
-  readonly #findings = new Map<Finding['kind'], Finding>();
+  readonly #findings = new Map<EditFinding['kind'], EditFinding>();
   /** True if other code has run here last. False also if the directory does not say. */
   readonly #isEdited: boolean;
   readonly #formerSamples: readonly Sample[];
@@ -240,8 +240,8 @@ export class EditGuard {
 
   /** If the code is in doubt, the log is the way back, and a snapshot would replace it. */
   #wantsSnapshot(): boolean {
-    const isDoubted = this.#findings.has('replay') || this.#findings.has('rule');
-    return this.#canThaw === true && this.#sampler.isSmall && this.#snapshotBytes <= earlyBytesMax && !isDoubted;
+    const isSuspect = this.#findings.has('replay') || this.#findings.has('rule');
+    return this.#canThaw === true && this.#sampler.isSmall && this.#snapshotBytes <= earlyBytesMax && !isSuspect;
   }
 
   async #keepFormerState(): Promise<void> {
@@ -279,7 +279,7 @@ export class EditGuard {
       this.#report(leaves.length > 0 ? lost(leaves, this.#fields, file, oldest) : converted(file));
   }
 
-  #report(finding: Finding): void {
+  #report(finding: EditFinding): void {
     const { kind, message, remedy, values } = finding;
     this.#findings.set(kind, finding);
     const line = `${message}${values === undefined ? '' : ` (${values})`}. ${remedy}`;
@@ -305,7 +305,7 @@ export class EditGuard {
   }
 
   /** Runs all trials, and resolves to all findings. Only for a node on a copy of the data. */
-  async examine(): Promise<readonly Finding[]> {
+  async examine(): Promise<readonly EditFinding[]> {
     const found = await rehearseSamples(this.#parts.copies, this.#formerSamples);
     if (found !== undefined) this.#report(changedRule(found));
     this.#tryFreeze(this.#formerSamples);

@@ -1,6 +1,6 @@
 import type { Sample } from './journal-format.ts';
 import { attempt, type StateCopies } from './state-copies.ts';
-import { past } from './surroundings.ts';
+import { past } from './trial-environment.ts';
 import { digestOf } from './value-digest.ts';
 
 /**

@@ -15,7 +15,7 @@ import { type DefinedMember, definedKey } from '../member/member-definition.ts';
 import { loadedDigest } from './code-digest.ts';
 import { EditGuard } from './edit-guard.ts';
 import { attempt, StateCopies } from './state-copies.ts';
-import { present } from './surroundings.ts';
+import { present } from './trial-environment.ts';
 
 type Factory = StateFactory<AnyState>;
 

@@ -44,9 +44,12 @@ async function partsOf({ codec }: StateCopies, snapshot: StoredSnapshot): Promis
   return (await thawState({ codec, state: { thaw } as never }, parts)) as object;
 }
 
-type Placed = { readonly round: RoundNum; readonly entry: Entry };
+type EntryAtRound = { readonly round: RoundNum; readonly entry: Entry };
 
-async function* entriesOf(storage: Storage, snapshot: StoredSnapshot | undefined): AsyncGenerator<readonly Placed[]> {
+async function* entriesOf(
+  storage: Storage,
+  snapshot: StoredSnapshot | undefined,
+): AsyncGenerator<readonly EntryAtRound[]> {
   if (snapshot !== undefined) {
     const { image, parts } = await openSnapshot(snapshot.read());
     // Only the end of the parts closes the file.
@@ -61,7 +64,10 @@ async function* entriesOf(storage: Storage, snapshot: StoredSnapshot | undefined
 }
 
 /** Ends before the first entry that the disk lacks: a follower may apply an entry before it has stored it. */
-async function stepsOf({ outcomes, samples }: Journal, stored: AsyncIterable<readonly Placed[]>): Promise<Step[]> {
+async function stepsOf(
+  { outcomes, samples }: Journal,
+  stored: AsyncIterable<readonly EntryAtRound[]>,
+): Promise<Step[]> {
   const entries = new Map<RoundNum, Entry>();
   for await (const some of stored) for (const { round, entry } of some) entries.set(round, entry);
   const steps: Step[] = [];

@@ -3,7 +3,7 @@ import { type AnyState, isPaxakosError, type RoundNum } from '@paxakos/core';
 import { listedBy } from '../member/member-definition.ts';
 import type { Sample } from './journal-format.ts';
 import { attempt, type StateCopies, type StoredEntry } from './state-copies.ts';
-import { future, past, present } from './surroundings.ts';
+import { future, past, present } from './trial-environment.ts';
 import { digestOf } from './value-digest.ts';
 import { hasLeaf, leavesOf, valueAt } from './value-leaves.ts';
 

@@ -1,6 +1,6 @@
 // Finds out what `thaw` does to a stored state, by freezing its result again.
 import { attempt, type StateCopies } from './state-copies.ts';
-import { future, past } from './surroundings.ts';
+import { future, past } from './trial-environment.ts';
 import {
   fieldsOf,
   hasLeaf,
@@ -20,8 +20,8 @@ export interface ThawChange {
 }
 
 /** Of the values that differ, this many are examined at each of this many places. */
-const leavesPerPlace = 3;
-const placesMax = 32;
+const leavesPerPattern = 3;
+const patternsMax = 32;
 /** Of a large state, the first items of each collection are compared, up to a number of values. */
 const largeItemsMax = 100;
 const largeLeavesMax = 100_000;
@@ -29,14 +29,14 @@ const largeLeavesMax = 100_000;
 /** A converting `thaw` need not read the number of the old format. */
 const formatTag = /^\._*(v|(format|schema)?_?version|format|schema)$/i;
 
-function byPlace(leaves: readonly Leaf[]): readonly (readonly Leaf[])[] {
-  const places = new Map<string, Leaf[]>();
+function byPattern(leaves: readonly Leaf[]): readonly (readonly Leaf[])[] {
+  const patterns = new Map<string, Leaf[]>();
   for (const leaf of leaves) {
-    const known = places.get(leaf.place) ?? [];
-    const isNew = known.length < leavesPerPlace && known.every(({ value }) => value !== leaf.value);
-    if (isNew && leaf.value !== null && !formatTag.test(leaf.place)) places.set(leaf.place, [...known, leaf]);
+    const known = patterns.get(leaf.pattern) ?? [];
+    const isNew = known.length < leavesPerPattern && known.every(({ value }) => value !== leaf.value);
+    if (isNew && leaf.value !== null && !formatTag.test(leaf.pattern)) patterns.set(leaf.pattern, [...known, leaf]);
   }
-  return [...places.values()].slice(0, placesMax);
+  return [...patterns.values()].slice(0, patternsMax);
 }
 
 function otherThan(value: unknown): unknown {
@@ -64,7 +64,7 @@ export function trySmallThaw(copies: StateCopies, bytes: Uint8Array): ThawChange
     );
   const suspects = changed.filter((leaf) => leaf.path.length === 0 || !isOfClock(leaf));
   if (changed.length > 0 && suspects.length === 0) return undefined;
-  return { lost: byPlace(suspects).flatMap((leaves) => (leaves.every(isIgnored) ? leaves.slice(0, 1) : [])) };
+  return { lost: byPattern(suspects).flatMap((leaves) => (leaves.every(isIgnored) ? leaves.slice(0, 1) : [])) };
 }
 
 /** Compares a large state, which is thawed only once. A value is lost if it is nowhere in the result, and that has fewer values. */
@@ -76,15 +76,15 @@ export function compareLargeThaw(stored: unknown, result: unknown): ThawChange |
     if (!hasLeaf(result, leaf)) changed.push(leaf);
   }
   if (changed.length === 0) return undefined;
-  const places = byPlace(changed);
-  const missing = new Set(places.flat().map(({ value }) => value));
+  const patterns = byPattern(changed);
+  const missing = new Set(patterns.flat().map(({ value }) => value));
   let growth = 0;
   for (const _ of leavesOf(stored)) growth -= 1;
   for (const { value } of leavesOf(result)) {
     growth += 1;
     missing.delete(value);
   }
-  return { lost: growth < 0 ? places.flatMap((leaves) => leaves.find(({ value }) => missing.has(value)) ?? []) : [] };
+  return { lost: growth < 0 ? patterns.flatMap((leaves) => leaves.find(({ value }) => missing.has(value)) ?? []) : [] };
 }
 
 /**
@@ -95,7 +95,7 @@ export function tryRenamedFields(copies: StateCopies, stored: unknown, initial: 
   const [former, present] = [new Set(fieldsOf(stored)), new Set(fieldsOf(initial))];
   if ([...present].every((name) => former.has(name)) || [...former].every((name) => present.has(name)))
     return undefined;
-  const bytes = copies.encode(shortened(stored, leavesPerPlace));
+  const bytes = copies.encode(shortened(stored, leavesPerPattern));
   if (bytes === undefined || attempt(() => past(() => copies.thaw(bytes))) === undefined) return undefined;
   const lost = trySmallThaw(copies, bytes)?.lost.filter(
     ({ path }) => path.length === 1 && !present.has(String(path[0])),
@@ -107,5 +107,5 @@ export function tryRenamedFields(copies: StateCopies, stored: unknown, initial: 
 export function misreadKind(stored: unknown, initialKind: string): ThawChange | undefined {
   const kinds = [kindOf(stored), initialKind];
   if (kinds[0] === kinds[1] || kinds.includes('nothing')) return undefined;
-  return { lost: [{ path: [], place: '', value: stored }] };
+  return { lost: [{ path: [], pattern: '', value: stored }] };
 }

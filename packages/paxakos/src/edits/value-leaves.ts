@@ -8,7 +8,7 @@ export type Path = readonly unknown[];
 export interface Leaf {
   readonly path: Path;
   /** The path as a text, with `*` for each item of a collection, such as `.orders.*.cents`. */
-  readonly place: string;
+  readonly pattern: string;
   readonly value: unknown;
 }
 
@@ -35,16 +35,16 @@ export function* leavesOf(
   value: unknown,
   itemsMax: number = Number.POSITIVE_INFINITY,
   path: Path = [],
-  place = '',
+  pattern = '',
 ): Generator<Leaf> {
   const fields = isRecord(value) ? Object.entries(value) : undefined;
   const items = fields ?? (Array.isArray(value) ? value.entries() : isMap(value) ? value : undefined);
-  if (items === undefined) return yield { path, place, value };
+  if (items === undefined) return yield { path, pattern, value };
   const isNamed = fields !== undefined && fields.length <= fieldsMax;
   let left = itemsMax;
   for (const [key, item] of items) {
     if (left-- === 0) return;
-    yield* leavesOf(item, itemsMax, [...path, key], `${place}.${isNamed ? String(key) : '*'}`);
+    yield* leavesOf(item, itemsMax, [...path, key], `${pattern}.${isNamed ? String(key) : '*'}`);
   }
 }
 

@@ -29,7 +29,7 @@ export interface ClusterOfMember extends ClusterOfClient {
 }
 
 /** Each of these settings shows that a cluster is meant. A process that ran alone instead would grant every lock a second time. */
-const signs = ['--id', '--members', '--bus', '--bus-file', '--address', '--service', '--replicas', '--cluster'];
+const clusterFlags = ['--id', '--members', '--bus', '--bus-file', '--address', '--service', '--replicas', '--cluster'];
 
 /** Matches `tcp://host:port`, where a member listens, without the parameters. */
 const listening = /^tcp:\/\/[^@?]*(?=\?|$)/i;
@@ -66,7 +66,7 @@ export function clusterFromEnvironment(
   checkNames('clusterFromEnvironment', options, ['as']);
   const source = new SettingSource(environment);
   if (options.as === 'client') return ofClient(source);
-  const isAlone = options.as === undefined && signs.every((flag) => source.get(flag) === undefined);
+  const isAlone = options.as === undefined && clusterFlags.every((flag) => source.get(flag) === undefined);
   const data = source.get('--data');
   return { ...(isAlone ? formatLimitOf(source) : ofMember(source)), ...(data && { storage: data.text }) };
 }

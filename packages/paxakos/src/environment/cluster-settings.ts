@@ -15,7 +15,7 @@ export interface ClusterSettings {
   readonly busDefault: string | undefined;
 }
 
-type Place = Pick<ClusterSettings, 'id' | 'members' | 'address' | 'busDefault'>;
+type Identity = Pick<ClusterSettings, 'id' | 'members' | 'address' | 'busDefault'>;
 
 /** The headless Service of a StatefulSet, and the port of the bus. */
 interface Service {
@@ -33,7 +33,7 @@ const leftover = /^[[("'$]|[\])"']$|[;|]|\s#|\$[{(]/;
 export function clusterSettingsOf(source: SettingSource, host: string): ClusterSettings {
   const service = source.get('--service');
   return {
-    ...(service === undefined ? listedPlace(source) : podPlace(source, service, host)),
+    ...(service === undefined ? listedIdentity(source) : podIdentity(source, service, host)),
     bus: source.secret('--bus'),
     ...clusterNameOf(source),
     ...formatLimitOf(source),
@@ -74,7 +74,7 @@ function foundersOf(source: SettingSource, own?: Setting): readonly Member[] {
   return members;
 }
 
-function listedPlace(source: SettingSource): Place {
+function listedIdentity(source: SettingSource): Identity {
   const own = source.get('--id');
   if (own === undefined)
     throw source.missing('--id', `the id of this member; in a StatefulSet, set ${source.nameOf('--service')} instead`);
@@ -89,7 +89,7 @@ function listedPlace(source: SettingSource): Place {
 }
 
 /** A StatefulSet calls its pods NAME-0, NAME-1 and so on, and its headless Service gives each the DNS name POD.SERVICE. */
-function podPlace(source: SettingSource, service: Setting, host: string): Place {
+function podIdentity(source: SettingSource, service: Setting, host: string): Identity {
   const list = source.get('--members');
   if (list !== undefined) throw bothSet(list, service);
   const read = serviceOf(service);

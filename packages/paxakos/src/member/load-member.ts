@@ -4,7 +4,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { InvalidError } from '@paxakos/core';
 import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
 import { type DefinedMember, isDefined, type MemberOption } from './member-definition.ts';
-import { moduleLoads, surroundingsNow } from './surroundings.ts';
+import { currentProcessContext, moduleLoads } from './process-context.ts';
 
 /** A module that has not loaded after this many milliseconds probably waits for the program that waits for it. */
 export const loadMsMax = 60_000;
@@ -27,7 +27,7 @@ export async function loadMember(option: MemberOption<object>): Promise<LoadedMe
     new InvalidError('member', file, remedy, `is ${file}, which ${problem}`);
   if (process.argv[1] !== undefined && existing(process.argv[1]) === file) throw refusal('is the program', ownModule);
   const url = pathToFileURL(file).href;
-  const load = { surroundings: moduleLoads.get(url)?.surroundings ?? surroundingsNow(), startedAt: Date.now() };
+  const load = { context: moduleLoads.get(url)?.context ?? currentProcessContext(), startedAt: Date.now() };
   const failed = failures.get(url) ?? 0;
   const fresh = failed === 0 ? url : `${url}?attempt=${failed}`;
   let limit: TimeLimit | undefined;

@@ -41,7 +41,7 @@ async function withThawTrials(versions: readonly MemberVersion[], codec: Codec):
     lostByThaw(frozen) {
       const change =
         frozen.length > trialBytesMax ? undefined : trySmallThaw(new StateCopies(version.state, codec), frozen);
-      return (change?.lost ?? []).map(({ place }) => `state${place}`);
+      return (change?.lost ?? []).map(({ pattern }) => `state${pattern}`);
     },
   }));
 }

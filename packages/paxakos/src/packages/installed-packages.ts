@@ -11,7 +11,7 @@ export interface InstalledPackage {
   readonly needs: Readonly<Record<string, string>> | undefined;
 }
 
-function placesAbove(fileOf: () => string): readonly string[] {
+function modulePathsFrom(fileOf: () => string): readonly string[] {
   try {
     return requireAt(fileOf()).resolve.paths('paxakos') ?? [];
   } catch {
@@ -21,24 +21,24 @@ function placesAbove(fileOf: () => string): readonly string[] {
 }
 
 /** Returns the `node_modules` of the current directory, and those of the program. */
-export function placesOfApplication(): readonly string[] {
+export function applicationModulePaths(): readonly string[] {
   const [, script = '.'] = process.argv;
-  return ['x', script].flatMap((file) => placesAbove(() => resolve(file)));
+  return ['x', script].flatMap((file) => modulePathsFrom(() => resolve(file)));
 }
 
 /** Returns the `node_modules` in which an import of this code finds its package. */
-export function placesBeside(): readonly string[] {
-  return placesAbove(ownFile);
+export function libraryModulePaths(): readonly string[] {
+  return modulePathsFrom(ownFile);
 }
 
-export function folderOf(name: string, places: readonly string[]): string | undefined {
-  return places.map((place) => join(place, name)).find((folder) => existsSync(join(folder, 'package.json')));
+export function folderOf(name: string, paths: readonly string[]): string | undefined {
+  return paths.map((path) => join(path, name)).find((folder) => existsSync(join(folder, 'package.json')));
 }
 
 /** Returns `undefined` if the package is absent, or cannot be read, as under `--permission` or during an installation. */
-export function installedPackage(name: string, placesOf: () => readonly string[]): InstalledPackage | undefined {
+export function installedPackage(name: string, pathsOf: () => readonly string[]): InstalledPackage | undefined {
   try {
-    const folder = folderOf(name, placesOf());
+    const folder = folderOf(name, pathsOf());
     if (folder === undefined) return undefined;
     const { version, paxakos } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
     return { folder, version: String(version), needs: paxakos?.needs };

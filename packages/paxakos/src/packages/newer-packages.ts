@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { InvalidError, systemClock } from '@paxakos/core';
 import { type LoggerOption, ProblemLog } from '@paxakos/logging';
 import { carriedVersions } from './carried-packages.ts';
-import { type InstalledPackage, installedPackage, placesBeside } from './installed-packages.ts';
+import { type InstalledPackage, installedPackage, libraryModulePaths } from './installed-packages.ts';
 import { requireAt } from './require-at.ts';
 import { isInRange, isOlder } from './version-range.ts';
 
@@ -27,10 +27,10 @@ export function warnOfUnusedPackages(logger: LoggerOption, id: string): void {
 }
 
 function findNewer(): NewerPackages {
-  const places = placesBeside();
+  const paths = libraryModulePaths();
   const newer = new Map<string, string | undefined>();
   for (const [name, carried] of Object.entries(carriedVersions)) {
-    const installed = installedPackage(name, () => places);
+    const installed = installedPackage(name, () => paths);
     if (installed === undefined || !isOlder(carried, installed.version)) continue;
     const obstacle = obstacleTo(installed);
     const problem = `${name} ${installed.version} is installed, but paxakos uses its own copy, ${carried}`;

@@ -7,7 +7,7 @@ const reportMs = 5_000;
 /** A start that has less to do is slow for another reason, such as a busy machine. */
 const bytesMin = 2 ** 20;
 
-const deeds: Readonly<Record<StorageProgress['step'], string>> = {
+const activities: Readonly<Record<StorageProgress['step'], string>> = {
   checkLog: 'checks its log',
   readSnapshot: 'reads its snapshot',
   readLog: 'replays its log',
@@ -36,7 +36,7 @@ export async function withProgress<Node>(
     if (clock.now() - (reportedAt ?? beganAt) < reportMs || (bytesTotal ?? bytes) < bytesMin) return;
     reportedAt = clock.now();
     const amount = `${megabytes(bytes)}${bytesTotal === undefined ? '' : ` of ${megabytes(bytesTotal)}`} MB`;
-    log.always('warn', `this node is still starting after ${time()}: it ${deeds[step]}, ${amount} so far`, {
+    log.always('warn', `this node is still starting after ${time()}: it ${activities[step]}, ${amount} so far`, {
       code: 'longStart',
     });
   });

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import type { NodeId, NodeInfo, Transport } from '@paxakos/core';
 import { ByteReader } from '@paxakos/core/plugin-kit';
 import { tcpTransport } from '@paxakos/transport-tcp';
-import { operatorSocketName, placeSocket, type SocketAddress, socketName } from './folder/meeting-place.ts';
+import { installSocket, operatorSocketName, type SocketAddress, socketName } from './folder/replicas-folder.ts';
 import { serveSocket } from './folder/serve-socket.ts';
 
 /** The part of `node.admin` that serves the command line. An older `@paxakos/admin` lacks it. */
@@ -95,7 +95,7 @@ export class MachineBus implements Transport {
   async #listen(directory: string): Promise<void> {
     const [{ id }, deliver, cluster] = this.#opened as OpenArguments;
     await this.#closeLocal();
-    this.#removeSocket = await placeSocket(directory, (socket) => {
+    this.#removeSocket = await installSocket(directory, (socket) => {
       this.#socket = socket;
       this.#local = tcpTransport({ listen: socket.address });
       this.#local.onTrouble?.(this.#onTrouble);

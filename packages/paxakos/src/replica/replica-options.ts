@@ -148,9 +148,9 @@ export function replicaParts(options: ReplicaOptions, loaded?: LoadedMember): Re
   const shared = { ...picked(options, sharedNames), flags };
   // The member offers everything, because the processes of a machine may run different programs.
   const offers = { elections: true, schedules: true, presence: true, maps };
-  const { transport, ...names } = placeOf(joined);
-  const place = definition?.transport === undefined ? { transport, ...names } : names;
-  const member = { ...shared, ...picked(options, memberNames), ...offers, ...place, member: definition };
+  const { transport, ...names } = identityOf(joined);
+  const identity = definition?.transport === undefined ? { transport, ...names } : names;
+  const member = { ...shared, ...picked(options, memberNames), ...offers, ...identity, member: definition };
   const client = {
     ...shared,
     member: definition,
@@ -176,7 +176,7 @@ export function directoryOf({ storage }: ReplicaOptions): string {
 }
 
 /** Returns the id, the founders and the bus of the member. */
-function placeOf({
+function identityOf({
   id,
   members,
   transport,

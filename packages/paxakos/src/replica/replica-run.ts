@@ -9,8 +9,8 @@ import { connect } from '../client/connect.ts';
 import { FeedClient } from './cache/feed-client.ts';
 import { hasSyncSockets } from './cache/feed-socket.ts';
 import { HostWatch } from './folder/host-watch.ts';
-import { folderOf, makeFolder, type Notice, noticeIn } from './folder/meeting-place.ts';
 import { MemberAddress } from './folder/member-address.ts';
+import { folderOf, makeFolder, type Notice, noticeIn } from './folder/replicas-folder.ts';
 import { Candidacy, type Candidate } from './hosting/candidacy.ts';
 import { hasMadeWay } from './hosting/failure-policy.ts';
 import type { Stage, StandbyState } from './hosting/standby-terms.ts';
@@ -69,7 +69,7 @@ export class ReplicaRun implements Candidate {
     });
     try {
       signal.throwIfAborted();
-      const names = this.#parts.canHost ? await this.#stand() : await this.#firstNotice();
+      const names = this.#parts.canHost ? await this.#joinCandidacy() : await this.#firstNotice();
       signal.throwIfAborted();
       this.#socket = await MemberAddress.of(this.#parts.directory);
       if (this.#freesOnDeath) await this.#openLife();
@@ -99,8 +99,8 @@ export class ReplicaRun implements Candidate {
         code: 'unfit',
         err,
       });
-    const deed = hasMadeWay(err) ? 'makes way for a new one' : 'cannot take the member over, and will try again';
-    const line = `this process ${deed}: ${err.message}`;
+    const activity = hasMadeWay(err) ? 'makes way for a new one' : 'cannot take the member over, and will try again';
+    const line = `this process ${activity}: ${err.message}`;
     this.log.limited('warn', line, { code: 'takeover', err });
   }
 
@@ -118,7 +118,7 @@ export class ReplicaRun implements Candidate {
   }
 
   /** Resolves once the member runs or waits for the directory, in this process or in an heir with the same options. */
-  async #stand(): Promise<Notice> {
+  async #joinCandidacy(): Promise<Notice> {
     const { directory, member, moduleUrl } = this.#parts;
     await new Promise<void>((resolve) => {
       this.#onSettled = resolve;

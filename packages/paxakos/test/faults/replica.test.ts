@@ -17,7 +17,7 @@ import {
   startNode,
   startReplica,
 } from '../../src/index.ts';
-import { publish } from '../../src/replica/folder/meeting-place.ts';
+import { publish } from '../../src/replica/folder/replicas-folder.ts';
 import { MachineBus } from '../../src/replica/machine-bus.ts';
 import type { ThreadMessage } from '../../src/replica/thread/thread-messages.ts';
 

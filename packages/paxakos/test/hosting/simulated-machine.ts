@@ -4,7 +4,7 @@
 import { DisorientedError, InvalidError, OutdatedError, StorageError, TransportError } from '@paxakos/core';
 import { pause } from '@paxakos/core/plugin-kit';
 import { type NodeClock, TestClock } from '@paxakos/testing';
-import { type HeirNews, type HeirWord, type Line, lineNameOf } from '../../src/replica/folder/heir-line.ts';
+import { groupNameOf, type HeirEvent, type HeirGroup, type HeirStatus } from '../../src/replica/folder/heir-sockets.ts';
 import { StandbyDriver } from '../../src/replica/hosting/standby-driver.ts';
 import type { StandbyState } from '../../src/replica/hosting/standby-terms.ts';
 import { type Attempt, driveTakeover, type TakeoverContext } from '../../src/replica/hosting/takeover-driver.ts';
@@ -43,7 +43,7 @@ export class SimulatedMachine {
   readonly time = new TestClock();
   readonly processes = new Map<string, SimulatedProcess>();
   /** The sockets of the heirs, by their names. */
-  readonly places = new Map<string, SimulatedLine>();
+  readonly places = new Map<string, SimulatedHeirGroup>();
   holder: SimulatedProcess | undefined;
   msOf = (step: 'call' | 'load' | 'start'): number => ({ call: 0, load: 200, start: 100 })[step];
   note = (_text: string): void => {};
@@ -72,18 +72,18 @@ export class SimulatedProcess {
   isPaused = false;
   isServing = false;
   readonly #clock: NodeClock;
-  readonly #line: SimulatedLine | undefined;
+  readonly #group: SimulatedHeirGroup | undefined;
   #onWake = (): void => {};
 
   constructor(machine: SimulatedMachine, name: string, module: string | undefined) {
     this.machine = machine;
     this.name = name;
     this.#clock = machine.time.view();
-    this.#line = module === undefined ? undefined : new SimulatedLine(this, lineNameOf('options', module));
+    this.#group = module === undefined ? undefined : new SimulatedHeirGroup(this, groupNameOf('options', module));
     this.driver = new StandbyDriver({
       clock: this.#clock,
       uptimeMs: 0,
-      line: this.#line,
+      group: this.#group,
       isVacant: () => this.call(() => machine.holder === undefined),
       load: (context) => this.#load(context),
       onState: (state) => machine.note(`${name}: ${textOf(state)}`),
@@ -124,7 +124,7 @@ export class SimulatedProcess {
 
   kill(): void {
     this.#clock.kill();
-    this.#line?.leave();
+    this.#group?.leave();
     this.machine.processes.delete(this.name);
     this.#release();
   }
@@ -178,31 +178,31 @@ export class SimulatedProcess {
   }
 }
 
-class SimulatedLine implements Line {
+class SimulatedHeirGroup implements HeirGroup {
   readonly #process: SimulatedProcess;
   readonly #name: string;
-  readonly #watched = new Map<string, SimulatedLine>();
-  readonly #watchers = new Set<SimulatedLine>();
-  #onNews = (_news: HeirNews): void => {};
+  readonly #watched = new Map<string, SimulatedHeirGroup>();
+  readonly #watchers = new Set<SimulatedHeirGroup>();
+  #onEvent = (_news: HeirEvent): void => {};
   #last = 0;
   #place = '';
-  #word: HeirWord = 'loading';
+  #status: HeirStatus = 'loading';
 
   constructor(owner: SimulatedProcess, name: string) {
     this.#process = owner;
     this.#name = name;
   }
 
-  survey(onNews: (news: HeirNews) => void): Promise<void> {
-    this.#onNews = onNews;
+  survey(onEvent: (event: HeirEvent) => void): Promise<void> {
+    this.#onEvent = onEvent;
     return this.#process.call(() => {
       const found = [...this.#process.machine.places].filter(([heir]) => heir.startsWith(this.#name));
       this.#last = Math.max(0, ...found.map(([heir]) => Number(heir.split('-')[1])));
-      for (const [heir, line] of found.filter(([name]) => !this.#watched.has(name))) {
-        this.#watched.set(heir, line);
-        line.#watchers.add(this);
-        onNews({ type: 'heard', heir, word: 'loading' });
-        this.ask(heir);
+      for (const [heir, group] of found.filter(([name]) => !this.#watched.has(name))) {
+        this.#watched.set(heir, group);
+        group.#watchers.add(this);
+        onEvent({ type: 'heard', heir, status: 'loading' });
+        this.ping(heir);
       }
     });
   }
@@ -214,35 +214,35 @@ class SimulatedLine implements Line {
       if (places.has(place)) return false;
       this.leave();
       places.set(place, this);
-      [this.#place, this.#word] = [place, 'loading'];
+      [this.#place, this.#status] = [place, 'loading'];
       return true;
     });
   }
 
-  ask(heir: string): void {
-    const line = this.#watched.get(heir);
-    if (line !== undefined) line.#process.soon(() => this.#receive({ type: 'heard', heir, word: line.#word }));
+  ping(heir: string): void {
+    const group = this.#watched.get(heir);
+    if (group !== undefined) group.#process.soon(() => this.#receive({ type: 'heard', heir, status: group.#status }));
   }
 
-  tell(word: HeirWord): void {
-    this.#word = word;
-    for (const watcher of this.#watchers) watcher.#receive({ type: 'heard', heir: this.#place, word });
+  announce(status: HeirStatus): void {
+    this.#status = status;
+    for (const watcher of this.#watchers) watcher.#receive({ type: 'heard', heir: this.#place, status });
   }
 
   leave(): void {
     const { places } = this.#process.machine;
     if (places.get(this.#place) === this) places.delete(this.#place);
     for (const watcher of this.#watchers) watcher.#receive({ type: 'gone', heir: this.#place });
-    for (const line of this.#watched.values()) line.#watchers.delete(this);
+    for (const group of this.#watched.values()) group.#watchers.delete(this);
     this.#watchers.clear();
     this.#watched.clear();
   }
 
-  #receive(news: HeirNews): void {
+  #receive(event: HeirEvent): void {
     this.#process.soon(() => {
-      if (!this.#watched.has(news.heir)) return;
-      if (news.type === 'gone') this.#watched.delete(news.heir);
-      this.#onNews(news);
+      if (!this.#watched.has(event.heir)) return;
+      if (event.type === 'gone') this.#watched.delete(event.heir);
+      this.#onEvent(event);
     });
   }
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { InvalidationFeed } from '@paxakos/coordination';
 import { endWithin, realTime, realTimers } from '@paxakos/core/plugin-kit';
 import { replicaNames, withShortPath } from '@paxakos/storage-fs/shared';
-import { feedSocketName } from '../folder/meeting-place.ts';
+import { feedSocketName } from '../folder/replicas-folder.ts';
 import { descriptorOf, type FeedGreeting } from './feed-socket.ts';
 
 /** The least time between two attempts to connect, and the longest time for which a start waits for one, in milliseconds. */

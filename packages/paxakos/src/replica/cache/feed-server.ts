@@ -5,7 +5,7 @@ import type { FeedRegistry } from '@paxakos/coordination';
 import type { DecorationHost } from '@paxakos/core';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { type ClaimIdentity, localClaimOf } from '@paxakos/storage-fs/shared';
-import { feedSocketName } from '../folder/meeting-place.ts';
+import { feedSocketName } from '../folder/replicas-folder.ts';
 import { serveSocket } from '../folder/serve-socket.ts';
 import { descriptorOf, type FeedGreeting, hasSyncSockets } from './feed-socket.ts';
 

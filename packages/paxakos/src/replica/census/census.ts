@@ -3,12 +3,12 @@ import type { PaxakosNode, Standby, Standbys } from '@paxakos/core';
 import { realTime } from '@paxakos/core/plugin-kit';
 import { files, processExists } from '@paxakos/storage-fs/shared';
 import { coalesced } from '../coalesced.ts';
-import { type Card, type Cardless, type Findings, findingsName, readFindings } from '../folder/census-files.ts';
+import { type Card, type Cardless, type CensusResult, censusName, readCensus } from '../folder/census-files.ts';
 import { hasNote, writeNote } from '../folder/folder-notes.ts';
-import { folderOf, noticeIn } from '../folder/meeting-place.ts';
 import { ProcessWatch } from '../folder/process-watch.ts';
+import { folderOf, noticeIn } from '../folder/replicas-folder.ts';
 import { cardlessStandby, isBeyondOldest, lackOf, standbyOf } from './abilities.ts';
-import { OldestRelease, type Signs } from './oldest-release.ts';
+import { type CardlessObservation, OldestRelease } from './oldest-release.ts';
 import { processList } from './process-list.ts';
 
 /**
@@ -21,7 +21,7 @@ const assumptionMsMax = 10_000;
 export class Census implements Standbys {
   all: readonly Standby[] = [];
   /** Looks at the folder again. Never rejects: after an error, the last findings hold. */
-  readonly look: () => Promise<void> = coalesced(() => this.#look().catch(() => {}));
+  readonly scan: () => Promise<void> = coalesced(() => this.#scan().catch(() => {}));
   /** Called once if 0.3 stands by for a log that it cannot apply. */
   onOutgrown: (() => void) | undefined;
   readonly #directory: string;
@@ -31,9 +31,9 @@ export class Census implements Standbys {
   #lock = { olderWaiters: 0 };
   #node: PaxakosNode | undefined;
   #used: LogUsage = { formats: {}, entryTypes: [] };
-  #findings: Findings = { unfit: {}, cardless: { pids: [] } };
+  #result: CensusResult = { unfit: {}, cardless: { pids: [] } };
   /** The last situation of which the listeners know, and the last findings in the file, as JSON. */
-  #told = '';
+  #lastSituation = '';
   #published = '';
   /** Exists once there is any sign of a process without a card. Until then, a waiter that has not spoken yet is merely slow. */
   #oldest: OldestRelease | undefined;
@@ -53,7 +53,7 @@ export class Census implements Standbys {
   /** Takes over what the former host knew. It must resolve before the member speaks to its peers. */
   async begin(lock: { readonly olderWaiters: number } = this.#lock): Promise<void> {
     this.#lock = lock;
-    const reads = Promise.all([noticeIn(this.#directory), readFindings(this.#directory)]);
+    const reads = Promise.all([noticeIn(this.#directory), readCensus(this.#directory)]);
     const [notice, former] = await reads.catch(() => []);
     // A host without a card has kept no findings, so any release may have stood by.
     const isAfterCardless = notice !== undefined && notice.release === undefined;
@@ -63,9 +63,9 @@ export class Census implements Standbys {
       this.#inherited = former?.cardless.pids ?? [];
       for (const pid of this.#inherited) this.#pids.add(pid);
       this.#oldest = new OldestRelease(oldest);
-      this.#findings = { unfit: {}, cardless: { pids: this.#inherited, oldest, assumedSince } };
+      this.#result = { unfit: {}, cardless: { pids: this.#inherited, oldest, assumedSince } };
     }
-    await this.look();
+    await this.scan();
   }
 
   /** Begins to judge the processes by the log of a member that has started. */
@@ -79,7 +79,7 @@ export class Census implements Standbys {
       this.#pids.add(cardlessPid);
       this.#oldest ??= new OldestRelease(undefined);
     }
-    return this.look();
+    return this.scan();
   }
 
   get cards(): readonly Card[] {
@@ -92,43 +92,43 @@ export class Census implements Standbys {
   }
 
   get processes(): readonly object[] {
-    return processList(this.#watch.cards, this.#findings);
+    return processList(this.#watch.cards, this.#result);
   }
 
   end(): void {
     this.#ending.abort();
   }
 
-  async #look(): Promise<void> {
+  async #scan(): Promise<void> {
     if (this.#ending.signal.aborted) return;
     const names = await files.readdir(folderOf(this.#directory));
-    await this.#watch.look(names);
+    await this.#watch.scan(names);
     // The waiters can reach a host only once it has read its log.
-    const cardless = this.#node === undefined ? this.#findings.cardless : await this.#cardless(names);
+    const cardless = this.#node === undefined ? this.#result.cardless : await this.#cardless(names);
     // A node without a state may wait for one, and its callers must not wait with it.
     const note = (state: unknown): void => {
       this.#used = usedBy(state);
     };
     this.#node?.read(note, { consistency: 'stale' }).catch(() => {});
     if (this.#ending.signal.aborted) return;
-    this.#judge(cardless);
+    this.#classify(cardless);
     if (this.#oldest?.seen === '0.3' && isBeyondOldest(this.#used)) {
       this.onOutgrown?.();
       this.onOutgrown = undefined;
     }
-    const copy = this.hasOlder ? this.#findings : undefined;
-    const text = JSON.stringify([this.#findings, copy]);
-    if (this.#node === undefined || (text === this.#published && hasNote(names, findingsName, copy !== undefined)))
+    const copy = this.hasOlder ? this.#result : undefined;
+    const text = JSON.stringify([this.#result, copy]);
+    if (this.#node === undefined || (text === this.#published && hasNote(names, censusName, copy !== undefined)))
       return;
-    await writeNote(folderOf(this.#directory), findingsName, this.#findings, copy);
+    await writeNote(folderOf(this.#directory), censusName, this.#result, copy);
     this.#published = text;
-    for (const name of Object.keys(this.#findings.unfit)) this.#watch.prompt(name);
+    for (const name of Object.keys(this.#result.unfit)) this.#watch.prompt(name);
   }
 
-  #judge(cardless: Cardless): void {
+  #classify(cardless: Cardless): void {
     const situation = JSON.stringify([[...this.#watch.cards], cardless, this.#used]);
-    if (situation === this.#told) return;
-    this.#told = situation;
+    if (situation === this.#lastSituation) return;
+    this.#lastSituation = situation;
     const unfit: Record<string, string> = {};
     const all = [cardlessStandby(cardless, this.#used) ?? []].flat();
     for (const [name, card] of this.#watch.cards) {
@@ -138,7 +138,7 @@ export class Census implements Standbys {
       if (lack !== undefined) unfit[name] = lack;
       else if (card.role !== 'unfit' && card.role !== 'failed') all.push(standbyOf(`process ${card.pid}`, card));
     }
-    [this.all, this.#findings] = [all, { unfit, cardless }];
+    [this.all, this.#result] = [all, { unfit, cardless }];
     for (const listener of this.#listeners) listener();
   }
 
@@ -148,18 +148,18 @@ export class Census implements Standbys {
     // After the restart of a container, a new process may have the id of an old one.
     for (const { pid } of cards) this.#pids.delete(pid);
     for (const pid of this.#pids) if (!processExists(pid)) this.#pids.delete(pid);
-    const places = this.#lock.olderWaiters === 0 ? 0 : await this.#watch.countHeirs(names);
-    const heirs = Math.max(0, places - cards.filter(({ hasPlace }) => hasPlace).length);
+    const heirSockets = this.#lock.olderWaiters === 0 ? 0 : await this.#watch.countHeirs(names);
+    const heirs = Math.max(0, heirSockets - cards.filter(({ hasPlace }) => hasPlace).length);
     const inherited = await conditionOf(this.#inherited.filter((pid) => this.#pids.has(pid)));
     const oldest = this.#oldest.step({ waiters: this.#lock.olderWaiters, heirs, inherited }, realTime.now());
     const isAssumed = oldest !== undefined && this.#oldest.seen === undefined && this.#pids.size === 0;
-    const assumedSince = isAssumed ? (this.#findings.cardless.assumedSince ?? Date.now()) : undefined;
+    const assumedSince = isAssumed ? (this.#result.cardless.assumedSince ?? Date.now()) : undefined;
     return { pids: [...this.#pids], oldest, assumedSince };
   }
 }
 
 /** Only Linux tells that a process is paused. */
-async function conditionOf(pids: readonly number[]): Promise<Signs['inherited']> {
+async function conditionOf(pids: readonly number[]): Promise<CardlessObservation['inherited']> {
   const states = await Promise.all(pids.map((pid) => files.readText(`/proc/${pid}/status`).catch(() => '')));
   if (states.some((text) => /^State:\s+[Tt]/m.test(text))) return 'paused';
   return pids.length > 0 ? 'running' : 'gone';

@@ -3,7 +3,7 @@ import type { Cardless } from '../folder/census-files.ts';
 type Release = Cardless['oldest'];
 
 /** What a host sees of the processes without a card. */
-export interface Signs {
+export interface CardlessObservation {
   /** Those that wait for the directory. A process with `canHost: false` does not. */
   readonly waiters: number;
   /** Those that have the socket of an heir, which 0.3 lacks. */
@@ -28,7 +28,7 @@ export class OldestRelease {
     this.#expected = expected;
   }
 
-  step({ waiters, heirs, inherited }: Signs, now: number): Release {
+  step({ waiters, heirs, inherited }: CardlessObservation, now: number): Release {
     if (waiters > heirs) this.#surplusAt = now;
     // An heir has its socket a moment before it waits, and hides a waiter of 0.3 for that long.
     this.seen = waiters === 0 ? undefined : now - this.#surplusAt < arrivalMs.unknown ? '0.3' : '0.4';

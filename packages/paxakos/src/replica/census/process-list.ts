@@ -1,11 +1,11 @@
-import type { Card, Findings } from '../folder/census-files.ts';
+import type { Card, CensusResult } from '../folder/census-files.ts';
 
 const order: readonly string[] = ['host', 'unfit', 'failed', 'unknown', 'heir', 'loading', 'resting', 'reserve'];
 /** The status of a member must fit into one message to its peers. Further processes are left out, the reserves first. */
 const listedMax = 128;
 
 /** Returns the processes of a machine as the `ProcessStatus` of the admin endpoint. */
-export function processList(cards: ReadonlyMap<string, Card>, { unfit, cardless }: Findings): readonly object[] {
+export function processList(cards: ReadonlyMap<string, Card>, { unfit, cardless }: CensusResult): readonly object[] {
   const known = Array.from(cards, ([name, { pid, hostname, role, release, formats }]) => {
     const lacks = unfit[name] ?? null;
     return {

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { files } from '@paxakos/storage-fs/shared';
 import { deleteNote, formerFileOf, noteFileOf, readNote } from './folder-notes.ts';
-import { folderOf } from './meeting-place.ts';
+import { folderOf } from './replicas-folder.ts';
 
 /** What a process that could host says about itself. A socket of the same name shows that it lives, also while it is paused. */
 export interface Card {
@@ -34,13 +34,13 @@ export interface Cardless {
 }
 
 /** What the latest host with a card has found. */
-export interface Findings {
+export interface CensusResult {
   /** What each unfit process lacks, by the name of its card. A name is never used again, so a verdict cannot outlast a restore. */
   readonly unfit: Readonly<Record<string, string>>;
   readonly cardless: Cardless;
 }
 
-export const findingsName = 'census';
+export const censusName = 'census';
 
 export const cardNameOf = (file: string): string | undefined =>
   /^(card-[0-9a-f]{16})\.(json|note|sock)$/.exec(file)?.[1];
@@ -63,7 +63,7 @@ export async function deleteCard(directory: string, name: string): Promise<void>
   await files.unlink(join(folderOf(directory), `${name}.sock`)).catch(() => {});
 }
 
-export async function readFindings(directory: string): Promise<Findings | undefined> {
-  const findings = await readNote<Findings>(folderOf(directory), findingsName);
-  return findings?.unfit && Array.isArray(findings.cardless?.pids) ? (findings as Findings) : undefined;
+export async function readCensus(directory: string): Promise<CensusResult | undefined> {
+  const result = await readNote<CensusResult>(folderOf(directory), censusName);
+  return result?.unfit && Array.isArray(result.cardless?.pids) ? (result as CensusResult) : undefined;
 }

@@ -5,15 +5,15 @@ import type { PaxakosNode } from '@paxakos/core';
 import { pause, realTimers } from '@paxakos/core/plugin-kit';
 import type { PortableLeases } from '@paxakos/leaser';
 import { files, isLifeSocket, lifeStateOf, watchSocket } from '@paxakos/storage-fs/shared';
-import { folderOf } from './meeting-place.ts';
+import { folderOf } from './replicas-folder.ts';
 
 /** The time between two looks at a socket that has hung up, in milliseconds. */
-const lookMs = 100;
+const pollMs = 100;
 /**
  * A socket that refuses is deleted after this many looks. Meanwhile, its process may finish dying, and its last claim may still reach the
  * table. Later, the claims expire like any others.
  */
-const looksMax = 30;
+const pollsMax = 30;
 
 /** Ends the lease sessions of each process of this machine whose life socket proves its death. */
 export class DeathWatch {
@@ -21,7 +21,7 @@ export class DeathWatch {
   readonly #leases: PortableLeases | undefined;
   readonly #signal: AbortSignal;
   readonly #watched = new Set<string>();
-  #isFirstLook = true;
+  #isFirstScan = true;
 
   constructor(directory: string, node: PaxakosNode & { readonly locks?: object }, signal: AbortSignal) {
     this.#folder = folderOf(directory);
@@ -30,28 +30,28 @@ export class DeathWatch {
   }
 
   /** Begins to watch the life sockets among the files of the folder. */
-  look(names: readonly string[]): void {
+  scan(names: readonly string[]): void {
     for (const name of names) {
       if (!isLifeSocket(name) || this.#watched.has(name)) continue;
       this.#watched.add(name);
       // After an error, the next look begins again.
       const forget = (): void => void this.#watched.delete(name);
-      this.#watch(name, this.#isFirstLook).then(forget, forget);
+      this.#watch(name, this.#isFirstScan).then(forget, forget);
     }
-    this.#isFirstLook = false;
+    this.#isFirstScan = false;
   }
 
   /** `isOld`: the socket is older than this host. If its process is dead too, no claim is on its way, and a loop of crashes leaves no files. */
   async #watch(name: string, isOld: boolean): Promise<void> {
     const signal = this.#signal;
-    for (let looks = 0, looksLeft = isOld ? 1 : looksMax; looks < looksLeft; ) {
+    for (let polls = 0, pollsLeft = isOld ? 1 : pollsMax; polls < pollsLeft; ) {
       const state = await lifeStateOf(this.#folder, name);
       if (state === 'dead') await this.#leases?.endAllOf?.(name, signal);
-      else if (state !== 'void') looksLeft = looksMax;
+      else if (state !== 'void') pollsLeft = pollsMax;
       // The end of this connection only tells when to look again.
       if (state === 'running') await watchSocket(this.#folder, name, signal);
-      else looks += 1;
-      if (looks < looksLeft) await pause(realTimers, lookMs, signal);
+      else polls += 1;
+      if (polls < pollsLeft) await pause(realTimers, pollMs, signal);
       if (signal.aborted) return;
       // A missing socket counts as running.
       await files.lstat(join(this.#folder, name));

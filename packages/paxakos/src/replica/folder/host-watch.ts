@@ -2,7 +2,7 @@ import type { ClientProblem } from '@paxakos/client';
 import { holderOf } from '@paxakos/storage-fs/shared';
 import { coalesced } from '../coalesced.ts';
 import type { StandbyState } from '../hosting/standby-terms.ts';
-import { type Notice, noticeIn, noticeNow, starterIn } from './meeting-place.ts';
+import { type Notice, noticeIn, noticeNow, starterIn } from './replicas-folder.ts';
 
 /** The process that holds the directory of a member. */
 export interface ReplicaHost {
@@ -59,17 +59,21 @@ export class HostWatch {
 
   explain(problem: ClientProblem): ClientProblem {
     const notice = this.host === undefined || this.isStarting ? undefined : noticeNow(this.#directory);
-    const told = notice?.pid === this.host?.pid ? notice?.problem : undefined;
-    if (told !== undefined && (problem.code === 'noMajority' || problem.code === 'noAnswer'))
-      return { ...problem, message: `the member in ${this.#directory} reports: ${told.message}`, remedy: told.remedy };
+    const reported = notice?.pid === this.host?.pid ? notice?.problem : undefined;
+    if (reported !== undefined && (problem.code === 'noMajority' || problem.code === 'noAnswer'))
+      return {
+        ...problem,
+        message: `the member in ${this.#directory} reports: ${reported.message}`,
+        remedy: reported.remedy,
+      };
     if (problem.code === 'noMajority') {
       const remedy = 'check that a majority of the machines runs, and that their members reach each other';
       return { ...problem, message: `the member in ${this.#directory} answers, but completes no call`, remedy };
     }
-    return problem.code === 'noAnswer' ? { ...problem, ...this.#silence(problem) } : problem;
+    return problem.code === 'noAnswer' ? { ...problem, ...this.#explainNoAnswer(problem) } : problem;
   }
 
-  #silence(problem: ClientProblem): Pick<ClientProblem, 'message' | 'remedy'> {
+  #explainNoAnswer(problem: ClientProblem): Pick<ClientProblem, 'message' | 'remedy'> {
     const { host } = this;
     const state = this.#state();
     const directory = this.#directory;

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { files } from '@paxakos/storage-fs/shared';
-import { type SocketAddress, socketAddressIn } from './meeting-place.ts';
+import { type SocketAddress, socketAddressIn } from './replicas-folder.ts';
 
 /**
  * The address at which a replica calls its member. If the path of the directory is too long for a socket, the address leads through a

@@ -2,9 +2,9 @@ import { randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { files, listenIn, type SocketServer, stateOf } from '@paxakos/storage-fs/shared';
 import { coalesced } from '../coalesced.ts';
-import { type Card, deleteCard, olderCardsAmong, readFindings } from './census-files.ts';
+import { type Card, deleteCard, olderCardsAmong, readCensus } from './census-files.ts';
 import { writeNote } from './folder-notes.ts';
-import { folderOf, makeFolder } from './meeting-place.ts';
+import { folderOf, makeFolder } from './replicas-folder.ts';
 
 /** The card of this process. Any byte over its socket, in either direction, asks the other side to read the files again. */
 export class OwnCard {
@@ -43,7 +43,7 @@ export class OwnCard {
     const [hasOlder, card] = [await this.#hasOlder(names), this.#content()];
     if (await writeNote(folderOf(directory), this.#name, card, hasOlder ? card : undefined))
       for (const host of this.#server?.watchers ?? []) host.write('!');
-    const lack = (await readFindings(directory))?.unfit[this.#name];
+    const lack = (await readCensus(directory))?.unfit[this.#name];
     if (lack !== undefined && !this.#isClosed) this.#onUnfit(lack);
   }
 

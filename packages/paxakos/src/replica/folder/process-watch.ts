@@ -3,8 +3,8 @@ import { realTime } from '@paxakos/core/plugin-kit';
 import { watchSocket } from '@paxakos/storage-fs/shared';
 import { type Card, cardNameOf, deleteCard, olderCardsAmong, readCard } from './census-files.ts';
 import { formerFileOf, noteFileOf } from './folder-notes.ts';
-import { isHeirSocket } from './heir-line.ts';
-import { folderOf } from './meeting-place.ts';
+import { isHeirSocket } from './heir-sockets.ts';
+import { folderOf } from './replicas-folder.ts';
 
 /** Half a card is deleted only after this many milliseconds, because its process may be about to listen. */
 const creationMsMax = 5_000;
@@ -21,7 +21,7 @@ export class ProcessWatch {
   /** The sockets whose processes have announced a new card. */
   readonly #changed = new Set<string>();
   /** Since when each card has lacked one of its two files, and has not answered. */
-  readonly #halves = new Map<string, number>();
+  readonly #incompleteSince = new Map<string, number>();
 
   constructor(directory: string, signal: AbortSignal) {
     this.#directory = directory;
@@ -29,14 +29,14 @@ export class ProcessWatch {
   }
 
   /** Updates `cards` from the files of the folder, and deletes those of dead processes. */
-  async look(files: readonly string[]): Promise<void> {
+  async scan(files: readonly string[]): Promise<void> {
     const names = new Set([
       ...this.cards.keys(),
-      ...this.#halves.keys(),
+      ...this.#incompleteSince.keys(),
       ...files.flatMap((file) => cardNameOf(file) ?? []),
     ]);
     const present = new Set(files);
-    await Promise.allSettled(Array.from(names, (name) => this.#lookAt(name, present)));
+    await Promise.allSettled(Array.from(names, (name) => this.#scanCard(name, present)));
     this.hasOlder = olderCardsAmong(files).some((name) => this.cards.has(name));
     // Each process keeps a copy of its card for as long as an older one could become the host.
     for (const name of this.cards.keys())
@@ -54,16 +54,16 @@ export class ProcessWatch {
     if (socket?.writableLength === 0) socket.write('?');
   }
 
-  async #lookAt(name: string, files: ReadonlySet<string>): Promise<void> {
+  async #scanCard(name: string, files: ReadonlySet<string>): Promise<void> {
     const socket = `${name}.sock`;
     const isWhole = (files.has(noteFileOf(name)) || files.has(formerFileOf(name))) && files.has(socket);
-    const since = this.#halves.get(name) ?? realTime.now();
-    this.#halves.delete(name);
+    const since = this.#incompleteSince.get(name) ?? realTime.now();
+    this.#incompleteSince.delete(name);
     if (!(await this.#lives(socket))) {
       this.cards.delete(name);
       this.#changed.delete(socket);
       if (isWhole || realTime.now() - since >= creationMsMax) await deleteCard(this.#directory, name);
-      else this.#halves.set(name, since);
+      else this.#incompleteSince.set(name, since);
       return;
     }
     if (!isWhole) this.prompt(name);

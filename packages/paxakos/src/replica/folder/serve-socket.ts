@@ -1,7 +1,7 @@
 // A socket of the host in the folder `replicas`. Only a user who may enter that folder can connect.
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
-import { placeSocket, type SocketAddress } from './meeting-place.ts';
+import { installSocket, type SocketAddress } from './replicas-folder.ts';
 
 /** Further connections are closed at once. Each replica, each `paxakos locks run` and each watch keeps one open. */
 const connectionsMax = 2_048;
@@ -28,7 +28,7 @@ export async function serveSocket(
     server.on('error', () => {});
   };
   try {
-    const remove = await placeSocket(directory, listen, name);
+    const remove = await installSocket(directory, listen, name);
     return () => {
       remove();
       return close();

@@ -7,7 +7,7 @@ import { ofProcess } from '../../preset/of-process.ts';
 import { release } from '../../release.ts';
 import { type Abilities, abilitiesOf, unfitError } from '../census/abilities.ts';
 import type { Card } from '../folder/census-files.ts';
-import { HeirLine } from '../folder/heir-line.ts';
+import { HeirSockets } from '../folder/heir-sockets.ts';
 import { OwnCard } from '../folder/own-card.ts';
 import { hostOnThread } from '../thread/member-thread.ts';
 import { threadVersion } from '../thread/thread-messages.ts';
@@ -48,7 +48,7 @@ export class Candidacy {
       if (details.code === 'noMajority' && this.#candidates.every(({ isStopping }) => isStopping)) return;
       (this.#candidates[0] ?? first).log.always(level, message, details);
     };
-    const line = key === undefined ? undefined : new HeirLine(task.directory, key, task.moduleUrl);
+    const group = key === undefined ? undefined : new HeirSockets(task.directory, key, task.moduleUrl);
     const definition = task.member.member as DefinedMember | undefined;
     const source = definition?.[definedKey].source;
     // After a deployment, a reserve hosts this code on the main thread. With the digest of the new files, the edit would go unnoticed.
@@ -60,15 +60,15 @@ export class Candidacy {
       abilities ??= abilitiesOf(definition);
       const role = this.standby.state.name;
       const startingSince = this.standby.stage === 'running' ? undefined : begunAt;
-      const standing = { role, startingSince, hasPlace: line?.hasPlace === true };
-      return { pid: process.pid, hostname: hostname(), release, ...standing, ...abilities };
+      const current = { role, startingSince, hasPlace: group?.isListening === true };
+      return { pid: process.pid, hostname: hostname(), release, ...current, ...abilities };
     };
     const onUnfit = (lack: string): void => this.standby.feed({ type: 'unfit', error: unfitError(lack) });
     this.card = new OwnCard(task.directory, content, onUnfit);
     this.standby = new StandbyDriver({
       clock: realTimers,
       uptimeMs: process.uptime() * 1_000,
-      line,
+      group,
       isVacant: async () => (await this.#candidates[0]?.isVacant()) ?? false,
       load: (context) => host(task, forThread, { ...context, log }),
       onState: (state) => {

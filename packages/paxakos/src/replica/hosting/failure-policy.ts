@@ -7,11 +7,11 @@ export const never: number = Number.POSITIVE_INFINITY;
 /** pm2 reloads two processes at once, so the host and one heir can end together. */
 export const heirsMin = 2;
 /** A reserve or an unfit process looks for a host at this interval. That reads no file while its client has a connection. */
-export const lookMs = 1_000;
+export const pollMs = 1_000;
 /** An heir with more open questions than this may be paused. The latest question has had no time for its answer. */
 export const missesMax = 1;
 /** A reserve starts after this many looks, even if no heir has confirmed their common options: both may be paused while they load. */
-export const loadingLooksMax = 5;
+export const loadingPollsMax = 5;
 /** The time that a reserve lets pass before it takes a free place. In a reload, an old process would be the next to end. */
 export const yieldMs = (uptimeMs: number): number => Math.min(uptimeMs / 1_000, 100);
 /** The pause of a process that could not load the member, or has made way. `npm ci` takes about as long, and each attempt costs a thread. */
@@ -31,9 +31,9 @@ export const successorMs: Readonly<Record<'starting' | 'running', number>> = { s
 export type Phase = 'load' | 'takeover' | 'otherwise';
 
 /** `leave`: the process stays a client, and another one may host. */
-export type Verdict = 'retry' | 'leave' | 'fail';
+export type FailureAction = 'retry' | 'leave' | 'fail';
 
-interface Rule extends Readonly<Record<Phase, Verdict>> {
+interface Rule extends Readonly<Record<Phase, FailureAction>> {
   readonly is: (error: Error) => boolean;
 }
 
@@ -94,5 +94,5 @@ const rules: readonly Rule[] = [
 /** An application must outlive a deployment that replaces or deletes the files of its member. */
 const anyOther: Omit<Rule, 'is'> = { load: 'retry', takeover: 'fail', otherwise: 'fail' };
 
-export const verdictOn = (error: Error, phase: Phase): Verdict =>
+export const actionOn = (error: Error, phase: Phase): FailureAction =>
   (rules.find(({ is }) => is(error)) ?? anyOther)[phase];

@@ -20,8 +20,8 @@ import { type AnyOptions, startMember } from '../../preset/start-node.ts';
 import { release } from '../../release.ts';
 import { FeedServer } from '../cache/feed-server.ts';
 import type { Census } from '../census/census.ts';
-import { announceStart, type OlderReaders, publish } from '../folder/meeting-place.ts';
-import { type Hosted, problemOf, tendFolder } from '../folder/tend-folder.ts';
+import { type Hosted, maintainFolder, problemOf } from '../folder/maintain-folder.ts';
+import { announceStart, type OlderReaders, publish } from '../folder/replicas-folder.ts';
 import { withLocalProof } from '../local-proof.ts';
 import { MachineBus, type OperatorApi } from '../machine-bus.ts';
 import type { MemberOptions } from '../replica-options.ts';
@@ -60,21 +60,21 @@ export async function hostMember(given: HostTask, context: HostContext): Promise
 
 function attemptOf(task: HostTask, newCensus: () => Census, context: HostContext): Attempt {
   let spare = task.member.transport;
-  return async (tell) => {
+  return async (onStep) => {
     const transport = spare;
     // A transport opens only once.
     if (transport !== undefined && !isAddress(transport)) spare = transport.unopened?.();
     const census = newCensus();
-    const started = await start(task, transport, census, context, tell).catch((error: Error) => ({ error }));
+    const started = await start(task, transport, census, context, onStep).catch((error: Error) => ({ error }));
     if ('error' in started) {
       census.end();
       const canRepeat = spare !== undefined || transport === undefined;
-      if (!context.signal.aborted) tell({ type: 'failed', error: withRemedy(started.error), canRepeat });
+      if (!context.signal.aborted) onStep({ type: 'failed', error: withRemedy(started.error), canRepeat });
       return;
     }
-    tell({ type: 'started' });
+    onStep({ type: 'started' });
     const error = await run(task.directory, started, context.signal);
-    if (error !== undefined) tell({ type: 'failed', error: withRemedy(error), canRepeat: false });
+    if (error !== undefined) onStep({ type: 'failed', error: withRemedy(error), canRepeat: false });
   };
 }
 
@@ -127,7 +127,7 @@ async function start(
   transport: MemberOptions['transport'],
   census: Census,
   { log, signal, connected }: HostContext,
-  tell: (input: TakeoverInput) => void,
+  onStep: (input: TakeoverInput) => void,
 ): Promise<Hosted> {
   const features = withLocalProof(member.features);
   let bus = new MachineBus(undefined);
@@ -140,11 +140,11 @@ async function start(
   };
   const onLock: DirectoryWait['onLock'] = async (lock) => {
     if (connected.aborted && transport === undefined) await refuseEmptied(directory);
-    tell({ type: 'locked' });
+    onStep({ type: 'locked' });
     await Promise.all([announceStart(directory).catch(() => {}), census.begin(lock)]);
   };
   const onWait = ({ message, reason }: StorageError): void =>
-    tell({ type: 'refused', doubt: reason === 'mayBeInUse' ? message : undefined });
+    onStep({ type: 'refused', doubt: reason === 'mayBeInUse' ? message : undefined });
   const wait = { signal, onWait, onLock };
   const feeds = new FeedServer(directory, transport !== undefined);
   const decorations = [...(member.decorations ?? []), sharedMember(transport !== undefined, census, feeds)];
@@ -191,8 +191,8 @@ async function start(
 /** Resolves once the member has stopped: to its error, unless `signal` was the cause. */
 async function run(directory: string, hosted: Hosted, signal: AbortSignal): Promise<Error | undefined> {
   const { node } = hosted;
-  const tending = new AbortController();
-  void tendFolder(directory, hosted, tending.signal);
+  const maintaining = new AbortController();
+  void maintainFolder(directory, hosted, maintaining.signal);
   const fault = await new Promise<Error | undefined>((resolve) => {
     const end = (): void => resolve(undefined);
     const makeWay = (): void => {
@@ -207,7 +207,7 @@ async function run(directory: string, hosted: Hosted, signal: AbortSignal): Prom
     hosted.census.onChange(makeWay);
     makeWay();
   });
-  tending.abort();
+  maintaining.abort();
   hosted.census.end();
   const error = node.status === 'failed' ? (node.failure as Error) : (fault ?? (await outdatedError(node)));
   if (error === undefined) return void (await node.stop());

@@ -1,5 +1,5 @@
 import type { Clock } from '@paxakos/core';
-import type { Line } from '../folder/heir-line.ts';
+import type { HeirGroup } from '../folder/heir-sockets.ts';
 import { never } from './failure-policy.ts';
 import { Standby } from './standby.ts';
 import type { Stage, StandbyEffect, StandbyInput, StandbyState } from './standby-terms.ts';
@@ -11,7 +11,7 @@ export interface StandbyParts {
   readonly clock: Clock;
   readonly uptimeMs: number;
   /** A member on the main thread has no line, because its options cannot be compared, and it saves no thread. */
-  readonly line: Line | undefined;
+  readonly group: HeirGroup | undefined;
   /** Resolves to true if no process has the directory. */
   isVacant(): Promise<boolean>;
   /** Loads the member, and resolves once it has ended. Rejects only if its stop fails. */
@@ -28,7 +28,7 @@ export class StandbyDriver {
   #unloading = new AbortController();
   #loaded: Promise<void> = Promise.resolve();
   /** The survey or the claim in progress, which must not create files after the stop. */
-  #inLine: Promise<void> = Promise.resolve();
+  #groupCall: Promise<void> = Promise.resolve();
   #cancelTimer = (): void => {};
   #isStopped = false;
 
@@ -60,27 +60,27 @@ export class StandbyDriver {
   async stop(): Promise<void> {
     this.#isStopped = true;
     this.#cancelTimer();
-    this.#parts.line?.leave();
+    this.#parts.group?.leave();
     this.#unloading.abort();
-    await this.#inLine;
+    await this.#groupCall;
     await this.#loaded;
   }
 
   #carryOut(effect: StandbyEffect): void {
-    const { line } = this.#parts;
+    const { group } = this.#parts;
     switch (effect.type) {
       case 'survey':
-        return this.#answer(line?.survey((news) => this.feed(news)).then(() => 'surveyed'));
+        return this.#answer(group?.survey((event) => this.feed(event)).then(() => 'surveyed'));
       case 'claim':
-        return this.#answer(line?.claim().then((isPlaced) => (isPlaced ? 'placed' : 'outrun')));
+        return this.#answer(group?.claim().then((isClaimed) => (isClaimed ? 'claimed' : 'lostRace')));
       case 'leave':
-        return line?.leave();
-      case 'ask':
-        return line?.ask(effect.heir);
-      case 'tell':
-        return line?.tell(effect.word);
-      case 'look':
-        return void this.#parts.isVacant().then((isVacant) => this.feed({ type: 'looked', isVacant }));
+        return group?.leave();
+      case 'ping':
+        return group?.ping(effect.heir);
+      case 'announce':
+        return group?.announce(effect.status);
+      case 'poll':
+        return void this.#parts.isVacant().then((isVacant) => this.feed({ type: 'polled', isVacant }));
       case 'load':
         return this.#load();
       case 'unload':
@@ -94,8 +94,8 @@ export class StandbyDriver {
   }
 
   /** A folder that cannot be used is like no line. The storage reports what is wrong with the directory. */
-  #answer(result: Promise<'surveyed' | 'placed' | 'outrun'> = Promise.resolve('placed')): void {
-    this.#inLine = result.catch(() => 'placed' as const).then((type) => this.feed({ type }));
+  #answer(result: Promise<'surveyed' | 'claimed' | 'lostRace'> = Promise.resolve('claimed')): void {
+    this.#groupCall = result.catch(() => 'claimed' as const).then((type) => this.feed({ type }));
   }
 
   #load(): void {

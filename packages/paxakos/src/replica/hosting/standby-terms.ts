@@ -1,5 +1,5 @@
 // The states, inputs and effects of `Standby`. "If the host ends" in docs/architecture.md explains them.
-import type { HeirNews, HeirWord } from '../folder/heir-line.ts';
+import type { HeirEvent, HeirStatus } from '../folder/heir-sockets.ts';
 import type { TakeoverState } from './takeover.ts';
 
 export type StandbyState =
@@ -16,10 +16,10 @@ export type Stage = 'checking' | 'connecting' | 'running';
 
 export type StandbyInput =
   | { readonly type: 'start' | 'time' | 'connected' }
-  | HeirNews
+  | HeirEvent
   /** The answers to `survey` and `claim`. `placed` also means that there is no line, so that every process must load the member. */
-  | { readonly type: 'surveyed' | 'placed' | 'outrun' }
-  | { readonly type: 'looked'; readonly isVacant: boolean }
+  | { readonly type: 'surveyed' | 'claimed' | 'lostRace' }
+  | { readonly type: 'polled'; readonly isVacant: boolean }
   | { readonly type: 'member'; readonly state: TakeoverState }
   /** The process has learned without an attempt that it could not host. A host finds that out for itself. */
   | { readonly type: 'unfit'; readonly error: Error };
@@ -27,10 +27,10 @@ export type StandbyInput =
 export type StandbyEffect =
   /** Connect to the heirs that are new; take the place after theirs; give up that place and these connections. */
   | { readonly type: 'survey' | 'claim' | 'leave' }
-  | { readonly type: 'ask'; readonly heir: string }
-  | { readonly type: 'tell'; readonly word: HeirWord }
+  | { readonly type: 'ping'; readonly heir: string }
+  | { readonly type: 'announce'; readonly status: HeirStatus }
   /** Find out whether a process has the directory. */
-  | { readonly type: 'look' }
+  | { readonly type: 'poll' }
   | { readonly type: 'load' | 'unload' }
   /** Tell the replicas of the process about a change. */
   | { readonly type: 'state'; readonly state: StandbyState }

@@ -1,20 +1,20 @@
-import type { HeirWord } from '../folder/heir-line.ts';
+import type { HeirStatus } from '../folder/heir-sockets.ts';
 import {
+  actionOn,
   heirsMin,
-  loadingLooksMax,
-  lookMs,
+  loadingPollsMax,
   missesMax,
   never,
+  pollMs,
   restMs,
   successorMs,
-  verdictOn,
   yieldMs,
 } from './failure-policy.ts';
 import type { Stage, StandbyEffect, StandbyInput, StandbyState } from './standby-terms.ts';
 import type { TakeoverState } from './takeover.ts';
 
 interface Heir {
-  readonly word: HeirWord;
+  readonly status: HeirStatus;
   /** The questions that it has not answered. */
   misses: number;
 }
@@ -32,9 +32,9 @@ export class Standby {
   /** The heirs that a reserve has a connection to. */
   readonly #heirs = new Map<string, Heir>();
   /** What a reserve does: it counts the heirs and may claim a place, it watches them, or it lets others go first. */
-  #duty: 'counting' | 'watching' | 'yielding' = 'counting';
+  #activity: 'counting' | 'watching' | 'yielding' = 'counting';
   #isVacant = false;
-  #looks = 0;
+  #polls = 0;
   /** The time at which an unfit process last saw a host, or became unfit. */
   #hostedAt = 0;
   #now = 0;
@@ -70,51 +70,51 @@ export class Standby {
   #asReserve(input: StandbyInput): void {
     switch (input.type) {
       case 'start':
-      case 'outrun':
+      case 'lostRace':
         return this.#count();
       case 'heard':
-        this.#heirs.set(input.heir, { word: input.word, misses: 0 });
+        this.#heirs.set(input.heir, { status: input.status, misses: 0 });
         // That heir has loaded the member with the same options, so this process need not check them.
-        return input.word === 'ready' ? this.#letConnect() : undefined;
+        return input.status === 'ready' ? this.#allowConnect() : undefined;
       case 'gone':
         this.#heirs.delete(input.heir);
-        return this.#duty === 'watching' ? this.#wait('yielding', yieldMs(this.#now - this.#bornAt)) : undefined;
+        return this.#activity === 'watching' ? this.#wait('yielding', yieldMs(this.#now - this.#bornAt)) : undefined;
       case 'surveyed':
-        return this.#ableHeirs < heirsMin ? this.#emit({ type: 'claim' }) : this.#wait('watching', lookMs);
-      case 'placed':
+        return this.#ableHeirs < heirsMin ? this.#emit({ type: 'claim' }) : this.#wait('watching', pollMs);
+      case 'claimed':
         this.state = { name: 'loading' };
         return this.#emit({ type: 'load' });
       case 'time':
-        if (this.#duty === 'yielding') return this.#count();
-        if (++this.#looks === loadingLooksMax) this.#letConnect();
-        return this.#emit({ type: 'look' });
-      case 'looked':
-        if (this.#duty !== 'watching') return;
-        return input.isVacant ? this.#doubtHeirs() : this.#wait('watching', lookMs);
+        if (this.#activity === 'yielding') return this.#count();
+        if (++this.#polls === loadingPollsMax) this.#allowConnect();
+        return this.#emit({ type: 'poll' });
+      case 'polled':
+        if (this.#activity !== 'watching') return;
+        return input.isVacant ? this.#pingHeirs() : this.#wait('watching', pollMs);
     }
   }
 
   /** While a process hosts, every heir counts. Otherwise, one long pause of an event loop would give each reserve a thread. */
   get #ableHeirs(): number {
-    const isAble = ({ word, misses }: Heir): boolean => word !== 'stuck' && misses <= missesMax;
+    const isAble = ({ status, misses }: Heir): boolean => status !== 'stuck' && misses <= missesMax;
     return this.#isVacant ? [...this.#heirs.values()].filter(isAble).length : this.#heirs.size;
   }
 
   #count(): void {
-    this.#duty = 'counting';
+    this.#activity = 'counting';
     this.dueAt = never;
     this.#emit({ type: 'survey' });
   }
 
-  #wait(duty: 'watching' | 'yielding', ms: number): void {
-    this.#duty = duty;
+  #wait(activity: 'watching' | 'yielding', ms: number): void {
+    this.#activity = activity;
     this.#isVacant = false;
     this.dueAt = this.#now + ms;
   }
 
-  #doubtHeirs(): void {
+  #pingHeirs(): void {
     this.#isVacant = true;
-    for (const [heir, known] of this.#heirs) if (++known.misses <= missesMax) this.#emit({ type: 'ask', heir });
+    for (const [heir, known] of this.#heirs) if (++known.misses <= missesMax) this.#emit({ type: 'ping', heir });
     this.#count();
   }
 
@@ -122,12 +122,12 @@ export class Standby {
     switch (member.type) {
       case 'waiting':
         this.state = { name: 'heir', doubt: member.doubt };
-        this.#emit({ type: 'tell', word: member.doubt === undefined ? 'ready' : 'stuck' });
-        return this.#letConnect();
+        this.#emit({ type: 'announce', status: member.doubt === undefined ? 'ready' : 'stuck' });
+        return this.#allowConnect();
       case 'retrying':
         this.state = { name: 'heir', error: member.error };
-        this.#emit({ type: 'tell', word: 'stuck' });
-        return this.#letConnect();
+        this.#emit({ type: 'announce', status: 'stuck' });
+        return this.#allowConnect();
       case 'starting':
         // It keeps its place, so that no reserve loads the member while the calls of the machine wait.
         this.state = { name: 'host', isStarting: true };
@@ -135,22 +135,22 @@ export class Standby {
       case 'hosting':
         this.state = { name: 'host', isStarting: false };
         this.#emit({ type: 'leave' });
-        return this.#letConnect();
+        return this.#allowConnect();
       case 'ended': {
         const isLate = this.state.name === 'loading' && this.stage !== 'checking';
         const names = { retry: 'resting', leave: 'unfit', fail: 'failed' } as const;
-        return this.#withdraw(names[verdictOn(member.error, isLate ? 'load' : 'otherwise')], member.error);
+        return this.#withdraw(names[actionOn(member.error, isLate ? 'load' : 'otherwise')], member.error);
       }
     }
   }
 
   #withdraw(name: 'resting' | 'unfit' | 'failed', error: Error): void {
     this.state = { name, error };
-    this.dueAt = this.#now + { resting: restMs, unfit: lookMs, failed: never }[name];
+    this.dueAt = this.#now + { resting: restMs, unfit: pollMs, failed: never }[name];
     this.#hostedAt = this.#now;
     this.#emit({ type: 'leave' });
     this.#emit({ type: 'unload' });
-    if (name !== 'failed') this.#letConnect();
+    if (name !== 'failed') this.#allowConnect();
   }
 
   #asResting(input: StandbyInput): void {
@@ -162,15 +162,15 @@ export class Standby {
   }
 
   #asUnfit(input: StandbyInput, error: Error): void {
-    if (input.type === 'time') return this.#emit({ type: 'look' });
-    if (input.type !== 'looked') return;
+    if (input.type === 'time') return this.#emit({ type: 'poll' });
+    if (input.type !== 'polled') return;
     if (!input.isVacant) this.#hostedAt = this.#now;
     const msMax = successorMs[this.stage === 'running' ? 'running' : 'starting'];
     if (this.#now - this.#hostedAt >= msMax) this.#withdraw('failed', error);
-    else this.dueAt = this.#now + lookMs;
+    else this.dueAt = this.#now + pollMs;
   }
 
-  #letConnect(): void {
+  #allowConnect(): void {
     if (this.stage === 'checking') this.stage = 'connecting';
   }
 

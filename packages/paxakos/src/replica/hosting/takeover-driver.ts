@@ -13,20 +13,20 @@ export interface TakeoverContext {
 }
 
 /** Waits for the directory, and starts and runs the member. Tells each step, and resolves once it has let go of the directory. */
-export type Attempt = (tell: (input: TakeoverInput) => void) => Promise<void>;
+export type Attempt = (onStep: (input: TakeoverInput) => void) => Promise<void>;
 
 /** Makes the attempts that `Takeover` asks for, and reports its states. It decides nothing. */
 export async function driveTakeover(attempt: Attempt, context: TakeoverContext, clock: Clock): Promise<void> {
   const { signal, connected, report } = context;
   const takeover = new Takeover();
-  const tell = (input: TakeoverInput): void => {
+  const onStep = (input: TakeoverInput): void => {
     if (connected.aborted) takeover.step({ type: 'connected' }, clock.now());
     const state = takeover.step(input, clock.now());
     if (state !== undefined) report(state);
   };
   while (!signal.aborted) {
-    tell({ type: 'time' });
-    await attempt(tell);
+    onStep({ type: 'time' });
+    await attempt(onStep);
     if (takeover.dueAt === never) return;
     await pause(clock, Math.max(takeover.dueAt - clock.now(), 0), signal);
   }

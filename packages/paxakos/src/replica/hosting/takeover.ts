@@ -1,4 +1,4 @@
-import { isRefusal, never, refusalsMax, retryMs, verdictOn } from './failure-policy.ts';
+import { actionOn, isRefusal, never, refusalsMax, retryMs } from './failure-policy.ts';
 
 /**
  * - `waiting`: another process has the directory. `doubt` is the advice of the storage if it cannot tell whether that process still runs.
@@ -50,7 +50,7 @@ export class Takeover {
   #onFailure(error: Error, canRepeat: boolean, now: number): TakeoverState {
     this.#refusals = isRefusal(error) ? this.#refusals + 1 : 0;
     const isTakeover = this.#hasPredecessor && canRepeat && this.#refusals < refusalsMax;
-    if (!isTakeover || verdictOn(error, 'takeover') !== 'retry') return { type: 'ended', error };
+    if (!isTakeover || actionOn(error, 'takeover') !== 'retry') return { type: 'ended', error };
     this.dueAt = now + retryMs;
     return { type: 'retrying', error };
   }

@@ -6,7 +6,7 @@ import { InvalidError, isPaxakosError, type NodeInfo, type Transport } from '@pa
 import { cleanNames, pause, realTimers } from '@paxakos/core/plugin-kit';
 import { holderOf } from '@paxakos/storage-fs/shared';
 import { connectTransport, isAddress } from '../../bus/connect-transport.ts';
-import { type Notice, noticeIn } from '../folder/meeting-place.ts';
+import { type Notice, noticeIn } from '../folder/replicas-folder.ts';
 import type { MemberOptions } from '../replica-options.ts';
 
 /** Another process may try the same port at this moment, or may take the member over. So a port is taken only after this many attempts. */

@@ -3,7 +3,7 @@ import { PaxakosError } from '@paxakos/core';
 import { pause, realTimers, whenAborted } from '@paxakos/core/plugin-kit';
 import { hasAddressRoom } from '@paxakos/storage-fs/shared';
 import { loadMsMax } from '../../member/load-member.ts';
-import { surroundingsNow } from '../../member/surroundings.ts';
+import { currentProcessContext } from '../../member/process-context.ts';
 import { ownFile } from '../../packages/own-file.ts';
 import type { HostContext } from '../hosting/host-member.ts';
 import type { TakeoverState } from '../hosting/takeover.ts';
@@ -132,7 +132,7 @@ function newThread(task: ThreadTask, maps: object, isLate: boolean): Worker {
   const { NODE_OPTIONS: _, ...env } = process.env;
   const ofProcess = {
     from: ownFile(),
-    now: surroundingsNow(),
+    now: currentProcessContext(),
     isUntracked: isMainThread,
     defaults: connectionDefaults(),
   };

@@ -15,11 +15,11 @@ export interface Launch {
 }
 
 /** The flags in a configuration file of Node.js. */
-export interface Configured {
+export interface ConfiguredFlags {
   /** `undefined` if nobody can tell what Node.js has read. */
   readonly flags: readonly string[] | undefined;
   /** Why Node.js may not have applied them. */
-  readonly doubt?: string | undefined;
+  readonly uncertainty?: string | undefined;
 }
 
 interface NodeConfig {
@@ -69,7 +69,7 @@ function flagsIn({ nodeOptions = {}, configs = [] }: NodeConfig): string[] {
 }
 
 /** Reads the configuration files. Each doubt is a case in which Node.js 22.24, 24.9 and 24.23 differ from each other or from their manual. */
-export function configuredFlags({ execArgv, argv, options, startedAt, major }: Launch): Configured {
+export function configuredFlags({ execArgv, argv, options, startedAt, major }: Launch): ConfiguredFlags {
   // After the script, `--config-file` belongs to the application.
   const late = configFiles(argv, /^--experimental-(default-)?config-file(?:=(.*))?$/s);
   const early = configFiles(execArgv, /^--(?:experimental-(default-)?)?config-file(?:=(.*))?$/s);
@@ -80,19 +80,19 @@ export function configuredFlags({ execArgv, argv, options, startedAt, major }: L
     for (const path of paths) {
       const { mtimeMs } = statSync(path);
       if (mtimeMs > startedAt && mtimeMs <= Date.now() + 1)
-        return { flags: undefined, doubt: `${path} has changed since the start` };
+        return { flags: undefined, uncertainty: `${path} has changed since the start` };
       files.push(JSON.parse(readFileSync(path, 'utf8')) as NodeConfig);
     }
   } catch (error) {
-    return { flags: undefined, doubt: `${named} cannot be read (${(error as Error).message})` };
+    return { flags: undefined, uncertainty: `${named} cannot be read (${(error as Error).message})` };
   }
   const flags = files.flatMap(flagsIn);
-  const doubt = [
+  const uncertainty = [
     paths.length > 1 && `Node.js reads only one of ${named}`,
     late.length > 0 && `the flag for ${named} comes after the script`,
     options !== undefined && `NODE_OPTIONS may override all of ${named}`,
     files.some((file) => 'configs' in file) && `not every release of Node.js reads "configs" in ${named}`,
     major < 24 && flags.some((flag) => flag.startsWith('--no-')) && `Node.js ${major} may ignore a false in ${named}`,
   ].find((reason) => reason !== false);
-  return { flags, doubt };
+  return { flags, uncertainty };
 }

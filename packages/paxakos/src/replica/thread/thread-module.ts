@@ -1,13 +1,13 @@
 // What the member's thread must know to load a member module as its process did.
 import { isAbsolute, join } from 'node:path';
-import { moduleLoads, type Surroundings, surroundingsNow } from '../../member/surroundings.ts';
+import { currentProcessContext, moduleLoads, type ProcessContext } from '../../member/process-context.ts';
 import { configuredFlags, givenFlags, ownLaunch } from './process-flags.ts';
 
 export interface ThreadModule {
   readonly url: string;
   /** The thread has none of the loaders of its process, so TypeScript needs tsx back. This file can resolve it. */
   readonly tsxFrom: string | undefined;
-  readonly atLoad: Surroundings;
+  readonly atLoad: ProcessContext;
   /** The thread refuses code that is newer than this time of day. */
   readonly unchangedSince: number | undefined;
   /** Stands for `require.main`, by which a CommonJS module finds the folder of the program. */
@@ -25,7 +25,7 @@ export function threadModule(url: string, isLate: boolean): ThreadModule {
   return {
     url,
     tsxFrom: isFile ? tsx : tsx && join(process.cwd(), 'x'),
-    atLoad: load?.surroundings ?? surroundingsNow(),
+    atLoad: load?.context ?? currentProcessContext(),
     unchangedSince: isLate ? load?.startedAt : undefined,
     mainModule: main && { id: main.id, filename: main.filename, path: main.path, paths: main.paths },
   };

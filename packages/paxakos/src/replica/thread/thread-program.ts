@@ -13,7 +13,7 @@ const setDefaults = `({ tls, authorities, order, hasFamilies, familyMs }) => {
   if (familyMs !== undefined) require('node:net').setDefaultAutoSelectFamilyAttemptTimeout(familyMs);
 }`;
 
-/** Applies `Surroundings`. The flags and `NODE_OPTIONS` are mere values by now, and start no agent. */
+/** Applies `ProcessContext`. The flags and `NODE_OPTIONS` are mere values by now, and start no agent. */
 const enter = `({ argv, execArgv, env }) => {
   process.argv.splice(0, Infinity, ...argv);
   process.execArgv = execArgv;

@@ -20,12 +20,12 @@ const cosmetic = /^--(no-)?(disable-warning|warnings|deprecation|enable-source-m
 
 /** Returns the flags for the thread. Throws `UNLIKE_PROCESS` if they may differ from those of the process. */
 export function threadFlags(launch: Launch = ownLaunch()): string[] {
-  const { flags, doubt } = configuredFlags(launch);
+  const { flags, uncertainty } = configuredFlags(launch);
   const configured = flags && keptFlags(flags);
-  if (configured !== undefined && (doubt === undefined || configured.every((flag) => cosmetic.test(flag))))
+  if (configured !== undefined && (uncertainty === undefined || configured.every((flag) => cosmetic.test(flag))))
     return [...configured, ...keptFlags(givenFlags(launch))];
   const remedy = `pass ${configured?.join(' ') ?? 'the flags of that file'} on the command line instead`;
-  const reason = `its thread could get other flags than the process, because ${doubt}; ${remedy}`;
+  const reason = `its thread could get other flags than the process, because ${uncertainty}; ${remedy}`;
   throw Object.assign(new Error(reason), { code: 'UNLIKE_PROCESS' });
 }
 

@@ -7,7 +7,7 @@ import { kindOf, type Leaf } from './value-leaves.ts';
 
 export const consentVariable = 'PAXAKOS_ACCEPT_EDIT';
 
-export interface Finding {
+export interface EditFinding {
   readonly kind: 'lost' | 'converted' | 'rule' | 'replay' | 'forgotten' | 'accepted';
   /** Contains no data of the application, because every client can read the health of its member. */
   readonly message: string;
@@ -47,31 +47,31 @@ export function lastingTrial(directory: string, round: RoundNum): StateEditedErr
   return new StateEditedError(round, `${problem}. ${directory} is unchanged. ${ways}`);
 }
 
-export const accepted = (problem: string): Finding => ({
+export const accepted = (problem: string): EditFinding => ({
   kind: 'accepted',
   message: `${consentVariable} has allowed an edit to change acknowledged results: ${problem}`,
   remedy: 'Remove that variable',
 });
 
-export const changedRule = (difference: Difference): Finding => ({
+export const changedRule = (difference: Difference): EditFinding => ({
   kind: 'rule',
   message: `an edit has changed a rule of the state: in a trial, ${differenceText(difference)}`,
   remedy: `Members with different rules diverge: go back to the former code, and ${newVersion}. If all members have stopped cleanly before the edit, no harm is done, and a restart ends this report`,
 });
 
-export const otherReplay = (round: RoundNum, type: string): Finding => ({
+export const otherReplay = (round: RoundNum, type: string): EditFinding => ({
   kind: 'replay',
   message: `${entryText(round, type)} has another outcome than before the restart, or other jobs`,
   remedy: 'Let create and the handlers use no clock, random number or setting, and let freeze return the whole state',
 });
 
-export const forgotten = (type: string): Finding => ({
+export const forgotten = (type: string): EditFinding => ({
   kind: 'forgotten',
   message: `freeze or thaw forgets a part of the state: a repeated entry ${showText(type)} has another effect after a restart`,
   remedy: 'Let freeze return all that the handlers change, and let thaw restore it',
 });
 
-export const converted = (file: string | undefined): Finding => ({
+export const converted = (file: string | undefined): EditFinding => ({
   kind: 'converted',
   message: 'thaw has converted the stored state to another form',
   remedy: `The former code may not read that form${file === undefined ? '' : `, so ${file} keeps the former state`}`,
@@ -83,14 +83,14 @@ export function lost(
   fields: readonly string[],
   file: string | undefined,
   oldest: string | undefined = file,
-): Finding {
+): EditFinding {
   const nameOf = ({ path: [field], value }: Leaf): string => {
     if (field === undefined) return `the whole stored state, ${kindOf(value)}`;
     return fields.includes(field as string) ? `the stored field ${showText(field as string)}` : 'stored values';
   };
   // A text may be a secret.
-  const shown = ({ place, value }: Leaf): string =>
-    `state${place.slice(0, 60)} was ${typeof value === 'number' || typeof value === 'boolean' ? value : kindOf(value)}`;
+  const shown = ({ pattern, value }: Leaf): string =>
+    `state${pattern.slice(0, 60)} was ${typeof value === 'number' || typeof value === 'boolean' ? value : kindOf(value)}`;
   const earlier = oldest === file ? '' : `. Only ${oldest} has what an earlier start has lost`;
   const back = `To get the former state back, stop all members, move their directories aside, and run paxakos restore FILE --data DIRECTORY with ${file}, which lacks all later entries. If the loss is intended, delete that file${earlier}`;
   return {

@@ -7,10 +7,10 @@ import { files } from '@paxakos/storage-fs/shared';
 import type { Census } from '../census/census.ts';
 import { DeathWatch } from './death-watch.ts';
 import { formerFileOf, noteFileOf } from './folder-notes.ts';
-import { folderOf, type Notice, noticeName, type OlderReaders, publish } from './meeting-place.ts';
+import { folderOf, type Notice, noticeName, type OlderReaders, publish } from './replicas-folder.ts';
 
 /** The time between two looks at the folder, in milliseconds. */
-const lookMs = 250;
+const pollMs = 250;
 
 /** A member that has started, and how the other processes reach it. */
 export interface Hosted {
@@ -25,14 +25,14 @@ export interface Hosted {
 }
 
 /** Until `signal` is aborted: puts back what a cleaner of old files has deleted, publishes the member's problem, and watches the processes. */
-export async function tendFolder(directory: string, hosted: Hosted, signal: AbortSignal): Promise<void> {
+export async function maintainFolder(directory: string, hosted: Hosted, signal: AbortSignal): Promise<void> {
   const { node, notice } = hosted;
   const deaths = new DeathWatch(directory, node, signal);
   /** The content that is not in `notice`, as it was last written. */
   let published: string | undefined;
-  const look = async (): Promise<void> => {
+  const scan = async (): Promise<void> => {
     const names = await files.readdir(folderOf(directory)).catch(noneIfMissing);
-    deaths.look(names);
+    deaths.scan(names);
     const problem = outageProblem(hosted.busOutage()) ?? (await problemOf(node));
     if (signal.aborted) return;
     const older = hosted.olderReaders();
@@ -45,9 +45,9 @@ export async function tendFolder(directory: string, hosted: Hosted, signal: Abor
   };
   while (!signal.aborted) {
     // The storage reports a directory that is lost.
-    await look().catch(() => {});
-    await hosted.census.look();
-    await pause(realTimers, lookMs, signal);
+    await scan().catch(() => {});
+    await hosted.census.scan();
+    await pause(realTimers, pollMs, signal);
   }
 }
 

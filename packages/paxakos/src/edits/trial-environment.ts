@@ -1,7 +1,7 @@
 // Runs the application's code with another clock and other random numbers. A result that changes with them proves no edit.
 
 /** Runs synchronous work. */
-export type Surroundings = <Result>(work: () => Result) => Result;
+export type TrialEnvironment = <Result>(work: () => Result) => Result;
 
 type Replacement = readonly [owner: object, name: string, value: unknown];
 
@@ -22,7 +22,7 @@ function replacing<Result>(replacements: readonly Replacement[], work: () => Res
   }
 }
 
-function artificial(firstMs: number, stepMs: number, random: number): Surroundings {
+function artificial(firstMs: number, stepMs: number, random: number): TrialEnvironment {
   return (work) => {
     let reads = 0;
     const now = (): number => firstMs + stepMs * reads++;
@@ -41,8 +41,8 @@ function artificial(firstMs: number, stepMs: number, random: number): Surroundin
   };
 }
 
-export const present: Surroundings = (work) => replacing(muted, work);
+export const present: TrialEnvironment = (work) => replacing(muted, work);
 /** Each call sees the same early times and low numbers. */
-export const past: Surroundings = artificial(1, 1, 0);
+export const past: TrialEnvironment = artificial(1, 1, 0);
 /** Each call sees the same high numbers, and late times that are more than a day apart. */
-export const future: Surroundings = artificial(Date.UTC(2200, 6, 19, 13, 37, 41), 90_061_001, 0.999_999);
+export const future: TrialEnvironment = artificial(Date.UTC(2200, 6, 19, 13, 37, 41), 90_061_001, 0.999_999);

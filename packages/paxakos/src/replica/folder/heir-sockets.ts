@@ -4,33 +4,33 @@ import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { files, listenIn, type SocketServer, stateOf, watchSocket } from '@paxakos/storage-fs/shared';
-import { folderOf, makeFolder } from './meeting-place.ts';
+import { folderOf, makeFolder } from './replicas-folder.ts';
 
 /** An heir sends the first letter of its word to a new connection, after each change, and in answer to any byte. */
-export type HeirWord = 'loading' | 'ready' | 'stuck';
+export type HeirStatus = 'loading' | 'ready' | 'stuck';
 
-export type HeirNews =
-  | { readonly type: 'heard'; readonly heir: string; readonly word: HeirWord }
+export type HeirEvent =
+  | { readonly type: 'heard'; readonly heir: string; readonly status: HeirStatus }
   | { readonly type: 'gone'; readonly heir: string };
 
 /** The heirs among the processes with equal options, as one of these processes sees them. */
-export interface Line {
+export interface HeirGroup {
   /** Connects to each heir that is new. Its news follow until this process has a place, or leaves. */
-  survey(onNews: (news: HeirNews) => void): Promise<void>;
+  survey(onEvent: (event: HeirEvent) => void): Promise<void>;
   /** Takes the place after the last one that the survey has found. Resolves to false if another process was quicker. */
   claim(): Promise<boolean>;
-  ask(heir: string): void;
-  tell(word: HeirWord): void;
+  ping(heir: string): void;
+  announce(status: HeirStatus): void;
   leave(): void;
 }
 
-const words: readonly HeirWord[] = ['loading', 'ready', 'stuck'];
+const statuses: readonly HeirStatus[] = ['loading', 'ready', 'stuck'];
 const heirName = /^heir-([0-9a-f]{12})-(\d{1,15})\.sock$/;
 
 export const isHeirSocket = (name: string): boolean => heirName.test(name);
 
 /** After a deployment, the processes with the new member module need heirs of their own, because the old ones may not read the log. */
-export const lineNameOf = (options: string, moduleStamp: string): string =>
+export const groupNameOf = (options: string, moduleStamp: string): string =>
   createHash('sha256')
     .update(options + moduleStamp)
     .digest('hex')
@@ -46,7 +46,7 @@ async function stampOf(moduleUrl: string | undefined): Promise<string> {
  * An heir listens at a socket with a number. A reserve takes the number after the highest one, so only one of several reserves succeeds.
  * A socket that is bound but does not listen yet looks dead. That can make a third heir, which only costs a thread.
  */
-export class HeirLine implements Line {
+export class HeirSockets implements HeirGroup {
   readonly #directory: string;
   readonly #folder: string;
   readonly #name: Promise<string>;
@@ -55,20 +55,20 @@ export class HeirLine implements Line {
   #watching: AbortController | undefined;
   /** The highest number in use, also by a dead heir. */
   #last = 0;
-  #place: SocketServer | undefined;
-  #word: HeirWord = 'loading';
+  #server: SocketServer | undefined;
+  #status: HeirStatus = 'loading';
 
   constructor(directory: string, options: string, moduleUrl?: string) {
     this.#directory = directory;
     this.#folder = folderOf(directory);
-    this.#name = stampOf(moduleUrl).then((stamp) => lineNameOf(options, stamp));
+    this.#name = stampOf(moduleUrl).then((stamp) => groupNameOf(options, stamp));
   }
 
-  get hasPlace(): boolean {
-    return this.#place !== undefined;
+  get isListening(): boolean {
+    return this.#server !== undefined;
   }
 
-  async survey(onNews: (news: HeirNews) => void): Promise<void> {
+  async survey(onEvent: (event: HeirEvent) => void): Promise<void> {
     const isFirst = this.#watching === undefined;
     this.#watching ??= new AbortController();
     const { signal } = this.#watching;
@@ -76,19 +76,19 @@ export class HeirLine implements Line {
     if (isFirst) await makeFolder(this.#directory);
     this.#last = 0;
     for (const name of await files.readdir(this.#folder).catch(() => this.#madeAgain())) {
-      const [, line, number] = heirName.exec(name) ?? [];
-      if (line !== own) continue;
+      const [, group, number] = heirName.exec(name) ?? [];
+      if (group !== own) continue;
       this.#last = Math.max(this.#last, Number(number));
-      if (!this.#heirs.has(name)) await this.#watch(name, onNews, signal);
+      if (!this.#heirs.has(name)) await this.#watch(name, onEvent, signal);
     }
   }
 
   async claim(): Promise<boolean> {
     const watching = this.#watching;
-    const answer = (watcher: Socket): void => this.#say(watcher.on('data', () => this.#say(watcher)));
-    this.#word = 'loading';
+    const answer = (watcher: Socket): void => this.#sendStatus(watcher.on('data', () => this.#sendStatus(watcher)));
+    this.#status = 'loading';
     try {
-      this.#place = await listenIn(this.#folder, `heir-${await this.#name}-${this.#last + 1}.sock`, answer);
+      this.#server = await listenIn(this.#folder, `heir-${await this.#name}-${this.#last + 1}.sock`, answer);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return false;
       throw error;
@@ -100,23 +100,23 @@ export class HeirLine implements Line {
     return true;
   }
 
-  ask(heir: string): void {
+  ping(heir: string): void {
     this.#heirs.get(heir)?.write('?');
   }
 
-  tell(word: HeirWord): void {
-    this.#word = word;
-    for (const watcher of this.#place?.watchers ?? []) this.#say(watcher);
+  announce(status: HeirStatus): void {
+    this.#status = status;
+    for (const watcher of this.#server?.watchers ?? []) this.#sendStatus(watcher);
   }
 
   leave(): void {
     this.#unwatch();
-    void this.#place?.close();
-    this.#place = undefined;
+    void this.#server?.close();
+    this.#server = undefined;
   }
 
-  #say(watcher: Socket): void {
-    watcher.write(this.#word.charAt(0));
+  #sendStatus(watcher: Socket): void {
+    watcher.write(this.#status.charAt(0));
   }
 
   #unwatch(): void {
@@ -133,9 +133,9 @@ export class HeirLine implements Line {
   }
 
   /** Resolves once the connection stands, or has failed. */
-  #watch(heir: string, onNews: (news: HeirNews) => void, watching: AbortSignal): Promise<void> {
+  #watch(heir: string, onEvent: (event: HeirEvent) => void, watching: AbortSignal): Promise<void> {
     const hear = (letter: string): void =>
-      onNews({ type: 'heard', heir, word: words.find((word) => word.startsWith(letter)) ?? 'loading' });
+      onEvent({ type: 'heard', heir, status: statuses.find((status) => status.startsWith(letter)) ?? 'loading' });
     return new Promise((resolve) => {
       const onSocket = (socket: Socket): void => {
         socket.setEncoding('latin1').on('data', (text: string) => hear(text.slice(-1)));
@@ -147,7 +147,7 @@ export class HeirLine implements Line {
       };
       const onEnd = (): void => {
         resolve();
-        if (!watching.aborted && this.#heirs.delete(heir)) onNews({ type: 'gone', heir });
+        if (!watching.aborted && this.#heirs.delete(heir)) onEvent({ type: 'gone', heir });
       };
       watchSocket(this.#folder, heir, watching, onSocket).then(onEnd, onEnd);
     });

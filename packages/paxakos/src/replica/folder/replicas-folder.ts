@@ -105,7 +105,7 @@ const checkedNotice = (notice: Partial<Notice> | undefined): Notice | undefined 
  * Makes the socket that `listen` opens the member's. Node.js deletes the original path of a socket that closes, although a later host may
  * have that path by then. So the socket begins under a name of its own. Resolves to a function that deletes it, unless it was replaced.
  */
-export async function placeSocket(
+export async function installSocket(
   directory: string,
   listen: (socket: SocketAddress) => Promise<void>,
   finalName: string = socketName,

@@ -1,5 +1,5 @@
 /** What a module can read of its process, and what a thread lacks or gets too late. */
-export interface Surroundings {
+export interface ProcessContext {
   readonly argv: readonly string[];
   readonly execArgv: readonly string[];
   readonly env: NodeJS.ProcessEnv;
@@ -10,14 +10,14 @@ export interface Surroundings {
 
 /** The surroundings in which this process has evaluated a member module, and the time of the latest start with that module. */
 export interface ModuleLoad {
-  readonly surroundings: Surroundings;
+  readonly context: ProcessContext;
   readonly startedAt: number;
 }
 
 /** By the URL of the module. Like the cache of Node.js, this never forgets one. */
 export const moduleLoads: Map<string, ModuleLoad> = new Map();
 
-export function surroundingsNow(): Surroundings {
+export function currentProcessContext(): ProcessContext {
   const { argv, execArgv, env } = process;
   return {
     argv: [...argv],
