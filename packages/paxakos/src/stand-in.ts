@@ -1,4 +1,5 @@
-// The member that the command line runs in its own process, in place of a stopped service. No message leaves it, and it runs no job.
+// A stand-in is a member that the command line runs in its own process, on the directory of a stopped service. It sends no messages, and
+// runs no jobs.
 import { memberClocksOf } from '@paxakos/coordination';
 import { type AnyState, type DecorationHost, defineDecoration, type PaxakosNode, type Storage } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
@@ -11,11 +12,11 @@ export interface StandInOptions {
   readonly id: string;
   readonly cluster: string;
   readonly storage: Storage;
-  /** True if the storage has a placed backup. Only then may the member create a cluster. */
+  /** True if a backup was restored into the storage. Only then may the member found a cluster. */
   readonly hasBackup: boolean;
-  /** Without it, the application's own state stays in its frozen form, and the member stops before the first entry of that state. */
+  /** The member definition. Without one, the application's state stays frozen, and the member stops before the first application entry. */
   readonly member: DefinedMember | undefined;
-  /** The versions that the member may begin to use. Any other format stays at the version that the data has. */
+  /** The highest version of each format that the member may switch to. Any other format stays at its stored version. */
   readonly formats: Readonly<Record<string, number>>;
   /** The decoration that serves the routes. */
   readonly admin: object;
@@ -33,9 +34,9 @@ export interface StandIn {
   readonly node: PaxakosNode;
   /** False if the cluster has other members. Each read is then stale. */
   readonly isSole: boolean;
-  /** True if the cluster comes from a backup, and no service has raised its tokens and versions yet. */
+  /** True if the cluster was restored from a backup, and no service has raised its fencing tokens and key versions since. */
   readonly isJustRestored: boolean;
-  /** An error if the member could not apply its whole log. */
+  /** What the state contains, or an error if the member could not apply its whole log. */
   readonly content: StandInContent | Error;
 }
 
@@ -48,13 +49,13 @@ interface Combined {
 }
 
 const pollMs = 10;
-/** A founder that has already promised itself to other founders would wait for ever. */
+/** The timeout for founding, in milliseconds. A founder that is already bound to a founding with other nodes would wait for ever. */
 const foundingMsMax = 5_000;
 const stale = { consistency: 'stale' } as const;
 
 const frozenState = (frozen?: unknown): AnyState => ({ entryTypes: [], apply: () => {}, freeze: () => frozen });
 
-/** Under this name, the routes also serve maps that the module does not name, because the options of the service may have more. */
+/** A decoration with this name makes the admin routes also serve maps that the module does not declare. The service's options may add such maps. */
 const sharedMember = defineDecoration()({
   name: 'sharedMember',
   install(host): object {
@@ -82,7 +83,8 @@ export async function startStandIn(options: StandInOptions): Promise<StandIn> {
   const node = await startMember(nodeOptions(options), { wait: undefined, lowest, operatorAdmin: options.admin });
   const end = realTime.now() + foundingMsMax;
   if (options.hasBackup) await until(() => node.clusterId !== undefined || realTime.now() > end);
-  // After a crash, a sole member must still commit its last entries. One of them may add a member, who never answers.
+  // After a crash, a sole member must still commit its last entries, which a linearizable read triggers. Stop waiting if one of these
+  // entries adds a member, because that member will never answer.
   let latest: StandIn['content'] | undefined;
   const keep = (content: StandIn['content']): void => {
     latest = content;
@@ -129,7 +131,7 @@ function nodeOptions({ id, cluster, storage, hasBackup, member, formats }: Stand
     maps: {},
     features: { clients: false, verify: false },
     decorations: [sharedMember],
-    // This flag switches off the migration of the state, and the marks that announce it.
+    // This flag disables the migration of the state to a new version, and the announcements that lead to it.
     flags: (member?.version ?? 1) > 1 ? { memberVersion: false } : {},
     ...(member === undefined
       ? { state: { create: frozenState, thaw: frozenState } }

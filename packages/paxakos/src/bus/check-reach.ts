@@ -4,7 +4,7 @@ import { cleanSetting } from '@paxakos/settings';
 import type { TcpTransport } from '@paxakos/transport-tcp';
 import { addressPartsOf } from './connect-transport.ts';
 
-/** Throws an `InvalidError` if a node that has just started over this bus address cannot reach its fellow founders, or has no address. */
+/** Throws an `InvalidError` if a node that has just started cannot address the other founders over this bus, or lacks an address of its own. */
 export function checkFounders(
   address: string | URL,
   bus: Transport,
@@ -12,14 +12,15 @@ export function checkFounders(
   members: unknown,
 ): void {
   const { scheme, rest } = addressPartsOf(address);
-  // The TCP transport takes a process without an address for a client.
+  // The TCP transport treats a process without an address as a client, but a member needs an address.
   if (scheme === 'tcp' && (bus as TcpTransport).address === undefined) bus.checkedAddress?.({ id: node.id });
-  // Once the cluster is founded, it can do without a member.
+  // Only the founders that the node still waits for must be reachable. A founded cluster tolerates an unreachable member.
   const awaited = infosOf(members).filter(({ id }) => node.waitingFor.includes(id));
   const lacking = awaited.filter((founder) => problemOf(bus, founder) !== undefined);
   const [first] = lacking;
   if (first === undefined) return;
-  // Over TCP, a single founder that nobody can call still calls the others, unless it is to find its own address in the same list.
+  // Over TCP, one founder may lack an address, because that founder can still connect to the others. This does not work if the bus
+  // address lists the members (`id@host`), because each founder then looks up its own address in that list.
   const isOnlyCaller = lacking.length === 1 && first.address === undefined && scheme === 'tcp' && !/^[^?]*@/.test(rest);
   const isCalled = infosOf(members).some(({ id, address }) => id === node.id && address !== undefined);
   if (!isOnlyCaller || !isCalled) throw problemOf(bus, first);
@@ -31,12 +32,12 @@ export function checkAnyMember(bus: Transport, members: unknown): void {
   if (problems.length > 0 && !problems.includes(undefined)) throw problems[0];
 }
 
-/** Reads the `members` option. Returns no members if the option has another form, which the node or the client then judges. */
+/** Reads the `members` option. Returns an empty list if the option is malformed, because the node or the client reports that error. */
 function infosOf(members: unknown): readonly NodeInfo[] {
   const given: readonly (string | NodeInfo | undefined)[] = Array.isArray(members) ? members : [];
   const infos = given.map((member) => (typeof member === 'string' ? { id: member } : member));
   if (!infos.every((info): info is NodeInfo => typeof info?.id === 'string')) return [];
-  // An id with white space around it may stand for the clean one.
+  // The node may strip white space from an id, so return both spellings.
   return infos.flatMap((info) =>
     cleanSetting(info.id) === info.id ? info : [info, { ...info, id: cleanSetting(info.id) }],
   );

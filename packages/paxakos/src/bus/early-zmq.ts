@@ -1,4 +1,5 @@
-// The early release exported ZeroMQ from this package. The types are copies, because the compiler must not need an optional package.
+// Deprecated ZeroMQ exports, kept for users of the early release. The types are copied from `@paxakos/transport-zmq`, so that this
+// package compiles without that optional package.
 import { type NodeId, type NodeInfo, type Transport, TransportError } from '@paxakos/core';
 import { installRemedy, requireForApplication } from './load-package.ts';
 

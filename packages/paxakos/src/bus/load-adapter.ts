@@ -9,13 +9,13 @@ interface Driver {
   readonly bus: string;
   readonly name: string;
   readonly range: string;
-  /** The version in the advice. */
+  /** The version that error messages tell the user to install. */
   readonly advised: string;
 }
 
 /**
- * The driver of each transport. The manifest states no range, because npm would then refuse an application that has another version for
- * its own use. `drivers.verify.test.mjs` runs the tests of each transport at both ends of its range.
+ * The driver of each transport. The version ranges are here and not in `package.json`, because npm would then refuse an application that
+ * uses another version of the driver itself. `drivers.verify.test.mjs` tests each transport at both ends of its range.
  */
 const drivers: Readonly<Record<string, Driver>> = {
   // Later versions ask for Node.js 22.
@@ -25,9 +25,10 @@ const drivers: Readonly<Record<string, Driver>> = {
 };
 
 /**
- * Loads the copy of a transport that `paxakos` carries, with the driver of the application. Resolves to `undefined` if there is no copy.
+ * Loads a transport that is bundled in `paxakos`, using the driver that the application has installed. Resolves to `undefined` if this
+ * transport is not bundled.
  *
- * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the driver is missing or unfit.
+ * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the driver is missing, or its version is not supported.
  */
 export async function loadAdapter(transport: string): Promise<object | undefined> {
   const [driver, load] = [drivers[transport], carriedAdapters[transport]];
@@ -37,7 +38,7 @@ export async function loadAdapter(transport: string): Promise<object | undefined
     new TransportError(
       `${bus} needs ${name} ${range}, but ${found} is installed: ${adviceFor(driver)}. To keep your version, add the package ${transport}, which brings its own`,
     );
-  // A bundle has no manifest, so there only the exports show an unfit driver.
+  // A bundle has no `package.json`, so the version is unknown there. Only a missing export then reveals an unsupported driver.
   const { version } =
     installedPackage(name, libraryModulePaths) ?? installedPackage(name, applicationModulePaths) ?? {};
   if (version !== undefined && !isInRange(version, range)) throw unfit(version);

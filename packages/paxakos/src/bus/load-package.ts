@@ -5,7 +5,10 @@ import { TransportError } from '@paxakos/core';
 import { applicationModulePaths, folderOf } from '../packages/installed-packages.ts';
 import { requireAt } from '../packages/require-at.ts';
 
-/** Names no command, because on a registry without this project, `npm install` with our name could fetch the package of a stranger. */
+/**
+ * Returns the advice for a missing package. It does not suggest `npm install`, because on a registry without this project, somebody else
+ * may own the package name.
+ */
 export const installRemedy = (name: string): string =>
   `install ${name} from the same source as paxakos (see docs/packages.md)`;
 
@@ -29,7 +32,7 @@ export async function loadPackage(names: readonly string[]): Promise<LoadedPacka
   return undefined;
 }
 
-/** Resolves to the small entry point of `@paxakos/admin`, or to `undefined` without that package. The tarball of `paxakos` carries it. */
+/** Loads the small entry point `@paxakos/admin/local`, which the tarball of `paxakos` includes. Resolves to `undefined` if it is missing. */
 export async function loadLocalAdmin(): Promise<LoadedPackage['exports'] | undefined> {
   try {
     return await import('@paxakos/admin/local');
@@ -129,7 +132,7 @@ function doesNotLoad(name: string, cause: unknown): TransportError {
 
 function remedyFor(reason: string): string {
   if (reason.startsWith('Dynamic require')) return bundleRemedy;
-  // A plugin imports core by its name, so it cannot find the copy inside `paxakos`.
+  // A plugin imports packages such as `@paxakos/core` by name, so it cannot find their copies inside `paxakos`.
   const [needed] = /^@paxakos\/[\w-]+/.exec(missingPackage.exec(reason)?.[1] ?? '') ?? [];
   if (needed !== undefined) return installRemedy(needed);
   return 'reinstall it with its peers, and check that it supports this version of paxakos';

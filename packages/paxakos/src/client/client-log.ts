@@ -13,7 +13,7 @@ export function logClientEvent(log: ProblemLog, event: ClientEvent): void {
         const { code, message, remedy } = problem;
         return log.always('warn', `${message}. ${remedy.charAt(0).toUpperCase()}${remedy.slice(1)}`, { code });
       }
-      // A warning, so that whoever saw the problem also sees its end.
+      // Log the recovery as a warning too, so that an operator who saw the problem also sees that it has ended.
       if (to === 'connected' && from !== 'connecting')
         log.always('warn', 'a member serves this client again', { code: 'regained' });
       return;

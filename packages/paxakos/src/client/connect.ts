@@ -85,7 +85,7 @@ export async function connect<
 >(
   options: ClientOptions<Values, Inputs> & { readonly decorations?: D },
 ): Promise<ManagedClient<Values, E, Inputs> & QueryCalls & RecipeApis<D>>;
-/** Connects a client whose recipes the compiler does not know. */
+/** Connects a client. This overload applies if the compiler cannot infer the types of the recipes. */
 export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>(
   options: ClientOptions<Values, Inputs>,
 ): Promise<ManagedClient<Values, E, Inputs>>;
@@ -99,7 +99,7 @@ export async function connect(options: ClientOptions): Promise<object> {
     throw new InvalidError('transport', transport, remedy, 'is a zmq+tcp address');
   }
   const { clock = systemClock, onEvent } = rest;
-  // Checks the logger before anything is opened. The id of the client is known with its first event.
+  // Validate the logger before anything is opened. The real log is created at the first event, which provides the id of the client.
   new ProblemLog(logger, clock, '');
   if (onEvent !== undefined && typeof onEvent !== 'function')
     throw new InvalidError('onEvent', onEvent, 'pass a function');

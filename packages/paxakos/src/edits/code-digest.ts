@@ -1,17 +1,18 @@
-// Tells an unchanged program from an edited one. Source text never causes a refusal: it only exempts an unchanged program from one.
+// Hashes the application's source code, to detect whether it was edited since the last run. A changed hash alone never refuses a start.
+// An unchanged hash only guarantees that the start is not refused.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { requireAt } from '../packages/require-at.ts';
 import { attempt } from './state-copies.ts';
 
-/** The files that are nearest to the roots count, up to these limits. */
+/** Limits on the files that are hashed. The search is breadth-first, so it keeps the files nearest to the roots. */
 const filesMax = 500;
 const installedMax = 100;
 const bytesMax = 32 * 1024 * 1024;
 
 const imports = /\b(?:from|import|require)\s{0,9}\(?\s{0,99}["'`]([^"'`\n]{1,300})["'`]/g;
-/** The paths in a manifest. They include the entry points that only `import` finds. */
+/** Matches the paths of source files in a `package.json`, including the entry points that `require` cannot resolve. */
 const entryPoints = /"(\.\/[^"\n]{1,300}\.(?:m?js|(?<!\.d\.)ts))"/g;
 const suffixes = ['', '.js', '.ts', '.tsx', '.json', '/index.js', '/index.ts'];
 
@@ -19,12 +20,12 @@ const hashOf = (text: string): string => createHash('sha256').update(text).diges
 const isInstalled = (file: string): boolean => /[\\/]node_modules[\\/]/.test(file);
 
 /**
- * Returns a digest of the files `roots`, of all that they import, and of `functions`. The dependencies of an installed package do not count.
- * Neither do paths, because each release may have its own folder.
+ * Returns a digest of the files `roots`, of everything that they import, and of `functions`. It ignores the dependencies of installed
+ * packages. It also ignores file paths, because each release may be deployed to a new folder.
  */
 export function codeDigest(roots: readonly string[], functions: readonly unknown[]): string {
   const found = roots.flatMap(fileAt);
-  // An installed caller is a loader or a test runner, unless the whole application is installed.
+  // Skip roots in `node_modules`, which are loaders or test runners, unless the whole application is installed there.
   const own = found.filter((file) => !isInstalled(file));
   const files = new Set(own.length > 0 ? own : found.slice(0, 1));
   const hashes = functions.map((each) => hashOf(String(each)));
@@ -44,10 +45,10 @@ export function codeDigest(roots: readonly string[], functions: readonly unknown
   return hashOf(hashes.sort().join());
 }
 
-/** A deployment may replace the files while a process still runs the former code. */
+/** Caches the digest of each state factory, because a deployment may replace the files while this process still runs the old code. */
 const digests: WeakMap<object, string> = new WeakMap();
 
-/** Returns the digest that the code of a state had at the first call. */
+/** Returns the digest of a state's code. It is computed at the first call for this factory, and then cached. */
 export function loadedDigest(factory: object, files: readonly string[]): string {
   const functions = ['create', 'thaw'].map((name) => Reflect.get(factory, name));
   const digest = digests.get(factory) ?? codeDigest(files, functions);
@@ -63,7 +64,7 @@ function fileAt(path: string): string[] {
 
 function importedFiles(file: string, name: string): string[] {
   if (name.startsWith('.') || isAbsolute(name)) return fileAt(resolve(dirname(file), name));
-  // A program stays unchanged if only this library is upgraded.
+  // Skip Node.js and paxakos itself: an upgrade of this library is not an edit of the program.
   if (/^(node:|@paxakos\/|paxakos(\/|$))/.test(name)) return [];
   const { resolve: find } = requireAt(file);
   const folder = name.split('/', name.startsWith('@') ? 2 : 1).join('/');
@@ -73,7 +74,10 @@ function importedFiles(file: string, name: string): string[] {
   return [...manifests.slice(0, 1), ...(entry !== undefined && isAbsolute(entry) ? [entry] : [])];
 }
 
-/** A loader such as tsx finds `@/rules` or `src/rules` by the settings of the compiler. This tries the usual ones, within the package. */
+/**
+ * Guesses the file for an alias such as `@/rules` or `src/rules`, which loaders like tsx resolve through `tsconfig.json`. Tries the usual
+ * layouts in each parent folder, up to the root of the package.
+ */
 function aliasedFile(folder: string, name: string): string[] {
   const paths = [name.replace(/^[@~#$]/, ''), name.slice(name.indexOf('/') + 1)];
   const found = paths.flatMap((path) => fileAt(join(folder, path))).filter((file) => /\.[jt]sx?$/.test(file));

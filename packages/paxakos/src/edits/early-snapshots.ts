@@ -1,13 +1,13 @@
 import type { DecorationHost, RoundNum } from '@paxakos/core';
 
-/** A snapshot follows once no entry has come between two looks, which are this many milliseconds apart. */
+/** The polling interval, in milliseconds. A snapshot is taken once no entry has arrived for a whole interval. */
 const pollMs = 250;
-/** The least time between two such snapshots, in milliseconds. Each one costs as much as several appends. */
+/** The minimum time between two early snapshots, in milliseconds. Each one costs as much as several appends. */
 const gapMs = 10_000;
 
 /**
- * Stores a snapshot soon after the last entry, so that other code has nothing to replay. Returns the function to call with the round of each
- * entry of the application.
+ * Stores a snapshot as soon as the log goes quiet, so that a restart with edited code has no entries to replay. Call the returned
+ * function with the round of each application entry.
  */
 export function earlySnapshots(host: DecorationHost, isWanted: () => boolean): (round: RoundNum) => void {
   let last = 0;
@@ -20,7 +20,7 @@ export function earlySnapshots(host: DecorationHost, isWanted: () => boolean): (
     pollAt = isQuiet ? Number.POSITIVE_INFINITY : host.clock.now() + pollMs;
     if (!isQuiet || !isWanted()) return;
     allowedAt = host.clock.now() + gapMs;
-    // The log keeps the entries, and the node itself reports a failing disk or `freeze`.
+    // Ignore errors: the entries are still in the log, and the node itself reports a failure of the disk or of `freeze`.
     host
       .openSnapshot(last)
       .then((snapshot) => snapshot.close())

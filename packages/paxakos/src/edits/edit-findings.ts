@@ -1,4 +1,4 @@
-// What the guard tells the operator.
+// The errors and warnings that `EditGuard` reports to the operator.
 import type { RoundNum } from '@paxakos/core';
 import { StateEditedError } from '@paxakos/errors';
 import { showText } from '@paxakos/settings';
@@ -12,7 +12,7 @@ export interface EditFinding {
   /** Contains no data of the application, because every client can read the health of its member. */
   readonly message: string;
   readonly remedy: string;
-  /** Only for the log. */
+  /** Examples of the affected data. They appear only in the log, and never in `health()`. */
   readonly values?: string;
 }
 
@@ -22,7 +22,7 @@ const entryText = (round: RoundNum, type: string): string => `the entry ${showTe
 
 export const differenceText = ({ round, type, what }: Difference): string => `${entryText(round, type)} now ${what}`;
 
-/** A clean stop ends the replay of entries, but not a loss in `thaw`. */
+/** The advice for a refused start. A clean stop with the old code leaves no entries to replay, but does not help if `thaw` loses data. */
 export const wayBack = {
   replay: 'Start the former code and end it with stop()',
   thaw: 'Start the former code, and keep it even after a stop(), or let thaw read the stored form',
@@ -77,7 +77,11 @@ export const converted = (file: string | undefined): EditFinding => ({
   remedy: `The former code may not read that form${file === undefined ? '' : `, so ${file} keeps the former state`}`,
 });
 
-/** `fields` are the names that are known to be no data. Without `leaves`, an earlier life has found the loss. `oldest` is the file of the first loss. */
+/**
+ * Returns the finding for values that `thaw` has lost. `leaves` is empty if an earlier run found the loss. `fields` are the keys that are
+ * safe to print, because they are field names and not data. `file` is the backup for this loss, and `oldest` is the backup for the first
+ * loss.
+ */
 export function lost(
   leaves: readonly Leaf[],
   fields: readonly string[],
@@ -88,7 +92,7 @@ export function lost(
     if (field === undefined) return `the whole stored state, ${kindOf(value)}`;
     return fields.includes(field as string) ? `the stored field ${showText(field as string)}` : 'stored values';
   };
-  // A text may be a secret.
+  // Print only numbers and booleans, because a string may be a secret.
   const shown = ({ pattern, value }: Leaf): string =>
     `state${pattern.slice(0, 60)} was ${typeof value === 'number' || typeof value === 'boolean' ? value : kindOf(value)}`;
   const earlier = oldest === file ? '' : `. Only ${oldest} has what an earlier start has lost`;

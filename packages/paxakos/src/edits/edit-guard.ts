@@ -35,10 +35,10 @@ import { past, present } from './trial-environment.ts';
 import { digestOf, idDigestOf, resultDigestOf } from './value-digest.ts';
 import { fieldsOf, hasNoLeafOf, kindOf } from './value-leaves.ts';
 
-/** A larger snapshot, with its locks and maps, is stored only as the log grows. */
+/** No early snapshot is taken if the last snapshot, including locks and maps, was larger than this. Regular snapshots continue. */
 const earlyBytesMax = 1024 * 1024;
 
-/** A state with maps. That of an older `@paxakos/coordination` has no jobs. */
+/** A state with maps, which records the jobs that its handlers plan. An older `@paxakos/coordination` lacks `handlerJobs`. */
 type Planning = { readonly handlerJobs?: { readonly calls: readonly unknown[] } };
 
 export interface GuardParts {
@@ -47,7 +47,7 @@ export interface GuardParts {
   readonly directory: string;
   readonly clock: Clock;
   readonly log: ProblemLog;
-  /** The digest of the code, a state that it has created, and its frozen form. */
+  /** `code` is the digest of the state's code, `first` is a new state from `create`, and `initial` is the frozen form of `first`. */
   readonly code: string;
   readonly first: AnyState | undefined;
   readonly initial: unknown;
@@ -57,13 +57,23 @@ export interface GuardParts {
   readonly stored: { readonly round: RoundNum; readonly bytesLength: number };
 }
 
-/** Notices, in one life of a node, that the application's code treats its data differently than before (H108). */
+/**
+ * Detects that the application's state code was edited, and now treats the stored data differently (H108). Without this check, a restart
+ * would replay the log with the new code, and silently change results that callers have already received.
+ *
+ * The guard records the outcome of each entry in a `Journal`. If the code has changed at the next start, it replays the recorded entries
+ * on a copy of the state (a "trial"), and compares the outcomes. It also checks whether `thaw` loses stored values.
+ *
+ * One guard serves one run of a node. The calls come in this order: `open`; `create` or `thaw`; `apply` for each replayed entry;
+ * `install`; then `apply` and `stored` while the node runs; and `close`. Invariant: the guard refuses a start only if the code has
+ * changed, and only before any data in the directory is modified.
+ */
 export class EditGuard {
   readonly #parts: GuardParts;
   readonly #journal: Journal;
   readonly #sampler: Sampler;
   readonly #findings = new Map<EditFinding['kind'], EditFinding>();
-  /** True if other code has run here last. False also if the directory does not say. */
+  /** True if the previous run in this directory had different code. False if there is no journal to compare with. */
   readonly #isEdited: boolean;
   readonly #formerSamples: readonly Sample[];
   /** The encoded initial state, if it is small, and its kind. */
@@ -73,16 +83,16 @@ export class EditGuard {
   #onEntry: ((round: RoundNum) => void) | undefined;
   #snapshotBytes: number;
   #thawChange: ThawChange | undefined;
-  /** True if `thaw` has returned what `create` does. */
+  /** True if `thaw` has ignored the stored data, and has returned an initial state. */
   #isThawedBlank = false;
   #ruleChange: Difference | undefined;
   #lostFile: string | undefined;
-  /** A program that has never needed a snapshot may have a stub for `thaw`. */
+  /** Whether `thaw` works; `undefined` until it is tried. A program that has never needed a snapshot may have only a stub. */
   #canThaw: boolean | undefined;
   #rewound: AnyState | undefined;
   #isNewDirectory = false;
   #hasThrown = false;
-  /** The state that has applied the last entry. */
+  /** The application's state after the most recent entry. */
   #state: AnyState | undefined;
 
   constructor(parts: GuardParts) {
@@ -107,10 +117,11 @@ export class EditGuard {
   async open({ hasBackup, hasPeers }: { readonly hasBackup: boolean; readonly hasPeers: boolean }): Promise<void> {
     const { copies, directory, storage, stored } = this.#parts;
     const samples = hasPeers ? this.#formerSamples : [];
-    // Until its first snapshot, the log of a restored node continues the backup.
+    // Skip the trial for a restored node without a snapshot, because its log starts from the backup and not from the initial state.
     if (!this.#isEdited || (hasBackup && stored.bytesLength === 0)) return;
     if (this.#journal.outcomes.length + samples.length === 0) return;
-    // A state may live in the variables of its module, where the entries of a trial must leave no trace.
+    // A state may keep its data in module variables. Compare the thawed initial state before and after the trials, to verify that they
+    // leave nothing behind there.
     const rewound = (): string | undefined => past(() => copies.freeze(this.#rewind() as AnyState)?.join());
     const before = rewound();
     const found = await rehearseLog(copies, storage, this.#journal);
@@ -121,7 +132,7 @@ export class EditGuard {
     this.#rewind();
   }
 
-  /** Thaws the initial state. */
+  /** Thaws the initial state, which also resets any data that the state keeps in module variables. */
   #rewind(): AnyState | undefined {
     const initial = this.#initial;
     this.#rewound = initial && attempt(() => present(() => this.#parts.copies.thaw(initial)));
@@ -129,7 +140,7 @@ export class EditGuard {
     return this.#rewound;
   }
 
-  /** The consent names its round, so that a forgotten variable allows no later edit. */
+  /** Refuses the start, unless `PAXAKOS_ACCEPT_EDIT` is set to this round. Because it names a round, a forgotten variable accepts no later edit. */
   #refuse(round: RoundNum, problem: string, way: string, cause?: unknown): void {
     if (this.#findings.has('accepted')) return;
     if (cleanSetting(process.env[consentVariable] ?? '') !== String(round))
@@ -137,20 +148,21 @@ export class EditGuard {
     this.#report(accepted(problem));
   }
 
-  /** Creates a state for the node. It must be the one that the program has made last. */
+  /** Creates the node's state. It must be the last state that `create` or `thaw` returns, because the program may keep a reference to that one. */
   create(): AnyState {
     const { copies, first } = this.#parts;
-    // A backup then replays the log, but the results of `create` may share an object that the entries have changed.
+    // After a handler has thrown, a backup replays the log on a new state. Prefer a thawed copy, because the states from `create` may
+    // share an object that the entries have already modified.
     if (this.#hasThrown) return this.#rewind() ?? copies.factory.create();
     const state = copies.factory.create();
-    // Such a `create` makes nothing, so it cannot take the place of a thawed copy.
+    // This `create` returns the same object every time, so it resets nothing. If a trial has thawed a fresh copy, use that copy.
     if (first && copies.viewOf(state) === copies.viewOf(first)) return this.#rewound ?? state;
     if (this.#canThaw !== undefined) return state;
     this.#rewind();
     return present(() => copies.factory.create());
   }
 
-  /** Thaws a state for the node: only once, unless the result differs from what is stored. */
+  /** Thaws the node's state, and records what `thaw` has lost or converted. It thaws again only if the result differs from the stored value. */
   thaw(frozen: unknown): AnyState {
     const { code, copies: whole, initial } = this.#parts;
     const { former } = this.#journal;
@@ -174,7 +186,7 @@ export class EditGuard {
         state = present(() => whole.thaw(wholeBytes));
       }
       const form = this.#thawChange && attempt(() => formOf(state));
-      // An initial state that contains the time is never the same twice, but it still has none of the stored values.
+      // An initial state with a timestamp never equals an earlier one. So also count the result as blank if it has none of the stored values.
       this.#isThawedBlank =
         form !== undefined &&
         (isDeepStrictEqual(
@@ -182,14 +194,15 @@ export class EditGuard {
           this.#initial ?? null,
         ) ||
           hasNoLeafOf(form, stored));
-      // The entries themselves may change the kind of a state. After a switch, the initial state belongs to an earlier version.
+      // Check the kind (number, array, object) only if the kind of the initial state may have changed, because entries can change it
+      // legitimately. Skip the check after a version switch, where the initial state belongs to an earlier version.
       const isOtherKind = former === undefined ? isStarting : former.kind !== this.#kind;
       if (isOtherKind && stored === frozen) this.#thawChange ??= misreadKind(frozen, this.#kind);
       return state;
     });
   }
 
-  /** Applies an entry of the application to the node's state, of which `own` is a part or the whole. */
+  /** Applies an application entry to `state`, and records the outcome. `own` is the application's part of `state`, or all of it. */
   apply(state: AnyState, own: AnyState, entry: AnyLogEntry, context: ApplyContext<never>): unknown {
     const { round } = context;
     const { id, type } = entry;
@@ -199,7 +212,8 @@ export class EditGuard {
       outcome = state.apply(entry as never, context);
     } catch (error) {
       this.#hasThrown = true;
-      // This code can never stop cleanly, so its correction need only keep the outcomes.
+      // A handler has thrown, so the code needs a fix and cannot stop cleanly first. Drop the samples, so that the fixed code only has to
+      // reproduce the recorded outcomes.
       if (!isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY')) this.#journal.dropSamples();
       throw error;
     }
@@ -217,12 +231,12 @@ export class EditGuard {
   async install(host: DecorationHost): Promise<void> {
     const journal = this.#journal;
     this.#isNewDirectory = host.node.clusterId === undefined;
-    // An older directory keeps starting with an asynchronous `freeze`, from its log.
+    // Refuse an asynchronous `freeze` only in a new directory. An existing directory must still start, by replaying its log.
     if (this.#isNewDirectory) syncResult('freeze', this.#parts.initial);
     if (this.#isNewDirectory) journal.reset(0);
     await this.#keepFormerState();
     if (this.#ruleChange !== undefined && host.node.members.all.length > 1) this.#report(changedRule(this.#ruleChange));
-    // The samples of the former code show rules that may no longer hold.
+    // After an edit, drop the old samples that the snapshot covers, because they record behaviour that may have changed.
     if (this.#isEdited)
       for (const { round } of this.#formerSamples) if (round <= this.#parts.stored.round) journal.samples.delete(round);
     this.#host = host;
@@ -238,16 +252,20 @@ export class EditGuard {
     });
   }
 
-  /** If the code is in doubt, the log is the way back, and a snapshot would replace it. */
+  /**
+   * Returns true if an early snapshot is cheap and safe. If the code is suspect, the log is needed for recovery, and a snapshot would replace it.
+   */
   #wantsSnapshot(): boolean {
     const isSuspect = this.#findings.has('replay') || this.#findings.has('rule');
     return this.#canThaw === true && this.#sampler.isSmall && this.#snapshotBytes <= earlyBytesMax && !isSuspect;
   }
 
+  /** Backs up the stored snapshot if `thaw` has lost or converted values. Refuses the start if such a backup cannot make up for the loss. */
   async #keepFormerState(): Promise<void> {
     const { directory, storage, stored } = this.#parts;
     const leaves = this.#thawChange?.lost ?? [];
-    // A copy of the snapshot would lack the entries that follow it. And without any of its state, a member would sell each seat again.
+    // A backup is not enough in two cases. If entries follow the snapshot, the backup would lack them. If the whole state is lost, the
+    // member would repeat past decisions, such as selling the same seat twice.
     const isWhole = this.#isThawedBlank || leaves.some(({ path }) => path.length === 0);
     const [next = isWhole ? stored.round + 1 : undefined] = this.#journal.outcomes;
     if (this.#isEdited && leaves.length > 0 && next !== undefined) {
@@ -286,7 +304,7 @@ export class EditGuard {
     this.#parts.log.limited(kind === 'lost' || kind === 'rule' ? 'error' : 'warn', line, { code: 'stateEdited' });
   }
 
-  /** An unchanged program stays healthy. */
+  /** Returns the problem for `health()`. If the code was not edited, the problem is marked as tolerated, so the node stays healthy. */
   #problem(): DecorationProblem | undefined {
     if (this.#lostFile !== undefined && !existsSync(this.#lostFile)) {
       this.#lostFile = undefined;
@@ -309,7 +327,7 @@ export class EditGuard {
     const found = await rehearseSamples(this.#parts.copies, this.#formerSamples);
     if (found !== undefined) this.#report(changedRule(found));
     this.#tryFreeze(this.#formerSamples);
-    // The former code may still run, and store this form when it stops.
+    // The old code may still be running, and will store a snapshot in its own format when it stops. So try to thaw its latest sample too.
     const last = this.#formerSamples.at(-1);
     if (last !== undefined && last.round > this.#parts.stored.round && !this.#findings.has('lost')) {
       await Promise.resolve(this.thaw(this.#parts.copies.decode(last.after)));
@@ -323,7 +341,10 @@ export class EditGuard {
     if (sample !== undefined) this.#report(forgotten(sample.type));
   }
 
-  /** Runs after the last snapshot. The trial of `freeze` calls handlers again, so it needs a sign of development, or a suspicion. */
+  /**
+   * Runs after the last snapshot, and may check that `freeze` saves the whole state. That check calls the handlers again, so it runs only
+   * in development, or if a thawed copy differs from the live state.
+   */
   close(): void {
     const { copies, isDefined } = this.#parts;
     const state = this.#state;
@@ -336,7 +357,7 @@ export class EditGuard {
     const isDevelopment = mode === 'development' || (isDefined && this.#isNewDirectory);
     if (!isDevelopment && fieldsDigest(state) === fieldsDigest(thawed())) return;
     this.#tryFreeze(this.#journal.samples.values());
-    // The program may still read the state that was thawed last.
+    // Thaw the final state once more, because the program may still read the state that `thaw` returned last.
     thawed();
   }
 }

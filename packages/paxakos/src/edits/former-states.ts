@@ -1,4 +1,4 @@
-// The snapshots that `thaw` has not restored as they were. They stay in the node's directory, as backups that `paxakos restore` reads.
+// Keeps backups of the snapshots that `thaw` has not restored exactly. They are stored in the node's directory, and `paxakos restore` reads them.
 import { open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { StoredSnapshot } from '@paxakos/core';
@@ -7,7 +7,7 @@ import { files, shareFile } from '@paxakos/storage-fs/shared';
 /** Whether `thaw` has lost a part of the snapshot, or has only converted it. */
 type Kind = 'lost' | 'converted';
 
-/** So many of the oldest files stay beside the newest. After a loss, the first has the data, and each restart may add another. */
+/** The number of oldest backups to keep in addition to the newest. After a loss, only the first has the data, and each restart may add one. */
 const oldestKept: Readonly<Record<Kind, number>> = { lost: 2, converted: 0 };
 
 /** Resolves to the paths of the files, the oldest first. */
@@ -18,11 +18,14 @@ export async function formerStates(directory: string, kind: Kind): Promise<strin
   return names.sort((a, b) => roundOf(a) - roundOf(b)).map((name) => join(directory, name));
 }
 
-/** Resolves to the path of the copy. The next snapshot syncs the directory before it deletes the original. */
+/**
+ * Copies a snapshot to a backup file, and resolves to its path. The directory needs no sync here, because the storage syncs it before it
+ * deletes the original snapshot.
+ */
 export async function keepFormerState(directory: string, kind: Kind, snapshot: StoredSnapshot): Promise<string> {
   const path = join(directory, `${kind}-state-${snapshot.round}.backup`);
   const earlier = await formerStates(directory, kind);
-  // A later snapshot of the same round already has the loss.
+  // Do not overwrite the backup: a later snapshot of the same round already lacks the lost values.
   if (earlier.includes(path)) return path;
   const draft = join(directory, 'former-state.tmp');
   await rm(draft, { force: true });

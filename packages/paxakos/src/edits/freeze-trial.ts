@@ -4,8 +4,8 @@ import { past } from './trial-environment.ts';
 import { digestOf } from './value-digest.ts';
 
 /**
- * Returns a sample whose entry changes something that `freeze` or `thaw` forgets. Such a field may be private, so this repeats the entry,
- * with and without a restart in between.
+ * Returns a sample whose entry changes data that does not survive `freeze` and `thaw`. Such data may be in a private field, which cannot
+ * be compared. So this applies the entry twice, with and without a simulated restart in between, and compares the results.
  */
 export function forgottenBy(copies: StateCopies, samples: Iterable<Sample>): Sample | undefined {
   const repeated = (sample: Sample, restarts: boolean): string | undefined =>

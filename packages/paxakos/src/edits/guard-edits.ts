@@ -27,13 +27,13 @@ export interface GuardOptions
   readonly callers: readonly string[];
 }
 
-/** What the node must use. */
+/** The wrapped state factory and storage, and the decorations, which the node must use in place of the originals. */
 export interface GuardedParts {
   readonly own: StateFactory<AnyState, never> | undefined;
   readonly storage: Storage | false | undefined;
-  /** They must be the last ones, because a start that another decoration refuses must change no file. */
+  /** Must be installed last: the guard writes files, and a start that another decoration refuses must not change any file. */
   readonly decorations: readonly never[];
-  /** Wraps the `state` option of the node. `isCombined` is true if that state has locks or maps beside the application's own. */
+  /** Wraps the `state` option of the node. `isCombined` is true if that state contains locks or maps as well as the application's state. */
   observed(this: void, whole: Factory, isCombined: boolean): Factory;
   equipped(this: void, node: PaxakosNode): PaxakosNode;
 }
@@ -41,7 +41,7 @@ export interface GuardedParts {
 type Combined = AnyState & { readonly wholeOwn: AnyState; coordinates(type: string): boolean };
 
 function digestOfCode(plain: object, { member, callers }: GuardOptions): string {
-  // A script on the command line may load a plain state under a computed name.
+  // Also hash the scripts on the command line, because a launcher may import the state by a computed name, which the import scan misses.
   const scripts = process.argv.filter((each, at) => at === 1 || /\.[cm]?[jt]s$/.test(each));
   const { files, factory } = member?.[definedKey].source ?? { files: [...callers, ...scripts], factory: plain };
   return loadedDigest(factory, files);
@@ -121,8 +121,8 @@ export function guardEdits(factory: Factory, storage: Storage, options: GuardOpt
 }
 
 /**
- * An append would resolve two microtasks before its entry is applied and recorded, and its caller may end the process at once. A wrapper of
- * `aroundAppend` would check each entry a second time.
+ * Delays the result of `append` by two microtasks, until the entry is applied and recorded in the journal. Otherwise the caller could
+ * exit the process before that. This patches the node, because a wrapper from `aroundAppend` would validate each entry a second time.
  */
 function equipped(node: PaxakosNode): PaxakosNode {
   const early = node.append.bind(node);
@@ -131,7 +131,10 @@ function equipped(node: PaxakosNode): PaxakosNode {
   return node;
 }
 
-/** Returns a view with other methods. The original may be an instance with private fields, and may lack optional members. */
+/**
+ * Returns a proxy of `original` with some methods replaced. A plain copy would break an instance with private fields. Optional methods
+ * that `original` lacks stay absent.
+ */
 function overriding<Original extends object>(original: Original, methods: Partial<Original>): Original {
   return new Proxy(
     { ...original, ...methods },

@@ -1,4 +1,5 @@
-// The file `outcomes` in a node's directory. Each line is a checksum and JSON: first the head, and then outcomes or a sample.
+// The format of the file `outcomes` in a node's directory. Each line has a checksum and a JSON value. The first line is the header, and
+// each further line is a list of outcomes or a sample.
 import { crc32 } from 'node:zlib';
 import type { RoundNum } from '@paxakos/core';
 import type { StoredEntry } from './state-copies.ts';
@@ -9,15 +10,15 @@ export interface JournalHead {
   readonly version: 1;
   /** The digest of the code that has written the file. */
   readonly code: string;
-  /** The fields of its initial state. Unlike other keys, they are no data of the application. */
+  /** The field names of the initial state. Messages may print them, whereas other keys may be application data. */
   readonly fields: readonly string[];
-  /** The kind of its initial state, such as `a number`. */
+  /** The kind of the initial state, such as `a number`. */
   readonly kind: string;
   /** The outcomes begin after this round, and have no gap. */
   readonly after: RoundNum;
 }
 
-/** One entry with the frozen states around it. It shows what the code has done, also once the log no longer has the entry. */
+/** An entry with the frozen states before and after it. It records the behaviour of the code, even after the log is compacted. */
 export interface Sample extends StoredEntry {
   readonly outcome: number;
   readonly before: Uint8Array;
@@ -40,7 +41,7 @@ export function lineOf(value: object): string {
   return `${crc32(json)} ${json}\n`;
 }
 
-/** Returns some of the numbers as little-endian doubles in base64, which is faster than their digits. */
+/** Encodes `outcomes[from..to)` as one line. It uses little-endian doubles in base64, which is faster than decimal digits. */
 export function outcomesLine(outcomes: readonly number[], from = 0, to: number = outcomes.length): string {
   const bytes = Buffer.allocUnsafe((to - from) * 8);
   const view = new DataView(bytes.buffer, bytes.byteOffset);
@@ -54,7 +55,7 @@ export function sampleLine(sample: Sample): string {
   return lineOf({ ...sample, ...Object.fromEntries(texts) });
 }
 
-/** Ends at the first line that a power cut has torn or zeroed, because the outcomes after it would follow a gap. */
+/** Yields the value of each line. Stops at the first line that a power cut has damaged, because the outcomes must have no gap. */
 function* valuesIn(text: string): Generator<object | string> {
   for (const line of text.split('\n')) {
     const json = line.slice(line.indexOf(' ') + 1);
@@ -74,7 +75,7 @@ export function parseJournal(text: string): JournalContent | undefined {
     if (typeof value === 'string') {
       const bytes = Buffer.from(value, 'base64');
       if (bytes.length === 0) continue;
-      // After a restart, the node applies its last rounds again.
+      // A restarted node applies its last rounds again, so the newer outcomes replace the older ones.
       while ((outcomes.at(-outcomeWidth) ?? 0) >= bytes.readDoubleLE(0)) outcomes.length -= outcomeWidth;
       for (let at = 0; at < bytes.length; at += 8) outcomes.push(bytes.readDoubleLE(at));
     } else {

@@ -14,9 +14,12 @@ import {
 } from './journal-format.ts';
 import { attempt } from './state-copies.ts';
 
-/** If so many entries follow a snapshot, the journal forgets them, and is of no use until the next snapshot. */
+/** The maximum number of outcomes after a snapshot. At this limit, the journal is cleared, and is useless until the next snapshot. */
 const outcomesMax = 2_000_000;
-/** Beyond these limits, the most frequent type of entry loses its oldest sample. An entry that equals a sample replaces that. */
+/**
+ * Limits on the samples. Beyond them, the oldest sample of the most frequent entry type is evicted. A new sample also replaces an older
+ * one with the same payload and outcome.
+ */
 const samplesMax = 64;
 const sampleBytesMax = 512 * 1024;
 
@@ -25,18 +28,23 @@ const resolved: Promise<void> = Promise.resolve();
 export const bytesOf = ({ before, payload, after }: Sample): number => before.length + payload.length + after.length;
 
 /**
- * Remembers what the application's entries since the last snapshot have returned. The file is written before a caller learns an outcome,
- * so it survives the death of the process. It is never synced: whatever a power cut leaves of it is still true.
+ * Records a digest of the outcome of each application entry since the last snapshot, so that the next start can detect different results.
+ *
+ * The constructor loads the file of the previous run. Call `add` for each applied entry, and `dropThrough` after each snapshot. The file
+ * is written only between `begin` and `end`, so a refused start leaves it unchanged.
+ *
+ * An outcome is written before its caller receives it, so the record survives a crash of the process. The file is never synced: a power
+ * cut may shorten it, but the remaining lines are still correct.
  */
 export class Journal {
-  /** The head that the previous life has written. */
+  /** The header that the previous run has written. */
   readonly former: JournalHead | undefined;
   readonly samples: Map<RoundNum, Sample> = new Map();
   readonly #path: string;
   readonly #onError: (error: unknown) => void;
   #head: JournalHead;
   #outcomes: number[] = [];
-  /** This life has applied the outcomes before this index. The others are from the previous life. */
+  /** An index into `#outcomes`. This run has applied the outcomes before it. The later ones were recorded by the previous run. */
   #applied = 0;
   #written = 0;
   #sampleLines = '';
@@ -51,14 +59,14 @@ export class Journal {
     this.#onError = onError;
     const found = attempt(() => parseJournal(readFileSync(this.#path, 'utf8')));
     this.former = found?.head;
-    // The process may have died before it had stored an installed snapshot.
+    // Ignore a journal that is ahead of the stored snapshot. That happens if the process died before it stored a snapshot that it had installed.
     if (found === undefined || found.head.after > head.after) return;
     this.#outcomes = [...found.outcomes];
     for (const sample of found.samples) this.#keep(sample);
     this.dropThrough(head.after);
   }
 
-  /** True between the entries that the node applies together. */
+  /** True while the node applies a batch of entries, from the first `add` until the flush. */
   get isInBatch(): boolean {
     return this.#isDue;
   }
@@ -67,7 +75,7 @@ export class Journal {
     return this.#outcomes;
   }
 
-  /** Records an applied entry. Returns false if the previous life had another outcome. */
+  /** Records an applied entry. Returns false if the same entry had a different outcome in the previous run. */
   add(round: RoundNum, id: number, outcome: number, sample: Sample | undefined): boolean {
     if (this.#applied >= outcomesMax * outcomeWidth) this.reset(round - 1);
     const all = this.#outcomes;
@@ -83,7 +91,7 @@ export class Journal {
       this.#keep(sample);
       this.#sampleLines += sampleLine(sample);
     }
-    // This runs after the entries that are applied together, and before the promises of their outcomes.
+    // The flush is a microtask, so it runs after the whole batch is applied, but before callers receive their outcomes.
     if (!this.#isDue) void resolved.then(this.#flush);
     this.#isDue = true;
     return isSame;
@@ -113,7 +121,7 @@ export class Journal {
     this.#rewrite();
   }
 
-  /** Forgets everything, because the node continues with another state of this round. */
+  /** Clears the journal, and restarts it after `round`, for example because the node has installed a snapshot. */
   reset(round: RoundNum): void {
     this.#outcomes = [];
     this.#applied = 0;
@@ -163,7 +171,7 @@ export class Journal {
     });
   }
 
-  /** The data is safe without this file, so the node goes on. The next snapshot writes the file anew. */
+  /** Runs a write, and only reports its failure, because the data is safe without the journal. The next snapshot rewrites the file. */
   #tolerating(write: () => void): void {
     try {
       write();

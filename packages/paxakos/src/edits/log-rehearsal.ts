@@ -1,5 +1,6 @@
-// Rehearses the entries that a start will replay. The node's own replay is no substitute: it lacks the last acknowledged entries, whose
-// commits are stored up to 50 ms later, and the node applies these only once it has written to its log.
+// Replays the log on a copy of the state before the node starts. Checking the node's own replay would not be enough. Commit records are
+// stored up to 50 ms late, so that replay can miss the last acknowledged entries. The node applies those only after it has written to its
+// log.
 import type { AnyState, RoundNum, Storage, StoredSnapshot } from '@paxakos/core';
 import type { Entry } from '@paxakos/core/contracts';
 import { decodeRecord, openSnapshot, payloadOf, thawState, typeOf } from '@paxakos/core/formats';
@@ -18,7 +19,7 @@ export async function rehearseLog(
   if (journal.outcomes.length === 0) return undefined;
   const snapshot = await storage.openSnapshot();
   const initial = attempt(() => copies.initial());
-  // A state may live in the variables of its module, which `thaw` sets and `create` does not.
+  // Resets any data that the state keeps in module variables. `thaw` overwrites such data, but `create` does not.
   const rewind = (): unknown => initial && attempt(() => copies.thaw(initial));
   const origin: Origin = async () => {
     const parts = snapshot === undefined ? {} : await partsOf(copies, snapshot);
@@ -28,7 +29,7 @@ export async function rehearseLog(
   try {
     return await rehearse(copies, origin, await stepsOf(journal, entriesOf(storage, snapshot)));
   } catch {
-    // The start itself reports a damaged file, or a state that cannot be thawed.
+    // The node reports a damaged file, or a state that cannot be thawed, when it starts.
     return undefined;
   } finally {
     rewind();
@@ -36,7 +37,7 @@ export async function rehearseLog(
   }
 }
 
-/** Beside locks and maps, a snapshot has the application's state only once that has applied an entry. */
+/** Reads the frozen application state from a snapshot. With locks or maps, `own` is absent until the first application entry is applied. */
 async function partsOf({ codec }: StateCopies, snapshot: StoredSnapshot): Promise<{ readonly own?: unknown }> {
   const thaw = (frozen: unknown): AnyState =>
     ('paxakos/coordination' in Object(frozen) ? frozen : { own: frozen }) as never;
@@ -52,7 +53,7 @@ async function* entriesOf(
 ): AsyncGenerator<readonly EntryAtRound[]> {
   if (snapshot !== undefined) {
     const { image, parts } = await openSnapshot(snapshot.read());
-    // Only the end of the parts closes the file.
+    // The file is closed only once all parts are read.
     for await (const _ of parts);
     yield [...image.accepted, ...image.committed];
   }
@@ -63,7 +64,7 @@ async function* entriesOf(
   }
 }
 
-/** Ends before the first entry that the disk lacks: a follower may apply an entry before it has stored it. */
+/** Pairs each recorded outcome with its log entry. Stops at the first missing entry, since a follower may apply an entry before storing it. */
 async function stepsOf(
   { outcomes, samples }: Journal,
   stored: AsyncIterable<readonly EntryAtRound[]>,

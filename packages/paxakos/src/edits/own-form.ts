@@ -4,7 +4,7 @@ import { StateCopies } from './state-copies.ts';
 /** The type of the entry that switches the version of a state. From then on, this key marks a wrapper around the frozen state. */
 export const versionKey = 'paxakos/version';
 
-/** A frozen state as the application's `thaw` and `freeze` know it. */
+/** A frozen state without its version wrapper, as the application's `thaw` and `freeze` see it. */
 interface OwnForm {
   readonly stored: unknown;
   /** These copies can only be thawed and frozen. */

@@ -20,10 +20,13 @@ export interface Difference {
   readonly cause?: unknown;
 }
 
-/** Resolves to a function that makes the state before the first step. Each call has its own copy of the data. */
+/** Resolves to a function that creates the state before the first step. Each call gets a separate copy of the data. */
 export type Origin = () => Promise<() => AnyState>;
 
-/** Resolves to the first difference that neither the clock nor chance explains. Rejects if the state cannot be made. */
+/**
+ * Applies the steps, and resolves to the first result that differs from the record. A difference counts only if it stays the same under
+ * other clocks and random numbers. Rejects if the starting state cannot be created.
+ */
 export async function rehearse(
   copies: StateCopies,
   origin: Origin,
@@ -39,7 +42,7 @@ export async function rehearse(
   return common?.[0]?.[1];
 }
 
-/** Resolves to the first sample that the code treats differently. It may no longer thaw the state of an old one. */
+/** Resolves to the first sample that the code now treats differently. Skips old samples whose state the code can no longer thaw. */
 export async function rehearseSamples(copies: StateCopies, samples: Iterable<Sample>): Promise<Difference | undefined> {
   for (const sample of samples) {
     const found = await rehearse(copies, async () => () => copies.thaw(sample.before), [sample]).catch(() => {});
@@ -48,11 +51,11 @@ export async function rehearseSamples(copies: StateCopies, samples: Iterable<Sam
   return undefined;
 }
 
-/** Yields the differences up to the first other outcome, each with a text that identifies the new result. */
+/** Yields each difference with a key that identifies the new result. Stops after the first outcome that differs. */
 function* differencesOf(copies: StateCopies, state: AnyState, steps: readonly Step[]): Generator<[string, Difference]> {
   for (const step of steps) {
     const { round, type, after } = step;
-    // The node itself stops before a type that the code lacks.
+    // An unknown entry type is not a difference, because the node stops before such an entry anyway.
     if (listedBy(state)?.includes(type) === false) return;
     let outcome: number;
     try {
@@ -68,7 +71,7 @@ function* differencesOf(copies: StateCopies, state: AnyState, steps: readonly St
   }
 }
 
-/** Returns the values that differ from the recorded state. A value that `thaw` converts does not count, and neither does a new or a random key. */
+/** Returns the values that differ from the recorded state. Ignores values that `thaw` converts, and keys that are new or random. */
 function changesOf(copies: StateCopies, state: AnyState, recorded: Uint8Array): readonly string[] {
   const now = copies.decode(copies.codec.encode(state.freeze()));
   const former = [...leavesOf(copies.decode(recorded))];

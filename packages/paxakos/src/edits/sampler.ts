@@ -3,19 +3,19 @@ import { bytesOf } from './journal.ts';
 import type { Sample } from './journal-format.ts';
 import type { StateCopies } from './state-copies.ts';
 
-/** The bytes that samples may encode: at once, and then in each millisecond. */
+/** A token bucket limits the bytes that sampling encodes. These are its capacity and its refill rate. */
 const budgetBytesMax = 512 * 1024;
 const budgetBytesPerMs = 16;
-/** What a sample costs at least. So a tiny state has 64 samples at once, and then two in a second. */
+/** The minimum cost of a sample. A tiny state thus gets a burst of 64 samples, and then two per second. */
 const sampleBytesMin = 8 * 1024;
 
-/** Takes samples of the entries of a small state. */
+/** Records some entries together with the frozen state before and after them. It is rate-limited, and stops if the state is large. */
 export class Sampler {
   /** False once the state was too large, or could not be frozen. */
   isSmall = true;
   readonly #copies: StateCopies;
   readonly #clock: Clock;
-  /** The time at which the budget is zero. */
+  /** The time at which the token bucket is, or was, at zero. No sample is taken before that time. */
   #emptyAt = Number.NEGATIVE_INFINITY;
   #isEmpty = false;
 
@@ -31,7 +31,7 @@ export class Sampler {
     round: RoundNum,
     isInBatch: boolean,
   ): ((outcome: number) => Sample | undefined) | undefined {
-    // Reading the clock costs as much as a small entry.
+    // If the budget is used up, check the clock only once per batch, because reading it costs as much as applying a small entry.
     if (!this.isSmall || (this.#isEmpty && isInBatch)) return undefined;
     this.#isEmpty = this.#clock.now() < this.#emptyAt;
     if (this.#isEmpty) return undefined;

@@ -13,7 +13,7 @@ export interface StoredEntry {
 
 const ignore = (): void => {};
 
-/** Returns `undefined` if the application's code throws. The node reports such a fault where it has an effect. */
+/** Runs `work`, and returns `undefined` if it throws. If such an error matters, the node hits it too, and reports it. */
 export function attempt<Result>(work: () => Result): Result | undefined {
   try {
     return work();
@@ -23,8 +23,8 @@ export function attempt<Result>(work: () => Result): Result | undefined {
 }
 
 /**
- * Makes states for trials. A program may keep the state that `create` or `thaw` has returned last, so these must be made before the node
- * gets its state, or after its stop.
+ * Creates throwaway copies of the state for trials. A program may keep a reference to the last state that `create` or `thaw` returned. So
+ * make copies only before the node gets its real state, or after the node has stopped.
  */
 export class StateCopies {
   readonly factory: StateFactory<AnyState>;
@@ -44,12 +44,12 @@ export class StateCopies {
     return this.codec.decode(new Uint8Array(bytes));
   }
 
-  /** Returns a value as a snapshot would restore it. A codec may turn a date into a text. */
+  /** Encodes and decodes a value, as a snapshot would. For example, the codec may turn a date into a string. */
   recoded(value: unknown): unknown {
     return this.decode(this.codec.encode(value));
   }
 
-  /** Returns the object that the application has made. */
+  /** Returns the application's own state object, without any wrapper of the library. */
   viewOf(state: AnyState): AnyState {
     return (this.factory.viewOf?.(state) ?? state) as AnyState;
   }
@@ -67,12 +67,12 @@ export class StateCopies {
     return syncResult('thaw', this.factory.thaw(frozen));
   }
 
-  /** Returns the frozen initial state. A trial thaws it, because the results of `create` may share an object. */
+  /** Returns the encoded initial state. Trials thaw it instead of calling `create`, because the states from `create` may share an object. */
   initial(): Uint8Array {
     return new Uint8Array(this.codec.encode(this.factory.create().freeze()));
   }
 
-  /** Returns the digest of the entry's outcome and jobs. A trial stores no job. */
+  /** Applies an entry to a copy, and returns the digest of its outcome and of the jobs that it plans or cancels. No job is stored. */
   apply(state: AnyState, { round, id, type, payload }: StoredEntry): number {
     const entry: AnyLogEntry = { id, type, ...(this.decode(payload) as object) };
     const calls: unknown[] = [];

@@ -15,18 +15,18 @@ import {
 
 /** How the thawed state differs from the stored one. If nothing is lost, `thaw` has converted it. */
 export interface ThawChange {
-  /** One value from each place that is lost. */
+  /** One example for each path pattern whose values are lost. */
   readonly lost: readonly Leaf[];
 }
 
-/** Of the values that differ, this many are examined at each of this many places. */
+/** Limits on the differing values that are examined: the values per path pattern, and the number of patterns. */
 const leavesPerPattern = 3;
 const patternsMax = 32;
-/** Of a large state, the first items of each collection are compared, up to a number of values. */
+/** For a large state, compare only this many items of each collection, and this many values in total. */
 const largeItemsMax = 100;
 const largeLeavesMax = 100_000;
 
-/** A converting `thaw` need not read the number of the old format. */
+/** Matches a field such as `version`. A `thaw` that converts an old format may ignore that field, which is not a loss. */
 const formatTag = /^\._*(v|(format|schema)?_?version|format|schema)$/i;
 
 function byPattern(leaves: readonly Leaf[]): readonly (readonly Leaf[])[] {
@@ -45,7 +45,7 @@ function otherThan(value: unknown): unknown {
   return typeof value === 'boolean' ? !value : undefined;
 }
 
-/** Tries `thaw` on copies of a small state. A value is lost if the result is the same with another value, and without it. */
+/** Tries `thaw` on copies of a small state. A stored value counts as lost if neither changing it nor removing it affects the result. */
 export function trySmallThaw(copies: StateCopies, bytes: Uint8Array): ThawChange | undefined {
   const thawed = (frozen: unknown, within = past): unknown =>
     within(() => copies.recoded(copies.thawValue(frozen).freeze()));
@@ -67,7 +67,7 @@ export function trySmallThaw(copies: StateCopies, bytes: Uint8Array): ThawChange
   return { lost: byPattern(suspects).flatMap((leaves) => (leaves.every(isIgnored) ? leaves.slice(0, 1) : [])) };
 }
 
-/** Compares a large state, which is thawed only once. A value is lost if it is nowhere in the result, and that has fewer values. */
+/** Checks a large state, which is thawed only once. A value counts as lost if it appears nowhere in the result, and the result has shrunk. */
 export function compareLargeThaw(stored: unknown, result: unknown): ThawChange | undefined {
   const changed: Leaf[] = [];
   let left = largeLeavesMax;
@@ -88,8 +88,8 @@ export function compareLargeThaw(stored: unknown, result: unknown): ThawChange |
 }
 
 /**
- * Tries a shortened copy of a large state in which a field has a new name, because a default value hides that loss from `compareLargeThaw`.
- * Only single values count: a conversion may need the other items of a collection.
+ * Detects a renamed field in a large state, by thawing a truncated copy. `compareLargeThaw` misses that loss if the new field gets a
+ * default value. Only top-level scalar fields count, because converting a collection may need the items that were cut off.
  */
 export function tryRenamedFields(copies: StateCopies, stored: unknown, initial: unknown): ThawChange | undefined {
   const [former, present] = [new Set(fieldsOf(stored)), new Set(fieldsOf(initial))];
@@ -103,7 +103,10 @@ export function tryRenamedFields(copies: StateCopies, stored: unknown, initial: 
   return lost?.length ? { lost } : undefined;
 }
 
-/** After a rollback, `thaw` may take a whole object for its number. It then loses nothing, but the next entry destroys the value. */
+/**
+ * Reports the whole state as lost if its kind differs from that of the initial state. After a rollback, for example, `thaw` may get an
+ * object where it expects a number. It keeps that object, but the next entry destroys it.
+ */
 export function misreadKind(stored: unknown, initialKind: string): ThawChange | undefined {
   const kinds = [kindOf(stored), initialKind];
   if (kinds[0] === kinds[1] || kinds.includes('nothing')) return undefined;

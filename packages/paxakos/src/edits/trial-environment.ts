@@ -1,11 +1,11 @@
-// Runs the application's code with another clock and other random numbers. A result that changes with them proves no edit.
+// Runs the application's code with a fake clock and fake random numbers. If a result depends on them, a difference does not prove an edit.
 
-/** Runs synchronous work. */
+/** Runs synchronous work while some globals are replaced. */
 export type TrialEnvironment = <Result>(work: () => Result) => Result;
 
 type Replacement = readonly [owner: object, name: string, value: unknown];
 
-/** A handler that prints its entries must not print those of a trial. */
+/** Silences the console, so that a handler that logs its entries prints nothing during a trial. */
 const muted: readonly Replacement[] = ['log', 'info', 'debug', 'warn', 'error'].map((name) => [
   console,
   name,
@@ -29,7 +29,7 @@ function artificial(firstMs: number, stepMs: number, random: number): TrialEnvir
     const date = new Proxy(Date, {
       construct: (real, given, target) => Reflect.construct(real, given.length === 0 ? [now()] : given, target),
     });
-    // A handler may draw until it has a new number, so only the first draws are extreme.
+    // Only the first random numbers are extreme. Later ones vary, because a handler may loop until it gets an unused number.
     let draws = 0;
     const draw = (): number => Math.abs(random - (((draws++) ** 3 * 1e-6 * Math.SQRT2) % 1));
     const clocks: Replacement[] = [
@@ -41,8 +41,9 @@ function artificial(firstMs: number, stepMs: number, random: number): TrialEnvir
   };
 }
 
+/** Keeps the real clock and random numbers, and only silences the console. */
 export const present: TrialEnvironment = (work) => replacing(muted, work);
-/** Each call sees the same early times and low numbers. */
+/** A clock that starts in 1970, and random numbers that start at 0. Each call gets the same sequence. */
 export const past: TrialEnvironment = artificial(1, 1, 0);
-/** Each call sees the same high numbers, and late times that are more than a day apart. */
+/** A clock that starts in 2200 and jumps by over a day per reading, and random numbers that start near 1. Each call gets the same sequence. */
 export const future: TrialEnvironment = artificial(Date.UTC(2200, 6, 19, 13, 37, 41), 90_061_001, 0.999_999);

@@ -1,13 +1,13 @@
-/** A value with more parts has the digest 0, because each append pays for the digest of its outcome. This also ends a cycle. */
+/** A value with more parts than this gets the digest 0. That bounds the cost per append, and also stops at cyclic references. */
 const partsMax = 1_024;
-/** Only the length and this many units of a text or of bytes count. */
+/** Of a string or a byte array, only the length and the first 1,024 characters or bytes are hashed. */
 const unitsMax = 1_024;
 
 const float: Float64Array = new Float64Array(1);
 const floatWords: Int32Array = new Int32Array(float.buffer);
 let partsLeft = 0;
 
-/** Returns 32 bits that depend on the content of any value, but not on the order of its keys. Journals store them, so they must never change. */
+/** Returns a 32-bit hash of any value, which ignores the order of object keys. Journals store these hashes, so the algorithm must never change. */
 export function digestOf(value: unknown): number {
   partsLeft = partsMax;
   try {
@@ -26,7 +26,7 @@ export function resultDigestOf(outcome: unknown, jobCalls: readonly unknown[] | 
   return digest;
 }
 
-/** Tells the entry of a round from that of another log. The ends of an id suffice for that, and cost a fraction of a whole UUID. */
+/** Hashes an entry id, to detect that a round now holds a different entry. It reads only both ends of the id, which is enough and is faster. */
 export function idDigestOf(id: string): number {
   let digest = id.length;
   for (let at = Math.min(id.length, 4) - 1; at >= 0; at -= 1)
@@ -60,7 +60,7 @@ function ofObject(value: object): number {
   if (value instanceof Date) return ofValue(value.getTime());
   if (value instanceof Uint8Array) return value.subarray(0, unitsMax).reduce(mixed, mixed(3, value.length));
   let digest = 4;
-  // An iterable without a size may be a generator, which its caller still needs.
+  // Do not iterate without a `length` or `size`: the value may be a generator, which hashing would consume.
   if (Symbol.iterator in value && ('length' in value || 'size' in value)) {
     for (const item of value as Iterable<unknown>) {
       if (partsLeft < 0) break;

@@ -1,4 +1,4 @@
-// Walks a frozen state. Maps are told by their methods, because a bundled member module has its own class `StateMap`.
+// Walks a frozen state. Maps are recognised by their methods, not by `instanceof`, because a bundled member module has its own `StateMap` class.
 import { isDeepStrictEqual } from 'node:util';
 
 /** The keys and indexes that lead to a value. */

@@ -16,7 +16,7 @@ export interface ClusterOfClient {
   readonly cluster?: string;
 }
 
-/** The options that place a replica or a node in its cluster. */
+/** The options with which a replica or a node identifies itself and finds its cluster. */
 export interface ClusterOfMember extends ClusterOfClient {
   /** From `PAXAKOS_ID`, or the name of the pod. */
   readonly id: string;
@@ -28,7 +28,7 @@ export interface ClusterOfMember extends ClusterOfClient {
   readonly formatVersionMax?: number;
 }
 
-/** Each of these settings shows that a cluster is meant. A process that ran alone instead would grant every lock a second time. */
+/** If any of these is set, the process belongs to a cluster. It must not fall back to running alone, or it would grant each lock a second time. */
 const clusterFlags = ['--id', '--members', '--bus', '--bus-file', '--address', '--service', '--replicas', '--cluster'];
 
 /** Matches `tcp://host:port`, where a member listens, without the parameters. */
@@ -81,7 +81,7 @@ function ofMember(source: SettingSource): ClusterOfMember {
 function ofClient(source: SettingSource): ClusterOfClient {
   const members = contactsOf(source, ownNames);
   const bus = source.secret('--bus');
-  // A sole member needs no address in the list, so only its other variables may tell where it is.
+  // A single member may have no address in the member list. Its address then comes from `PAXAKOS_ADDRESS` or `PAXAKOS_BUS`.
   const ownAddress = source.get('--address')?.text ?? listening.exec(bus?.text ?? '')?.[0];
   const isOwn = members.length === 1 && members[0]?.id === source.get('--id')?.text;
   const unlisted = (isOwn && ownAddress) || '';
@@ -89,7 +89,7 @@ function ofClient(source: SettingSource): ClusterOfClient {
     /^tcp:\/\//i.test(address) ? `${encodeURIComponent(id)}@${address.slice('tcp://'.length).replace(/\/$/, '')}` : [],
   );
   const list = listed.length === 0 ? undefined : `tcp://${listed.join()}`;
-  // A client must not take the port of the member, but needs the keys in the parameters.
+  // Replace the member's listen address with the member list, so that the client binds no port. Keep the parameters, which contain the keys.
   const transport = checkedBus(source, bus, list).replace(listening, (own) => list ?? own);
   return { members, transport, ...clusterNameOf(source) };
 }

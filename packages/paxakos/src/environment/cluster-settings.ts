@@ -1,9 +1,9 @@
-// The settings that place a member in its cluster.
+// Reads the id, the address and the peers of a member from flags and environment variables.
 import { InvalidError, type Member } from '@paxakos/core/contracts';
 import { cleanSetting, hostText, readHost, showText } from '@paxakos/settings';
 import { bothSet, integerOf, type Setting, type SettingSource, withoutLogin, wrongSetting } from './setting-source.ts';
 
-/** The place of a member in its cluster. */
+/** The identity of a member, and how it reaches its cluster. */
 export interface ClusterSettings {
   readonly id: string;
   readonly members: readonly Member[];
@@ -26,7 +26,7 @@ interface Service {
 const busPortDefault = 7_000;
 const listRemedy = 'write a=tcp://host:7000,b=tcp://host:7000, or a,b,c';
 
-/** What remains in an id of a JSON array, another separator, a comment, half a pair of quotes, or a variable that nothing has expanded. */
+/** Matches signs that an id was parsed wrongly: JSON brackets, a wrong separator, a comment, an unpaired quote, or an unexpanded variable. */
 const leftover = /^[[("'$]|[\])"']$|[;|]|\s#|\$[{(]/;
 
 /** Reads the settings of a member on the machine `host`. Throws an `InvalidError` if one is missing or invalid. */
@@ -56,12 +56,12 @@ export function membersOf({ name, text }: Setting): Member[] {
   return items.map((item) => {
     const [, id, address] = /^([^=@:\s]+)(?:\s*=\s*(\S+))?$/.exec(cleanSetting(item)) ?? [];
     if (id !== undefined) return { id, ...(address !== undefined && { address }) };
-    // A password can contain a comma.
+    // If the text contains a login, show all of it with the login masked. A single item could reveal part of a password that contains a comma.
     throw wrongSetting({ name, text: withoutLogin(text) === text ? item : text }, listRemedy, 'contains');
   });
 }
 
-/** Returns the founders. A process that is not among them waits for them, so a misread name would keep it waiting for ever. */
+/** Returns the founders. Refuses ids that look wrongly parsed, because a process that is not in this list waits for the founders for ever. */
 function foundersOf(source: SettingSource, own?: Setting): readonly Member[] {
   const list = source.get('--members');
   if (list === undefined)
@@ -129,7 +129,7 @@ export function contactsOf(source: SettingSource, ownNames: () => readonly strin
   const setting = source.get('--service');
   if (setting === undefined || source.get('--members') !== undefined) return foundersOf(source);
   const service = serviceOf(setting);
-  // A host name such as worker-0 may belong to any StatefulSet. Only a name below the Service proves that this pod is a member.
+  // A host name such as worker-0 may belong to any StatefulSet. Only a DNS name in the domain of the Service proves that this pod is a member.
   const domain = `${service.host.toLowerCase().replace(/\.$/, '')}.`;
   const isBelow = (name: string): boolean => `${name}.`.startsWith(domain, name.indexOf('.') + 1);
   const pod =
@@ -137,7 +137,7 @@ export function contactsOf(source: SettingSource, ownNames: () => readonly strin
     ownNames()
       .find((name) => name.includes('.') && isBelow(name))
       ?.split('.')[0];
-  // The name of a pod of a Deployment ends in five characters, which may all be digits.
+  // Accept at most four digits as an ordinal, because the pods of a Deployment have a suffix of five characters, which may all be digits.
   const [, name = domain.slice(0, domain.indexOf('.'))] = /^(.+)-\d{1,4}$/.exec(pod ?? '') ?? [];
   return podsOf(source, name, service);
 }

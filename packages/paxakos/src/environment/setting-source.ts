@@ -34,7 +34,7 @@ export class SettingSource {
     return text === '' ? undefined : { name, text };
   }
 
-  /** Returns a setting that may also be in a file, as with `--token` and `--token-file`. Both flags come before both variables. */
+  /** Returns a setting that may also come from a file, as with `--token` and `--token-file`. Either flag overrides both variables. */
   secret(flag: string): Setting | undefined {
     const both = [flag, `${flag}-file`];
     const given = both.filter((each) => this.#flags?.[each] !== undefined);
@@ -67,7 +67,7 @@ export function bothSet(one: Setting, other: Setting): InvalidError {
   return new InvalidError(one.name, undefined, 'set only one of them', `and ${other.name} are both set`);
 }
 
-/** Returns the error for a wrong value. The address of a broker may stand there by mistake, so a login is left out. */
+/** Returns the error for an invalid value. Any login is masked, because the value may be a broker URL in the wrong setting. */
 export function wrongSetting({ name, text }: Setting, remedy: string, verb = 'is'): InvalidError {
   return new InvalidError(name, undefined, remedy, `${verb} ${showText(withoutLogin(text))}`);
 }
@@ -82,7 +82,7 @@ export function contentOf({ name, text }: Setting): string {
     if (bytes[0] === 0xfe && bytes[1] === 0xff && bytes.length % 2 === 0) bytes.swap16();
     return bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8');
   } catch (error) {
-    // The error of the system is no cause, because it repeats the name, which may be the secret itself.
+    // Do not attach the system error as `cause`. It contains the file name, and the user may have passed the secret itself as that name.
     const problem = `cannot be read (${(error as NodeJS.ErrnoException).code} for ${showPath(text)})`;
     throw new InvalidError(name, undefined, 'name a readable file', problem);
   }

@@ -1,4 +1,4 @@
-// How `authorize` gets at the application's state.
+// Gives the `authorize` hook access to the application's state.
 import type { Authorize } from '@paxakos/client';
 import type { Features } from '../preset/features.ts';
 import type { DefinedMember } from './member-definition.ts';
@@ -7,7 +7,7 @@ import { chainOf } from './member-versions.ts';
 const clientsOf = (features: Features | undefined) =>
   typeof features?.clients === 'object' ? features.clients : undefined;
 
-/** Returns features with a wrapped `authorize`, which declares as many parameters; `undefined` if they have none. */
+/** Returns the features with `authorize` wrapped, or `undefined` if they have no `authorize`. The wrapper keeps the function's `length`. */
 export function aroundAuthorize(
   features: Features | undefined,
   wrap: (given: Authorize) => Authorize,
@@ -26,7 +26,10 @@ export function withOwnState(features: Features): Features {
   );
 }
 
-/** Returns false if an `authorize` does not take the state. It may use the one that `thaw` has returned last, which must not be a copy. */
+/**
+ * Returns true if trial copies of the state are safe. An `authorize` without a `state` parameter may instead read the last state that
+ * `thaw` returned, and a trial copy must never decide about access.
+ */
 export function mayCopyState(member: DefinedMember, features: Features): boolean {
   const defined = chainOf(member).flatMap(({ authorize }) => authorize ?? []);
   const guards = defined.length > 0 ? defined : [clientsOf(features)?.authorize];

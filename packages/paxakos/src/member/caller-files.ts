@@ -1,7 +1,7 @@
 import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Returns the files from which the running function `callee` was called. The text of a stack would name the sources of a source map. */
+/** Returns the files on the call stack above `callee`. It reads V8's call sites, because source maps change the paths in the stack text. */
 export function callerFiles(callee: (...args: never) => unknown): readonly string[] {
   const original: unknown = Reflect.get(Error, 'prepareStackTrace');
   const trace: { stack?: unknown } = {};
@@ -10,7 +10,7 @@ export function callerFiles(callee: (...args: never) => unknown): readonly strin
   const sites = Array.isArray(trace.stack) ? (trace.stack as readonly NodeJS.CallSite[]) : [];
   Reflect.set(Error, 'prepareStackTrace', original);
   const names = sites.map((site) => site.getFileName() ?? '');
-  // Beyond the loader are the importers of the module, which differ between a service and the command line.
+  // Stop at the module loader. The frames beyond it are the importers, which differ between a service and the command line.
   const loaderAt = names.findIndex((name) => name.startsWith('node:internal/modules/'));
   return names
     .slice(0, loaderAt < 0 ? undefined : loaderAt)

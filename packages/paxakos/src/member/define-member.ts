@@ -90,7 +90,7 @@ export function defineMember(given: object): object {
 
 function checkSuccession(parts: MemberParts): void {
   const { previous, migrate, state, version } = parts;
-  // A wrong import yields `undefined`, and the new code would then replay the old log.
+  // Refuse `previous: undefined`, which a wrong import produces. Otherwise the new code would replay the old log.
   if (!('previous' in parts) && migrate === undefined) return;
   if (!isDefined(previous)) {
     const remedy = 'pass the result of defineMember() for the former version, or delete both previous and migrate';
@@ -137,7 +137,7 @@ function checkQueries(queries: QueryFunctions): void {
   }
 }
 
-/** Lets a state with a hand-written `apply` list its types. Otherwise, older code would apply a newer type as if it were something else. */
+/** Adds `entryTypes` to a state with a hand-written `apply`. Without that list, old code would apply an unknown entry type instead of stopping. */
 function listing<S extends AnyState, Frozen>(
   factory: StateFactory<S, Frozen>,
   types: readonly string[],

@@ -2,14 +2,14 @@ import { isPaxakosError } from '@paxakos/core';
 import type { KeptPlace } from '@paxakos/core/plugin-kit';
 
 /**
- * Keeps a canary from stalling its own appends. The first refusal of a type waits for a reload, and all later appends wait behind it. Once
- * such a wait has expired, the old members are evidently staying. A further append of that type then waits only while no other append is
- * behind it.
+ * Prevents head-of-line blocking in a canary, a process with newer code than the members. If a member refuses an entry type that it does
+ * not know, the append waits for the members to be reloaded, and all later appends wait behind it. Once such a wait has timed out, the
+ * old members are evidently staying. From then on, an append of that type waits only while no other append is queued behind it.
  */
 export class ExpiredWaits {
   /** The types whose wait has expired. The value is true if the host lacks the whole type, and false if it may lack only a field. */
   readonly #types = new Map<string, boolean>();
-  /** Aborted by the next append, because that will be behind all appends that wait now. */
+  /** Aborted when the next append begins, because that append is queued behind all that wait now. */
   #nextAppend: AbortController | undefined;
 
   onAppend(): void {
@@ -21,7 +21,7 @@ export class ExpiredWaits {
     this.#types.set(type, isPaxakosError(refusal, 'PAXAKOS_UNKNOWN_ENTRY'));
   }
 
-  /** If a success shows that the reload has come, the next reload gets its full wait again. */
+  /** If this success proves that the member was reloaded, forget the timeout, so that the next reload gets the full wait again. */
   onSuccess(type: string, wasRefused: boolean): void {
     if (wasRefused || this.#types.get(type) === true) this.#types.delete(type);
   }

@@ -6,11 +6,11 @@ import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
 import { type DefinedMember, isDefined, type MemberOption } from './member-definition.ts';
 import { currentProcessContext, moduleLoads } from './process-context.ts';
 
-/** A module that has not loaded after this many milliseconds probably waits for the program that waits for it. */
+/** The timeout for loading a member module, in milliseconds. A module that takes longer is probably deadlocked with the program that imports it. */
 export const loadMsMax = 60_000;
 const ownModule = 'define the member in a module of its own, which starts nothing and does not import the program';
 
-/** The number of failed imports of each module. Node.js remembers a failure, as during `npm ci`, so the next attempt needs another URL. */
+/** The number of failed imports of each module. Node.js caches a failed import, for example during `npm ci`, so each retry needs a new URL. */
 const failures = new Map<string, number>();
 
 /** A definition, and the URL of its module if it has one. */
@@ -53,7 +53,7 @@ function fileOf(option: unknown): string {
     throw new InvalidError('member', text, remedy);
   }
   const path = /^file:/i.test(text) ? fileURLToPath(text) : resolve(text);
-  // TypeScript programs name a module by the file that the compiler would write.
+  // TypeScript programs refer to `bank.ts` as `bank.js`, so try both extensions.
   const file = existing(path) ?? existing(path.replace(/\.([cm]?)js$/, '.$1ts'));
   if (file !== undefined) return file;
   const remedy = 'correct the path. In a bundle, make the module a further entry point';

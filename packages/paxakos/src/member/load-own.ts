@@ -6,7 +6,7 @@ import { mayCopyState } from './authorize-state.ts';
 import type { DefinedMember, MemberParts } from './member-definition.ts';
 import { handledTypesOf, versionsOf } from './member-versions.ts';
 
-/** A trial thaws a state many times, so a larger one gets none. */
+/** The `thaw` check is skipped for a state larger than this, because it thaws the state many times. */
 const trialBytesMax = 128 * 1024;
 
 /** The options of a node that concern the application's own state. */
@@ -21,7 +21,7 @@ interface OwnOptions {
 interface OwnParts {
   /** The factory of the application's own state, in all its versions. */
   readonly state: OwnOptions['state'];
-  /** The decorations that belong below all others, below `clients`, above `maps`, and above all others. */
+  /** Decorations by their position in the stack: `lowest` at the bottom, `below` under `clients`, `above` over `maps`, and `highest` on top. */
   readonly lowest: readonly never[];
   readonly below: readonly never[];
   readonly above: readonly never[];
@@ -29,7 +29,7 @@ interface OwnParts {
   guarded(this: void, factory: StateFactory<AnyState>): StateFactory<AnyState>;
 }
 
-/** A switch cannot be undone, so it must not hand a value to a `thaw` that ignores it. */
+/** Adds a check to each version that finds the values that its `thaw` would lose. A version switch cannot be undone, so it must lose none. */
 async function withThawTrials(versions: readonly MemberVersion[], codec: Codec): Promise<readonly MemberVersion[]> {
   if (versions.length === 1) return versions;
   const [{ StateCopies }, { trySmallThaw }] = await Promise.all([
@@ -46,7 +46,7 @@ async function withThawTrials(versions: readonly MemberVersion[], codec: Codec):
   }));
 }
 
-/** Without a definition, this loads nothing. */
+/** Builds the state factory and the decorations for a member definition. Without a definition, it imports no further package. */
 export async function loadOwn(
   member: DefinedMember | undefined,
   { state, schemas, codec = jsonCodec, features }: OwnOptions,

@@ -11,8 +11,8 @@ const name = 'paxakos/member';
 type MemberCalls = QueryCalls & Pick<ManagedClient, 'append'>;
 
 /**
- * Lets the calls of a client wait for the end of a reload, if the client's own definition has their query or their type of entry. Add
- * `recipe` to the client, and pass the connected client to `equip`.
+ * Makes a client retry during a rolling reload. If the member does not know a query or an entry type that the client's own definition
+ * has, the call waits for the member to be reloaded. Add `recipe` to the client, and pass the connected client to `equip`.
  */
 export async function memberCalls(
   definition: DefinedMember,
@@ -34,7 +34,7 @@ export async function memberCalls(
       async append(entry, given = {}) {
         const place = new KeptPlace();
         const options = place.options(given);
-        // An entry that the state has skipped after a switch has used its ticket up.
+        // An entry that was committed but skipped after a version switch has used up its ticket, so the retry needs a new ticket number.
         const mayRepeat = (error: unknown): boolean => isTooOld(error) && (!isOvertaken(error) || place.renumber());
         const type = entry?.type;
         let wasRefused = false;

@@ -11,7 +11,7 @@ import type { AnyLogEntry, AnyState, Codec, EntryOf, NodeOptions, StateFactory, 
 import type { EntrySchemas } from '@paxakos/schemas';
 import type { Features } from '../preset/features.ts';
 
-/** The argument of `defineMember`: all that a member needs, and that cannot be copied to another thread. */
+/** The argument of `defineMember`: the parts of a member that contain functions, and so cannot be copied to another thread. */
 export interface MemberParts<
   S extends AnyState = AnyState,
   Q = QueryFunctions,
@@ -29,7 +29,7 @@ export interface MemberParts<
   /**
    * Converts a copy of the frozen state of `previous` for the `thaw` of this version. It must be synchronous and deterministic, and may run
    * several times. If it throws, `previous` stays in force.
-   * @defaultValue the frozen form stays
+   * @defaultValue the frozen state is passed on unchanged
    */
   readonly migrate?: (frozen: FrozenOf<NoInfer<P>>) => NoInfer<ReturnType<S['freeze']>>;
   /** Creates the application's state. If the state does not list its types of entries, the keys of `schemas` are that list. */
@@ -58,7 +58,7 @@ export type FrozenOf<S> = S extends AnyState ? ReturnType<S['freeze']> : never;
 declare const typesKey: unique symbol;
 declare const queriesKey: unique symbol;
 
-/** Marks the type of a state with its queries, for the compiler only. So `startNode` needs no type parameter for them. */
+/** Attaches the types of the queries to the type of a state, so that `startNode` needs no type parameter for them. It has no run-time value. */
 export interface Queried<Q> {
   readonly [queriesKey]: Q;
 }
@@ -87,14 +87,14 @@ export interface TypesOf<M extends MemberDefinition> {
 
 /** A definition at run time. A bundle or a loader may have made it with another copy of this package. */
 export interface DefinedMember extends MemberParts {
-  /** The thread's program and the default codec, from that copy. Only this codec knows the `StateMap`s of the module. */
+  /** `runThread` and the default codec from the copy of paxakos that made the definition. Only that codec recognises the module's `StateMap`s. */
   readonly [definedKey]: {
     readonly runThread: unknown;
     readonly jsonCodec: Codec;
-    /** The files that have made the definition, and its `state` as they have passed it. */
+    /** The files that called `defineMember`, and the original `state` factory that they passed. */
     readonly source?: { readonly files: readonly string[]; readonly factory: object } | undefined;
   };
-  /** Connects `authorize` with the member, once the definition has joined the options of that member. */
+  /** Set by `withMember`. Through it, `authorize` finds the version and the state that are in force on the running member. */
   readonly running?: { inForce?: VersionLayers['inForce'] };
 }
 
@@ -106,7 +106,10 @@ export const isDefined = (value: unknown): value is DefinedMember =>
 export const isRecipe = (decoration: object): decoration is ClientRecipe =>
   typeof (decoration as Partial<ClientRecipe> | undefined)?.onClient === 'function';
 
-/** A program may use the state that `create` has returned last, so a client must not call it while a member of its process runs. */
+/**
+ * Caches the entry types of each factory, so that a client does not call `create` while a member runs in the same process. The program
+ * may keep a reference to the last state that `create` returned.
+ */
 const knownTypes: WeakMap<object, readonly string[] | undefined> = new WeakMap();
 
 /** Returns the types of entries that the state of a definition handles; `undefined` if it does not list them. */

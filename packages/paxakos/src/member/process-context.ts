@@ -1,4 +1,4 @@
-/** What a module can read of its process, and what a thread lacks or gets too late. */
+/** The process properties that a module may read while it loads. A worker thread lacks them, or would get only their later values. */
 export interface ProcessContext {
   readonly argv: readonly string[];
   readonly execArgv: readonly string[];
@@ -8,13 +8,13 @@ export interface ProcessContext {
   readonly globals: readonly string[];
 }
 
-/** The surroundings in which this process has evaluated a member module, and the time of the latest start with that module. */
+/** The process context in which a member module was first loaded, and the time of the latest start that used the module. */
 export interface ModuleLoad {
   readonly context: ProcessContext;
   readonly startedAt: number;
 }
 
-/** By the URL of the module. Like the cache of Node.js, this never forgets one. */
+/** The loads by module URL. Like the module cache of Node.js, this map never evicts an entry. */
 export const moduleLoads: Map<string, ModuleLoad> = new Map();
 
 export function currentProcessContext(): ProcessContext {
@@ -32,7 +32,7 @@ function workingDirectory(): string | undefined {
   try {
     return process.cwd();
   } catch {
-    // A deployment has deleted it.
+    // A deployment has deleted the working directory.
     return undefined;
   }
 }

@@ -9,7 +9,10 @@ function refuse(): never {
   );
 }
 
-/** Lets `plan` and `cancel` name the remedy on a node without maps. The log keeps the entry, so the corrected node stores its job. */
+/**
+ * On a node without maps, makes `plan` and `cancel` throw an error that names the missing option. The entry stays in the log, so its job
+ * is stored once the node restarts with that option.
+ */
 export function refusingJobs(factory: StateFactory<AnyState>): StateFactory<AnyState> {
   const { aroundApply = (state, entry, context) => (state as AnyState).apply(entry as never, context) } = factory;
   return {

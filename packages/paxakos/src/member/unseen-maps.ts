@@ -1,6 +1,7 @@
 /**
- * With a type argument such as `<typeof member>`, the compiler infers no other one, and so does not see the option `maps`. This type has no
- * map, but its text appears in the error. The tuple keeps the compiler from printing this name instead.
+ * A placeholder that turns into advice in a compile error. With an explicit type argument such as `<typeof member>`, the compiler infers
+ * no other type argument, and so cannot see the option `maps`. The tuple makes the compiler print the text below instead of this type's
+ * name.
  */
 export type UnseenMaps = [
   Record<never, 'to use the option maps, drop the type argument, and pass member: url as MemberOption<typeof member>'>,

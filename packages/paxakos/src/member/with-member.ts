@@ -13,7 +13,7 @@ interface Joinable {
   readonly codec?: object;
 }
 
-/** Returns the fields of both. A field that both set differently is refused, because either could be meant. */
+/** Merges the options with the fields of the definition. Throws if both set a field to different values, because either could be meant. */
 function joined<Fields extends object>(prefix: string, given: Fields | undefined, defined: object | undefined): Fields {
   const all: Record<string, unknown> = { ...given };
   for (const [name, value] of Object.entries(defined ?? {})) {
@@ -40,7 +40,7 @@ function joinedShared<Options extends Joinable>(
   };
 }
 
-/** Returns a function that asks `authorize` of the version in force. */
+/** Returns an `authorize` that delegates to the `authorize` of the version in force. */
 function authorizeOf(definition: DefinedMember, running: NonNullable<DefinedMember['running']>): Authorize | undefined {
   const chain = chainOf(definition);
   if (chain.length === 1 || chain.every(({ authorize }) => authorize === undefined)) return definition.authorize;

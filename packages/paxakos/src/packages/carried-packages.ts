@@ -1,5 +1,5 @@
-// What the tarball of `paxakos` contains of other packages. In the workspace they are installed instead, so both tables are empty. The
-// packer replaces this module (`scripts/pack/carried.mjs`).
+// Lists the packages that are bundled into the tarball of `paxakos`. The packer replaces this module (`scripts/pack/carried.mjs`). In the
+// workspace, those packages are installed normally, so both tables are empty.
 
 /** A transport that does not import its driver, so that a program can be bundled without that driver. */
 export interface CarriedAdapter {

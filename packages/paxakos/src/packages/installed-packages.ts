@@ -7,7 +7,7 @@ import { requireAt } from './require-at.ts';
 export interface InstalledPackage {
   readonly folder: string;
   readonly version: string;
-  /** The range of each package of this project that a plugin needs. Only a plugin that can replace its copy in `paxakos` has it. */
+  /** The version range of each `@paxakos` package that a plugin needs. Only plugins that can replace their bundled copy have this field. */
   readonly needs: Readonly<Record<string, string>> | undefined;
 }
 
@@ -20,13 +20,13 @@ function modulePathsFrom(fileOf: () => string): readonly string[] {
   }
 }
 
-/** Returns the `node_modules` of the current directory, and those of the program. */
+/** Returns the `node_modules` folders that are searched from the current directory, and from the main script. */
 export function applicationModulePaths(): readonly string[] {
   const [, script = '.'] = process.argv;
   return ['x', script].flatMap((file) => modulePathsFrom(() => resolve(file)));
 }
 
-/** Returns the `node_modules` in which an import of this code finds its package. */
+/** Returns the `node_modules` folders that an import in this library searches. */
 export function libraryModulePaths(): readonly string[] {
   return modulePathsFrom(ownFile);
 }

@@ -1,4 +1,4 @@
-// An application can install a newer version of a package that `paxakos` carries. It then runs, or the log says why not.
+// An application can install a newer version of a package that is bundled in `paxakos`. That version is then used, or a warning says why not.
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { InvalidError, systemClock } from '@paxakos/core';
@@ -13,7 +13,7 @@ type NewerPackages = ReadonlyMap<string, string | undefined>;
 
 let found: NewerPackages | undefined;
 
-/** Returns true if the installed package takes the place of its copy in `paxakos`. */
+/** Returns true if a newer installed version of the package replaces the copy that is bundled in `paxakos`. */
 export function isUpgraded(name: string): boolean {
   found ??= findNewer();
   return found.has(name) && found.get(name) === undefined;
@@ -48,7 +48,10 @@ function obstacleTo({ folder, needs }: InstalledPackage): string | undefined {
   return sharesCore(folder) ? undefined : 'the newer one would load a second core, as it does next to a bundle';
 }
 
-/** A second core has other classes, so a plugin would not recognise the errors of its node. */
+/**
+ * Returns true if the plugin in `folder` would use the same copy of core as this code. With a second copy, the error classes would
+ * differ, and the plugin would not recognise the errors of its node.
+ */
 function sharesCore(folder: string): boolean {
   try {
     return requireAt(join(realpathSync(folder), 'x'))('paxakos/bundled/core/dist').InvalidError === InvalidError;

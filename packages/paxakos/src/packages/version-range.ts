@@ -6,7 +6,7 @@ export function isOlder(version: string, other: string): boolean {
   return (differences.find((difference) => difference !== 0) ?? 0) < 0;
 }
 
-/** Reads only the form of this project's ranges, such as `>=0.3.0 <1.0.0`. No version lies in any other. */
+/** Supports only ranges of the form `>=0.3.0 <1.0.0`. Returns false for any other form. */
 export function isInRange(version: string, range: string): boolean {
   const [, from, below] = /^>=(\S+) <(\S+)$/.exec(range) ?? [];
   return from !== undefined && below !== undefined && !isOlder(version, from) && isOlder(version, below);

@@ -30,7 +30,7 @@ export type NeedsMet<D extends readonly object[], Apis> = [
 
 type NamesOf<Added> = Added extends { readonly name: infer Name } ? Name : never;
 
-/** A node with locks provides the map of a recipe by itself. */
+/** A recipe's need for `maps` counts as met if the node has locks, because the node then adds `maps` automatically. */
 type ImpliedFor<Added, Apis> = [Added, 'locks'] extends [{ readonly onClient: unknown }, keyof Apis] ? 'maps' : never;
 
 type RequiredBy<Added, Apis> = Added extends { readonly needs: infer N }

@@ -1,7 +1,10 @@
 import { type Decoration, defineDecoration } from '@paxakos/core';
 import { waitingForFounders } from './wait-for-founders.ts';
 
-/** Keeps the order of appends through faults even if `delegation`, which does the same, is off. Lets them wait for the founders. */
+/**
+ * Keeps appends in order across failures, even if `delegation` (which also does that) is off. Also lets appends wait until the cluster is
+ * founded.
+ */
 export const appendOrder: Decoration<'appendOrder', object, Record<never, never>> = defineDecoration()({
   name: 'appendOrder',
   install({ aroundRoute, keepOrder, node }): object {

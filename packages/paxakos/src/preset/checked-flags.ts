@@ -42,7 +42,7 @@ export function checkedFlags(
       throw new InvalidError(`flags.${name}`, isOn, `this decoration is not installed; set the option ${option}`);
     }
   }
-  // `createNode` would warn of the others.
+  // Drop the flags of decorations that are not installed, because `createNode` would warn about them.
   return Object.fromEntries(
     Object.entries(flags).filter(([name, isOn]) => installed.includes(name) || typeof isOn !== 'boolean'),
   );

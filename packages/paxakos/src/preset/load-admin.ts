@@ -48,7 +48,7 @@ export type AdminApi<A> = [A] extends [false | undefined]
     ? { readonly admin: Admin }
     : { readonly admin?: Admin };
 
-/** Resolves to the decoration that serves only `paxakos … --data`, for a host without the option `admin`. */
+/** Loads the minimal admin decoration, which serves only `paxakos … --data`. A host uses it if the option `admin` is off. */
 export async function loadOperatorAdmin(): Promise<object | undefined> {
   return ((await loadLocalAdmin()) as { localAdmin(): object } | undefined)?.localAdmin();
 }

@@ -3,7 +3,10 @@ import { spelledFlags } from '@paxakos/core/plugin-kit';
 import { isFsStorage } from '@paxakos/storage-fs/shared';
 import type { GuardedParts, GuardOptions } from '../edits/guard-edits.ts';
 
-/** Loads the guard only for a state of the application in a directory. `createNode` refuses an invalid state or invalid flags. */
+/**
+ * Loads the edit guard, but only if the application has its own state and stores it in a directory. Invalid states and flags are left for
+ * `createNode` to refuse.
+ */
 export async function loadEditGuard(
   own: GuardedParts['own'],
   storage: GuardedParts['storage'],
@@ -17,7 +20,7 @@ export async function loadEditGuard(
     observed: (whole) => whole,
     equipped: (node) => node,
   };
-  // A flag must name a decoration.
+  // If the flag turns the guard off, install an empty decoration, because each flag must name a known decoration.
   if (spelledFlags(Object(options.flags), [name])[name] === false)
     return { ...unguarded, decorations: [defineDecoration()({ name, install: () => ({}) }) as never] };
   if (typeof own?.create !== 'function' || typeof own.thaw !== 'function' || !isFsStorage(storage)) return unguarded;

@@ -50,7 +50,7 @@ interface LoadedMetrics {
   readonly storage: Storage | false | undefined;
 }
 
-/** Loads `@paxakos/metrics`, unless the option is off. `carried` is the copy inside `@paxakos/admin`. */
+/** Loads `@paxakos/metrics`, unless the option is off. `carried` is the copy of that package inside `@paxakos/admin`, and is preferred. */
 export async function loadMetrics(
   option: MetricsOption,
   node: MeasuredOptions,

@@ -13,7 +13,7 @@ export function storageOf(option: StorageOption, wait: DirectoryWait | undefined
   return isDirectory(option) ? fsStorage({ directory: option, ...(wait && { wait }) }) : option;
 }
 
-/** Returns the wait that `storageWaitMs` asks for. Even with 0, a start waits for a command that changes its directory. */
+/** Converts `storageWaitMs` to the storage's `wait` option. Even with 0, a start waits for a `paxakos` command that is changing the directory. */
 export function storageWait(
   given: number | undefined,
   { id, logger, storage }: { readonly id: string; readonly logger?: LoggerOption; readonly storage?: StorageOption },
@@ -30,7 +30,7 @@ export function storageWait(
   return { msMax, signal, onWait };
 }
 
-/** Throws the error of a start. If the directory is in use, the message also names the two ways to share it. */
+/** Rethrows a startup error. If the directory is locked, adds the two remedies to the message. */
 export function withRemedies(error: unknown): never {
   if (!isPaxakosError(error, 'PAXAKOS_STORAGE_LOCKED')) throw error;
   const remedies = 'If copies of one program share the directory, use startReplica. To wait for it, set storageWaitMs';

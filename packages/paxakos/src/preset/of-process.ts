@@ -1,4 +1,4 @@
-/** Returns the one value of this name in the process. A development server loads this module again after an edit, and keeps the process. */
+/** Returns a process-wide singleton. A module variable would not do, because a development server reloads this module in the same process. */
 export function ofProcess<Value>(name: string, create: () => Value): Value {
   const values = globalThis as Record<symbol, Value | undefined>;
   const key = Symbol.for(`paxakos.${name}`);

@@ -77,7 +77,7 @@ export interface StartNodeOptions<
    * receive the node's state find the application's state in its `own` property.
    */
   readonly state?: StateFactory<S, ReturnType<S['freeze']>>;
-  /** The result of `defineMember`, or its module. Its parts count as options, and it adds `node.query` and `node.watch`. */
+  /** The result of `defineMember`, or its module. Its fields are merged into the options, and it adds `node.query` and `node.watch`. */
   readonly member?: MemberOption<MemberDefinition<S, W | NoInfer<V>, J, D>> | undefined;
   /** The bus: an address that `connectTransport` accepts, or a transport. Set either this option or `communicator`. */
   readonly transport?: string | URL | Transport;
@@ -136,7 +136,7 @@ export interface StartNodeOptions<
   readonly tracing?: TracingOption;
   /**
    * Serves probes, metrics, a status page and the routes of the command line over HTTP, as `node.admin`.
-   * The result of `admin()` from `@paxakos/admin` can stand for the options.
+   * The result of `admin()` from `@paxakos/admin` can be passed instead of the options.
    * @defaultValue off
    */
   readonly admin?: A & NoInfer<AdminOption<A>>;
@@ -255,7 +255,7 @@ type EveryOption = StartNodeOptions<
 interface Sharing {
   readonly wait: DirectoryWait | undefined;
   readonly wrapBus?: (bus: Transport | undefined) => Transport;
-  /** Takes the place of `admin` if that option is off. */
+  /** The decoration to use instead of `admin` if that option is off. */
   readonly operatorAdmin?: object | undefined;
   /** The files that have called `startNode`. */
   readonly callers?: readonly string[];
@@ -288,19 +288,19 @@ async function startWith(
   const { metrics: setting, tracing, member, ...rest } = more;
   const features = given as Features;
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
-  // A member with a definition records its types of entries in a map, if its state has maps.
+  // A member with a definition records its entry types in a map. So enable maps if the node has the coordination state anyway.
   const usedMaps = maps ?? (member && (locks || elections || presence) ? {} : undefined);
   const offers = { locks, elections, schedules, presence, maps: usedMaps };
   const own = await loadOwn(member, { state, schemas, codec: rest.codec, features });
   const listen = async (): Promise<void> => (switches?.admin === false ? undefined : admin?.listen());
-  // The holder of the directory may also have the port.
+  // If the node may wait for the directory, open the admin port only afterwards, because the current holder may still use that port.
   const listensLate = wait !== undefined && wait.msMax !== 0;
   const onLock: DirectoryWait['onLock'] = async (lock) => [await wait?.onLock?.(lock), await listen()];
   const store = storageOf(storage, listensLate ? { ...wait, onLock } : wait);
   const guard = await loadEditGuard(own.state, store, { ...rest, flags, logger, member, callers });
   const coordination = await loadCoordination({ ...offers, state: guard.own, added: decorations });
   const isCombined = coordination.state !== guard.own;
-  // A program may bring its own metrics, logging or admin.
+  // A program may pass its own metrics, logging or admin decoration, which then replaces the built-in one.
   const isBrought = (name: string): boolean => decorations.some((each) => each?.name === name);
   const isImplied = admin !== undefined && !isBrought('metrics');
   const metrics = setting === undefined ? isImplied : setting;
@@ -335,7 +335,7 @@ async function startWith(
   const whole = guard.observed(own.guarded(coordination.state as StateFactory<AnyState>), isCombined);
   const builder = createNode({
     ...(rest as unknown as NodeOptions<AnyState>),
-    // Without `logging`, the node would print its errors.
+    // With `logger: false`, keep the silent `logging` decoration on. Without that decoration, the node would print its errors itself.
     flags:
       logger === false && switches?.['logging'] === false && !isBrought('logging')
         ? { ...switches, logging: true }

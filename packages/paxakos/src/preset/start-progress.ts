@@ -1,10 +1,10 @@
-// A large directory takes a minute to load. Without a word from it, an operator would take the process for hung, and start it anew.
+// Logs the progress of a slow start. A large directory takes a minute to load, and an operator might restart a silent process as hung.
 import { type Clock, type Storage, type StorageProgress, systemClock } from '@paxakos/core';
 import { type LoggerOption, ProblemLog } from '@paxakos/logging';
 
-/** The time until the first line, and between two lines, in milliseconds. */
+/** The time before the first progress message, and between two messages, in milliseconds. */
 const reportMs = 5_000;
-/** A start that has less to do is slow for another reason, such as a busy machine. */
+/** Steps with fewer bytes are not reported. If they are slow, the cause lies elsewhere, such as a busy machine. */
 const bytesMin = 2 ** 20;
 
 const activities: Readonly<Record<StorageProgress['step'], string>> = {

@@ -44,7 +44,7 @@ type QueriesApi<S> = [S] extends [never]
     : unknown;
 
 /**
- * A node from `startNode`. The shape lists what the code needs, and every node that has at least that fits.
+ * A node from `startNode`. `Shape` lists the options that your code needs. Any node with at least those options matches the type.
  *
  * @example
  * ```ts

@@ -25,7 +25,7 @@ interface Stoppable {
 
 interface Start {
   readonly starting: Promise<Stoppable>;
-  /** Set once the start has ended. */
+  /** Set once the start has succeeded, if the option has a `drain` function. */
   drain?: () => Promise<void>;
 }
 
@@ -114,9 +114,9 @@ function signalExitListeners(): number {
 }
 
 async function stopAll(starts: readonly Start[]): Promise<void> {
-  // A request may use any node of the process.
+  // Finish all drains before any node stops, because an open request may use any node of the process.
   await Promise.all(starts.map(async ({ drain }) => drain?.()));
-  // Core adds this text to the errors of the calls that come too late.
+  // Core appends this text to the errors of calls that are made after the stop.
   ofProcess('stopAdvice', () => ', because the process has got a signal: await open requests in stopOnSignals.drain');
   await Promise.all(starts.map(stop));
 }
@@ -132,12 +132,12 @@ async function drained({ drain, drainMs }: Required<DrainOptions>): Promise<void
 
 async function stop({ starting }: Start): Promise<void> {
   if (!(await endWithin(realTimers, startMsMax, starting))) return;
-  // The caller of the start receives its error.
+  // Ignore a failed start here, because its caller receives the error.
   const running = await starting.catch(() => undefined);
   await running?.stop().catch(report);
 }
 
-/** Keeps the process alive until the stop has ended. Calls that the stop has interrupted are no failures. */
+/** Keeps an uncaught error from ending the process during the stop. Errors of calls that the stop has interrupted are not reported. */
 function onUncaught(error: unknown): void {
   const isExpected = isPaxakosError(error) && stopCodes.includes(error.code);
   if (!isExpected && process.listenerCount('uncaughtException') === 1) report(error);

@@ -1,4 +1,4 @@
-/** Returns a function that resolves after a run of `work` that began after its call. At most one run is under way, and one waits. */
+/** Coalesces calls of `work`: at most one run is active, and at most one is queued. Each call resolves after a run that began after that call. */
 export function coalesced(work: () => Promise<void>): () => Promise<void> {
   let running: Promise<void> = Promise.resolve();
   let next: Promise<void> | undefined;

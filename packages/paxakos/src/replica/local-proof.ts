@@ -4,8 +4,9 @@ import { isReplica } from './machine-bus.ts';
 import type { MemberOptions } from './replica-options.ts';
 
 /**
- * Returns the features of a member whose `authorize` sees the replicas of its machine as proven; `undefined` if it has no `authorize`. Only
- * the users of the directory can reach their socket, and the `MachineBus` must keep their ids off the other bus.
+ * Wraps `authorize`, so that it sees requests from this machine's replicas as authenticated. Returns `undefined` without an `authorize`.
+ * This is safe because only users of the directory can reach the local socket, and `MachineBus` must drop replica ids that arrive from
+ * the network.
  */
 export function withLocalProof(features: MemberOptions['features']): MemberOptions['features'] {
   return aroundAuthorize(

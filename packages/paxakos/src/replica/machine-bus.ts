@@ -14,12 +14,12 @@ export interface OperatorApi {
 type OpenArguments = Parameters<Transport['open']>;
 type TroubleListener = Parameters<NonNullable<Transport['onTrouble']>>[0];
 
-/** Marks the id of a release that has cards. Up to 0.4, these digits are random, and older hosts accept no other form. */
+/** The prefix that marks a replica id from a release with cards. It replaces random digits, because hosts up to 0.4 accept no other id format. */
 const cardMark = 'ca7d00';
-/** The bus forgets its callers once it knows this many. Each one is then greeted again. */
+/** The maximum number of remembered callers. At this limit, the list is cleared, and `greet` is called again for each caller. */
 const greetedMax = 4_096;
 
-/** The id of a replica tells its member on which way to answer. */
+/** Returns a new replica id. Its format tells the member to reply over the local socket, and not over the bus. */
 export const newReplicaId = (): string => `replica-${process.pid}-${cardMark}${randomBytes(5).toString('hex')}`;
 
 export const isReplica = ({ id }: NodeInfo): boolean => /^replica-\d+-[0-9a-f]{16}$/.test(id);
@@ -29,12 +29,18 @@ function cardlessPidOf(id: NodeId): number | undefined {
   return isReplica({ id }) && !digits?.startsWith(cardMark) ? Number(pid) : undefined;
 }
 
-/** The transport of a shared member: a Unix socket to the processes of its machine, and the bus to all others, if there is one. */
+/**
+ * The transport of a member that several processes share. It routes frames by id: to the replicas of this machine over a Unix socket, and
+ * to everyone else over the outer bus, if there is one.
+ *
+ * `open` opens only the outer bus. Call `admit` once the node has started, to open the local sockets, and `readmit` periodically, to
+ * restore deleted ones. Invariant: no frame of a replica reaches the node before `greet` has resolved for that replica.
+ */
 export class MachineBus implements Transport {
-  /** The frames of a new caller wait for this function, so that the member knows each process that it serves. It must not reject. */
+  /** Called for each new caller, whose frames wait until it resolves. So the census includes each process that is served. It must not reject. */
   greet: (cardlessPid: number | undefined) => Promise<void> = async () => {};
   readonly #greetings = new Map<NodeId, Promise<unknown> | 'done'>();
-  /** The reason why the broker cannot be reached, while it cannot. */
+  /** The reason why the broker is unreachable; `undefined` while it is reachable. */
   outage: string | undefined;
   readonly #outer: Transport | undefined;
   readonly #isTrusted: boolean;
@@ -48,7 +54,7 @@ export class MachineBus implements Transport {
   #opened: OpenArguments | undefined;
   #onTrouble: TroubleListener = () => {};
 
-  /** `isTrusted`: the id of a replica gives rights, so this drops each frame with such an id that comes over `outer`. */
+  /** With `isTrusted`, a replica id grants rights. The bus then drops each frame from `outer` whose sender has such an id. */
   constructor(outer: Transport | undefined, isTrusted = false) {
     this.#isTrusted = isTrusted;
     this.#outer = outer;
@@ -77,7 +83,7 @@ export class MachineBus implements Transport {
     return this.readmit(directory, api, []);
   }
 
-  /** Opens each socket anew that is not among the names of the files in the folder. Its replicas then connect again. */
+  /** Reopens each socket that is missing from `names`, the listing of the folder. The replicas then reconnect. */
   readmit(directory: string, { serveOperator }: OperatorApi, names: readonly string[]): Promise<void> {
     const admit = async (): Promise<void> => {
       if (serveOperator !== undefined && !names.includes(operatorSocketName)) {
@@ -111,7 +117,7 @@ export class MachineBus implements Transport {
       if (greeting === 'done') return deliver(frame, sender);
       if (greetings.size >= greetedMax) greetings.clear();
       greetings.set(id, greeting);
-      // The transport uses its buffer again.
+      // Copy the frame, because the transport reuses its buffer.
       const copy = new Uint8Array(frame);
       void greeting.then(() => this.#isClosed || deliver(copy, sender));
     };
@@ -146,7 +152,7 @@ export class MachineBus implements Transport {
     try {
       await this.#local.close();
     } finally {
-      // Node.js deletes the original path, so the address must outlive the listener.
+      // Node.js deletes the socket's original path on close, so release the address only afterwards.
       await this.#socket?.release();
     }
   }
@@ -154,7 +160,10 @@ export class MachineBus implements Transport {
 
 const reader = new ByteReader();
 
-/** Reads the sender from the header of a frame: after two bytes, the name of the cluster and its id. The node refuses a malformed one. */
+/**
+ * Reads the sender's id from a frame header, where it follows two bytes, the cluster name and the cluster id. Returns `''` for a
+ * malformed frame, which the node refuses anyway.
+ */
 function senderOf(frame: Uint8Array): NodeId {
   try {
     reader.open(frame, 2);

@@ -1,4 +1,4 @@
-/** Platforms that give each copy of a program its own disk, by a variable that they set. */
+/** Platforms that give each instance of a program its own disk. Each key is an environment variable that identifies the platform. */
 const platforms = {
   KUBERNETES_SERVICE_HOST: 'Kubernetes',
   ECS_CONTAINER_METADATA_URI_V4: 'Amazon ECS',
@@ -18,7 +18,7 @@ const platforms = {
   VERCEL: 'Vercel',
 };
 
-/** Returns the warning for a replica with only `storage`, if the environment shows that its copies do not share that directory. */
+/** Returns a warning for a replica without `members`, if the platform's instances do not share the directory, and so form separate clusters. */
 export function platformWarning(directory: string): string | undefined {
   const [variable, platform] = Object.entries(platforms).find(([name]) => process.env[name]) ?? [];
   if (variable === undefined) return undefined;

@@ -146,7 +146,7 @@ export function replicaParts(options: ReplicaOptions, loaded?: LoadedMember): Re
     throw new InvalidError('features.clients', false, 'each replica is a client of its member; leave the feature on');
   checkRecipes(decorations);
   const shared = { ...picked(options, sharedNames), flags };
-  // The member offers everything, because the processes of a machine may run different programs.
+  // The member enables all features, because the processes of a machine may run different programs.
   const offers = { elections: true, schedules: true, presence: true, maps };
   const { transport, ...names } = identityOf(joined);
   const identity = definition?.transport === undefined ? { transport, ...names } : names;

@@ -21,13 +21,19 @@ import type { ReplicaParts } from './replica-options.ts';
 const firstHostMs = 30_000;
 const pollMs = 100;
 
-/** One replica: a client of the member in a directory, and a candidate for hosting that member. */
+/**
+ * The internals of one replica: a client of the member in a directory, and a candidate for hosting that member.
+ *
+ * `start` first joins the process's `Candidacy`, or with `canHost: false` waits for a host's notice. It then connects the client to the
+ * member's Unix socket. All calls go through that client, even if this process is the host. To stop, stop the client, and then call
+ * `close`.
+ */
 export class ReplicaRun implements Candidate {
   isStopping = false;
   readonly log: ProblemLog;
   readonly watch: HostWatch;
   readonly #parts: ReplicaParts;
-  /** Ends the start, with the error of the member or of the caller's signal. */
+  /** Aborts the start if the member fails, or if a signal of the caller is aborted. */
   readonly #ending = new AbortController();
   #failClient: (error: Error) => void = () => {};
   #onSettled: () => void = () => {};
@@ -51,7 +57,7 @@ export class ReplicaRun implements Candidate {
     return !['unfit', 'failed', undefined].includes(this.#candidacy?.standby.state.name);
   }
 
-  /** The problems that the client does not know. */
+  /** The health problems to add to those that the client reports. */
   get problems(): readonly ClientProblem[] {
     const state = this.#candidacy?.standby.state;
     if (state?.name !== 'unfit') return [];
@@ -181,7 +187,7 @@ export class ReplicaRun implements Candidate {
     for (;;) {
       await watch.refresh();
       const wasStarting = watch.isStarting;
-      // A transport reports a connection only after an attempt has failed.
+      // Assume a connection, because the transport reports one only after an earlier attempt has failed.
       watch.isConnected = true;
       try {
         const connected = await connect({
@@ -198,27 +204,27 @@ export class ReplicaRun implements Candidate {
           },
         });
         this.#candidacy?.standby.feed({ type: 'connected' });
-        // The host has judged this process before it answered.
+        // The host added this process to its census before it answered, so the card's refresh now shows whether this process is unfit.
         await Promise.all([watch.refresh(), this.#candidacy?.card.refresh(), this.#feeds?.open()]);
         return connected;
       } catch (error) {
         if (!isPaxakosError(error, 'PAXAKOS_TRANSPORT') || this.#ending.signal.aborted) throw error;
         await watch.refresh();
-        // The other founders may start much later, and a long log takes time to read.
+        // Retry while the member is reachable or starting: the other founders may start much later, and a long log takes time to read.
         if (!watch.isConnected && !wasStarting && !watch.isStarting) throw error;
       }
     }
   }
 
   #explain(problem: ClientProblem): ClientProblem {
-    // No wait helps, because a replica has no other member to ask. The client is in the middle of a step.
+    // Fail, because a replica has no other member to try. Defer that to a microtask, because the client is in the middle of a state change.
     if (problem.code === 'otherCluster')
       queueMicrotask(() => this.#fail(new TransportError(`${problem.message}: ${problem.remedy}`)));
     return this.watch.explain(problem);
   }
 
   #onEvent(event: ClientEvent): void {
-    // The tokens of another cluster may be lower.
+    // Fail instead of moving to the new cluster, whose fencing tokens may be lower.
     if (event.type === 'clusterChange') this.#fail(new ClusterReplacedError(event.from, event.to, false));
     if (event.type === 'failure') this.close().catch(() => {});
     if (event.type === 'statusChange' || event.type === 'trouble') void this.#socket?.repair();

@@ -24,7 +24,7 @@ export interface ReplicaHealth extends ClientHealth {
 /** The result of `startReplica`. `stop` also hands the member over to another process. */
 export interface Replica<Values = object, Inputs = object, E extends AnyLogEntry = AnyLogEntry>
   extends ManagedClient<Values, E, Inputs> {
-  /** True while this process hosts the member of its machine. This is no election: each machine has a host. */
+  /** True while this process hosts the member of its machine. This is not a leader election: each machine has its own host. */
   readonly isHost: boolean;
   /** `url` is the address of the status page, if the host has the option `admin`. */
   readonly admin: { readonly url: string | undefined };
@@ -49,7 +49,7 @@ export type MemberReplica<M extends MemberDefinition, Values = object, Inputs = 
   RecipeApis<TypesOf<M>['recipes']>;
 
 /**
- * Starts a replica whose member runs a module. A URL has no type, so name the definition to have entries and queries checked.
+ * Starts a replica whose member runs a module. A URL carries no types, so pass `<typeof member>` to type-check entries and queries.
  *
  * @example
  * ```ts
@@ -88,14 +88,14 @@ export async function startReplica<
 >(
   options: ReplicaOptions<Values, Inputs> & { readonly decorations?: D },
 ): Promise<Replica<Values, Inputs> & QueryCalls & RecipeApis<D>>;
-/** Starts a replica whose recipes the compiler does not know. */
+/** Starts a replica. This overload applies if the compiler cannot infer the types of the recipes. */
 export async function startReplica<Values extends object = object, Inputs = object>(
   options: ReplicaOptions<Values, Inputs>,
 ): Promise<Replica<Values, Inputs>>;
 export async function startReplica(options: ReplicaOptions): Promise<object> {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with storage to startReplica()');
-  // Each such thread would start the next one.
+  // Refuse a call from inside the member's thread. The module would start a replica on each new thread, without end.
   if (getEnvironmentData('paxakos.hasMemberModule') === true)
     throw new InvalidError('member', undefined, 'keep that call out of the module and its imports', 'starts a replica');
   const { locate } = directoryLocator(directoryOf(options));

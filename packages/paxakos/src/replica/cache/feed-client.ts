@@ -7,12 +7,12 @@ import { replicaNames, withShortPath } from '@paxakos/storage-fs/shared';
 import { feedSocketName } from '../folder/replicas-folder.ts';
 import { descriptorOf, type FeedGreeting } from './feed-socket.ts';
 
-/** The least time between two attempts to connect, and the longest time for which a start waits for one, in milliseconds. */
+/** The minimum time between two connection attempts, and the maximum time that `open` waits for one, in milliseconds. */
 const attemptMs = 250;
-/** The read cache recognises a full socket by the size of one read, so this must exceed its limit. */
+/** The size of the read buffer. The read cache treats one large read as a sign of a full socket, so this must exceed the cache's threshold. */
 const readBytes = 8_192;
 
-/** Keeps a replica connected to the invalidation feed of the current host (decision 52). After a failure, the next reads try again. */
+/** Keeps a replica connected to the host's feed of cache invalidations (decision 52). After a failure, a later cache read reconnects. */
 export class FeedClient {
   readonly #directory: string;
   #feed: SocketFeed | undefined;
@@ -54,13 +54,16 @@ export class FeedClient {
   }
 }
 
-/** One connection to a host. The event loop reads it too, but on the same thread, so each byte is either in the socket or delivered. */
+/**
+ * One connection to the host's feed. Before each cache hit, `catchUp` reads the socket synchronously. The event loop reads the socket
+ * too, but on the same thread. Invariant: each byte from the host is either still in the socket, or has been passed to `onBytes`.
+ */
 class SocketFeed implements InvalidationFeed {
   id = 0;
   onBytes: (bytes: Uint8Array) => void = () => {};
   readonly #buffer = Buffer.alloc(readBytes);
   readonly #socket: Socket;
-  /** Exists from the greeting on. */
+  /** The identity of the host's lock file. It is set when the host's greeting arrives. */
   #claim: (FeedGreeting['claim'] & { readonly path: string }) | undefined;
 
   /** Calls `onSettled` once the host has greeted, or the socket has closed. */
@@ -81,7 +84,7 @@ class SocketFeed implements InvalidationFeed {
   }
 
   catchUp(): boolean {
-    // Each hit ends with the error EAGAIN, whose stack would take longer than the read.
+    // On each cache hit, `#drain` ends with an EAGAIN error. Capturing its stack trace would take longer than the read itself.
     const { stackTraceLimit } = Error;
     Reflect.set(Error, 'stackTraceLimit', undefined);
     const isCurrent = this.#drain() && this.#hasClaim();
@@ -94,11 +97,11 @@ class SocketFeed implements InvalidationFeed {
     this.#socket.destroy();
   }
 
-  /** Returns true if the socket is empty, and its other end is open. */
+  /** Delivers all bytes that wait in the socket. Returns true if the socket is then empty, and the host's end is still open. */
   #drain(): boolean {
     try {
       for (;;) {
-        // This function fails sooner than `readSync`.
+        // `readvSync` throws EAGAIN faster than `readSync` does.
         const length = readvSync(descriptorOf(this.#socket), [this.#buffer]);
         if (length === 0) return false;
         this.onBytes(this.#buffer.subarray(0, length));
@@ -108,7 +111,10 @@ class SocketFeed implements InvalidationFeed {
     }
   }
 
-  /** The socket may stay open although another process has the directory, for example if the directory of a paused host was replaced. */
+  /**
+   * Returns true if the host's lock file still exists. An open socket does not prove that the host still holds the directory: for
+   * example, the directory of a paused host may have been replaced.
+   */
   #hasClaim(): boolean {
     try {
       const { dev, ino } = statSync(this.#claim?.path ?? '');

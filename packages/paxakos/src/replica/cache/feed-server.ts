@@ -23,14 +23,17 @@ export class FeedServer {
     this.#directory = directory;
   }
 
-  /** Listens until the member stops, unless the socket is among the names of the files in the folder. Never rejects. */
+  /**
+   * Opens the feed socket, unless it is already open and appears in `names`, the listing of the folder. It closes when the member stops.
+   * Never rejects.
+   */
   async admit(names: readonly string[]): Promise<void> {
     const isInPlace = this.#stopListening !== undefined && names.includes(feedSocketName);
     if (this.host !== undefined && !this.#isUnsupported && !isInPlace) await this.#listen(this.host).catch(() => {});
   }
 
   async #listen(host: DecorationHost): Promise<void> {
-    // Every program imports this file, but only one with locks or maps may load their package.
+    // Import lazily: every program loads this file, but only programs with locks or maps should load `@paxakos/coordination`.
     const registry = (await import('@paxakos/coordination')).feedRegistryOf(host);
     const claim = registry && (await localClaimOf(this.#directory, host.storageHolders?.current ?? ''));
     this.#isUnsupported = claim === undefined;

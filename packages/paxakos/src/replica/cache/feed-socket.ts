@@ -9,10 +9,12 @@ export interface FeedGreeting {
   readonly claim: ClaimIdentity;
 }
 
-/** Another runtime may read a socket on another thread. An invalidation could then be neither in the socket nor delivered. */
+/**
+ * True if the feed is safe on this platform. Bun and Deno may read a socket on another thread, so a synchronous read could miss an invalidation.
+ */
 export const hasSyncSockets: boolean =
   ['linux', 'darwin'].includes(process.platform) && !('bun' in process.versions || 'deno' in process.versions);
 
-/** Returns -1 once the socket is closed. The result must not be kept, because another file may then get this number. */
+/** Returns the file descriptor of a socket, or -1 once it is closed. Do not cache the result, because the system reuses descriptors. */
 export const descriptorOf = (socket: Socket): number =>
   (socket as { readonly _handle?: { readonly fd?: number } | null })._handle?.fd ?? -1;

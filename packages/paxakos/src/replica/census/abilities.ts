@@ -1,4 +1,4 @@
-// What a process can read, and what follows from that for the log and for the process.
+// The formats and entry types that a process can read. They limit what the log may use, and decide whether the process can host the member.
 import { coordinated, type LogUsage } from '@paxakos/coordination';
 import { InvalidError, type Standby } from '@paxakos/core';
 import { showText } from '@paxakos/core/contracts';
@@ -26,7 +26,7 @@ export function abilitiesOf(definition: DefinedMember | undefined): Abilities {
 export function lackOf({ formats, entryTypes, versions }: Abilities, used: LogUsage): string | undefined {
   const type = used.entryTypes.find((each) => entryTypes?.includes(each) === false);
   if (type !== undefined) return `the type ${showText(type)}`;
-  // Until its first switch, any version continues a state. Afterwards, a module that has dropped `previous` too early cannot.
+  // Before the first version switch, any version can continue the log. After a switch, the module must contain the version in force.
   const { memberVersion = 1 } = used.formats;
   if (memberVersion > 1 && !versions?.includes(memberVersion)) return `version ${memberVersion} of the member`;
   const [name, version] = Object.entries(used.formats).find(([each, needed]) => (formats[each] ?? 1) < needed) ?? [];
@@ -39,7 +39,10 @@ export function unfitError(lack: string): InvalidError {
   return new InvalidError('member', undefined, remedy, `lacks ${lack}, which the log has used`);
 }
 
-/** A process without a state of its own may be another program, which no reload will change. So it holds back only the library's formats. */
+/**
+ * Describes a process as a standby, which limits the formats and entry types that the log may use. A process without its own state may be
+ * a different program, which will never get the member module. So it limits only the library's own formats.
+ */
 export function standbyOf(name: string, { formats, hasOwnState, entryTypes }: Abilities): Standby {
   const counts = (format: string): boolean => hasOwnState || format in ofLibrary();
   return {
@@ -50,8 +53,9 @@ export function standbyOf(name: string, { formats, hasOwnState, entryTypes }: Ab
 }
 
 /**
- * 0.3 keeps a directory whose log it cannot apply, so it holds back every type. 0.4 gives such a directory up, and nobody knows its module,
- * so it holds back only the switch to another version, which it lacks.
+ * What releases without cards are assumed to read. Release 0.3 keeps the directory locked even if it cannot apply the log, so it blocks
+ * every new entry type. Release 0.4 releases such a directory, and its module is unknown. So it blocks no entry type, only version
+ * switches, which it does not support.
  */
 const ofRelease = {
   '0.3': { formats: { leases: 3, coordination: 2, maps: 3 }, hasOwnState: true, entryTypes: [] },
@@ -60,10 +64,11 @@ const ofRelease = {
 
 export const isBeyondOldest = (used: LogUsage): boolean => lackOf(ofRelease['0.3'], used) !== undefined;
 
-/** Returns the one standby that stands for all processes without a card. */
+/** Returns a single standby that represents all processes without a card (release 0.4 or older). */
 export function cardlessStandby({ oldest, pids }: Cardless, used: LogUsage): Standby | undefined {
   if (oldest === undefined) return undefined;
-  // Once the log is beyond 0.3, waiting protects no such process. It would only hinder 0.4 on a main thread, which looks the same.
+  // Once 0.3 can no longer read the log, holding back formats does not help it. That would only penalise a 0.4 process that hosts on its
+  // main thread, which is indistinguishable from 0.3.
   const release = isBeyondOldest(used) ? '0.4' : oldest;
   const name = `a process of paxakos 0.4 or older${pids.length > 0 ? ` (${pids.join(' or ')})` : ''}`;
   const standby = standbyOf(name, ofRelease[release]);

@@ -12,17 +12,27 @@ import { type CardlessObservation, OldestRelease } from './oldest-release.ts';
 import { processList } from './process-list.ts';
 
 /**
- * A process that is only assumed stops counting after this many milliseconds, also if no host lives for long enough to miss it. By then, it
- * would have met a host, or taken the directory.
+ * The time for which an old process is assumed to exist without evidence, in milliseconds. It spans hosts, so it also expires if each
+ * host is short-lived. A real process would have contacted a host, or taken the directory, by then.
  */
 const assumptionMsMax = 10_000;
 
-/** A host's knowledge of the processes of its machine. It tells the member what they can read, and tells those that are unfit (H106). */
+/**
+ * The host's list of the processes that share its directory. Any of them may become the next host, so the log must not begin to use a
+ * format or an entry type that one of them cannot read (H106).
+ *
+ * Each process describes what it can read in a file, its "card". The census passes that to the node as `standbys`. A process that already
+ * cannot read the log limits nothing: the census marks it as unfit in the file `census.note`. Releases up to 0.4 write no card, so their
+ * presence is inferred.
+ *
+ * Call `begin` once the directory is locked, and `follow` once the member has started. Then call `scan` periodically, and `greet` for
+ * each new caller. Finish with `end`.
+ */
 export class Census implements Standbys {
   all: readonly Standby[] = [];
-  /** Looks at the folder again. Never rejects: after an error, the last findings hold. */
+  /** Reads the folder again. Never rejects: after an error, the previous result stays valid. */
   readonly scan: () => Promise<void> = coalesced(() => this.#scan().catch(() => {}));
-  /** Called once if 0.3 stands by for a log that it cannot apply. */
+  /** Called once if a process of release 0.3 waits for the directory, but cannot apply the log. */
   onOutgrown: (() => void) | undefined;
   readonly #directory: string;
   readonly #ending = new AbortController();
@@ -32,10 +42,13 @@ export class Census implements Standbys {
   #node: PaxakosNode | undefined;
   #used: LogUsage = { formats: {}, entryTypes: [] };
   #result: CensusResult = { unfit: {}, cardless: { pids: [] } };
-  /** The last situation of which the listeners know, and the last findings in the file, as JSON. */
+  /** Used to detect changes, both as JSON: the inputs when the listeners were last called, and the result that was last written to the file. */
   #lastSituation = '';
   #published = '';
-  /** Exists once there is any sign of a process without a card. Until then, a waiter that has not spoken yet is merely slow. */
+  /**
+   * Set at the first evidence of a process without a card. Until then, a process that waits for the lock and has not identified itself is
+   * assumed to be slow, not old.
+   */
   #oldest: OldestRelease | undefined;
   readonly #pids = new Set<number>();
   #inherited: readonly number[] = [];
@@ -50,12 +63,12 @@ export class Census implements Standbys {
     return () => void this.#listeners.delete(listener);
   }
 
-  /** Takes over what the former host knew. It must resolve before the member speaks to its peers. */
+  /** Loads the census of the previous host. It must resolve before the member sends any message to its peers. */
   async begin(lock: { readonly olderWaiters: number } = this.#lock): Promise<void> {
     this.#lock = lock;
     const reads = Promise.all([noticeIn(this.#directory), readCensus(this.#directory)]);
     const [notice, former] = await reads.catch(() => []);
-    // A host without a card has kept no findings, so any release may have stood by.
+    // If the previous host was too old to have a card, it wrote no census. Assume the oldest release for the waiting processes.
     const isAfterCardless = notice !== undefined && notice.release === undefined;
     const { assumedSince = Date.now() } = (!isAfterCardless && former?.cardless) || {};
     const oldest = isAfterCardless ? '0.3' : former?.cardless.oldest;
@@ -68,12 +81,12 @@ export class Census implements Standbys {
     await this.scan();
   }
 
-  /** Begins to judge the processes by the log of a member that has started. */
+  /** From now on, checks the processes against the log of this member, which has started. */
   follow(node: PaxakosNode): void {
     this.#node = node;
   }
 
-  /** Resolves once a new caller is counted, and its verdict is written. `cardlessPid` is its id if its release has no cards. */
+  /** Resolves once a new caller is in the census, and the result is written. `cardlessPid` is the caller's pid if its release writes no card. */
   greet(cardlessPid: number | undefined): Promise<void> {
     if (cardlessPid !== undefined) {
       this.#pids.add(cardlessPid);
@@ -103,9 +116,9 @@ export class Census implements Standbys {
     if (this.#ending.signal.aborted) return;
     const names = await files.readdir(folderOf(this.#directory));
     await this.#watch.scan(names);
-    // The waiters can reach a host only once it has read its log.
+    // Keep the inherited data until the member has started, because waiting processes cannot contact the host before that.
     const cardless = this.#node === undefined ? this.#result.cardless : await this.#cardless(names);
-    // A node without a state may wait for one, and its callers must not wait with it.
+    // Do not await this read. A node without a state may wait for a snapshot, and that must not block the callers of `greet`.
     const note = (state: unknown): void => {
       this.#used = usedBy(state);
     };
@@ -132,7 +145,7 @@ export class Census implements Standbys {
     const unfit: Record<string, string> = {};
     const all = [cardlessStandby(cardless, this.#used) ?? []].flat();
     for (const [name, card] of this.#watch.cards) {
-      // The member speaks for its host, whose thread may have loaded a later module than the card describes.
+      // Skip the host: the member declares its own abilities, and its thread may have loaded a newer module than the card describes.
       if (card.role === 'host') continue;
       const lack = lackOf(card, this.#used);
       if (lack !== undefined) unfit[name] = lack;
@@ -158,7 +171,7 @@ export class Census implements Standbys {
   }
 }
 
-/** Only Linux tells that a process is paused. */
+/** Returns `paused` if any of these processes is paused, which only Linux reveals. Otherwise returns whether any of them exists. */
 async function conditionOf(pids: readonly number[]): Promise<CardlessObservation['inherited']> {
   const states = await Promise.all(pids.map((pid) => files.readText(`/proc/${pid}/status`).catch(() => '')));
   if (states.some((text) => /^State:\s+[Tt]/m.test(text))) return 'paused';

@@ -4,22 +4,28 @@ type Release = Cardless['oldest'];
 
 /** What a host sees of the processes without a card. */
 export interface CardlessObservation {
-  /** Those that wait for the directory. A process with `canHost: false` does not. */
+  /** The number of such processes that wait for the directory. A process with `canHost: false` does not wait. */
   readonly waiters: number;
-  /** Those that have the socket of an heir, which 0.3 lacks. */
+  /** The number of such processes with an heir socket. Release 0.4 has that socket, and 0.3 does not. */
   readonly heirs: number;
-  /** The condition of those that the former host knew: whether one is paused, or else whether one runs. */
+  /** The condition of the processes that the previous host knew: `paused` if any is paused, else `running` if any exists. */
   readonly inherited: 'paused' | 'running' | 'gone';
 }
 
-/** A waiter finds a new host within 250 ms. The host allows this many milliseconds, and more for a process that is known to run. */
+/**
+ * How long a new host waits for an old process to show up, in milliseconds. That normally takes 250 ms. A process that is known to be
+ * running gets more time.
+ */
 const arrivalMs = { unknown: 1_000, running: 10_000 };
 
-/** Infers the oldest release that stands by without a card. It is pure. */
+/**
+ * Infers the oldest release among the waiting processes that have no card. If more of them wait than have an heir socket, one must be
+ * release 0.3. After a takeover, the release that the previous host knew counts for a grace period. This class does no I/O.
+ */
 export class OldestRelease {
   /** The oldest release that waits at this host now. */
   seen: Release;
-  /** The release that may still be on its way to this host. */
+  /** The release that the previous host knew, until its grace period ends. */
   #expected: Release;
   #expectedSince: number | undefined;
   #surplusAt = Number.NEGATIVE_INFINITY;
@@ -30,7 +36,7 @@ export class OldestRelease {
 
   step({ waiters, heirs, inherited }: CardlessObservation, now: number): Release {
     if (waiters > heirs) this.#surplusAt = now;
-    // An heir has its socket a moment before it waits, and hides a waiter of 0.3 for that long.
+    // A 0.4 heir opens its socket just before it starts to wait, which briefly hides a 0.3 waiter. So remember a surplus of waiters for a while.
     this.seen = waiters === 0 ? undefined : now - this.#surplusAt < arrivalMs.unknown ? '0.3' : '0.4';
     if (this.#expectedSince === undefined || inherited === 'paused') this.#expectedSince = now;
     const isMissed = inherited === 'running' && this.seen === undefined;

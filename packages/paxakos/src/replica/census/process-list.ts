@@ -1,7 +1,7 @@
 import type { Card, CensusResult } from '../folder/census-files.ts';
 
 const order: readonly string[] = ['host', 'unfit', 'failed', 'unknown', 'heir', 'loading', 'resting', 'reserve'];
-/** The status of a member must fit into one message to its peers. Further processes are left out, the reserves first. */
+/** The maximum number of listed processes, because a member's status must fit into one message. Reserves are the first to be left out. */
 const listedMax = 128;
 
 /** Returns the processes of a machine as the `ProcessStatus` of the admin endpoint. */
@@ -17,7 +17,7 @@ export function processList(cards: ReadonlyMap<string, Card>, { unfit, cardless 
       lacks,
     };
   });
-  // The id of a process in another container, or of one that has not called this host, is not known.
+  // List an old process without a pid if it runs in another container, or has not called this host.
   const pids = cardless.pids.length === 0 && cardless.oldest !== undefined ? [null] : cardless.pids;
   const older = pids.map((pid) => ({
     pid,

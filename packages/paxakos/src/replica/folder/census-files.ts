@@ -1,41 +1,41 @@
-// The files through which the processes of a machine tell what they can read. Releases meet here, so fields may only be added.
+// The files in which the processes of a machine publish what they can read. Different releases share these files, so fields may only be added.
 import { join } from 'node:path';
 import { files } from '@paxakos/storage-fs/shared';
 import { deleteNote, formerFileOf, noteFileOf, readNote } from './folder-notes.ts';
 import { folderOf } from './replicas-folder.ts';
 
-/** What a process that could host says about itself. A socket of the same name shows that it lives, also while it is paused. */
+/** A file in which a possible host describes itself. A socket with the same name proves that the process is alive, even while it is paused. */
 export interface Card {
   readonly pid: number;
   readonly hostname: string;
   readonly release: string;
   readonly role: string;
-  /** The time of day at which its start began, in milliseconds. Absent once `startReplica` has resolved. */
+  /** The wall-clock time at which the process began its start, in milliseconds. Absent once `startReplica` has resolved. */
   readonly startingSince?: number | undefined;
-  /** True while it has the socket of an heir. */
+  /** True while the process listens on an heir socket. */
   readonly hasPlace: boolean;
-  /** The highest version that it reads of each stored format, and the `version` of its member. */
+  /** The highest version of each stored format that the process can read, and the `version` of its member definition. */
   readonly formats: Readonly<Record<string, number>>;
-  /** The `version` of its member, and of each `previous`. */
+  /** The `version` of the process's member definition, and of each `previous` definition. */
   readonly versions?: readonly number[];
   readonly hasOwnState: boolean;
-  /** Absent if its state does not list them. */
+  /** The entry types that the process can apply. Absent if its state does not list them. */
   readonly entryTypes?: readonly string[] | undefined;
 }
 
 /** What a host knows of the processes of releases up to 0.4, which have no card. */
 export interface Cardless {
-  /** The ids of those that have called the member, whether they could host or not. */
+  /** The pids of such processes that have called the member, whether or not they can host. */
   readonly pids: readonly number[];
-  /** The oldest release that may stand by; absent if none does. */
+  /** The oldest release that may be waiting for the directory; absent if no such process waits. */
   readonly oldest?: '0.3' | '0.4' | undefined;
-  /** The time of day since which no host has had a sign of that release, in milliseconds. */
+  /** The wall-clock time since which `oldest` has been assumed without evidence, in milliseconds. */
   readonly assumedSince?: number | undefined;
 }
 
-/** What the latest host with a card has found. */
+/** The census that the latest host has written. Hosts up to release 0.4 write none. */
 export interface CensusResult {
-  /** What each unfit process lacks, by the name of its card. A name is never used again, so a verdict cannot outlast a restore. */
+  /** What each unfit process lacks, by the name of its card. Card names are never reused, so an entry cannot affect a process after a restore. */
   readonly unfit: Readonly<Record<string, string>>;
   readonly cardless: Cardless;
 }

@@ -7,15 +7,18 @@ import type { PortableLeases } from '@paxakos/leaser';
 import { files, isLifeSocket, lifeStateOf, watchSocket } from '@paxakos/storage-fs/shared';
 import { folderOf } from './replicas-folder.ts';
 
-/** The time between two looks at a socket that has hung up, in milliseconds. */
+/** The interval at which a disconnected socket is polled, in milliseconds. */
 const pollMs = 100;
 /**
- * A socket that refuses is deleted after this many looks. Meanwhile, its process may finish dying, and its last claim may still reach the
- * table. Later, the claims expire like any others.
+ * A socket that refuses connections is deleted after this many polls. Until then, its process may still be exiting, and its last lock
+ * claim may still be committed. Claims that arrive later expire normally.
  */
 const pollsMax = 30;
 
-/** Ends the lease sessions of each process of this machine whose life socket proves its death. */
+/**
+ * Releases the locks of a dead process on this machine, without waiting for its leases to expire. Each process with `freeOnDeath` listens
+ * on a "life socket" in the folder. If that socket proves that the process is dead, this class ends the process's lease sessions.
+ */
 export class DeathWatch {
   readonly #folder: string;
   readonly #leases: PortableLeases | undefined;
@@ -34,26 +37,29 @@ export class DeathWatch {
     for (const name of names) {
       if (!isLifeSocket(name) || this.#watched.has(name)) continue;
       this.#watched.add(name);
-      // After an error, the next look begins again.
+      // If the watch fails, the next scan starts it again.
       const forget = (): void => void this.#watched.delete(name);
       this.#watch(name, this.#isFirstScan).then(forget, forget);
     }
     this.#isFirstScan = false;
   }
 
-  /** `isOld`: the socket is older than this host. If its process is dead too, no claim is on its way, and a loop of crashes leaves no files. */
+  /**
+   * Watches one socket until its process ends, and then deletes it. `isOld` means that the socket existed before this host started. If
+   * its process is already dead, no claim is in flight. The socket is then deleted at once, so that a crash loop leaves no files behind.
+   */
   async #watch(name: string, isOld: boolean): Promise<void> {
     const signal = this.#signal;
     for (let polls = 0, pollsLeft = isOld ? 1 : pollsMax; polls < pollsLeft; ) {
       const state = await lifeStateOf(this.#folder, name);
       if (state === 'dead') await this.#leases?.endAllOf?.(name, signal);
       else if (state !== 'void') pollsLeft = pollsMax;
-      // The end of this connection only tells when to look again.
+      // Wait until the connection closes. That proves nothing by itself, and only triggers the next poll.
       if (state === 'running') await watchSocket(this.#folder, name, signal);
       else polls += 1;
       if (polls < pollsLeft) await pause(realTimers, pollMs, signal);
       if (signal.aborted) return;
-      // A missing socket counts as running.
+      // Throws if the socket file is gone, which ends the watch. `lifeStateOf` would report a missing socket as running.
       await files.lstat(join(this.#folder, name));
     }
     await files.unlink(join(this.#folder, name));

@@ -1,5 +1,6 @@
-// The files with JSON in the folder `replicas`. Up to release 0.5, they end with `.json`, which makes nodemon restart the program that writes
-// them, and which formatters rewrite (H115). Now they end with `.note`, and have a marked copy under the former name while a process needs it.
+// Reads and writes the JSON files ("notes") in the folder `replicas`. Up to release 0.5, their extension was `.json`, which made nodemon
+// restart the program, and made formatters rewrite them (H115). The extension is now `.note`. While an older process needs it, a note
+// also has a `.json` copy, marked with `isCopy`.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { files, shareFile } from '@paxakos/storage-fs/shared';
@@ -7,7 +8,7 @@ import { files, shareFile } from '@paxakos/storage-fs/shared';
 export const noteFileOf = (name: string): string => `${name}.note`;
 export const formerFileOf = (name: string): string => `${name}.json`;
 
-/** Returns true if the names in the folder have this note, and have its copy exactly if `hasCopy`. */
+/** Returns true if the listing `names` contains the note, and the presence of its `.json` copy matches `hasCopy`. */
 export const hasNote = (names: readonly string[], name: string, hasCopy: boolean): boolean =>
   names.includes(noteFileOf(name)) && names.includes(formerFileOf(name)) === hasCopy;
 
@@ -18,10 +19,10 @@ export async function writeFile(path: string, text: string): Promise<void> {
   await shareFile(path);
 }
 
-/** No reader sees a part of the content. Resolves to false if the file had it already. */
+/** Replaces a file atomically. Resolves to false, without writing, if the file already has this content. */
 async function replace(path: string, content: object): Promise<boolean> {
   if (JSON.stringify(parsed(await files.readText(path).catch(() => ''))) === JSON.stringify(content)) return false;
-  // Prettier and Biome leave a short copy in this form alone.
+  // Prettier and Biome do not reformat a short `.json` file in this one-line layout.
   await writeFile(`${path}.new`, `${JSON.stringify(content, null, 1).replace(/\n */g, ' ')}\n`);
   await files.rename(`${path}.new`, path);
   return true;
@@ -40,7 +41,7 @@ export async function writeNote(folder: string, name: string, content: object, c
   return isChanged;
 }
 
-/** The copy goes first, because without its note, it would look like the file of an older process. */
+/** Deletes a note and its copy. The copy is deleted first, because on its own it would look like the file of an older process. */
 export async function deleteNote(folder: string, name: string): Promise<void> {
   for (const file of [formerFileOf(name), noteFileOf(name)])
     await Promise.allSettled([file, `${file}.new`].map((each) => files.unlink(join(folder, each))));
@@ -54,7 +55,7 @@ function parsed<Value>(text = ''): Content<Value> | undefined {
   }
 }
 
-/** An older process leaves the note of its predecessor in place, so its own file comes first. */
+/** True if an older release wrote this `.json` file. It then takes precedence, because older releases leave a stale `.note` file in place. */
 const isOfOlder = (former: Content<object> | undefined): boolean => former !== undefined && former.isCopy !== true;
 
 /** Resolves to `undefined` if the note is missing or damaged. Rejects after other errors, such as a lack of descriptors. */
@@ -65,7 +66,7 @@ export async function readNote<Value>(folder: string, name: string): Promise<Par
   return isOfOlder(former) ? former : await read(noteFileOf(name));
 }
 
-/** Reads like `readNote`, but at once, and never throws. */
+/** Like `readNote`, but synchronous. Never throws. */
 export function readNoteNow<Value>(folder: string, name: string): Partial<Value> | undefined {
   const read = (file: string): Content<Value> | undefined => {
     try {

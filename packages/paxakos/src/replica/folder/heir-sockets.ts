@@ -1,4 +1,4 @@
-// The sockets of the heirs. Releases meet here, so their names and their bytes must stay.
+// The sockets through which heirs (hot standbys) show their status. Different releases share them, so the names and the protocol must not change.
 import { createHash } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
@@ -6,18 +6,18 @@ import { fileURLToPath } from 'node:url';
 import { files, listenIn, type SocketServer, stateOf, watchSocket } from '@paxakos/storage-fs/shared';
 import { folderOf, makeFolder } from './replicas-folder.ts';
 
-/** An heir sends the first letter of its word to a new connection, after each change, and in answer to any byte. */
+/** An heir sends the first letter of its status on each new connection, after each change, and in reply to any byte. */
 export type HeirStatus = 'loading' | 'ready' | 'stuck';
 
 export type HeirEvent =
   | { readonly type: 'heard'; readonly heir: string; readonly status: HeirStatus }
   | { readonly type: 'gone'; readonly heir: string };
 
-/** The heirs among the processes with equal options, as one of these processes sees them. */
+/** One process's view of the heirs in its group. A group consists of the processes with the same options and member module. */
 export interface HeirGroup {
-  /** Connects to each heir that is new. Its news follow until this process has a place, or leaves. */
+  /** Connects to each heir that is not connected yet. `onEvent` receives their events until this process becomes an heir, or leaves. */
   survey(onEvent: (event: HeirEvent) => void): Promise<void>;
-  /** Takes the place after the last one that the survey has found. Resolves to false if another process was quicker. */
+  /** Makes this process an heir, with the next socket number after those that `survey` found. Resolves to false if another process was faster. */
   claim(): Promise<boolean>;
   ping(heir: string): void;
   announce(status: HeirStatus): void;
@@ -29,7 +29,10 @@ const heirName = /^heir-([0-9a-f]{12})-(\d{1,15})\.sock$/;
 
 export const isHeirSocket = (name: string): boolean => heirName.test(name);
 
-/** After a deployment, the processes with the new member module need heirs of their own, because the old ones may not read the log. */
+/**
+ * Names a group by its options and its module file. After a deployment, the new module needs its own heirs, because the old heirs may be
+ * unable to read the log.
+ */
 export const groupNameOf = (options: string, moduleStamp: string): string =>
   createHash('sha256')
     .update(options + moduleStamp)
@@ -43,17 +46,20 @@ async function stampOf(moduleUrl: string | undefined): Promise<string> {
 }
 
 /**
- * An heir listens at a socket with a number. A reserve takes the number after the highest one, so only one of several reserves succeeds.
- * A socket that is bound but does not listen yet looks dead. That can make a third heir, which only costs a thread.
+ * Implements `HeirGroup` with Unix sockets named `heir-GROUP-N.sock`. Call `survey` to find the heirs, `claim` to become one, `announce`
+ * after each change of status, and `leave` at the end.
+ *
+ * `claim` binds the number after the highest one in use, so only one of several racing reserves succeeds. A socket that is bound but not
+ * yet listening looks dead. That can produce a third heir, which only costs a thread.
  */
 export class HeirSockets implements HeirGroup {
   readonly #directory: string;
   readonly #folder: string;
   readonly #name: Promise<string>;
   readonly #heirs = new Map<string, Socket>();
-  /** Lasts from the first survey until this process has a place, or leaves. */
+  /** Set from the first survey until this process becomes an heir, or leaves. */
   #watching: AbortController | undefined;
-  /** The highest number in use, also by a dead heir. */
+  /** The highest socket number in the folder, including the sockets of dead heirs. */
   #last = 0;
   #server: SocketServer | undefined;
   #status: HeirStatus = 'loading';
@@ -125,14 +131,14 @@ export class HeirSockets implements HeirGroup {
     this.#watching = undefined;
   }
 
-  /** A cleaner may have deleted the folder, but not the directory. */
+  /** Recreates the folder, which a cleanup job may have deleted, and lists it. Rejects if the member's whole directory is gone. */
   async #madeAgain(): Promise<readonly string[]> {
     await files.lstat(this.#directory);
     await makeFolder(this.#directory);
     return await files.readdir(this.#folder);
   }
 
-  /** Resolves once the connection stands, or has failed. */
+  /** Resolves once the connection is established, or has failed. */
   #watch(heir: string, onEvent: (event: HeirEvent) => void, watching: AbortSignal): Promise<void> {
     const hear = (letter: string): void =>
       onEvent({ type: 'heard', heir, status: statuses.find((status) => status.startsWith(letter)) ?? 'loading' });
@@ -141,7 +147,7 @@ export class HeirSockets implements HeirGroup {
         socket.setEncoding('latin1').on('data', (text: string) => hear(text.slice(-1)));
         socket.on('connect', () => {
           this.#heirs.set(heir, socket);
-          // The system also accepts the connection for a paused heir, which says nothing.
+          // Assume `loading` until the heir replies, because the kernel also accepts connections for a paused process.
           resolve(hear('l'));
         });
       };

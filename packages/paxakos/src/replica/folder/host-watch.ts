@@ -16,7 +16,7 @@ export class HostWatch {
   notice: Notice | undefined;
   /** False while the client knows that it has no connection to the member. */
   isConnected = false;
-  /** The error of this process's last attempt, until a member answers. Between two errors, the attempts look like ordinary starts. */
+  /** The error of this process's last takeover attempt. It is kept until a member answers, because each retry looks like an ordinary start. */
   lastError: Error | undefined;
   /** Reads the directory again. */
   readonly refresh: () => Promise<void> = coalesced(() => this.#read());
@@ -24,7 +24,7 @@ export class HostWatch {
   /** The state of this process; `undefined` with `canHost: false`. */
   readonly #state: () => StandbyState | undefined;
   #starter: number | undefined;
-  /** The process of a `paxakos` command that has the directory. It hosts no member. */
+  /** The process of a `paxakos` command that has locked the directory. Such a process is not a host. */
   command: ReplicaHost | undefined;
 
   constructor(directory: string, state: () => StandbyState | undefined) {

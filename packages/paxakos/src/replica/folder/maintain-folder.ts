@@ -9,7 +9,7 @@ import { DeathWatch } from './death-watch.ts';
 import { formerFileOf, noteFileOf } from './folder-notes.ts';
 import { folderOf, type Notice, noticeName, type OlderReaders, publish } from './replicas-folder.ts';
 
-/** The time between two looks at the folder, in milliseconds. */
+/** The interval at which the host scans the folder, in milliseconds. */
 const pollMs = 250;
 
 /** A member that has started, and how the other processes reach it. */
@@ -20,15 +20,15 @@ export interface Hosted {
   olderReaders(): OlderReaders;
   /** Returns the reason why the broker cannot be reached, if it cannot. */
   busOutage(): string | undefined;
-  /** Opens the sockets again that are not among these names. */
+  /** Reopens each socket that is missing from `names`, the listing of the folder. */
   readmit(names: readonly string[]): Promise<void>;
 }
 
-/** Until `signal` is aborted: puts back what a cleaner of old files has deleted, publishes the member's problem, and watches the processes. */
+/** Runs until `signal` is aborted. Restores files that a cleanup job has deleted, publishes the member's problem, and watches the processes. */
 export async function maintainFolder(directory: string, hosted: Hosted, signal: AbortSignal): Promise<void> {
   const { node, notice } = hosted;
   const deaths = new DeathWatch(directory, node, signal);
-  /** The content that is not in `notice`, as it was last written. */
+  /** The changing parts of the notice, as they were last written. */
   let published: string | undefined;
   const scan = async (): Promise<void> => {
     const names = await files.readdir(folderOf(directory)).catch(noneIfMissing);
@@ -44,14 +44,17 @@ export async function maintainFolder(directory: string, hosted: Hosted, signal: 
     await hosted.readmit(names);
   };
   while (!signal.aborted) {
-    // The storage reports a directory that is lost.
+    // Ignore errors, because the storage reports a lost directory.
     await scan().catch(() => {});
     await hosted.census.scan();
     await pause(realTimers, pollMs, signal);
   }
 }
 
-/** After another error, such as a lack of descriptors, the sockets still work. Opening them anew would disconnect every replica. */
+/**
+ * Treats only a missing folder as empty. After other errors, such as EMFILE, the sockets still work, and reopening them would disconnect
+ * every replica.
+ */
 function noneIfMissing(error: NodeJS.ErrnoException): string[] {
   if (error.code !== 'ENOENT') throw error;
   return [];
@@ -65,7 +68,10 @@ function outageProblem(reason: string | undefined): Notice['problem'] {
   };
 }
 
-/** Resolves to the reason why the member serves nobody, if its replicas would otherwise blame the member itself, or a majority. */
+/**
+ * Resolves to the reason why the member cannot serve calls: it has been removed, has not joined, or waits for founders. Without this
+ * reason, its replicas would wrongly report an unresponsive member or a missing majority.
+ */
 export async function problemOf(node: PaxakosNode): Promise<Notice['problem']> {
   // A member that is cut off may have been removed without getting that entry.
   const isListed = node.status !== 'cutOff' && node.members.all.some(({ id }) => id === node.id);

@@ -3,8 +3,8 @@ import { files } from '@paxakos/storage-fs/shared';
 import { type SocketAddress, socketAddressIn } from './replicas-folder.ts';
 
 /**
- * The address at which a replica calls its member. If the path of the directory is too long for a socket, the address leads through a
- * descriptor, or through a link in the temporary directory. A cleaner of old files may delete that link.
+ * The address of the member's Unix socket. If the directory's path is too long for a socket, the address goes through a file descriptor,
+ * or through a symlink in the temporary directory. A cleanup job may delete that symlink, so `repair` can create a new one.
  */
 export class MemberAddress {
   readonly #directory: string;
@@ -29,7 +29,7 @@ export class MemberAddress {
   async repair(): Promise<void> {
     const alias = dirname(dirname(this.address.slice('unix://'.length)));
     if (alias === this.#directory || this.#isReleased || this.#repairing !== undefined) return;
-    // A directory that is missing now may be back at the next trouble.
+    // Ignore errors: the directory may be missing only for now, and the next connection problem calls `repair` again.
     this.#repairing = this.#replace(alias).catch(() => {});
     await this.#repairing;
     this.#repairing = undefined;

@@ -6,9 +6,12 @@ import { type Card, deleteCard, olderCardsAmong, readCensus } from './census-fil
 import { writeNote } from './folder-notes.ts';
 import { folderOf, makeFolder } from './replicas-folder.ts';
 
-/** The card of this process. Any byte over its socket, in either direction, asks the other side to read the files again. */
+/**
+ * Publishes the card of this process: a file that lists what the process can read, and a socket that proves that it is alive. Any byte on
+ * that socket, in either direction, asks the other side to read the files again.
+ */
 export class OwnCard {
-  /** Writes the card if it has changed or a cleaner has deleted it, and reads the host's verdict. Never rejects. */
+  /** Writes the card if it has changed or was deleted, and checks whether the host has marked this process as unfit. Never rejects. */
   readonly refresh: () => Promise<void>;
   readonly #directory: string;
   readonly #name = `card-${randomBytes(8).toString('hex')}`;
@@ -21,7 +24,7 @@ export class OwnCard {
     this.#directory = directory;
     this.#content = content;
     this.#onUnfit = onUnfit;
-    // The storage reports a directory that cannot be used. A process without a card learns that it is unfit when it takes over.
+    // Ignore errors, because the storage reports an unusable directory. Without a card, an unfit process finds that out when it takes over.
     this.refresh = coalesced(() => (this.#isClosed ? this.#withdraw() : this.#show()).catch(() => {}));
   }
 
@@ -35,7 +38,7 @@ export class OwnCard {
     if (this.#server === undefined) await makeFolder(directory);
     const names = await files.readdir(folderOf(directory));
     if (!names.includes(socketName)) {
-      // The former socket deletes its path when it closes.
+      // Close the old server first, because closing it deletes the socket's path.
       await this.#server?.close();
       const greet = (host: Socket): void => void host.on('data', () => void this.refresh()).write('!');
       this.#server = await listenIn(folderOf(directory), socketName, greet);
@@ -47,7 +50,7 @@ export class OwnCard {
     if (lack !== undefined && !this.#isClosed) this.#onUnfit(lack);
   }
 
-  /** Resolves to true if a process of release 0.5 lives. As a host, it reads only the copy of this card. */
+  /** Resolves to true if a process of release 0.5 is alive. If that process becomes the host, it reads only the `.json` copy of this card. */
   async #hasOlder(names: readonly string[]): Promise<boolean> {
     for (const name of olderCardsAmong(names))
       if (!['refuses', 'missing'].includes(await stateOf(folderOf(this.#directory), `${name}.sock`))) return true;

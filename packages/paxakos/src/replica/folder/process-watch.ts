@@ -6,21 +6,24 @@ import { formerFileOf, noteFileOf } from './folder-notes.ts';
 import { isHeirSocket } from './heir-sockets.ts';
 import { folderOf } from './replicas-folder.ts';
 
-/** Half a card is deleted only after this many milliseconds, because its process may be about to listen. */
+/** A card that lacks its file or its socket is deleted only after this many milliseconds, because its process may still be creating it. */
 const creationMsMax = 5_000;
 
-/** A host's connections to the other processes. They stay open, because repeated attempts would fill the queue of a paused process. */
+/**
+ * Tracks which processes of the machine are alive, through one connection from the host to each. The connections stay open, because
+ * repeated connects would fill the listen backlog of a paused process.
+ */
 export class ProcessWatch {
-  /** The cards of the processes that live, by name. */
+  /** The cards of the live processes, by name. */
   readonly cards: Map<string, Card> = new Map();
-  /** True while one of them has release 0.5. */
+  /** True while a live process runs release 0.5. */
   hasOlder = false;
   readonly #directory: string;
   readonly #signal: AbortSignal;
   readonly #sockets = new Map<string, Socket>();
   /** The sockets whose processes have announced a new card. */
   readonly #changed = new Set<string>();
-  /** Since when each card has lacked one of its two files, and has not answered. */
+  /** For each card that lacks its file or its socket, and accepts no connection: the time at which that was first seen. */
   readonly #incompleteSince = new Map<string, number>();
 
   constructor(directory: string, signal: AbortSignal) {
@@ -38,7 +41,7 @@ export class ProcessWatch {
     const present = new Set(files);
     await Promise.allSettled(Array.from(names, (name) => this.#scanCard(name, present)));
     this.hasOlder = olderCardsAmong(files).some((name) => this.cards.has(name));
-    // Each process keeps a copy of its card for as long as an older one could become the host.
+    // A process must have a `.json` copy of its card exactly while an older process could become the host. Prompt those that are out of date.
     for (const name of this.cards.keys())
       if (present.has(noteFileOf(name)) && present.has(formerFileOf(name)) !== this.hasOlder) this.prompt(name);
   }
@@ -48,7 +51,7 @@ export class ProcessWatch {
     return (await Promise.all(files.filter(isHeirSocket).map((file) => this.#lives(file)))).filter(Boolean).length;
   }
 
-  /** Asks a process to write its card, and to read its verdict. */
+  /** Asks a process to write its card, and to read the census. */
   prompt(name: string): void {
     const socket = this.#sockets.get(`${name}.sock`);
     if (socket?.writableLength === 0) socket.write('?');

@@ -1,5 +1,5 @@
-// The folder `replicas` in the directory of a member, through which its processes find it. Safety does not depend on its content.
-// It uses the calls of the storage, because a takeover must not wait for libuv's pool.
+// The folder `replicas` in a member's directory, through which the processes of a machine find the member. Safety does not depend on its
+// content. This module uses the file calls of `storage-fs`, because a takeover must not wait for libuv's thread pool.
 import { randomBytes } from 'node:crypto';
 import { lstatSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ export const noticeName = 'member';
 export const socketName = 'member.sock';
 /** Through this socket, `paxakos … --data` reaches the admin routes. */
 export const operatorSocketName: string = replicaNames.operatorSocket;
-/** Through this socket, the host invalidates the read caches of the replicas. Another protocol needs another name. */
+/** Through this socket, the host invalidates the read caches of the replicas. If the protocol changes, this name must change too. */
 export const feedSocketName = 'cache.sock';
 const starterName = replicaNames.starter;
 
@@ -26,7 +26,7 @@ export interface Notice {
   /** A digest of the options of the bus, and the port at which the member listens. */
   readonly bus?: string | undefined;
   readonly busPort?: number | undefined;
-  /** The reason why the member serves nobody, if only the member can know it. */
+  /** The reason why the member cannot serve calls, if the replicas cannot find that out themselves. */
   readonly problem?: { readonly message: string; readonly remedy: string } | undefined;
 }
 
@@ -54,12 +54,12 @@ export async function makeFolder(directory: string): Promise<void> {
 async function prepareFolder(directory: string): Promise<void> {
   const folder = folderOf(directory);
   await files.mkdir(folder, 0o700).catch(ignoring('EEXIST'));
-  // A copy of the directory may have lost the mode. A user who reaches the folder through its group cannot change it.
+  // Restore the mode, which copying the directory may have lost. Ignore EPERM, because only the owner may change the mode.
   if (!(await isOfGroup(directory))) await files.chmod(folder, 0o700).catch(ignoring('EPERM'));
   await shareFile(folder, 'folder');
 }
 
-/** Tells the other processes that this one holds the directory and reads its log. `publish` ends that. */
+/** Announces that this process holds the directory, and is replaying its log. `publish` removes the announcement. */
 export async function announceStart(directory: string): Promise<void> {
   await prepareFolder(directory);
   await writeFile(join(directory, folderName, starterName), String(process.pid));
@@ -70,14 +70,15 @@ export async function starterIn(directory: string): Promise<number> {
   return Number(await files.readText(join(directory, folderName, starterName)));
 }
 
-/** The processes of releases up to 0.5 that need the notice: those that run, those that may come to call the member, or none. */
+/** Whether processes of release 0.5 or older need the notice: they are running (`present`), may start later (`expected`), or neither. */
 export type OlderReaders = 'present' | 'expected' | 'none';
 
 /** Creates the folder, and writes the notice. Only the holder of the directory may call this. */
 export async function publish(directory: string, notice: Notice, older: OlderReaders): Promise<void> {
   await prepareFolder(directory);
   await files.unlink(join(folderOf(directory), starterName)).catch(ignoring('ENOENT'));
-  // Where an older release has run, its scripts may still come. These fields outlast a restart, so their copy wakes no watcher again.
+  // Keep an existing `.json` copy, because scripts of an older release may still run here. Unless such a process is present, the copy has
+  // only the fields that survive a restart. It is then never rewritten, and triggers no file watcher.
   const { id, cluster, release } = notice;
   const isKept = older !== 'none' || (await files.readdir(folderOf(directory))).includes(formerFileOf(noticeName));
   const lasting = isKept ? { id, cluster, release } : undefined;
@@ -94,7 +95,7 @@ export async function noticeIn(directory: string): Promise<Notice | undefined> {
   }
 }
 
-/** Returns the notice at once, for the text of an error. */
+/** Reads the notice synchronously, for use in an error message. */
 export const noticeNow = (directory: string): Notice | undefined =>
   checkedNotice(readNoteNow<Notice>(folderOf(directory), noticeName));
 
@@ -102,8 +103,9 @@ const checkedNotice = (notice: Partial<Notice> | undefined): Notice | undefined 
   typeof notice?.id === 'string' ? (notice as Notice) : undefined;
 
 /**
- * Makes the socket that `listen` opens the member's. Node.js deletes the original path of a socket that closes, although a later host may
- * have that path by then. So the socket begins under a name of its own. Resolves to a function that deletes it, unless it was replaced.
+ * Lets `listen` open a socket under a random name, and then renames it to `finalName`. Node.js deletes a socket's original path when the
+ * socket closes, and by then a later host may own `finalName`. Resolves to a function that deletes the socket, unless another one has
+ * replaced it.
  */
 export async function installSocket(
   directory: string,

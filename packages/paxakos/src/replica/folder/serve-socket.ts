@@ -17,7 +17,7 @@ export async function serveSocket(
   let socket: SocketAddress | undefined;
   const close = async (): Promise<void> => {
     server.close();
-    // Node.js deletes the original path, so the address must outlive the listener.
+    // Node.js deletes the socket's original path on close, so release the address only afterwards.
     await socket?.release();
   };
   const listen = async (draft: SocketAddress): Promise<void> => {

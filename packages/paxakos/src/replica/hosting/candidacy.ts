@@ -19,7 +19,7 @@ import type { Stage, StandbyState } from './standby-terms.ts';
 /** A replica that lets its process host the member. */
 export interface Candidate {
   readonly log: ProblemLog;
-  /** True once the replica hands its locks over. Its member runs until then. */
+  /** True once the replica has begun to stop and hand over its locks. The member keeps running until the hand-over ends. */
   readonly isStopping: boolean;
   onState(state: StandbyState): void;
   onStage(stage: Stage): void;
@@ -30,28 +30,32 @@ export interface Candidate {
 const candidacies = (): Map<string, Candidacy> => ofProcess(`candidacies.${threadVersion}`, () => new Map());
 
 /**
- * The readiness of a process to host a member. The replicas of a process share it if their options are equal, because a development server
- * starts another replica after each edit, and a thread takes much memory.
+ * Makes this process a possible host of a member. It owns the process's card, its `StandbyDriver` and, through that, the member's thread.
+ *
+ * Replicas in one process share a candidacy if their options are equal, because a development server starts a new replica after each
+ * edit, and each thread takes much memory. A replica calls `join` at its start and `leave` at its stop. The last one to leave stops the
+ * member.
  */
 export class Candidacy {
   readonly standby: StandbyDriver;
   readonly card: OwnCard;
   readonly #key: string | undefined;
-  /** The oldest one counts as the host, and receives the log. */
+  /** The replicas that share this candidacy. The oldest one counts as the host, and receives the member's log messages. */
   readonly #candidates: Candidate[];
 
   private constructor(task: HostTask, forThread: ThreadTask | string, key: string | undefined, first: Candidate) {
     this.#key = key;
     this.#candidates = [first];
     const log: HostContext['log'] = (level, message, details) => {
-      // The other machines may stop at the same time. A member that knows of its stop is silent about that, too.
+      // Do not log a lost majority while stopping, because the other machines may be stopping too. A stopping member does not log it either.
       if (details.code === 'noMajority' && this.#candidates.every(({ isStopping }) => isStopping)) return;
       (this.#candidates[0] ?? first).log.always(level, message, details);
     };
     const group = key === undefined ? undefined : new HeirSockets(task.directory, key, task.moduleUrl);
     const definition = task.member.member as DefinedMember | undefined;
     const source = definition?.[definedKey].source;
-    // After a deployment, a reserve hosts this code on the main thread. With the digest of the new files, the edit would go unnoticed.
+    // Hash the source files now. After a deployment, a reserve may host this old code on the main thread. A digest that is computed then
+    // would describe the new files, and the edit would go unnoticed.
     if (source !== undefined) loadedDigest(source.factory, source.files);
     const begunAt = Date.now();
     let abilities: Abilities | undefined;
@@ -73,7 +77,7 @@ export class Candidacy {
       load: (context) => host(task, forThread, { ...context, log }),
       onState: (state) => {
         void this.card.refresh();
-        // The next replica of this process may have corrected code.
+        // Do not share a failed or unfit candidacy, because the next replica in this process may have corrected code.
         if (state.name === 'failed' || state.name === 'unfit') this.#unlist();
         for (const candidate of this.#candidates.slice()) candidate.onState(state);
       },

@@ -1,36 +1,43 @@
-// What a process does about each error of its member, and every limit of a takeover, with its reason. All times are in milliseconds.
+// How a process reacts to each error of its member, and all timeouts and limits of a takeover. All times are in milliseconds.
 import { isPaxakosError } from '@paxakos/core';
 import type { Card } from '../folder/census-files.ts';
 
 export const never: number = Number.POSITIVE_INFINITY;
 
-/** pm2 reloads two processes at once, so the host and one heir can end together. */
+/** The number of heirs to keep. pm2 reloads two processes at once, so the host and one heir can exit together. */
 export const heirsMin = 2;
-/** A reserve or an unfit process looks for a host at this interval. That reads no file while its client has a connection. */
+/** The interval at which a reserve or an unfit process checks that a host exists. The check reads no file while the client is connected. */
 export const pollMs = 1_000;
-/** An heir with more open questions than this may be paused. The latest question has had no time for its answer. */
+/** An heir with more unanswered pings than this may be paused. One is allowed, because the latest ping has only just been sent. */
 export const missesMax = 1;
-/** A reserve starts after this many looks, even if no heir has confirmed their common options: both may be paused while they load. */
+/** After this many polls, a reserve connects even if no heir has validated their shared options. Both heirs may be paused while they load. */
 export const loadingPollsMax = 5;
-/** The time that a reserve lets pass before it takes a free place. In a reload, an old process would be the next to end. */
+/** The delay before a reserve replaces an heir. It grows with uptime, so that new processes win: in a reload, old ones are about to exit. */
 export const yieldMs = (uptimeMs: number): number => Math.min(uptimeMs / 1_000, 100);
-/** The pause of a process that could not load the member, or has made way. `npm ci` takes about as long, and each attempt costs a thread. */
+/**
+ * The delay before a process loads the member again, after a failed load or after it made way for a new process. `npm ci` takes about
+ * this long, and each attempt costs a thread.
+ */
 export const restMs = 10_000;
 /** The pause after a failed takeover. The other processes try meanwhile. */
 export const retryMs = 1_000;
-/** The number of refused takeovers in a row that fail a process. After a minute, no dying host has the port any more. */
+/**
+ * A process fails after this many consecutive takeovers with a refused port or login. That takes a minute, so the old host's port is free
+ * by then.
+ */
 export const refusalsMax = 60;
-/** An unfit process fails after this long without a host. A start should fail soon, but a running application should outlast a reload. */
+/** An unfit process fails after this long without a host. A start should fail quickly, but a running application should survive a reload. */
 export const successorMs: Readonly<Record<'starting' | 'running', number>> = { starting: 5_000, running: 60_000 };
 
 /**
+ * The phase in which an error occurs.
  * - `load`: a reserve loads the member, while its application already runs.
- * - `takeover`: the member starts in the place of an earlier host, and could start again.
- * - `otherwise`: the first start, whose caller gets the error; the last attempt of a takeover; and a member that has run.
+ * - `takeover`: the member starts after an earlier host, and the start can be retried.
+ * - `otherwise`: the first start, whose caller gets the error; the last attempt of a takeover; or a member that has already run.
  */
 export type Phase = 'load' | 'takeover' | 'otherwise';
 
-/** `leave`: the process stays a client, and another one may host. */
+/** What a process does after an error. With `leave`, it stays a client, and leaves hosting to another process. */
 export type FailureAction = 'retry' | 'leave' | 'fail';
 
 interface Rule extends Readonly<Record<Phase, FailureAction>> {
@@ -42,14 +49,14 @@ const codeOf = (error: unknown): string => String((error as NodeJS.ErrnoExceptio
 const isShortage = (error: Error): boolean =>
   [error, Object(error).cause].some((each) => ['EMFILE', 'ENFILE', 'ENOMEM'].includes(codeOf(each)));
 
-/** A port or a login that stays refused needs another setting. A broker or a name server that is down does not. */
+/** True for a refused port or login. If that persists, a setting must change, unlike with an outage of a broker or of DNS. */
 export const isRefusal = (error: Error): boolean =>
   (isPaxakosError(error, 'PAXAKOS_INVALID') && error.option === 'admin.port') ||
   (isPaxakosError(error, 'PAXAKOS_TRANSPORT') && error.isRefusal);
 
 const isOutage = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_TRANSPORT');
 
-/** A process with another member module may handle that entry, or thaw that state. */
+/** True if this member module cannot apply an entry or thaw a snapshot. A process with another module may be able to. */
 export const isOfModule = (error: Error): boolean =>
   isPaxakosError(error, 'PAXAKOS_OUTDATED') || isPaxakosError(error, 'PAXAKOS_SNAPSHOT');
 
@@ -63,8 +70,9 @@ const lacksBus = (error: unknown): boolean => 'lacksBus' in Object(error);
 export const hasMadeWay = (error: Error): boolean => isPaxakosError(error, 'PAXAKOS_DISORIENTED');
 
 /**
- * A host whose handler has thrown keeps the directory, so that it votes, names the error and serves backups. But a reload ends it only once
- * a new process is ready, and that one may have the correction. So the host makes way for a later process that still waits in its start.
+ * Returns true if a host whose handler has thrown must release the directory. Normally it keeps the directory, so that it can vote,
+ * report the error and serve backups. But a reload stops the old host only once a new process is ready, and that process, which may have
+ * the fix, needs a working member to become ready. So the host makes way for any newer process that is still starting.
  */
 export function mustMakeWay(cards: readonly Pick<Card, 'role' | 'startingSince'>[]): boolean {
   const host = cards.find(({ role }) => role === 'host');
@@ -76,7 +84,7 @@ const isOfDirectory = (error: Error): boolean => codeOf(error).startsWith('PAXAK
 
 /** The first rule that matches decides. */
 const rules: readonly Rule[] = [
-  // These may pass, and must not end all processes of the machine.
+  // These errors may be temporary, and must not end all processes of the machine.
   { is: isShortage, load: 'retry', takeover: 'retry', otherwise: 'fail' },
   { is: isRefusal, load: 'retry', takeover: 'retry', otherwise: 'fail' },
   { is: isOutage, load: 'retry', takeover: 'retry', otherwise: 'fail' },
@@ -85,13 +93,16 @@ const rules: readonly Rule[] = [
   { is: isOfEdit, load: 'leave', takeover: 'leave', otherwise: 'leave' },
   { is: isOfRelease, load: 'leave', takeover: 'leave', otherwise: 'leave' },
   { is: lacksBus, load: 'leave', takeover: 'leave', otherwise: 'leave' },
-  // Once the correction has passed that entry, this process may host again.
+  // Once a process with the fix has applied the failing entry, this process may host again.
   { is: hasMadeWay, load: 'retry', takeover: 'retry', otherwise: 'retry' },
-  // No process can mend a damaged directory.
+  // No process can repair a damaged directory.
   { is: isOfDirectory, load: 'fail', takeover: 'fail', otherwise: 'fail' },
 ];
 
-/** An application must outlive a deployment that replaces or deletes the files of its member. */
+/**
+ * The rule for all other errors. A load is retried, because the application must survive a deployment that replaces or deletes the
+ * member's files.
+ */
 const anyOther: Omit<Rule, 'is'> = { load: 'retry', takeover: 'fail', otherwise: 'fail' };
 
 export const actionOn = (error: Error, phase: Phase): FailureAction =>

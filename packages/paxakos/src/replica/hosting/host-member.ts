@@ -1,4 +1,4 @@
-// Stands by for the directory, and runs the member once it has the directory. This works on any thread.
+// Waits for the lock of the directory, and then runs the member. This works on the main thread and on a worker thread.
 import { pathToFileURL } from 'node:url';
 import {
   type DecorationHost,
@@ -47,7 +47,7 @@ export async function hostMember(given: HostTask, context: HostContext): Promise
   let task = given;
   let newCensus: () => Census;
   try {
-    // Every program imports this file, but only one with locks or maps may load their package.
+    // Import lazily: every program loads this file, but only programs with locks or maps should load `@paxakos/coordination`.
     const loaded = await import('../census/census.ts');
     newCensus = () => new loaded.Census(given.directory);
     if (definition !== undefined) task = { ...given, member: withMember(given.member, definition) };
@@ -62,7 +62,7 @@ function attemptOf(task: HostTask, newCensus: () => Census, context: HostContext
   let spare = task.member.transport;
   return async (onStep) => {
     const transport = spare;
-    // A transport opens only once.
+    // A transport object can be opened only once, so get a fresh copy for the next attempt.
     if (transport !== undefined && !isAddress(transport)) spare = transport.unopened?.();
     const census = newCensus();
     const started = await start(task, transport, census, context, onStep).catch((error: Error) => ({ error }));
@@ -80,7 +80,9 @@ function attemptOf(task: HostTask, newCensus: () => Census, context: HostContext
 
 const needsBus = 'the cluster has other members; pass id, members and transport, or canHost: false';
 
-/** A member without a bus would found a new cluster there, whose tokens begin again. */
+/**
+ * Throws if the log was deleted. A member without a bus would otherwise found a new cluster, whose fencing tokens start again from the beginning.
+ */
 async function refuseEmptied(directory: string): Promise<void> {
   if (await hasLog(directory)) return;
   const remedy =
@@ -94,19 +96,23 @@ function withRemedy(error: Error): Error {
   return error;
 }
 
-/** Resolves to the error of a member whose log has an entry that its code does not handle. It would serve nobody while it holds the directory. */
+/** Resolves to the error of an outdated member, whose code cannot apply a log entry. Such a member would hold the directory and serve nobody. */
 async function outdatedError(node: PaxakosNode): Promise<Error | undefined> {
   if (node.status !== 'outdated') return undefined;
   return await node.read(() => undefined, { consistency: 'stale' }).catch((error: Error) => error);
 }
 
-/** Tells the admin endpoint of the processes of this machine, which may have further maps, and whether other machines can reach it. */
+/**
+ * A decoration that tells the admin endpoint which processes share this member, and whether the member has a bus to other machines. Its
+ * presence also means that those processes may use maps that the member does not declare.
+ */
 function sharedMember(hasBus: boolean, census: Census, feeds: FeedServer) {
   const api = { hasBus, processes: () => census.processes };
   const install = (host: DecorationHost): typeof api => {
     const { node, openSnapshot } = host;
     feeds.host = host;
-    // 0.3 would keep the directory, and answer nobody. But it refuses such a snapshot, and then leaves. The node reports a failed one.
+    // If release 0.3 took over this log, it would hold the directory and answer nobody. But it gives up on a snapshot that it cannot
+    // read, so store one. If that fails, the node reports the error.
     const store = async (): Promise<void> => (await openSnapshot(node.round)).close();
     census.onOutgrown = () => void store().catch(() => {});
     return api;
@@ -162,12 +168,12 @@ async function start(
   try {
     if (node.status === 'failed') throw node.failure;
     if (node.status === 'outdated') throw await outdatedError(node);
-    // Such a host would cut its machine off for as long as it runs.
+    // Without a bus, this host would cut its machine off from the other members for as long as it runs.
     if (transport === undefined && node.members.all.some(({ id }) => id !== node.id))
       throw Object.assign(new InvalidError('transport', undefined, needsBus, 'is missing'), { lacksBus: true });
     const about = { id: node.id, cluster: cleanNames(member).cluster, problem: await problemOf(node) };
     const notice = { ...about, adminUrl: node.admin?.url, pid: process.pid, release, ...busNotice(member, outerBus) };
-    // A script of 0.5 with `canHost: false` shows itself only once it has read the notice.
+    // A script of release 0.5 with `canHost: false` must read the notice before the host can detect it, so its copy must exist in advance.
     const expectsOlder = (member.formatVersionMax ?? storageFormat.version) < storageFormat.version;
     const olderReaders = (): OlderReaders => (census.hasOlder ? 'present' : expectsOlder ? 'expected' : 'none');
     await publish(directory, notice, olderReaders());
@@ -188,7 +194,7 @@ async function start(
   }
 }
 
-/** Resolves once the member has stopped: to its error, unless `signal` was the cause. */
+/** Runs the member until it stops. Resolves to the error that ended it, or to `undefined` if `signal` stopped it. */
 async function run(directory: string, hosted: Hosted, signal: AbortSignal): Promise<Error | undefined> {
   const { node } = hosted;
   const maintaining = new AbortController();
@@ -211,7 +217,7 @@ async function run(directory: string, hosted: Hosted, signal: AbortSignal): Prom
   hosted.census.end();
   const error = node.status === 'failed' ? (node.failure as Error) : (fault ?? (await outdatedError(node)));
   if (error === undefined) return void (await node.stop());
-  // The application may end the process as soon as it learns of the failure.
+  // Stop the member before reporting the failure, because the application may then exit at once.
   await node.stop().catch(() => {});
   return error;
 }

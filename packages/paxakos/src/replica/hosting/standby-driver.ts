@@ -5,12 +5,12 @@ import { Standby } from './standby.ts';
 import type { Stage, StandbyEffect, StandbyInput, StandbyState } from './standby-terms.ts';
 import type { TakeoverContext } from './takeover-driver.ts';
 
-/** The surroundings of a process. */
+/** The dependencies of `StandbyDriver`, which tests replace with a simulation. */
 export interface StandbyParts {
-  /** Its timer keeps the process of a reserve alive. */
+  /** The timers of this clock keep the process of a reserve alive. */
   readonly clock: Clock;
   readonly uptimeMs: number;
-  /** A member on the main thread has no line, because its options cannot be compared, and it saves no thread. */
+  /** `undefined` if the member runs on the main thread. Its options cannot be compared then, and waiting as a reserve would save no thread. */
   readonly group: HeirGroup | undefined;
   /** Resolves to true if no process has the directory. */
   isVacant(): Promise<boolean>;
@@ -20,14 +20,14 @@ export interface StandbyParts {
   onStage(stage: Stage): void;
 }
 
-/** Feeds `Standby` with the news of the folder, the member and the timer, and carries out its effects. It decides nothing. */
+/** Does the I/O for the `Standby` state machine: feeds it the events of the heirs, the member and the timer, and executes its effects. */
 export class StandbyDriver {
   readonly #parts: StandbyParts;
   readonly #standby: Standby;
   readonly #connected = new AbortController();
   #unloading = new AbortController();
   #loaded: Promise<void> = Promise.resolve();
-  /** The survey or the claim in progress, which must not create files after the stop. */
+  /** The `survey` or `claim` in progress. `stop` awaits it, so that no file is created after the stop. */
   #groupCall: Promise<void> = Promise.resolve();
   #cancelTimer = (): void => {};
   #isStopped = false;
@@ -93,7 +93,10 @@ export class StandbyDriver {
     }
   }
 
-  /** A folder that cannot be used is like no line. The storage reports what is wrong with the directory. */
+  /**
+   * Feeds the result of a `survey` or `claim`. Without a group, or if the folder is unusable, the result is `claimed`, so this process
+   * loads the member. The storage then reports any problem with the directory.
+   */
   #answer(result: Promise<'surveyed' | 'claimed' | 'lostRace'> = Promise.resolve('claimed')): void {
     this.#groupCall = result.catch(() => 'claimed' as const).then((type) => this.feed({ type }));
   }

@@ -5,27 +5,31 @@ import type { TakeoverState } from './takeover.ts';
 export type StandbyState =
   /** A reserve has not loaded the member, because enough other processes have. */
   | { readonly name: 'reserve' | 'loading' }
-  /** Waits for the directory. With `doubt` it cannot prove the end of the holder, and with `error` its last attempt has failed. */
+  /**
+   * Waits for the directory. `doubt` is set if the storage cannot prove that the last holder has exited, and `error` if the last takeover failed.
+   */
   | { readonly name: 'heir'; readonly doubt?: string | undefined; readonly error?: Error }
   | { readonly name: 'host'; readonly isStarting: boolean }
-  /** `resting` will load the member again. `unfit` leaves it to other processes. `failed` is final, and ends the replicas. */
+  /** A `resting` process will load the member again later. An `unfit` one leaves hosting to others. `failed` is final, and fails the replicas. */
   | { readonly name: 'resting' | 'unfit' | 'failed'; readonly error: Error };
 
-/** How far the application has come. `connecting`: the options of the member have proved valid. `running`: `startReplica` has resolved. */
+/**
+ * The progress of `startReplica`. `connecting` begins once the member's options are known to be valid, and `running` once the call has resolved.
+ */
 export type Stage = 'checking' | 'connecting' | 'running';
 
 export type StandbyInput =
   | { readonly type: 'start' | 'time' | 'connected' }
   | HeirEvent
-  /** The answers to `survey` and `claim`. `placed` also means that there is no line, so that every process must load the member. */
+  /** The results of `survey` and `claim`. `claimed` is also the result if there is no heir group, in which case every process loads the member. */
   | { readonly type: 'surveyed' | 'claimed' | 'lostRace' }
   | { readonly type: 'polled'; readonly isVacant: boolean }
   | { readonly type: 'member'; readonly state: TakeoverState }
-  /** The process has learned without an attempt that it could not host. A host finds that out for itself. */
+  /** The host's census says that this process cannot read the log. A host ignores this input, because its member detects that itself. */
   | { readonly type: 'unfit'; readonly error: Error };
 
 export type StandbyEffect =
-  /** Connect to the heirs that are new; take the place after theirs; give up that place and these connections. */
+  /** `survey`: connect to new heirs. `claim`: try to become an heir. `leave`: close this process's heir socket and its connections to heirs. */
   | { readonly type: 'survey' | 'claim' | 'leave' }
   | { readonly type: 'ping'; readonly heir: string }
   | { readonly type: 'announce'; readonly status: HeirStatus }

@@ -15,23 +15,29 @@ import type { TakeoverState } from './takeover.ts';
 
 interface Heir {
   readonly status: HeirStatus;
-  /** The questions that it has not answered. */
+  /** The number of pings that this heir has not answered. */
   misses: number;
 }
 
 /**
- * Decides whether a process loads the member, and what it does if that member ends. It is pure: it takes an input and returns effects.
- * Safety does not depend on it, because only the lock of the directory makes a host.
+ * The state machine that decides whether a process loads the member, and what the process does if that member ends.
+ *
+ * A loaded member costs a thread, so only two processes (the heirs) load it and wait for the directory. The others (the reserves) watch
+ * the heirs, and replace one that exits or becomes the host. The usual path is `reserve`, `loading`, `heir`, `host`. An error leads to
+ * `resting`, `unfit` or `failed`.
+ *
+ * The class is pure. Call `step` with `start`, then with each event, and with `time` at `dueAt`, and execute the returned effects. Safety
+ * does not depend on this class, because only the lock of the directory makes a process the host.
  */
 export class Standby {
   state: StandbyState = { name: 'reserve' };
   stage: Stage = 'checking';
-  /** The time at which the machine needs the input `time`. */
+  /** The time at which `step` must be called with the input `time`. */
   dueAt: number = never;
   readonly #bornAt: number;
   /** The heirs that a reserve has a connection to. */
   readonly #heirs = new Map<string, Heir>();
-  /** What a reserve does: it counts the heirs and may claim a place, it watches them, or it lets others go first. */
+  /** What a reserve is doing: counting the heirs to see if one is missing, watching them, or waiting so that newer processes can claim first. */
   #activity: 'counting' | 'watching' | 'yielding' = 'counting';
   #isVacant = false;
   #polls = 0;
@@ -74,7 +80,7 @@ export class Standby {
         return this.#count();
       case 'heard':
         this.#heirs.set(input.heir, { status: input.status, misses: 0 });
-        // That heir has loaded the member with the same options, so this process need not check them.
+        // A ready heir has loaded the member with the same options, so this process need not validate them.
         return input.status === 'ready' ? this.#allowConnect() : undefined;
       case 'gone':
         this.#heirs.delete(input.heir);
@@ -94,7 +100,10 @@ export class Standby {
     }
   }
 
-  /** While a process hosts, every heir counts. Otherwise, one long pause of an event loop would give each reserve a thread. */
+  /**
+   * The number of heirs that could take over. Stuck and silent heirs are excluded only while there is no host. Otherwise, one long pause
+   * of their event loops would make every reserve start a thread.
+   */
   get #ableHeirs(): number {
     const isAble = ({ status, misses }: Heir): boolean => status !== 'stuck' && misses <= missesMax;
     return this.#isVacant ? [...this.#heirs.values()].filter(isAble).length : this.#heirs.size;
@@ -129,7 +138,7 @@ export class Standby {
         this.#emit({ type: 'announce', status: 'stuck' });
         return this.#allowConnect();
       case 'starting':
-        // It keeps its place, so that no reserve loads the member while the calls of the machine wait.
+        // Keep the heir socket during the start, so that no reserve loads the member while all calls on this machine wait for that start.
         this.state = { name: 'host', isStarting: true };
         return;
       case 'hosting':

@@ -12,10 +12,10 @@ export interface TakeoverContext {
   report(this: void, state: TakeoverState): void;
 }
 
-/** Waits for the directory, and starts and runs the member. Tells each step, and resolves once it has let go of the directory. */
+/** Waits for the directory, then starts and runs the member. Reports its progress to `onStep`, and resolves once it has released the directory. */
 export type Attempt = (onStep: (input: TakeoverInput) => void) => Promise<void>;
 
-/** Makes the attempts that `Takeover` asks for, and reports its states. It decides nothing. */
+/** Does the I/O for the `Takeover` state machine: runs each attempt at the time that it asks for, and reports its states. */
 export async function driveTakeover(attempt: Attempt, context: TakeoverContext, clock: Clock): Promise<void> {
   const { signal, connected, report } = context;
   const takeover = new Takeover();

@@ -1,9 +1,9 @@
 import { actionOn, isRefusal, never, refusalsMax, retryMs } from './failure-policy.ts';
 
 /**
- * - `waiting`: another process has the directory. `doubt` is the advice of the storage if it cannot tell whether that process still runs.
- * - `starting`, `hosting`: this one has it.
- * - `retrying`: a start has failed for a reason that may pass.
+ * - `waiting`: another process has the directory. `doubt` is the storage's advice if it cannot determine whether that process still runs.
+ * - `starting`, `hosting`: this process has the directory.
+ * - `retrying`: a start has failed with an error that may be temporary.
  * - `ended`: this load of the member is over. `Standby` decides what that means for the process.
  */
 export type TakeoverState =
@@ -17,7 +17,10 @@ export type TakeoverInput =
   /** `canRepeat` is false if the member has run, or if its transport opens only once. */
   | { readonly type: 'failed'; readonly error: Error; readonly canRepeat: boolean };
 
-/** Decides whether a loaded member starts again. It is pure, and runs beside the member, whose thread must never wait for its parent. */
+/**
+ * The state machine that decides whether a failed start of the member is retried. Only takeovers are retried, so that a first start fails
+ * fast. It is pure, and runs on the member's thread, because that thread must never wait for its parent.
+ */
 export class Takeover {
   /** The time of the next attempt, which begins with the input `time`. */
   dueAt: number = never;
@@ -32,7 +35,7 @@ export class Takeover {
         this.dueAt = never;
         return undefined;
       case 'connected':
-        // A reserve may find the directory free at its first attempt, although its application has long been running.
+        // A replica has connected, so an earlier host existed. This counts as a takeover even if a reserve finds the directory free at once.
         this.#hasPredecessor = true;
         return undefined;
       case 'refused':

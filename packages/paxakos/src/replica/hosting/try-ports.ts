@@ -1,4 +1,4 @@
-// A process that a reload starts must not report that it is ready if it could never take the member over.
+// Checks the ports of a new process in advance. In a reload, it must not report that it is ready if it could never take over the member.
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
@@ -9,7 +9,7 @@ import { connectTransport, isAddress } from '../../bus/connect-transport.ts';
 import { type Notice, noticeIn } from '../folder/replicas-folder.ts';
 import type { MemberOptions } from '../replica-options.ts';
 
-/** Another process may try the same port at this moment, or may take the member over. So a port is taken only after this many attempts. */
+/** A port counts as in use only after this many attempts, because another process may be testing it, or taking over the member, right now. */
 const attemptsMax = 6;
 const pauseMsMax = 200;
 
@@ -20,8 +20,8 @@ export function busNotice(member: MemberOptions, bus: Transport | undefined): Pi
 }
 
 /**
- * Opens the bus and the admin port for a moment, if they differ from those of the running host. Rejects as a start without that host
- * would. The notice of an earlier release tells too little for this check.
+ * Briefly opens the bus and the admin port, if they differ from those of the running host. Rejects with the error that a real start would
+ * get. Skips the check if the host has an older release, whose notice lacks the data.
  */
 export async function tryPorts(directory: string, member: MemberOptions, signal: AbortSignal): Promise<void> {
   for (let attempt = 1; !signal.aborted; attempt += 1) {
@@ -54,7 +54,7 @@ async function busError(member: MemberOptions, notice: Notice): Promise<Error | 
     // The member itself reports a bad option.
     if (!isPaxakosError(error, 'PAXAKOS_TRANSPORT')) return undefined;
     const cause = (error.cause ?? {}) as { readonly port?: number; readonly address?: string };
-    // The host may listen there itself. Node.js reports the port -1 for a Unix socket.
+    // A port that the current host uses is fine, because a takeover frees it. Node.js reports the port -1 for a Unix socket.
     const port = cause.port ?? portOf(cause.address) ?? -1;
     return isInUse(cause) && (port === -1 || isOfHost(port, notice)) ? undefined : error;
   } finally {
@@ -85,7 +85,7 @@ function portOf(address: unknown): number | undefined {
   return port === undefined ? undefined : Number(port);
 }
 
-/** The address may contain a password. */
+/** Hashes the options of the bus, so that the notice does not reveal a password in the address. */
 function digestOf({ transport, address, members }: MemberOptions): string {
   const text = JSON.stringify([isAddress(transport) && transport, address, members]);
   return createHash('sha256').update(text).digest('hex').slice(0, 16);

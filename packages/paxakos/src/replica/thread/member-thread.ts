@@ -15,11 +15,11 @@ import { threadProgram } from './thread-program.ts';
 import { connectionDefaults, threadFlags } from './thread-settings.ts';
 import type { ThreadTask } from './thread-task.ts';
 
-/** By default, a thread reserves 512 MB of addresses for code. If `ulimit -v` refuses them, the whole process aborts. */
+/** By default, a thread reserves 512 MB of virtual memory for code. If that exceeds `ulimit -v`, the whole process aborts. */
 const resourceLimits = { codeRangeSizeMb: 64 };
-/** With its heap, its threads for files and their arenas of `malloc`, the thread takes about 550 MB of addresses. */
+/** The virtual memory that must be free. The thread takes about 550 MB, including its heap, its file I/O threads and their `malloc` arenas. */
 const addressesMb = 640;
-/** The threads that have not taken their addresses yet. */
+/** The number of threads that are still loading, and so have not reserved their virtual memory yet. */
 let loadingCount = 0;
 
 /** A thread that has not loaded the member module after this many milliseconds is reported. */
@@ -93,8 +93,8 @@ export async function hostOnThread(task: ThreadTask, maps: object, context: Host
 }
 
 /**
- * Reports a module that has loaded on the main thread, but hangs on the member's thread. Such a thread hears no `stop`, so this function
- * ends it at a stop, or after `loadMsMax`. `loading` is aborted when the thread has loaded the module, or has exited.
+ * Warns if the member module, which has loaded on the main thread, hangs on the member's thread. Such a thread cannot receive `stop`, so
+ * this function terminates it at a stop, or after `loadMsMax`. `loading` is aborted once the thread has loaded the module, or has exited.
  */
 async function watchLoad(
   worker: Worker,
@@ -103,7 +103,7 @@ async function watchLoad(
   { log, signal }: HostContext,
 ): Promise<void> {
   const hasEnded = async (): Promise<boolean> => {
-    // After a block of the event loop, a timer fires before the waiting message of the thread is read.
+    // Wait one more tick. If the event loop was blocked, the timer fires before a pending `loaded` message from the thread is read.
     await pause(realTimers, 1, loading);
     return loading.aborted;
   };
@@ -140,7 +140,7 @@ function newThread(task: ThreadTask, maps: object, isLate: boolean): Worker {
   const startWith = (execArgv: string[]): Worker => {
     const { port1, port2: schemaPort } = new MessageChannel();
     const workerData = { ...ofProcess, version: threadVersion, task, memberModule, schemaPort };
-    // The storage can then open its files without libuv's pool. A worker of the application overrules this option.
+    // `trackUnmanagedFds: false` lets the storage open files without libuv's pool. It has no effect if the parent is itself a worker thread.
     const options = { eval: true, workerData, env, trackUnmanagedFds: false, resourceLimits };
     const worker = new Worker(threadProgram, { ...options, execArgv, transferList: [schemaPort] });
     answerForSchemas(port1, maps);

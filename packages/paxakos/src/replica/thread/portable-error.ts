@@ -1,4 +1,4 @@
-// A message between threads loses the class and the fields of an error.
+// Serialises errors for `postMessage`, which would lose their class and their fields.
 import {
   DecorationError,
   IdentityError,

@@ -16,9 +16,9 @@ export interface Launch {
 
 /** The flags in a configuration file of Node.js. */
 export interface ConfiguredFlags {
-  /** `undefined` if nobody can tell what Node.js has read. */
+  /** `undefined` if the file has changed since the start, or cannot be read. */
   readonly flags: readonly string[] | undefined;
-  /** Why Node.js may not have applied them. */
+  /** The reason why Node.js may not have applied these flags, if there is one. */
   readonly uncertainty?: string | undefined;
 }
 
@@ -33,7 +33,10 @@ export function ownLaunch(): Launch {
   return { execArgv, argv, options: optionsAtStart(), startedAt, major: Number.parseInt(versions.node, 10) };
 }
 
-/** Node.js ignores a value that dotenv sets later. Linux keeps the first one, except for that of a worker or of `--env-file`. */
+/**
+ * Returns `NODE_OPTIONS` as it was at startup, because Node.js ignores later changes, as by dotenv. Linux keeps the original in `/proc`,
+ * but that is not the effective value in a worker, or with `--env-file`.
+ */
 function optionsAtStart(): string | undefined {
   const now = process.env['NODE_OPTIONS'];
   if (!isMainThread || process.execArgv.some((flag) => flag.startsWith('--env-file'))) return now;
@@ -51,7 +54,10 @@ export function givenFlags({ options, execArgv }: Launch): string[] {
   return [...words.map((word) => word.replace(/"((?:\\.|[^"\\])*)"/gs, unquote)), ...execArgv];
 }
 
-/** A version of Node.js that has `--config-file` adds the default path to a bare flag itself. In older ones, the path is the next word. */
+/**
+ * Returns the configuration files that the arguments name. Node.js versions with `--config-file` add the default path to a bare flag
+ * themselves. In older versions, the path is the next argument.
+ */
 function configFiles(words: readonly string[], pattern: RegExp): string[] {
   return words.flatMap((word, at) => {
     const [flag, isDefault, path = words[at + 1] ?? ''] = pattern.exec(word) ?? [];
@@ -68,7 +74,9 @@ function flagsIn({ nodeOptions = {}, configs = [] }: NodeConfig): string[] {
   return [...own, ...configs.flatMap(({ config }) => flagsIn(config))];
 }
 
-/** Reads the configuration files. Each doubt is a case in which Node.js 22.24, 24.9 and 24.23 differ from each other or from their manual. */
+/**
+ * Reads the configuration files. Each `uncertainty` is a case in which Node.js 22.24, 24.9 and 24.23 differ from each other or from their manual.
+ */
 export function configuredFlags({ execArgv, argv, options, startedAt, major }: Launch): ConfiguredFlags {
   // After the script, `--config-file` belongs to the application.
   const late = configFiles(argv, /^--experimental-(default-)?config-file(?:=(.*))?$/s);

@@ -1,5 +1,6 @@
-// The schemas in the option `maps` are functions of the application's thread. The member needs them only for the values that an operator
-// sets, so its thread asks for each such value. Nothing else in the member waits for the answer.
+// Lets the member's thread use the schemas in the option `maps`, which are functions and stay on the application's thread. Each value is
+// sent there for validation. The member needs that only for values that an operator sets, so nothing else waits for the application's
+// thread.
 
 import type { MessagePort } from 'node:worker_threads';
 import type { SchemaResult, ValueSchema } from '@paxakos/coordination';
@@ -18,7 +19,7 @@ interface Answer {
   readonly result: SchemaResult<unknown>;
 }
 
-/** Answers the questions of `remoteSchemas` on the other end of `port`. */
+/** Serves the validation requests that `remoteSchemas` sends from the other end of `port`. */
 export function answerForSchemas(port: MessagePort, maps: object): void {
   const answer = async ({ id, map, value }: Question): Promise<void> => {
     const post = (result: Answer['result']): void => port.postMessage({ id, result } satisfies Answer);
@@ -32,7 +33,7 @@ export function answerForSchemas(port: MessagePort, maps: object): void {
   port.on('message', (question: Question) => void answer(question)).unref();
 }
 
-/** Returns the option `maps` with a schema for each of these names. The limits of the admin endpoint bound the open questions. */
+/** Returns a `maps` option with a proxy schema for each name. The limits of the admin endpoint bound the number of pending requests. */
 export function remoteSchemas(port: MessagePort, names: readonly string[]): MapSchemas {
   const open = new Map<number, (result: Answer['result']) => void>();
   let lastId = 0;

@@ -2,7 +2,9 @@ import type { LogDetails, LogLevel } from '@paxakos/logging';
 import type { TakeoverState } from '../hosting/takeover.ts';
 import type { PortableError } from './portable-error.ts';
 
-/** A bundle may find the thread's file of another release. Raise this number with each change of the task or the messages. */
+/**
+ * The version of the protocol with the thread, whose code may come from another release in a bundle. Raise it if the task or the messages change.
+ */
 export const threadVersion = 4;
 
 /** A message from the member's thread. The messages to it are `'connected'` and `'stop'`. */

@@ -5,10 +5,10 @@ import { configuredFlags, givenFlags, ownLaunch } from './process-flags.ts';
 
 export interface ThreadModule {
   readonly url: string;
-  /** The thread has none of the loaders of its process, so TypeScript needs tsx back. This file can resolve it. */
+  /** The path from which to resolve tsx. The thread inherits no loaders, so it must register tsx again to load TypeScript. */
   readonly tsxFrom: string | undefined;
   readonly atLoad: ProcessContext;
-  /** The thread refuses code that is newer than this time of day. */
+  /** The thread refuses to run code that was modified after this wall-clock time. */
   readonly unchangedSince: number | undefined;
   /** Stands for `require.main`, by which a CommonJS module finds the folder of the program. */
   readonly mainModule: object | undefined;

@@ -1,11 +1,11 @@
-// The first code of the member's thread. A member module must compute there what it computes in its process, so the thread imitates that
-// process, and throws where it cannot. The member then runs on the main thread.
-// This is text, like the program of the threads for files, so that no bundler rewrites it: webpack drops a call of `createRequire`.
+// The bootstrap code of the member's thread. A member module must behave there exactly as on the main thread. So this code copies the
+// process's context, and throws if that is not possible. The member then runs on the main thread instead.
+// The code is a string, like that of the file I/O threads, so that no bundler rewrites it: webpack drops calls of `createRequire`.
 
 /** Applies `connectionDefaults`. */
 const setDefaults = `({ tls, authorities, order, hasFamilies, familyMs }) => {
   Object.assign(require('node:tls'), tls);
-  // With --use-openssl-ca, both lists lack the real authorities, which this call would remove.
+  // Set the CA certificates only if they differ. With --use-openssl-ca, both lists lack the real ones, which the call would remove.
   if (authorities !== undefined && String(authorities) !== String(require('node:tls').getCACertificates()))
     require('node:tls').setDefaultCACertificates(authorities);
   if (order !== undefined) require('node:dns').setDefaultResultOrder(order);
@@ -13,7 +13,7 @@ const setDefaults = `({ tls, authorities, order, hasFamilies, familyMs }) => {
   if (familyMs !== undefined) require('node:net').setDefaultAutoSelectFamilyAttemptTimeout(familyMs);
 }`;
 
-/** Applies `ProcessContext`. The flags and `NODE_OPTIONS` are mere values by now, and start no agent. */
+/** Applies a `ProcessContext`. The thread is already running, so setting the flags and `NODE_OPTIONS` does not load any agent. */
 const enter = `({ argv, execArgv, env }) => {
   process.argv.splice(0, Infinity, ...argv);
   process.execArgv = execArgv;
@@ -21,7 +21,7 @@ const enter = `({ argv, execArgv, env }) => {
   Object.assign(process.env, env);
 }`;
 
-/** Calls `onMiss` at the first look for each of these globals that the thread lacks. Returns a function that ends this. */
+/** Calls `onMiss` at the first access to each of these globals that the thread lacks. Returns a function that stops watching. */
 const watchGlobals = `(names, onMiss) => {
   const lacking = new Set(names.filter((name) => !(name in globalThis)));
   if (lacking.size === 0) return () => {};
@@ -46,10 +46,10 @@ const changedFile = `(url, since) => {
   }
   const files = urls.filter((each) => each.startsWith('file:')).map((each) => require('node:url').fileURLToPath(each));
   return [...files, ...Object.keys(require.cache)].find((file) => {
-    // The main thread loads parts of this library late, so it would mix two releases, or remember a failure during npm ci.
+    // Skip this library. The main thread loads it lazily, so falling back to it could mix two releases, or cache a failure during npm ci.
     if (/node_modules[/]@?paxakos[/]/.test(file)) return false;
     const stats = require('node:fs').statSync(file, { throwIfNoEntry: false });
-    // An archive brings its own mtime, and chown changes only ctime.
+    // Combine the timestamps: an unpacked file keeps the old mtime from its archive, and chown changes ctime without changing the content.
     return stats && Math.floor(Math.min(stats.ctimeMs, Math.max(stats.mtimeMs, stats.birthtimeMs))) > since;
   });
 }`;
@@ -62,7 +62,7 @@ const registerTsx = `async (from) => {
   (await import(require('node:url').pathToFileURL(api).href)).register();
 }`;
 
-/** Resolves to the definition of a `ThreadModule`. It loads in the surroundings of the process's own load, and runs in those of `now`. */
+/** Loads the definition of a `ThreadModule`. The import runs in the context `atLoad`, as on the main thread. Afterwards, `now` applies. */
 const loadDefinition = `async ({ url, tsxFrom, atLoad, unchangedSince, mainModule }, now) => {
   const refuse = (reason) => {
     throw Object.assign(new Error(reason), { code: 'UNLIKE_PROCESS' });
@@ -72,18 +72,18 @@ const loadDefinition = `async ({ url, tsxFrom, atLoad, unchangedSince, mainModul
   if (tsxFrom !== undefined) await (${registerTsx})(tsxFrom);
   enter(atLoad);
   if (mainModule !== undefined) process.mainModule = mainModule;
-  // A thread that runs a text has these globals, by which a library would take itself for CommonJS.
+  // A worker with eval: true has these globals. Remove them, or a library would conclude that it runs as CommonJS.
   for (const name of ['require', 'module', 'exports', '__filename', '__dirname'])
     if (!atLoad.globals.includes(name)) delete globalThis[name];
   const missed = [];
   const unwatch = watchGlobals(atLoad.globals, (name) => missed.push(name));
   const module = await import(url);
   unwatch();
-  // The client of a broker needs it in a bundle.
+  // In a bundle, the client library of a broker needs a global require.
   globalThis.require ??= require;
   enter(now);
 
-  // A library may look for a global, and then create it.
+  // A missed global does not count if it exists by now, because a library may test for a global and then create it.
   const isLacking = (name) => !Object.hasOwn(globalThis, name);
   const lacks = (name) => 'the member module reads the global ' + name + ', which its thread lacks; let the module import the code that sets it';
   if (missed.some(isLacking)) refuse(lacks(missed.find(isLacking)));
@@ -95,8 +95,8 @@ const loadDefinition = `async ({ url, tsxFrom, atLoad, unchangedSince, mainModul
 }`;
 
 /**
- * `runThread` comes from the copy of paxakos that the member module uses, so a bundle of that module needs nothing beside it. Without a
- * module, Jest finds the CommonJS copy.
+ * `runThread` comes from the copy of paxakos that the member module uses, so a bundle of that module is self-contained. Without a module,
+ * it is resolved from this package, which under Jest yields the CommonJS copy.
  */
 export const threadProgram: string = `(async (require) => {
   const { parentPort, setEnvironmentData, workerData } = require('node:worker_threads');

@@ -1,4 +1,5 @@
-// What the member's thread keeps of the settings of its process. It gets no other flag, because the agents of the application must not run there.
+// The settings that the member's thread takes over from its process. It gets no other flags, because the application's loaders and
+// monitoring agents must not run there.
 import dns from 'node:dns';
 import net from 'node:net';
 import tls from 'node:tls';
@@ -6,7 +7,7 @@ import { configuredFlags, givenFlags, type Launch, ownLaunch } from './process-f
 
 const words = (text: string): readonly string[] => text.split(/\s+/);
 
-/** The flags that change connections, the result of an import, or the APIs that exist. A thread inherits only those of V8. */
+/** The flags to pass on: those that affect connections, imports or the available APIs. By itself, the thread inherits only the flags of V8. */
 const flagsWithValue =
   words(`tls-keylog max-http-header-size conditions experimental-default-type localstorage-file disable-warning
   experimental-package-map`);

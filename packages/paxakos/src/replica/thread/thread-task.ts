@@ -1,4 +1,4 @@
-// Decides whether the options of a member can enter a thread.
+// Decides whether the options of a member can be copied to a worker thread.
 import type { ClientRecipe } from '@paxakos/coordination';
 import { fakeTime, spelledFlags } from '@paxakos/core/plugin-kit';
 import { addressPartsOf, isAddress } from '../../bus/connect-transport.ts';
@@ -41,7 +41,7 @@ export function threadTask({ directory, member, moduleUrl }: HostTask): ThreadTa
   return { directory, member: copied, moduleUrl, checkedMaps };
 }
 
-/** An instance of a class counts too, because a copy lacks its methods. */
+/** Returns true if the value contains a function. A class instance counts too, because its copy on the thread would lack the methods. */
 function hasFunction(value: unknown, seen = new Set<unknown>()): boolean {
   if (typeof value !== 'object' || value === null) return typeof value === 'function';
   if (seen.has(value) || ArrayBuffer.isView(value)) return false;
