@@ -61,7 +61,7 @@ export class ReplicaRun implements Candidate {
   get problems(): readonly ClientProblem[] {
     const state = this.#candidacy?.standby.state;
     if (state?.name !== 'unfit') return [];
-    const remedy = 'replace this process before the last one ends that can host';
+    const remedy = 'replace this process while another process can still host the member';
     return [{ code: 'unfit', message: `this process cannot host the member: ${state.error.message}`, remedy }];
   }
 

@@ -64,7 +64,7 @@ function outageProblem(reason: string | undefined): Notice['problem'] {
   if (reason === undefined) return undefined;
   return {
     message: `the bus cannot be reached: ${escapeText(reason)}`,
-    remedy: 'start the broker, or repair the way to it',
+    remedy: 'start the broker, or repair the network connection to it',
   };
 }
 

@@ -33,7 +33,7 @@ const topLevelRemedy = 'make sure that each top-level await in the module and it
 export async function hostOnThread(task: ThreadTask, maps: object, context: HostContext): Promise<string | undefined> {
   const { signal, connected, report, log } = context;
   if (!hasAddressRoom(addressesMb * (loadingCount + 1)))
-    return `its thread needs ${addressesMb} MB of further addresses; raise ulimit -v (LimitAS in systemd)`;
+    return `its thread needs ${addressesMb} MB of additional virtual memory; raise ulimit -v (LimitAS in systemd)`;
   let worker: Worker;
   try {
     worker = newThread(task, maps, connected.aborted);
