@@ -19,7 +19,7 @@ export function plainProblem<Kind extends Problem | RecentProblem>(problem: Kind
   if (plainCodes.has(problem.code.replace(/Ended$/, '')) && !problem.message.includes(jobLockPrefix)) return problem;
   return {
     ...problem,
-    message: `a problem of the kind "${problem.code}", whose text needs the token. The log of the node has it`,
+    message: `there is a problem of the kind "${problem.code}", whose text needs the token. The log of the node has it`,
   };
 }
 
