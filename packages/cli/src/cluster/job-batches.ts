@@ -1,6 +1,6 @@
 // `paxakos jobs retry`, `cancel` and `run-now` with `--all` or `--group`.
 import type { ErrorAnswer, JobBatchAnswer, JobChangeAnswer, JobsAnswer } from '@paxakos/admin';
-import { CommandError, exitCodes } from '../command-error.ts';
+import { CommandError, commandErrorOf, exitCodes } from '../command-error.ts';
 import type { AdminClient } from './admin-client.ts';
 import { pagesOf } from './pages.ts';
 
@@ -23,6 +23,13 @@ export async function refuseOldMember(client: AdminClient, what: string, error: 
   });
 }
 
+/** The exit code of the cause may say that nothing has changed, which is not true of the earlier batches. */
+function partlyDone(count: number, cause: unknown): CommandError {
+  const { code, message } = commandErrorOf(cause);
+  const state = `the command has changed only some of the jobs, at least ${count}: repeat it to change the others`;
+  return new CommandError(`${state}. The cause: ${message}`, { cause, code, exitCode: exitCodes.unknownOutcome });
+}
+
 /** Changes the selected jobs, batch by batch. Each job is changed only once, even if it fails again meanwhile. */
 export async function changeAll(client: AdminClient, change: Change, selection: Selection): Promise<Total> {
   let total: Total = { count: 0 };
@@ -35,10 +42,11 @@ export async function changeAll(client: AdminClient, change: Change, selection: 
     }
     return total;
   } catch (error) {
+    if (total.count > 0) throw partlyDone(total.count, error);
     if (change === 'run-now') return refuseOldMember(client, 'jobs run-now', error);
     if (selection.group !== undefined) return refuseOldMember(client, `jobs ${change} --group`, error);
     if (!(error instanceof CommandError && error.code === 'PAXAKOS_ADMIN_NOT_FOUND')) throw error;
-    return { count: total.count + (await changeEach(client, change, selection)) };
+    return { count: await changeEach(client, change, selection) };
   }
 }
 

@@ -7,7 +7,7 @@ import { CommandError, exitCodes, UsageError } from '../command-error.ts';
 import { addConfirmation, type ConfirmArguments, confirm } from '../terminal/confirm.ts';
 import { print, say } from '../terminal/output.ts';
 import type { AdminClient } from './admin-client.ts';
-import { addClusterCommand, type ConnectionArguments, connect } from './connection.ts';
+import { addClusterCommand, type ConnectionArguments, connectForChange } from './connection.ts';
 import { changeAll, refuseOldMember, type Selection } from './job-batches.ts';
 import { pagesOf } from './pages.ts';
 
@@ -56,7 +56,7 @@ async function statusOf(client: AdminClient, kind: string): Promise<JobKindsAnsw
 
 async function retry(kind: string, key: string | undefined, given: ChangeArguments): Promise<void> {
   checkChoice(key, given);
-  const client = await connect(given);
+  const client = await connectForChange(given);
   if (key !== undefined && !(await client.post<JobChangeAnswer>('/api/jobs/retry', { kind, key })).isChanged)
     throw unknownJob('failed job', kind, key);
   const { count, refusal, refusedCount } =
@@ -71,7 +71,7 @@ async function retry(kind: string, key: string | undefined, given: ChangeArgumen
 
 async function runNow(kind: string, key: string | undefined, given: ChangeArguments): Promise<void> {
   checkChoice(key, given);
-  const client = await connect(given);
+  const client = await connectForChange(given);
   if (key === undefined) {
     const { count } = await changeAll(client, 'run-now', { kind, group: given.group });
     print(given, { count }, [`${jobsOf(count, 'waiting')} ${verbOf(count)} due now`]);
@@ -98,7 +98,7 @@ async function runOneNow(client: AdminClient, kind: string, key: string, given: 
 
 async function cancel(kind: string, key: string | undefined, given: ChangeArguments): Promise<void> {
   checkChoice(key, given);
-  const client = await connect(given);
+  const client = await connectForChange(given);
   const state = given.state?.toLowerCase();
   if (key === undefined) return cancelAll(client, { kind, state: state ?? 'failed', group: given.group }, given);
   const { job } = await client.get<JobAnswer>('/api/jobs/get', { kind, key });

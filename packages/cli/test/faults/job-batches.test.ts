@@ -37,3 +37,16 @@ for (const [member, count] of [
     t.like(await changeAll(client, 'cancel', { kind: 'mail', state: 'failed' }), { count });
     t.like(await node.schedules.jobKinds(), [{ failed: 0, waiting: 1 }]);
   });
+
+test('jobs --all: a failure after the first batch does not say that nothing has changed', async (t) => {
+  const server = createServer((request, response) => {
+    server.close();
+    request.resume();
+    response.writeHead(200, { 'content-type': 'application/json', connection: 'close' });
+    response.end(JSON.stringify({ count: 500, after: 'k' }));
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const client = new AdminClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, 'secret', 60_000);
+  const error = await t.throwsAsync(changeAll(client, 'cancel', { kind: 'mail' }), { message: /at least 500/ });
+  t.like(error, { exitCode: 7 });
+});
