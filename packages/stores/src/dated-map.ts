@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { CallTimer } from './call-timer.ts';
 import { KeyOrder } from './key-order.ts';
-import { MapRoom } from './map-room.ts';
+import { MapQuota } from './map-quota.ts';
 import { StoreLog } from './store-log.ts';
 import { codeOf, type Item, isOver, pageKeys, type StoreMap } from './store-map.ts';
 import { checkedMs, invalid, type StoreOptions } from './store-options.ts';
@@ -37,7 +37,7 @@ export const ttlFor = (ms: number): number =>
 /** A map whose values end at a date, and whose calls have a time limit. */
 export class DatedMap<Value extends Dated> {
   readonly order: KeyOrder = new KeyOrder();
-  readonly room: MapRoom;
+  readonly quota: MapQuota;
   readonly log: StoreLog;
   readonly evicts: boolean;
   readonly #timer: CallTimer;
@@ -62,7 +62,7 @@ export class DatedMap<Value extends Dated> {
     this.#map = map;
     this.#timeoutMs = checkedMs(`${store}.timeoutMs`, timeoutMs, 2 ** 31 - 1);
     this.#timer = new CallTimer(this.#timeoutMs);
-    this.room = new MapRoom(store, map, this.log, this.evicts, this.#timeoutMs);
+    this.quota = new MapQuota(store, map, this.log, this.evicts, this.#timeoutMs);
   }
 
   /**
@@ -113,7 +113,7 @@ export class DatedMap<Value extends Dated> {
     if (leftMs <= 0) return this.#map.delete(key, { ...condition, signal }).then(() => 0);
     const ttl = leftMs <= lifetimeMsMax && { ttlMs: ttlFor(leftMs) };
     const write = (): Promise<{ version: number }> => this.#map.set(key, value, { ...condition, ...ttl, signal });
-    return (await this.room.take({ key, value }, write, signal)).version;
+    return (await this.quota.write({ key, value }, write, signal)).version;
   }
 
   /** Stores what `change` returns, unless that is its argument. It runs again if another change comes first. `known` spares the first read. */
@@ -151,7 +151,7 @@ export class DatedMap<Value extends Dated> {
   }
 
   delete(key: string): Promise<void> {
-    return this.call((signal) => this.order.alone(key, () => this.#map.delete(key, { signal })));
+    return this.call((signal) => this.order.enqueue(key, () => this.#map.delete(key, { signal })));
   }
 
   /** Ends the value of a key with only the right to set it. */

@@ -24,22 +24,22 @@ interface RefusedWrite {
   readonly isFirst: boolean;
 }
 
-interface Round {
+interface Batch {
   readonly writes: (RefusedWrite & { readonly bytes: number })[];
   /** That of the latest write, which ends last. */
   signal: AbortSignal;
-  readonly result: Promise<Outcome>;
+  readonly result: Promise<BatchResult>;
 }
 
-interface Outcome {
+interface BatchResult {
   readonly hasFreed: boolean;
   readonly bytesMax: number;
 }
 
 /** A round deletes up to this many keys, which fit into one entry. */
-const roundKeysMax = 1_024;
+const batchKeysMax = 1_024;
 /** A round that evicts deletes at least this share of the keys, because the member looks at all keys to find the oldest ones. */
-const roundShareMin = 0.01;
+const batchShareMin = 0.01;
 
 /** What an eviction needs of its store. */
 export interface EvictionParts {
@@ -58,34 +58,34 @@ export interface EvictionParts {
 export class Eviction {
   readonly #parts: EvictionParts;
   #last: Promise<unknown> = Promise.resolve();
-  #next: Round | undefined;
+  #next: Batch | undefined;
 
   constructor(parts: EvictionParts) {
     this.#parts = parts;
   }
 
   /** Resolves to `'never'` if the write exceeds the whole map, and to `'nothing'` if the round has found no key to delete. */
-  async makeRoom(write: RefusedWrite, signal: AbortSignal): Promise<'some' | 'nothing' | 'never'> {
+  async freeSpace(write: RefusedWrite, signal: AbortSignal): Promise<'some' | 'nothing' | 'never'> {
     if (this.#next === undefined) {
-      const next: Round = { writes: [], signal, result: this.#last.then(() => this.#run(next)) };
+      const next: Batch = { writes: [], signal, result: this.#last.then(() => this.#run(next)) };
       this.#last = next.result.catch(() => {});
       this.#next = next;
     }
-    const [round, bytes] = [this.#next, bytesOf(write.growth)];
-    round.writes.push({ ...write, bytes });
-    round.signal = signal;
-    const { hasFreed, bytesMax } = await round.result;
+    const [batch, bytes] = [this.#next, bytesOf(write.growth)];
+    batch.writes.push({ ...write, bytes });
+    batch.signal = signal;
+    const { hasFreed, bytesMax } = await batch.result;
     return bytes > bytesMax ? 'never' : hasFreed ? 'some' : 'nothing';
   }
 
-  async #run(round: Round): Promise<Outcome> {
+  async #run(batch: Batch): Promise<BatchResult> {
     const { map, scanMsMax, sweep } = this.#parts;
     // `authorize` may hide the limits. Any other failure recurs with the next read.
-    const use = (await map.getLimits?.({ signal: round.signal }).catch(() => undefined)) as Use | undefined;
+    const use = (await map.getLimits?.({ signal: batch.signal }).catch(() => undefined)) as Use | undefined;
     this.#next = undefined;
-    const { signal } = round;
+    const { signal } = batch;
     const { keyCount = 0, keysMax = 0, bytes: used = 0, bytesMax = Number.POSITIVE_INFINITY } = use ?? {};
-    const writes = round.writes.filter(({ bytes }) => bytes <= bytesMax);
+    const writes = batch.writes.filter(({ bytes }) => bytes <= bytesMax);
     if (writes.length === 0) return { hasFreed: false, bytesMax };
     // If all maps together are full, the free part of this map's own limits is of no use.
     const isOwn = use !== undefined && writes.every(({ isOwnLimit }) => isOwnLimit);
@@ -94,10 +94,10 @@ export class Eviction {
     // An earlier round has freed enough meanwhile. If that estimate is wrong, the next round evicts.
     if (keys <= 0 && bytes <= 0 && writes.every(({ isFirst }) => isFirst)) return { hasFreed: true, bytesMax };
     const wanted = { keys: Math.max(keys, 1), bytes };
-    const keysMin = Math.floor(keyCount * roundShareMin);
+    const keysMin = Math.floor(keyCount * batchShareMin);
     const kept = new Set(writes.flatMap(({ growth }) => [growth.key, growth.needs]));
-    const count = bytes > 0 ? roundKeysMax : Math.min(roundKeysMax, Math.max(wanted.keys, keysMin));
-    const oldest = (await map.getOldest?.(count + Math.min(roundKeysMax, kept.size), { signal })) ?? [];
+    const count = bytes > 0 ? batchKeysMax : Math.min(batchKeysMax, Math.max(wanted.keys, keysMin));
+    const oldest = (await map.getOldest?.(count + Math.min(batchKeysMax, kept.size), { signal })) ?? [];
     const freed = await sweep.free(wanted, signal, scanMsMax, oldest);
     if (freed.keys >= wanted.keys && freed.bytes >= bytes) return { hasFreed: true, bytesMax };
     const rest = { keys: Math.max(wanted.keys, keysMin) - freed.keys, bytes: bytes - freed.bytes };
@@ -123,7 +123,7 @@ function firstItems(items: readonly Item[], { keys, bytes }: Amount): readonly I
   const taken: Item[] = [];
   let bytesLeft = bytes;
   for (const item of items) {
-    if ((taken.length >= keys && bytesLeft <= 0) || taken.length === roundKeysMax) break;
+    if ((taken.length >= keys && bytesLeft <= 0) || taken.length === batchKeysMax) break;
     taken.push(item);
     bytesLeft -= bytesOf(item);
   }

@@ -1,7 +1,7 @@
 // A Redis store sends one command for each call, so programs rely on the order of calls that they do not await. Here, a change may read
 // before it writes, and a later call must not overtake it: a `destroy` after a `set` would leave the session alive.
 
-interface Turn {
+interface QueuedChange {
   readonly result: Promise<unknown>;
   /** Never rejects. */
   readonly ended: Promise<unknown>;
@@ -11,7 +11,7 @@ const ignore = (): void => {};
 
 /** Runs the changes of each key in the order of their calls. */
 export class KeyOrder {
-  readonly #last = new Map<string, Turn>();
+  readonly #last = new Map<string, QueuedChange>();
   /** The last turn of a key, if it only writes and has not begun. */
   readonly #waiting = new Map<string, { steps: () => Promise<unknown> }>();
   #cleared: Promise<unknown> | undefined;
@@ -21,12 +21,12 @@ export class KeyOrder {
     return this.#last.get(key)?.ended ?? this.#cleared;
   }
 
-  alone<Result>(key: string, steps: () => Promise<Result>): Promise<Result> {
+  enqueue<Result>(key: string, steps: () => Promise<Result>): Promise<Result> {
     const result = Promise.resolve(this.after(key)).then(steps);
-    const turn = { result, ended: result.then(ignore, ignore) };
+    const change = { result, ended: result.then(ignore, ignore) };
     this.#waiting.delete(key);
-    this.#last.set(key, turn);
-    void turn.ended.then(() => this.#last.get(key) === turn && this.#last.delete(key));
+    this.#last.set(key, change);
+    void change.ended.then(() => this.#last.get(key) === change && this.#last.delete(key));
     return result;
   }
 
@@ -35,10 +35,10 @@ export class KeyOrder {
     const earlier = this.#waiting.get(key);
     if (earlier !== undefined) {
       earlier.steps = steps;
-      return (this.#last.get(key) as Turn).result;
+      return (this.#last.get(key) as QueuedChange).result;
     }
     const write = { steps };
-    const result = this.alone(key, () => {
+    const result = this.enqueue(key, () => {
       if (this.#waiting.get(key) === write) this.#waiting.delete(key);
       return write.steps();
     });

@@ -1,5 +1,5 @@
 import { DatedMap, fittingKey } from './dated-map.ts';
-import { EarlyKeys, type Entry } from './early-keys.ts';
+import { type Entry, LegacyKeys } from './legacy-keys.ts';
 import { codeOf, type StoreMap } from './store-map.ts';
 import { checkNames, invalid, type StoreOptions } from './store-options.ts';
 
@@ -23,7 +23,7 @@ class PaxakosKeyvStore implements KeyvStore {
   /** Keyv 5 offers `iterator()` only for the dialects in its list. Each version lists this one. */
   readonly opts: object = { dialect: 'sqlite', url: '' };
   readonly #map: DatedMap<Entry>;
-  readonly #early: EarlyKeys;
+  readonly #legacy: LegacyKeys;
   #isVersion6 = false;
   #isShared6 = false;
   /** One for each Keyv that uses this store. */
@@ -34,7 +34,7 @@ class PaxakosKeyvStore implements KeyvStore {
   constructor(map: StoreMap, options: StoreOptions) {
     checkNames('keyvStore', options, []);
     this.#map = new DatedMap('keyvStore', map, options);
-    this.#early = new EarlyKeys(this.#map);
+    this.#legacy = new LegacyKeys(this.#map);
   }
 
   /**
@@ -96,8 +96,8 @@ class PaxakosKeyvStore implements KeyvStore {
   #read<Value>(key: string): Promise<Value | undefined> {
     return this.#map.call(async (signal) => {
       const found =
-        (await this.#map.get(this.#placeOf(key).mapKey, signal)) ??
-        (await this.#early.get(this.#namespace6, key, signal));
+        (await this.#map.get(this.#locate(key).mapKey, signal)) ??
+        (await this.#legacy.get(this.#namespace6, key, signal));
       return found?.value.value as Value;
     });
   }
@@ -117,7 +117,7 @@ class PaxakosKeyvStore implements KeyvStore {
   }
 
   async set(key: string, value: unknown, ttl?: number): Promise<boolean> {
-    const { mapKey, fields } = this.#placeOf(key);
+    const { mapKey, fields } = this.#locate(key);
     const entry = { value, ...fields, ...(Number.isFinite(ttl) && ttl && { expiresAt: Date.now() + ttl }) };
     const write = async (signal: AbortSignal): Promise<void> => {
       try {
@@ -128,7 +128,7 @@ class PaxakosKeyvStore implements KeyvStore {
         if (isRefused && this.#map.evicts) await this.#remove(key, mapKey, signal);
         throw error;
       }
-      await this.#early.supersede(this.#namespace6, key, signal);
+      await this.#legacy.supersede(this.#namespace6, key, signal);
     };
     await this.#map.call((signal) => this.#map.order.put(mapKey, () => write(signal)));
     return true;
@@ -139,8 +139,8 @@ class PaxakosKeyvStore implements KeyvStore {
   }
 
   async delete(key: string): Promise<boolean> {
-    const { mapKey } = this.#placeOf(key);
-    return this.#map.call((signal) => this.#map.order.alone(mapKey, () => this.#remove(key, mapKey, signal)));
+    const { mapKey } = this.#locate(key);
+    return this.#map.call((signal) => this.#map.order.enqueue(mapKey, () => this.#remove(key, mapKey, signal)));
   }
 
   async deleteMany(keys: string[]): Promise<boolean[]> {
@@ -148,12 +148,12 @@ class PaxakosKeyvStore implements KeyvStore {
   }
 
   async #remove(key: string, mapKey: string, signal: AbortSignal): Promise<boolean> {
-    const wasEarly = await this.#early.delete(this.#namespace6, key, signal);
-    return (await this.#map.update(mapKey, () => undefined, signal)).former !== undefined || wasEarly;
+    const wasLegacy = await this.#legacy.delete(this.#namespace6, key, signal);
+    return (await this.#map.update(mapKey, () => undefined, signal)).former !== undefined || wasLegacy;
   }
 
   async clear(): Promise<void> {
-    await Promise.all([this.#map.clear(prefixOf(this.namespace)), this.#early.clear(this.#namespace6)]);
+    await Promise.all([this.#map.clear(prefixOf(this.namespace)), this.#legacy.clear(this.#namespace6)]);
   }
 
   async *iterator<Value>(
@@ -166,7 +166,7 @@ class PaxakosKeyvStore implements KeyvStore {
       const isPrefixed = own !== undefined && whole.startsWith(`${own}:`);
       yield [isPrefixed ? whole.slice(own.length + 1) : whole, value.value as Awaited<Value>];
     }
-    for await (const [key, value] of this.#early.entries(own)) yield [key, value as Awaited<Value>];
+    for await (const [key, value] of this.#legacy.entries(own)) yield [key, value as Awaited<Value>];
   }
 
   /** The namespace, if the keys come without it. */
@@ -175,7 +175,7 @@ class PaxakosKeyvStore implements KeyvStore {
   }
 
   /** Keyv 5 puts the namespace before a key, unless `useKeyPrefix` is false. The keys of Keyv 6 get the same places. */
-  #placeOf(given: string): { readonly mapKey: string; readonly fields: Omit<Entry, 'value'> } {
+  #locate(given: string): { readonly mapKey: string; readonly fields: Omit<Entry, 'value'> } {
     const own = this.#namespace6;
     const plain = this.#isShared6 && given.startsWith(`${own}::`) ? given.slice(`${own}::`.length) : String(given);
     const key = own === undefined ? plain : `${own}:${plain}`;

@@ -116,7 +116,7 @@ class PaxakosRateLimitStore implements RateLimitStore {
    */
   async #versionOf({ key, value }: Found<Window>, signal: AbortSignal): Promise<number | undefined> {
     // The increment waits for the limit too, so both are made in one turn.
-    await this.#windows.room.limit(signal);
+    await this.#windows.quota.limit(signal);
     try {
       await this.#map.set(key, value, { if: Number.MAX_SAFE_INTEGER, signal });
     } catch (error) {
@@ -158,7 +158,7 @@ class PaxakosRateLimitStore implements RateLimitStore {
   #add({ key: needs, value, version }: Found<Window>, by: number, signal: AbortSignal): Promise<number> {
     const options = { ttlMs: ttlFor(value.expiresAt - Date.now() + lateMs), keepTtl: true, signal };
     const key = this.#counterOf(version);
-    return this.#windows.room.take({ key, value: by, needs }, () => this.#map.increment(key, by, options), signal);
+    return this.#windows.quota.write({ key, value: by, needs }, () => this.#map.increment(key, by, options), signal);
   }
 
   #checkedWindowMs(): number {

@@ -121,7 +121,7 @@ class Sessions {
   #change(id: string, isTouch: boolean, steps: (signal: AbortSignal) => Promise<void>): Promise<void> {
     const { order } = this.map;
     return this.map.call(async (signal) => {
-      if (!isTouch) return order.alone(keyOf(id), () => steps(signal));
+      if (!isTouch) return order.enqueue(keyOf(id), () => steps(signal));
       await order.after(keyOf(id));
       return steps(signal);
     });

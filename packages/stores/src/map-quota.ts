@@ -8,12 +8,12 @@ const limits = { keysMax: 16_384, bytesMax: 16 * 2 ** 20 };
 /** A restore can remove the limit, and an upgrade can make it possible. */
 const checkMs = 60_000;
 /** Another process may have emptied the map just before a round of evictions. */
-const emptyRoundsMax = 3;
+const emptyBatchesMax = 3;
 /** A write spends at most this share of its time limit on a scan for expired values, and then evicts live ones. */
 const scanShareMax = 0.2;
 
 /** Gives the map of a store a limit, and makes room in it. Without evictions, only expired values go. */
-export class MapRoom {
+export class MapQuota {
   readonly #store: string;
   readonly #map: StoreMap;
   readonly #sweep: ExpirySweep;
@@ -36,18 +36,18 @@ export class MapRoom {
   }
 
   /** Runs a write that may need room. */
-  async take<Result>(growth: Growth, write: () => Promise<Result>, signal: AbortSignal): Promise<Result> {
+  async write<Result>(growth: Growth, write: () => Promise<Result>, signal: AbortSignal): Promise<Result> {
     await this.limit(signal);
     this.#sweep.noteWrite(growth.value);
-    for (let [emptyRounds, isFirst] = [0, true]; ; isFirst = false) {
+    for (let [emptyBatches, isFirst] = [0, true]; ; isFirst = false) {
       try {
         return await write();
       } catch (error) {
         if (codeOf(error) !== 'PAXAKOS_MAP_FULL') throw error;
         const isOwnLimit = 'map' in (error as Error);
-        const freed = await this.#eviction?.makeRoom({ growth, isOwnLimit, isFirst }, signal);
-        emptyRounds = freed === 'nothing' ? emptyRounds + 1 : 0;
-        if (freed === 'never' || emptyRounds === emptyRoundsMax) throw error;
+        const freed = await this.#eviction?.freeSpace({ growth, isOwnLimit, isFirst }, signal);
+        emptyBatches = freed === 'nothing' ? emptyBatches + 1 : 0;
+        if (freed === 'never' || emptyBatches === emptyBatchesMax) throw error;
         if (freed === undefined && (await this.#deleteExpired(signal)).keys === 0) throw error;
       }
     }

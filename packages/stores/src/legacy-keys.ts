@@ -15,10 +15,10 @@ export interface Entry extends Dated {
 
 const forbidden = 'PAXAKOS_FORBIDDEN';
 const prefixOf = (namespace: string): string => `keyv "":\n${namespace}::`;
-const isEarly = (entry: Entry | undefined): entry is Entry => entry !== undefined && entry.isBare !== true;
+const isLegacy = (entry: Entry | undefined): entry is Entry => entry !== undefined && entry.isBare !== true;
 
 /** The early keys of a map. Without a namespace, there are none. */
-export class EarlyKeys {
+export class LegacyKeys {
   readonly #map: DatedMap<Entry>;
   /** A namespace without early keys costs one read. One that cannot be listed counts as having some. */
   readonly #hasAny = new Map<string, Promise<boolean>>();
@@ -30,14 +30,14 @@ export class EarlyKeys {
   async get(namespace: string | undefined, key: string, signal: AbortSignal): Promise<Found<Entry> | undefined> {
     if (namespace === undefined || !(await this.#exist(namespace))) return undefined;
     const found = await this.#map.get(fittingKey(prefixOf(namespace) + key), signal);
-    return isEarly(found?.value) ? found : undefined;
+    return isLegacy(found?.value) ? found : undefined;
   }
 
   /** Resolves to whether the key has existed. */
   async delete(namespace: string | undefined, key: string, signal: AbortSignal): Promise<boolean> {
     if (namespace === undefined || !(await this.#exist(namespace))) return false;
-    const change = (entry: Entry | undefined): Entry | undefined => (isEarly(entry) ? undefined : entry);
-    return isEarly((await this.#map.update(fittingKey(prefixOf(namespace) + key), change, signal)).former);
+    const change = (entry: Entry | undefined): Entry | undefined => (isLegacy(entry) ? undefined : entry);
+    return isLegacy((await this.#map.update(fittingKey(prefixOf(namespace) + key), change, signal)).former);
   }
 
   /** Called after a new value is stored. Otherwise, the early value would come back when the new one ends. */
@@ -54,7 +54,7 @@ export class EarlyKeys {
   async *entries(namespace: string | undefined): AsyncGenerator<[key: string, value: unknown], void> {
     if (namespace === undefined) return;
     for await (const { value } of this.#map.entries(prefixOf(namespace)))
-      if (isEarly(value)) yield [String(value.key).slice(namespace.length + 2), value.value];
+      if (isLegacy(value)) yield [String(value.key).slice(namespace.length + 2), value.value];
   }
 
   /** Later calls see none of these keys, also if they do not await this one. */
@@ -72,7 +72,7 @@ export class EarlyKeys {
   async #deleteAll(prefix: string): Promise<void> {
     const keys: string[] = [];
     try {
-      for await (const { key, value } of this.#map.entries(prefix, forbidden)) if (isEarly(value)) keys.push(key);
+      for await (const { key, value } of this.#map.entries(prefix, forbidden)) if (isLegacy(value)) keys.push(key);
       await this.#map.many(keys.map((key) => this.#map.delete(key)));
     } catch (error) {
       if (codeOf(error) !== forbidden) throw error;
@@ -89,7 +89,7 @@ export class EarlyKeys {
 
   async #find(namespace: string): Promise<boolean> {
     try {
-      for await (const { value } of this.#map.entries(prefixOf(namespace), forbidden)) if (isEarly(value)) return true;
+      for await (const { value } of this.#map.entries(prefixOf(namespace), forbidden)) if (isLegacy(value)) return true;
       return false;
     } catch (error) {
       if (codeOf(error) === forbidden) return true;
