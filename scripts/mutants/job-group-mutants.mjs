@@ -80,7 +80,7 @@ export const jobGroupMutants = [
     'lock expires',
   ]),
   ...of(
-    'schedules/jobs/lined-job',
+    'schedules/jobs/queued-job',
     cluster,
     ['a date holds its group', "at > plannedAt ? 'later'", "at < 0 ? 'later'", 'at its date'],
     ['a restore forgets the time of a plan', 'record.plannedAt ?? now', 'now', 'at its date'],
@@ -92,7 +92,7 @@ export const jobGroupMutants = [
     '',
     'is wrong by',
   ]),
-  ...of('schedules/jobs/group-turns', cluster, [
+  ...of('schedules/jobs/group-round-robin', cluster, [
     'a job starts early',
     "front.part !== 'dated' || front.dueAt <= now",
     "part !== 'dated' || front.dueAt <= now",

@@ -38,7 +38,7 @@ export const jobMutants = [
       'isSuspect({ format: 1 }) ?',
     ],
   ),
-  ...of('schedules/src/jobs/job-line', 'jobs', [
+  ...of('schedules/src/jobs/job-queue', 'jobs', [
     'H111 a job runs before its date',
     'job.dueAt > now',
     'job.dueAt > now + 5_000',
@@ -47,7 +47,7 @@ export const jobMutants = [
     'schedules/src/jobs/handle-loop',
     'jobs',
     ['H111 nobody repeats the job of a dead process', 'isShared ? sharedMs : sleepMsMax', 'sleepMsMax'],
-    ['H111 a process exceeds its concurrency', 'concurrency - this.#placed.size', 'concurrency'],
+    ['H111 a process exceeds its concurrency', 'concurrency - this.#active.size', 'concurrency'],
     ['H111 an outage loses the success of a job', 'while (!this.isEnding)', 'while (false)'],
   ),
   ...of('schedules/src/reports/overdue-work', 'job-operations', [

@@ -41,19 +41,19 @@ export const jobStopMutants = [
     'job-stops',
     [
       'H111 suspects that wait keep new jobs out',
-      '2 * concurrency + this.#aside.size',
+      '2 * concurrency + this.#quarantined.size',
       '2 * concurrency',
       'suspects that wait',
     ],
     [
       'H111 a process collects all suspects',
-      'this.#aside.size >= asideMax',
-      'this.#aside.size >= asideMax * 9',
+      'this.#quarantined.size >= quarantinedMax',
+      'this.#quarantined.size >= quarantinedMax * 9',
       'suspects that wait',
     ],
     [
       'H111 a suspect exceeds the concurrency',
-      'if (this.#placed.size >= this.handling.concurrency) return false;',
+      'if (this.#active.size >= this.handling.concurrency) return false;',
       '',
       'suspects that wait',
     ],
@@ -75,7 +75,7 @@ export const jobStopMutants = [
     ],
     [
       'H111 the blocks of handlers with a schema add up',
-      'turns.take(() => call(checked))',
+      'slicer.take(() => call(checked))',
       'call(checked)',
       'timers run',
     ],
@@ -97,7 +97,7 @@ export const jobStopMutants = [
       'share a burst',
     ],
   ),
-  ...of('schedules/src/jobs/handler-turns', 'job-stops', [
+  ...of('schedules/src/jobs/handler-time-slicer', 'job-stops', [
     'H111 the blocks of handlers add up',
     'const sliceMs = 50;',
     'const sliceMs = 50_000;',

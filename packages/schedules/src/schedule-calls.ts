@@ -10,7 +10,7 @@ import {
 import { jobsBeside, RecordSender } from '@paxakos/coordination/jobs';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
 import { endWithin, pause } from '@paxakos/core/plugin-kit';
-import { HandlerTurns } from './jobs/handler-turns.ts';
+import { HandlerTimeSlicer } from './jobs/handler-time-slicer.ts';
 import type { JobParts } from './jobs/job-attempt.ts';
 import { jobCalls } from './jobs/job-calls.ts';
 import type { JobCalls, JobKindCalls, RunNowCalls } from './jobs-api.ts';
@@ -26,7 +26,7 @@ import type { ScheduleTotals } from './reports/schedule-totals.ts';
 import { ClaimLoop, type LoopParts } from './runs/claim-loop.ts';
 import { ClusterClock, type ClusterTime } from './runs/cluster-clock.ts';
 import { checkedSchedule, checkName } from './runs/run-arguments.ts';
-import { abortable, Gate } from './runs/waiting.ts';
+import { abortable, Semaphore } from './runs/waiting.ts';
 import type {
   ManagedSchedules,
   OverviewSource,
@@ -36,14 +36,14 @@ import type {
   ScheduleOverview,
   ScheduleStatus,
 } from './schedules-api.ts';
-import { doubtAbout } from './timetable/dialects.ts';
+import { ambiguityOf } from './timetable/dialects.ts';
 
 /** The number of schedules that one process can run. A client that may not list them needs an open watch for each. */
 const loopsMax = 12_000;
 /** The time for which a call waits for the schedules that its own process has just begun to run, in milliseconds. */
 const registrationMsMax = 10_000;
 /** The number of schedules that may pass each gate at once. */
-const gateWidth = 256;
+const permitsMax = 256;
 /** The time for which `remove` waits for a sign of the processes that may run the schedule, in milliseconds. */
 const rollCallMs = 2_000;
 
@@ -76,27 +76,41 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     const clusterClock = new ClusterClock(context.clock, () => this.#ask('time', null, undefined));
     const reports = new ScheduleReports(context.reportTrouble);
     const store = ScheduleStore.of(context.data);
-    const gates = { updates: new Gate(gateWidth), claims: new Gate(gateWidth), ends: new Gate(gateWidth) };
+    const semaphores = {
+      updates: new Semaphore(permitsMax),
+      claims: new Semaphore(permitsMax),
+      ends: new Semaphore(permitsMax),
+    };
     const scheduleCount = (): number => Math.max(1, this.#loops.size, clusterClock.scheduleCount);
     const isNearLimit = (record: ScheduleRecord): boolean => {
       const { jobs = false, schedules = false } = clusterClock.nearLimit ?? {};
       // A finished date counts towards the quota of jobs.
       return schedules || (jobs && dateOf(record) !== undefined);
     };
-    this.#parts = { ...context, store, clusterClock, reports, abandoned, probe, gates, scheduleCount, isNearLimit };
+    this.#parts = {
+      ...context,
+      store,
+      clusterClock,
+      reports,
+      abandoned,
+      probe,
+      semaphores,
+      scheduleCount,
+      isNearLimit,
+    };
   }
 
   /** Adds the calls for jobs, which share the time, the reports and the probe with the schedules. */
   withJobs(): this & JobCalls & JobKindCalls & RunNowCalls {
     const parts = this.#parts;
     const { map: jobs, runs } = jobsBeside(parts.data);
-    const turns = new HandlerTurns(parts.clock, parts.stopping);
+    const slicer = new HandlerTimeSlicer(parts.clock, parts.stopping);
     const countRun: JobParts['countRun'] = (kind, outcome) => {
       const label = labelOfRun(kind, outcome);
       if (this.#kindMetrics !== undefined) this.#kindMetrics.countRuns(label, 1);
       else RecordSender.of(parts.link).add('counter', 'job_kind_runs_total', 1, label);
     };
-    return Object.assign(this, jobCalls({ ...parts, jobs, runs, turns, countRun, suspects: new Gate(1) }));
+    return Object.assign(this, jobCalls({ ...parts, jobs, runs, slicer, countRun, suspects: new Semaphore(1) }));
   }
 
   async #ask<Value>(service: string, request: unknown, signal: AbortSignal | undefined): Promise<Value> {
@@ -124,9 +138,9 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
       throw new InvalidError('run: the name', name, 'this process already runs that schedule; abort its signal first');
     if (former === undefined && this.#loops.size >= loopsMax)
       throw new InvalidError('run: the name', name, 'a process can run up to 12,000 schedules; abort some of them');
-    const doubt = dateOf(schedule.timetable) === undefined ? doubtAbout(schedule.timetable) : undefined;
-    if (doubt !== undefined) this.#parts.reports.ambiguous(schedule, doubt);
-    this.#parts.reports.doubt(schedule, expression);
+    const ambiguity = dateOf(schedule.timetable) === undefined ? ambiguityOf(schedule.timetable) : undefined;
+    if (ambiguity !== undefined) this.#parts.reports.ambiguous(schedule, ambiguity);
+    this.#parts.reports.suspiciousArguments(schedule, expression);
     const loop = new ClaimLoop(this.#parts, schedule);
     this.#loops.set(name, loop);
     try {

@@ -2,7 +2,7 @@
 import test from 'ava';
 import { Cron } from 'croner';
 import type { Timetable } from '../src/ticks.ts';
-import { doubtAbout } from '../src/timetable/dialects.ts';
+import { ambiguityOf } from '../src/timetable/dialects.ts';
 import { timetableOf } from '../src/timetable/timetable.ts';
 
 function ticksOf(timetable: Timetable, from: number, count: number): number[] {
@@ -127,10 +127,10 @@ test('dialects: an expression that another scheduler reads differently gets a wa
     ['0 0 9 ? * 6L', 'Quartz', 'FRIL'],
     ['0 0 9 ? * 6#3 2030', 'Quartz', 'FRI#3'],
   ] as const) {
-    const doubt = doubtAbout(timetableOf(expression)) ?? '';
+    const doubt = ambiguityOf(timetableOf(expression)) ?? '';
     for (const part of parts) t.true(doubt.includes(part), `${part} in ${doubt}`);
     for (const [, spelling] of [...doubt.matchAll(/'(.*?)'/g)].slice(1))
-      t.is(doubtAbout(timetableOf(spelling)), undefined, spelling);
+      t.is(ambiguityOf(timetableOf(spelling)), undefined, spelling);
   }
   for (const plain of [
     '0 3 * * 1',
@@ -142,7 +142,7 @@ test('dialects: an expression that another scheduler reads differently gets a wa
     '@daily',
     50,
   ])
-    t.is(doubtAbout(timetableOf(plain)), undefined, String(plain));
+    t.is(ambiguityOf(timetableOf(plain)), undefined, String(plain));
 });
 
 test('dialects: the error for a foreign spelling gives ours', (t) => {

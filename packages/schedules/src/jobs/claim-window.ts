@@ -17,7 +17,7 @@ export class ClaimWindow {
   }
 
   /** The number of jobs that the process may claim now. It is infinite if only `concurrency` limits them. */
-  get room(): number {
+  get available(): number {
     const size = Math.min(this.#size, Math.max(1, Math.floor(aheadMs / this.#blockedMs)));
     if (size >= this.#concurrency) return Number.POSITIVE_INFINITY;
     return this.#starting.size > 0 ? 0 : size;
@@ -29,13 +29,13 @@ export class ClaimWindow {
 
   /** Only an attempt whose handler was called has `blockedMs`. Returns true if the window has opened by this call. */
   leave(attempt: object, blockedMs?: number): boolean {
-    const wasShut = this.room === 0;
+    const wasClosed = this.available === 0;
     this.#starting.delete(attempt);
     if (blockedMs !== undefined) {
       this.#blockedMs = blockedMs;
       this.#size += 1;
     }
-    return wasShut && this.room > 0;
+    return wasClosed && this.available > 0;
   }
 
   /** Notes that only this many jobs were due. The next burst begins with that window. */

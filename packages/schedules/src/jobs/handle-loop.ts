@@ -7,8 +7,8 @@ import { concurrencyMax, type Handling } from './handle-arguments.ts';
 import { JobAttempt, type JobParts } from './job-attempt.ts';
 import { JobHolds } from './job-holds.ts';
 import type { StoredJob } from './job-record.ts';
-import { JobReserve } from './job-reserve.ts';
-import { answerJobsMax, type Demand, type Outlook, type Supply } from './job-view.ts';
+import { answerJobsMax, type FetchRequest, type FetchResponse, type NextPoll } from './job-view.ts';
+import { PrefetchBuffer } from './prefetch-buffer.ts';
 import type { RunHold } from './run-hold.ts';
 
 /** While other processes have due jobs, a process with a free place looks at this interval whether they have died, in milliseconds. */
@@ -25,12 +25,12 @@ const busyMs = 20;
 /** While due jobs fill all places, a reading of the time serves for this many milliseconds. */
 const timeMs = 100;
 /** The offers by which a reserve exceeds `concurrency`, so that one query serves several entries. */
-const reserveMin = 32;
+const prefetchExtra = 32;
 /** While this many suspects of a kind wait in a process, it asks for no further ones. */
-const asideMax = 64;
+const quarantinedMax = 64;
 
 async function afterMicrotasks(): Promise<void> {
-  for (let turns = 0; turns < 8; turns += 1) await Promise.resolve();
+  for (let hops = 0; hops < 8; hops += 1) await Promise.resolve();
 }
 
 /** Handles one kind of job with one timer and one open query. Each turn asks a member for as many due jobs as the process can start. */
@@ -43,11 +43,11 @@ export class HandleLoop extends WorkLoop {
   readonly #attempts = new Map<string, JobAttempt>();
   readonly #tasks = new Set<Promise<void>>();
   readonly #holds: JobHolds;
-  readonly #reserve: JobReserve;
+  readonly #prefetched: PrefetchBuffer;
   /** The attempts whose handlers have not ended. */
-  readonly #placed = new Set<JobAttempt>();
+  readonly #active = new Set<JobAttempt>();
   /** The suspects that wait, without a place. */
-  readonly #aside = new Set<JobAttempt>();
+  readonly #quarantined = new Set<JobAttempt>();
   readonly #window: ClaimWindow;
   #listening: AbortController | undefined;
   #cancelBusy: (() => void) | undefined;
@@ -60,7 +60,7 @@ export class HandleLoop extends WorkLoop {
     super(parts, handling);
     this.#parts = parts;
     this.handling = handling;
-    this.#reserve = new JobReserve(parts.clock);
+    this.#prefetched = new PrefetchBuffer(parts.clock);
     this.#window = new ClaimWindow(handling.concurrency);
     const sharing = {
       nextBatch: () => this.#nextBatch(),
@@ -74,7 +74,7 @@ export class HandleLoop extends WorkLoop {
   }
 
   get wakeAt(): number | undefined {
-    const isBusy = this.jobs.length + this.#aside.size < this.#attempts.size || this.#window.room === 0;
+    const isBusy = this.jobs.length + this.#quarantined.size < this.#attempts.size || this.#window.available === 0;
     return isBusy ? undefined : this.idleUntil;
   }
 
@@ -90,17 +90,17 @@ export class HandleLoop extends WorkLoop {
     return this.#holds.take(id);
   }
 
-  setAside(attempt: JobAttempt): void {
-    this.#aside.add(attempt);
-    this.#placed.delete(attempt);
+  quarantine(attempt: JobAttempt): void {
+    this.#quarantined.add(attempt);
+    this.#active.delete(attempt);
     this.#window.leave(attempt);
     this.wake();
   }
 
   readmit(attempt: JobAttempt): boolean {
-    if (this.#placed.size >= this.handling.concurrency) return false;
-    this.#aside.delete(attempt);
-    this.#placed.add(attempt);
+    if (this.#active.size >= this.handling.concurrency) return false;
+    this.#quarantined.delete(attempt);
+    this.#active.add(attempt);
     // The open query may leave out suspects.
     this.wake();
     return true;
@@ -111,8 +111,8 @@ export class HandleLoop extends WorkLoop {
   }
 
   onRunEnd(attempt: JobAttempt, durationMs: number): void {
-    this.#placed.delete(attempt);
-    this.#reserve.noteRun(durationMs);
+    this.#active.delete(attempt);
+    this.#prefetched.noteRun(durationMs);
   }
 
   async persist(write: () => Promise<unknown>): Promise<void> {
@@ -125,23 +125,23 @@ export class HandleLoop extends WorkLoop {
     } while (!this.isEnding);
   }
 
-  protected async turn(): Promise<number> {
+  protected async step(): Promise<number> {
     this.#stopListening();
     const now = await this.#now();
-    const demand = this.#demandAt(now);
+    const request = this.#requestAt(now);
     // The answer says nothing about a later attempt with the same key, which may start from the reserve meanwhile.
     const asked = new Map(this.#attempts);
-    const { offers, changed, nextAt, isShared, sharesLocks = false, isNearLimit = false } = await this.#ask(demand);
+    const { offers, changed, nextAt, isShared, sharesLocks = false, isNearLimit = false } = await this.#ask(request);
     if (this.isEnding) return 0;
     this.#holds.isSharing = sharesLocks;
     this.isNearLimit = isNearLimit;
-    this.#isFull = offers.length === demand.count;
+    this.#isFull = offers.length === request.count;
     for (const [key, plan, by] of changed) asked.get(key)?.replace(plan, by);
-    this.#reserve.add(offers);
-    if (!this.#isFull) this.#window.shrinkTo(this.#reserve.size);
+    this.#prefetched.add(offers);
+    if (!this.#isFull) this.#window.shrinkTo(this.#prefetched.size);
     await this.#fill();
     if (this.alarm.hasRung || offers.length === answerJobsMax) return 0;
-    const listen = (): void => this.#listen({ nextAt, isShared, isNearLimit, ...this.#demandAt(now) });
+    const listen = (): void => this.#listen({ nextAt, isShared, isNearLimit, ...this.#requestAt(now) });
     if (this.#isFull) this.#whenBusy(listen);
     else listen();
     this.idleUntil = nextAt ?? Number.POSITIVE_INFINITY;
@@ -160,14 +160,15 @@ export class HandleLoop extends WorkLoop {
   async #fill(): Promise<void> {
     this.#batch?.begin();
     await Promise.resolve();
-    const count = this.isEnding ? 0 : Math.min(this.#freePlaces, this.#window.room);
-    for (const offer of this.#reserve.take(Math.max(0, count))) if (!this.#attempts.has(offer.key)) this.#start(offer);
+    const count = this.isEnding ? 0 : Math.min(this.#freeSlots, this.#window.available);
+    for (const offer of this.#prefetched.take(Math.max(0, count)))
+      if (!this.#attempts.has(offer.key)) this.#start(offer);
   }
 
-  async #fillFromReserve(): Promise<void> {
+  async #fillFromBuffer(): Promise<void> {
     await this.#fill();
     if (this.isEnding) return;
-    if (this.#reserve.size <= this.handling.concurrency) this.wake();
+    if (this.#prefetched.size <= this.handling.concurrency) this.wake();
     // The open query does not name the new runs, so they would not hear of a cancellation.
     else this.#whenBusy(this.wake);
   }
@@ -178,10 +179,10 @@ export class HandleLoop extends WorkLoop {
   }
 
   /** A member takes only so many keys, with those whose ends are not recorded yet. */
-  get #freePlaces(): number {
+  get #freeSlots(): number {
     const { concurrency } = this.handling;
-    const keysMax = Math.min(2 * concurrency + this.#aside.size, concurrencyMax);
-    return Math.min(concurrency - this.#placed.size, keysMax - this.#attempts.size);
+    const keysMax = Math.min(2 * concurrency + this.#quarantined.size, concurrencyMax);
+    return Math.min(concurrency - this.#active.size, keysMax - this.#attempts.size);
   }
 
   #stopListening(): void {
@@ -201,7 +202,7 @@ export class HandleLoop extends WorkLoop {
     if (this.isEnding) return Promise.resolve();
     if (this.#batch !== undefined) return this.#batch.begun;
     // The other runs of this turn end within the next microtasks.
-    if (this.#reserve.size > 0) void afterMicrotasks().then(() => this.#fillFromReserve());
+    if (this.#prefetched.size > 0) void afterMicrotasks().then(() => this.#fillFromBuffer());
     else this.wake();
     let begin = (): void => {};
     const begun = new Promise<void>((resolve) => {
@@ -216,20 +217,27 @@ export class HandleLoop extends WorkLoop {
     return begun;
   }
 
-  #demandAt(now: number): Demand {
+  #requestAt(now: number): FetchRequest {
     const { name: kind, concurrency } = this.handling;
     const own = Array.from(this.#attempts, ([key, { seen }]) => [key, seen] as const);
-    const wanted = this.#freePlaces + (this.#reserve.isWanted ? concurrency + reserveMin : 0);
-    const free = Math.max(0, Math.min(wanted, this.#window.room) - this.#reserve.size);
+    const wanted = this.#freeSlots + (this.#prefetched.isWanted ? concurrency + prefetchExtra : 0);
+    const free = Math.max(0, Math.min(wanted, this.#window.available) - this.#prefetched.size);
     const isFull = own.reduce((sum, [key]) => sum + key.length, 0) > keysLengthMax;
     const count = isFull ? 0 : Math.min(free, answerJobsMax);
-    return { kind, now, count, own, takesGroups: true, ...(this.#aside.size >= asideMax && { skipsSuspects: true }) };
+    return {
+      kind,
+      now,
+      count,
+      own,
+      takesGroups: true,
+      ...(this.#quarantined.size >= quarantinedMax && { skipsSuspects: true }),
+    };
   }
 
-  async #ask(demand: Demand): Promise<Supply> {
+  async #ask(request: FetchRequest): Promise<FetchResponse> {
     const options = { mode: 'linearizable', signal: this.ending } as const;
     try {
-      return (await this.#parts.link.query<Supply>('schedules/offers', demand, options)).value;
+      return (await this.#parts.link.query<FetchResponse>('schedules/offers', request, options)).value;
     } catch (error) {
       // The member tells the time, so it has schedules, but it lacks this service.
       if (!lacksService(error)) throw error;
@@ -237,7 +245,7 @@ export class HandleLoop extends WorkLoop {
     }
   }
 
-  #listen(known: Demand & Outlook): void {
+  #listen(known: FetchRequest & NextPoll): void {
     this.#listening = new AbortController();
     const { signal } = this.#listening;
     void this.#parts.link
@@ -249,7 +257,7 @@ export class HandleLoop extends WorkLoop {
   #start(offer: StoredJob): void {
     const attempt = new JobAttempt(this.#parts, this, offer);
     this.#attempts.set(offer.key, attempt);
-    this.#placed.add(attempt);
+    this.#active.add(attempt);
     this.#window.enter(attempt);
     const task = attempt
       .run()
@@ -258,9 +266,9 @@ export class HandleLoop extends WorkLoop {
         this.#attempts.delete(offer.key);
         this.#tasks.delete(task);
         // While all places are taken, the end of the next run wakes the loop.
-        this.#placed.delete(attempt);
-        this.#aside.delete(attempt);
-        if (this.#window.leave(attempt) || (this.#freePlaces > 0 && this.#batch === undefined)) this.wake();
+        this.#active.delete(attempt);
+        this.#quarantined.delete(attempt);
+        if (this.#window.leave(attempt) || (this.#freeSlots > 0 && this.#batch === undefined)) this.wake();
       });
     this.#tasks.add(task);
   }

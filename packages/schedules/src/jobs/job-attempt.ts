@@ -6,10 +6,10 @@ import { type ClaimedRun, type RunEnd, unreported } from '../record/schedule-rec
 import { overdueMsOf } from '../reports/schedule-status.ts';
 import type { LoopParts } from '../runs/claim-loop.ts';
 import { JobCall } from '../runs/job-call.ts';
-import { abortable, type Gate } from '../runs/waiting.ts';
+import { abortable, type Semaphore } from '../runs/waiting.ts';
 import type { ScheduledJob } from '../schedules-api.ts';
 import type { Handling } from './handle-arguments.ts';
-import type { HandlerTurns } from './handler-turns.ts';
+import type { HandlerTimeSlicer } from './handler-time-slicer.ts';
 import { claimedJob, endedJob, holding, isSuspect, type JobRecord, recordIn, type StoredJob } from './job-record.ts';
 import { type Closing, closeIn, type RunHold, unlessChanged } from './run-hold.ts';
 
@@ -18,9 +18,9 @@ export interface JobParts extends LoopParts {
   readonly link: ClusterLink;
   readonly jobs: VersionedMap;
   readonly runs: RunCalls;
-  readonly turns: HandlerTurns;
+  readonly slicer: HandlerTimeSlicer;
   /** Admits one job at a time whose process has died repeatedly, so that the culprit does not use up the attempts of the others. */
-  readonly suspects: Gate;
+  readonly suspects: Semaphore;
   /** Adds a run to the metrics of its kind. */
   countRun(this: void, kind: string, outcome: RunEnd['outcome']): void;
 }
@@ -34,7 +34,7 @@ export interface AttemptOwner {
   /** Returns `undefined` if another process has the job, or the majority is gone. */
   hold(id: string): RunHold | Promise<RunHold | undefined>;
   /** Frees the place of an attempt that has to wait. */
-  setAside(attempt: JobAttempt): void;
+  quarantine(attempt: JobAttempt): void;
   /** Gives that attempt a place again. Returns false if none is free. */
   readmit(attempt: JobAttempt): boolean;
   /** Called when timers have run after the call of a handler. */
@@ -48,7 +48,7 @@ export interface AttemptOwner {
 /** A suspect leaves its gate after this many milliseconds, because it may hang. */
 const aloneMsMax = 30_000;
 /** A run without `timeoutMs` causes a warning after this many milliseconds. */
-const patienceMs = 300_000;
+const warnAfterMs = 300_000;
 
 /** What the calls of a handler see of its run. */
 export interface OwnRun extends EnclosingRun {
@@ -107,9 +107,9 @@ export class JobAttempt {
   async #attemptAlone(): Promise<void> {
     const { clock, reports, suspects } = this.#parts;
     const owner = this.#owner;
-    const mustWait = !suspects.isOpen;
+    const mustWait = !suspects.hasFreePermit;
     if (mustWait) {
-      owner.setAside(this);
+      owner.quarantine(this);
       reports.suspectWaits(owner.handling, this.#offer.key);
     }
     const waiting = new AbortController();
@@ -123,7 +123,7 @@ export class JobAttempt {
       await endWithin(clock, aloneMsMax, abortable(work, owner.ending));
     };
     try {
-      await suspects.pass(start, waiting.signal);
+      await suspects.withPermit(start, waiting.signal);
     } finally {
       unwatch();
       await work;
@@ -151,15 +151,15 @@ export class JobAttempt {
     const { clusterClock, id: node } = this.#parts;
     const owner = this.#owner;
     const { reached: startedAt } = clusterClock.estimate();
-    const overdueAt = startedAt + (overdueMsOf(owner.handling) ?? patienceMs);
+    const overdueAt = startedAt + (overdueMsOf(owner.handling) ?? warnAfterMs);
     const recordOf = (token: number): ReturnType<typeof claimedJob> =>
       claimedJob(this.#record, this.#plan, { startedAt, node, overdueAt, token }, owner.handling.replaced);
     const begun = await hold.begin(recordOf, this.#offer.version);
     if (begun === undefined) return;
-    await this.#parts.turns.take(() => this.#see(hold, recordOf(begun.token), begun.version));
+    await this.#parts.slicer.take(() => this.#execute(hold, recordOf(begun.token), begun.version));
   }
 
-  async #see(hold: RunHold, record: ReturnType<typeof claimedJob>, version: number): Promise<void> {
+  async #execute(hold: RunHold, record: ReturnType<typeof claimedJob>, version: number): Promise<void> {
     const owner = this.#owner;
     const { token } = record.run;
     if (this.#isReplaced) return;
@@ -230,9 +230,9 @@ export class JobAttempt {
     const { key } = this.#offer;
     // The handler gets a copy, because the next attempt must not see what it changes.
     const { data, group } = recordIn(this.#offer);
-    const { turns } = this.#parts;
+    const { slicer } = this.#parts;
     const job: ScheduledJob = ({ name: kind, scheduledAt, attempt, token, signal, check }) => {
-      void turns.begin().then((blockedMs) => this.#owner.onRunBegun(this, blockedMs));
+      void slicer.begin().then((blockedMs) => this.#owner.onRunBegun(this, blockedMs));
       const call = (data: unknown): unknown =>
         handling.handler({
           kind,
@@ -246,7 +246,7 @@ export class JobAttempt {
           check,
         });
       // Other handlers may use up the slice during the check.
-      return handling.checkData?.(data).then((checked) => turns.take(() => call(checked))) ?? call(data);
+      return handling.checkData?.(data).then((checked) => slicer.take(() => call(checked))) ?? call(data);
     };
     return new JobCall(
       this.#parts,

@@ -1,11 +1,11 @@
 import { SortedKeys } from '@paxakos/coordination/jobs';
 import { digitsOf, orderOf } from './due-order.ts';
 import type { JobGroup } from './job-group.ts';
-import type { LinedJob } from './lined-job.ts';
+import type { QueuedJob } from './queued-job.ts';
 
 /** The job of a group that starts next, and the time from which it is due. */
 interface Head {
-  readonly job: LinedJob;
+  readonly job: QueuedJob;
   readonly dueAt: number;
   readonly order: string;
 }
@@ -19,7 +19,7 @@ interface GroupCounts {
   head: Head | undefined;
 }
 
-const waitsForDate = ({ part, token }: LinedJob): boolean => part === 'dated' && token === undefined;
+const waitsForDate = ({ part, token }: QueuedJob): boolean => part === 'dated' && token === undefined;
 
 /**
  * Counts the delayed jobs of one kind, and finds the oldest due job of its groups, without a walk through the backlog.
@@ -32,20 +32,20 @@ export class JobBacklog {
   #now: number | undefined;
   #delayedCount = 0;
   /** Also those whose date has passed, because the clock may step back. */
-  readonly #dated = new SortedKeys<LinedJob>(orderOf);
+  readonly #dated = new SortedKeys<QueuedJob>(orderOf);
   readonly #groups = new Map<string, GroupCounts>();
   readonly #heads = new SortedKeys<Head>(({ order }) => order);
 
   /** Called after a job was added or deleted. `group` is absent if the job has none, or was the last one in it. */
-  note(change: 'add' | 'delete', job: LinedJob, group: JobGroup | undefined, now: number): void {
+  note(change: 'add' | 'delete', job: QueuedJob, group: JobGroup | undefined, now: number): void {
     this.#now ??= now;
     if (waitsForDate(job)) this.#dated[change](job);
-    if (job.place !== undefined && group !== undefined && !this.#groups.has(job.place.group))
-      this.#groups.set(job.place.group, { group, futureCount: 0, delayedCount: 0, head: undefined });
+    if (job.position !== undefined && group !== undefined && !this.#groups.has(job.position.group))
+      this.#groups.set(job.position.group, { group, futureCount: 0, delayedCount: 0, head: undefined });
     const counts = this.#count(job, this.#isFuture(job) ? (change === 'add' ? 1 : -1) : 0);
     if (counts === undefined) return;
     this.#renewHead(counts);
-    if (group === undefined) this.#groups.delete(job.place?.group as string);
+    if (group === undefined) this.#groups.delete(job.position?.group as string);
   }
 
   delayedAt(now: number): number {
@@ -64,20 +64,20 @@ export class JobBacklog {
     return this.#heads.first?.dueAt ?? Number.POSITIVE_INFINITY;
   }
 
-  #isFuture(job: LinedJob): boolean {
+  #isFuture(job: QueuedJob): boolean {
     return waitsForDate(job) && job.dueAt > (this.#now as number);
   }
 
   /** Returns the counts of the job's group, if it has one. */
-  #count(job: LinedJob, futureChange: number): GroupCounts | undefined {
-    if (job.place === undefined) {
+  #count(job: QueuedJob, futureChange: number): GroupCounts | undefined {
+    if (job.position === undefined) {
       this.#delayedCount += futureChange;
       return undefined;
     }
-    const counts = this.#groups.get(job.place.group) as GroupCounts;
+    const counts = this.#groups.get(job.position.group) as GroupCounts;
     const { front, size } = counts.group;
     counts.futureCount += futureChange;
-    const isBackingOff = front?.place.part === 'holder' && this.#isFuture(front);
+    const isBackingOff = front?.position.part === 'holder' && this.#isFuture(front);
     const delayedCount = front?.part === 'failed' ? 0 : isBackingOff ? size : counts.futureCount;
     this.#delayedCount += delayedCount - counts.delayedCount;
     counts.delayedCount = delayedCount;
@@ -92,7 +92,7 @@ export class JobBacklog {
     if (head !== undefined) this.#heads.delete(head);
     counts.head = undefined;
     if (job === undefined) return;
-    const { part, joinsAt, version } = job.place;
+    const { part, joinsAt, version } = job.position;
     const dueAt = part === 'holder' ? job.dueAt : joinsAt;
     counts.head = { job, dueAt, order: [digitsOf(Math.max(0, Math.floor(dueAt))), digitsOf(version)].join('') };
     this.#heads.add(counts.head);

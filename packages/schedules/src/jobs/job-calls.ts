@@ -20,7 +20,7 @@ import { unlessChanged } from './run-hold.ts';
 import { RunNowWriter } from './run-now.ts';
 
 /** The limit for the sum of `concurrency` in one process. Beside a member of 0.5, each run holds a lock, and each kind has an open query. */
-const placesMax = 8_192;
+const slotsMax = 8_192;
 
 /** Returns the calls for the jobs of a member or a client. */
 export function jobCalls(parts: JobParts): JobCalls & JobKindCalls & RunNowCalls {
@@ -133,15 +133,15 @@ async function handle(parts: JobParts, loops: Map<string, HandleLoop>, handling:
       kind,
       'this process already handles it; raise concurrency, or abort its signal first',
     );
-  let places = concurrency;
-  for (const other of loops.values()) if (!other.isEnding) places += other.handling.concurrency;
-  if (places > placesMax)
+  let slots = concurrency;
+  for (const other of loops.values()) if (!other.isEnding) slots += other.handling.concurrency;
+  if (slots > slotsMax)
     throw new InvalidError(
       'handle.concurrency',
       concurrency,
       'all kinds of a process can have 8,192 together; lower some of them',
     );
-  parts.reports.doubt(handling);
+  parts.reports.suspiciousArguments(handling);
   const loop = new HandleLoop(parts, handling);
   loops.set(kind, loop);
   try {

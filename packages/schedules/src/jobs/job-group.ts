@@ -1,12 +1,12 @@
 import { SortedKeys } from '@paxakos/coordination/jobs';
-import type { GroupPlace, LinedJob } from './lined-job.ts';
+import type { GroupPosition, QueuedJob } from './queued-job.ts';
 
-export type GroupedJob = LinedJob & { readonly place: GroupPlace };
+export type GroupedJob = QueuedJob & { readonly position: GroupPosition };
 
-const orderOf = ({ place }: GroupedJob): string => place.order;
+const orderOf = ({ position }: GroupedJob): string => position.order;
 
 /** Clocks decide only where a later date falls between the commits, and never put a job before an earlier commit. */
-const hasJoinedBefore = ({ place: later }: GroupedJob, { place: queued }: GroupedJob): boolean =>
+const hasJoinedBefore = ({ position: later }: GroupedJob, { position: queued }: GroupedJob): boolean =>
   later.version < queued.version && later.joinsAt <= queued.joinsAt;
 
 /**
@@ -40,30 +40,30 @@ export class JobGroup {
 
   add(job: GroupedJob): void {
     this.size += 1;
-    if (job.place.part === 'holder') this.#holder = job;
-    else (job.place.part === 'queue' ? this.#queue : this.#later).add(job);
+    if (job.position.part === 'holder') this.#holder = job;
+    else (job.position.part === 'queue' ? this.#queue : this.#later).add(job);
     if (this.#decidesNext(job)) this.#next = undefined;
   }
 
   delete(job: GroupedJob): void {
     this.size -= 1;
     if (this.#decidesNext(job)) this.#next = undefined;
-    if (job.place.part !== 'holder') (job.place.part === 'queue' ? this.#queue : this.#later).delete(job);
+    if (job.position.part !== 'holder') (job.position.part === 'queue' ? this.#queue : this.#later).delete(job);
     else if (job === this.#holder) this.#holder = undefined;
   }
 
   /** Returns false for a job of the group that waits behind the first job of the queue. */
   #decidesNext(job: GroupedJob): boolean {
     const queued = this.#queue.first;
-    return queued === undefined || job === queued || (job.place.part === 'later' && hasJoinedBefore(job, queued));
+    return queued === undefined || job === queued || (job.position.part === 'later' && hasJoinedBefore(job, queued));
   }
 
   /** Yields the jobs in their order: those behind `after`, which must belong to the group, or else all. */
   *list(after?: GroupedJob): IterableIterator<GroupedJob> {
     if (after === undefined && this.#holder !== undefined) yield this.#holder;
-    if (after === undefined || after.place.part === 'holder') return yield* this.#merged();
-    const [own, other] = after.place.part === 'queue' ? [this.#queue, this.#later] : [this.#later, this.#queue];
-    if (other.first === undefined) return yield* own.from(`${after.place.order}\0`);
+    if (after === undefined || after.position.part === 'holder') return yield* this.#merged();
+    const [own, other] = after.position.part === 'queue' ? [this.#queue, this.#later] : [this.#later, this.#queue];
+    if (other.first === undefined) return yield* own.from(`${after.position.order}\0`);
     let isBehind = false;
     for (const job of this.#merged())
       if (isBehind) yield job;
@@ -77,7 +77,7 @@ export class JobGroup {
     const passed = new Set<GroupedJob>();
     for (const job of this.#queue.from('')) {
       for (const each of passed) if (hasJoinedBefore(each, job) && passed.delete(each)) yield each;
-      for (; !next.done && next.value.place.joinsAt <= job.place.joinsAt; next = later.next())
+      for (; !next.done && next.value.position.joinsAt <= job.position.joinsAt; next = later.next())
         if (hasJoinedBefore(next.value, job)) yield next.value;
         else passed.add(next.value);
       yield job;

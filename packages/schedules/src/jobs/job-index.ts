@@ -4,10 +4,10 @@ import { pause } from '@paxakos/core/plugin-kit';
 import { areJobsNearLimit } from '../record/error-quota.ts';
 import type { JobProblems } from '../reports/job-problems.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
-import { JobLine } from './job-line.ts';
+import { JobQueue } from './job-queue.ts';
 import { recordIn } from './job-record.ts';
 import { JobView } from './job-view.ts';
-import { aheadMsMax, type LinedJob } from './lined-job.ts';
+import { aheadMsMax, type QueuedJob } from './queued-job.ts';
 
 /** A load lets other work run after this many bytes. Each job counts with `jobBytes` beside its value. */
 const sliceBytes = 1024 * 1024;
@@ -25,7 +25,7 @@ export class JobIndex {
   readonly #context: MemberContext;
   readonly #wallClock: () => number;
   readonly #problems: JobProblems;
-  readonly #lines = new Map<string, JobLine>();
+  readonly #queues = new Map<string, JobQueue>();
   #kinds = new SortedKeys();
   /** The open queries by their kind. */
   readonly #waits = new Map<string, Set<QueryWait>>();
@@ -57,7 +57,7 @@ export class JobIndex {
     if (this.#load !== undefined) return undefined;
     return new JobView(
       state,
-      { lines: this.#lines, kinds: this.#kinds, deleted: this.#deleted, isNearLimit: this.#isNearLimit },
+      { queues: this.#queues, kinds: this.#kinds, deleted: this.#deleted, isNearLimit: this.#isNearLimit },
       {
         wall: this.#now,
         monotonic: this.#context.clock.now(),
@@ -125,7 +125,7 @@ export class JobIndex {
     const { clock, host } = this.#context;
     const load = { after: '' };
     this.#load = load;
-    this.#lines.clear();
+    this.#queues.clear();
     this.#longErrorBytes = 0;
     this.#problems.clear();
     this.#kinds = new SortedKeys();
@@ -162,32 +162,32 @@ export class JobIndex {
     const end = change.key.indexOf('\n');
     if (end < 0) return '';
     const [kind, key] = [change.key.slice(0, end), change.key.slice(end + 1)];
-    const line = this.#lines.get(kind) ?? this.#open(kind);
-    const before = line.byKey.get(key);
+    const queue = this.#queues.get(kind) ?? this.#open(kind);
+    const before = queue.byKey.get(key);
     // The empty key stands for a pause or its end. The jobs that have become late meanwhile are no sign of a missing process.
-    if (before?.token !== undefined || key === '') line.excusedUntil = this.#context.clock.now() + unclaimedMsMax;
+    if (before?.token !== undefined || key === '') queue.excusedUntil = this.#context.clock.now() + unclaimedMsMax;
     const moment = { version: change.version, now: this.#now };
-    line.delete(key, moment);
-    if (change.value !== undefined) line.add(key, recordIn(change), moment);
-    else if (line.byKey.size === 0 && this.#lines.delete(kind)) this.#kinds.delete(kind);
+    queue.delete(key, moment);
+    if (change.value !== undefined) queue.add(key, recordIn(change), moment);
+    else if (queue.byKey.size === 0 && this.#queues.delete(kind)) this.#kinds.delete(kind);
     if (change.value === undefined && (before?.token ?? before?.by) !== undefined)
-      this.#noteDeleted(change.key, before as LinedJob);
-    const after = line.byKey.get(key);
+      this.#noteDeleted(change.key, before as QueuedJob);
+    const after = queue.byKey.get(key);
     this.#longErrorBytes += (after?.longErrorBytes ?? 0) - (before?.longErrorBytes ?? 0);
-    this.#problems.note(kind, line, before, after);
+    this.#problems.note(kind, queue, before, after);
     return kind;
   }
 
-  #noteDeleted(id: string, { plan }: LinedJob): void {
+  #noteDeleted(id: string, { plan }: QueuedJob): void {
     this.#deleted.delete(id);
     this.#deleted.set(id, plan);
     if (this.#deleted.size > deletedMax) this.#deleted.delete(this.#deleted.keys().next().value as string);
   }
 
-  #open(kind: string): JobLine {
-    const line = new JobLine(this.#context.clock.now() + noticeMs);
-    this.#lines.set(kind, line);
+  #open(kind: string): JobQueue {
+    const queue = new JobQueue(this.#context.clock.now() + noticeMs);
+    this.#queues.set(kind, queue);
     this.#kinds.add(kind);
-    return line;
+    return queue;
   }
 }

@@ -4,10 +4,10 @@ import type { Format } from '@paxakos/core/contracts';
 import type { JobKindStatus } from '../jobs-api.ts';
 import { concurrencyMax } from './handle-arguments.ts';
 import type { JobIndex } from './job-index.ts';
-import { answerJobsMax, type Demand, type JobRange, type JobView, type Outlook } from './job-view.ts';
+import { answerJobsMax, type FetchRequest, type JobRange, type JobView, type NextPoll } from './job-view.ts';
 
 const isCount = (count: number): boolean => Number.isInteger(count) && count >= 0 && count <= answerJobsMax;
-const isDemand = ({ now, count, own }: Demand): boolean =>
+const isFetchRequest = ({ now, count, own }: FetchRequest): boolean =>
   Number.isFinite(now) &&
   isCount(count) &&
   Array.isArray(own) &&
@@ -20,11 +20,11 @@ const isRange = ({ state, after, count }: JobRange): boolean =>
 const handling = ['handle', 'plan'] as const;
 const listing = ['listJobs'] as const;
 
-/** Returns the services with which processes find and list jobs. They call `onDemand` whenever a worker asks for jobs. */
+/** Returns the services with which processes find and list jobs. They call `onFetch` whenever a worker asks for jobs. */
 export function jobServices(
   index: JobIndex,
   format: Format,
-  onDemand: (kind: string) => void,
+  onFetch: (kind: string) => void,
 ): Record<string, ClientService> {
   function service<Request extends { readonly kind: string }>(
     operations: readonly ClientAccess['operation'][],
@@ -49,12 +49,12 @@ export function jobServices(
     };
   }
   return {
-    offers: service(handling, isDemand, (view, demand) => {
-      onDemand(demand.kind);
-      return view.offer(demand, format.readByAll >= runsVersion);
+    offers: service(handling, isFetchRequest, (view, request) => {
+      onFetch(request.kind);
+      return view.offer(request, format.readByAll >= runsVersion);
     }),
     // It offers nothing, so a process can withdraw it at any time.
-    news: service<Demand & Outlook>(handling, isDemand, (view, known) => view.hasNews(known) || undefined),
+    news: service<FetchRequest & NextPoll>(handling, isFetchRequest, (view, known) => view.hasNews(known) || undefined),
     // A worker may lack the right to list jobs.
     front: service<{ kind: string; group: string }>(
       handling,

@@ -4,9 +4,9 @@ import type { JobKindStatus, JobStatus } from '../jobs-api.ts';
 import { isoOf } from '../record/schedule-record.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
 import type { GroupedJob } from './job-group.ts';
-import type { JobLine } from './job-line.ts';
+import type { JobQueue } from './job-queue.ts';
 import type { StoredJob } from './job-record.ts';
-import type { LinedJob } from './lined-job.ts';
+import type { QueuedJob } from './queued-job.ts';
 
 /** An answer has at most this many jobs, which is about 1 MiB. */
 export const answerJobsMax = 64;
@@ -26,7 +26,7 @@ const withoutJobs = {
 };
 
 /** The request of a process that handles a kind. */
-export interface Demand {
+export interface FetchRequest {
   readonly kind: string;
   /** The time that the cluster has reached. */
   readonly now: number;
@@ -41,7 +41,7 @@ export interface Demand {
 }
 
 /** Tells a process when to ask again. */
-export interface Outlook {
+export interface NextPoll {
   readonly nextAt: number | null;
   /** True if another process has a due job, and may die. */
   readonly isShared: boolean;
@@ -49,7 +49,7 @@ export interface Outlook {
   readonly isNearLimit?: boolean;
 }
 
-export interface Supply<Job = StoredJob> extends Outlook {
+export interface FetchResponse<Job = StoredJob> extends NextPoll {
   readonly offers: readonly Job[];
   /** True if the runs of a process may share one lock. A member of 0.5 omits it. */
   readonly sharesLocks?: boolean;
@@ -80,7 +80,7 @@ export interface OrphanedRun {
 }
 
 interface IndexContent {
-  readonly lines: ReadonlyMap<string, JobLine>;
+  readonly queues: ReadonlyMap<string, JobQueue>;
   readonly kinds: SortedKeys;
   readonly deleted: ReadonlyMap<string, number>;
   readonly isNearLimit: boolean;
@@ -94,16 +94,16 @@ interface MemberTime {
 /** The jobs and their locks at one moment. Its calls take no longer if more jobs wait. */
 export class JobView {
   readonly #state: unknown;
-  readonly #lines: ReadonlyMap<string, JobLine>;
+  readonly #queues: ReadonlyMap<string, JobQueue>;
   readonly #kinds: SortedKeys;
   readonly #deleted: ReadonlyMap<string, number>;
   readonly #time: MemberTime;
   readonly #isNearLimit: boolean;
 
-  constructor(state: unknown, { lines, kinds, deleted, isNearLimit }: IndexContent, time: MemberTime) {
+  constructor(state: unknown, { queues, kinds, deleted, isNearLimit }: IndexContent, time: MemberTime) {
     this.#deleted = deleted;
     this.#state = state;
-    this.#lines = lines;
+    this.#queues = queues;
     this.#kinds = kinds;
     this.#time = time;
     this.#isNearLimit = isNearLimit;
@@ -115,39 +115,40 @@ export class JobView {
   }
 
   /** `isReadByAll` tells whether all members read the format in which runs share a lock. */
-  offer(demand: Demand, isReadByAll: boolean): Supply {
-    const supply = this.#supplyFor(demand);
-    for (const job of supply.offers) job.offeredAt = this.#time.monotonic;
-    const last = supply.offers.at(-1);
-    if (last !== undefined) (this.#lines.get(demand.kind) as JobLine).isTurnOfGroups = last.place === undefined;
+  offer(request: FetchRequest, isReadByAll: boolean): FetchResponse {
+    const response = this.#responseFor(request);
+    for (const job of response.offers) job.offeredAt = this.#time.monotonic;
+    const last = response.offers.at(-1);
+    if (last !== undefined) (this.#queues.get(request.kind) as JobQueue).areGroupsNext = last.position === undefined;
     const sharesLocks = isReadByAll || mapsIn(this.#state).runs !== undefined;
-    const offers = supply.offers.map((job) => this.#stored(demand.kind, job));
-    return { ...supply, sharesLocks, isNearLimit: this.#isNearLimit, offers };
+    const offers = response.offers.map((job) => this.#stored(request.kind, job));
+    return { ...response, sharesLocks, isNearLimit: this.#isNearLimit, offers };
   }
 
   /** Returns true if a process with this outlook should ask again now. */
-  hasNews(known: Demand & Outlook): boolean {
+  hasNews(known: FetchRequest & NextPoll): boolean {
     if (this.#isNearLimit && known.isNearLimit === false && known.own.length > 0) return true;
-    const { offers, changed, nextAt, isShared } = this.#supplyFor(known);
+    const { offers, changed, nextAt, isShared } = this.#responseFor(known);
     const isSooner = nextAt !== null && (known.nextAt === null || nextAt < known.nextAt);
     return offers.length + changed.length > 0 || isSooner || (isShared && !known.isShared);
   }
 
-  #supplyFor({ kind, now, count, own, skipsSuspects, takesGroups }: Demand): Supply<LinedJob> {
-    const line = this.#lines.get(kind);
+  #responseFor({ kind, now, count, own, skipsSuspects, takesGroups }: FetchRequest): FetchResponse<QueuedJob> {
+    const queue = this.#queues.get(kind);
     const changed = own.flatMap(([key, seen]) => {
-      const { plan = 0, by = 0 } = line?.byKey.get(key) ?? {};
+      const { plan = 0, by = 0 } = queue?.byKey.get(key) ?? {};
       if (plan === seen) return [];
       return [this.#deleted.get(`${kind}\n${key}`) === seen ? ([key, 0, 0] as const) : ([key, plan, by] as const)];
     });
-    if (line === undefined || this.#paused.has(kind)) return { offers: [], changed, isShared: false, nextAt: null };
+    if (queue === undefined || this.#paused.has(kind)) return { offers: [], changed, isShared: false, nextAt: null };
     const running = new Map(own);
-    const offers: LinedJob[] = [];
+    const offers: QueuedJob[] = [];
     let isShared = false;
     let nextAt = Number.POSITIVE_INFINITY;
     // The source whose turn it is comes first, and moves to the end after each offer.
-    const sources = [line.dueAt(now)];
-    if (takesGroups && !line.groups.isEmpty) sources[line.isTurnOfGroups ? 'unshift' : 'push'](line.groups.dueAt(now));
+    const sources = [queue.dueAt(now)];
+    if (takesGroups && !queue.groups.isEmpty)
+      sources[queue.areGroupsNext ? 'unshift' : 'push'](queue.groups.dueAt(now));
     while (sources[0] !== undefined && offers.length < count) {
       const { done, value: job } = sources[0].next();
       if (done) {
@@ -164,13 +165,13 @@ export class JobView {
   }
 
   get(kind: string, key: string): StoredJob | null {
-    const job = this.#lines.get(kind)?.byKey.get(key);
+    const job = this.#queues.get(kind)?.byKey.get(key);
     return job === undefined ? null : this.#stored(kind, job);
   }
 
   /** Returns the key of the next job of a group, or `null` if the group has none. */
   frontOf(kind: string, group: string): string | null {
-    return this.#lines.get(kind)?.groups.get(group)?.front?.key ?? null;
+    return this.#queues.get(kind)?.groups.get(group)?.front?.key ?? null;
   }
 
   page(range: JobRange): readonly StoredJob[] {
@@ -181,16 +182,16 @@ export class JobView {
     return page;
   }
 
-  *#candidatesFor({ kind, state, group, after }: JobRange): IterableIterator<LinedJob> {
-    const line = this.#lines.get(kind);
-    if (line === undefined) return;
-    if (group !== undefined) return yield* this.#ofGroup(line, group, state, after);
-    if (state === 'failed') return yield* line.failedAfter(after);
+  *#candidatesFor({ kind, state, group, after }: JobRange): IterableIterator<QueuedJob> {
+    const queue = this.#queues.get(kind);
+    if (queue === undefined) return;
+    if (group !== undefined) return yield* this.#ofGroup(queue, group, state, after);
+    if (state === 'failed') return yield* queue.failedAfter(after);
     if (state === 'running')
-      return yield* [...line.claimed]
+      return yield* [...queue.claimed]
         .filter(({ key }) => key > after)
         .sort((one, other) => (one.key < other.key ? -1 : 1));
-    if (state === 'waiting') return yield* line.unfailedAfter(after);
+    if (state === 'waiting') return yield* queue.unfailedAfter(after);
     const prefix = `${kind}\n`;
     for (const { key } of mapsIn(this.#state).range({
       map: jobsMap,
@@ -198,14 +199,14 @@ export class JobView {
       after: prefix + after,
       limit: answerJobsMax,
     }))
-      yield line.byKey.get(key.slice(prefix.length)) as LinedJob;
+      yield queue.byKey.get(key.slice(prefix.length)) as QueuedJob;
   }
 
-  *#ofGroup(line: JobLine, group: string, state: JobRange['state'], after: string): IterableIterator<LinedJob> {
-    const last = line.byKey.get(after);
+  *#ofGroup(queue: JobQueue, group: string, state: JobRange['state'], after: string): IterableIterator<QueuedJob> {
+    const last = queue.byKey.get(after);
     // If that job is gone, it has probably run, and so have all before it.
-    const from = last?.place?.group === group ? (last as GroupedJob) : undefined;
-    for (const job of line.groups.get(group)?.list(from) ?? []) {
+    const from = last?.position?.group === group ? (last as GroupedJob) : undefined;
+    for (const job of queue.groups.get(group)?.list(from) ?? []) {
       yield job;
       // Only the first job can run or fail.
       if (state === 'running' || state === 'failed') return;
@@ -216,7 +217,7 @@ export class JobView {
     for (const [id, lock, holder, token, groupId] of mapsIn(this.#state).runs?.freeze() ?? []) {
       const end = id.indexOf('\n');
       const [kind, key] = [id.slice(0, end), id.slice(end + 1)];
-      const job = this.#lines.get(kind)?.byKey.get(key);
+      const job = this.#queues.get(kind)?.byKey.get(key);
       if (job?.token === token || job?.by === token) continue;
       const claim = leasesIn(this.#state).holderOf(lock);
       if (claim === undefined || claim.token !== holder) continue;
@@ -243,15 +244,18 @@ export class JobView {
 
   #statusOf(kind: string): JobKindStatus {
     const { wall, monotonic } = this.#time;
-    const line = this.#lines.get(kind);
-    if (line === undefined) return { kind, ...withoutJobs };
-    const interrupted = [...line.claimed].filter((job) => this.#stateOf(kind, job) !== 'running');
-    const running = line.claimed.size - interrupted.length;
-    const failed = line.failedCount;
-    const blocked = line.groups.blockedCount;
-    const dueAt = Math.min(this.#firstDateIn(kind, line.dueAt(wall)), this.#firstDateIn(kind, line.groups.dueAt(wall)));
-    const waiting = line.byKey.size - running - failed;
-    const delayed = line.backlog.delayedAt(wall);
+    const queue = this.#queues.get(kind);
+    if (queue === undefined) return { kind, ...withoutJobs };
+    const interrupted = [...queue.claimed].filter((job) => this.#stateOf(kind, job) !== 'running');
+    const running = queue.claimed.size - interrupted.length;
+    const failed = queue.failedCount;
+    const blocked = queue.groups.blockedCount;
+    const dueAt = Math.min(
+      this.#firstDateIn(kind, queue.dueAt(wall)),
+      this.#firstDateIn(kind, queue.groups.dueAt(wall)),
+    );
+    const waiting = queue.byKey.size - running - failed;
+    const delayed = queue.backlog.delayedAt(wall);
     const due = Math.max(0, waiting - delayed - blocked);
     return {
       kind,
@@ -262,22 +266,22 @@ export class JobView {
       failed,
       ...(blocked > 0 && { blocked }),
       nextAt: Number.isFinite(dueAt) ? isoOf(dueAt) : null,
-      oldestDueAt: due > 0 ? isoOf(this.#oldestDueAt(line, interrupted)) : null,
-      isOverdue: running === 0 && monotonic >= line.excusedUntil && wall >= dueAt + unclaimedMsMax,
+      oldestDueAt: due > 0 ? isoOf(this.#oldestDueAt(queue, interrupted)) : null,
+      isOverdue: running === 0 && monotonic >= queue.excusedUntil && wall >= dueAt + unclaimedMsMax,
     };
   }
 
-  #oldestDueAt(line: JobLine, interrupted: readonly LinedJob[]): number {
+  #oldestDueAt(queue: JobQueue, interrupted: readonly QueuedJob[]): number {
     const { wall } = this.#time;
     const oldest = interrupted.reduce(
       (at, { dueAt }) => Math.min(at, dueAt),
-      Math.min(wall, line.backlog.firstGroupDueAt),
+      Math.min(wall, queue.backlog.firstGroupDueAt),
     );
-    for (const job of line.dueAt(wall)) if (job.token === undefined) return Math.min(oldest, job.dueAt);
+    for (const job of queue.dueAt(wall)) if (job.token === undefined) return Math.min(oldest, job.dueAt);
     return oldest;
   }
 
-  #firstDateIn(kind: string, due: Generator<LinedJob, number>): number {
+  #firstDateIn(kind: string, due: Generator<QueuedJob, number>): number {
     for (;;) {
       const { done, value } = due.next();
       if (done) return value;
@@ -286,27 +290,28 @@ export class JobView {
   }
 
   /** Returns true if the job must wait for a run of its key or of its group. */
-  #isTaken(kind: string, job: LinedJob): boolean {
+  #isTaken(kind: string, job: QueuedJob): boolean {
     if (this.#holderOf(kind, job) !== undefined) return true;
-    return job.place !== undefined && mapsIn(this.#state).runs?.hasRunIn(`${kind}\n${job.place.group}`) === true;
+    return job.position !== undefined && mapsIn(this.#state).runs?.hasRunIn(`${kind}\n${job.position.group}`) === true;
   }
 
   /** Returns the token of the key's living run, which may belong to a former plan. */
-  #holderOf(kind: string, { key }: LinedJob): number | undefined {
+  #holderOf(kind: string, { key }: QueuedJob): number | undefined {
     const id = `${kind}\n${key}`;
     return mapsIn(this.#state).runs?.tokenOf(id) ?? leasesIn(this.#state).holderOf(jobLockOf(id))?.token;
   }
 
-  #stateOf(kind: string, job: LinedJob): JobStatus['state'] {
+  #stateOf(kind: string, job: QueuedJob): JobStatus['state'] {
     if (job.part === 'failed') return 'failed';
     return job.token !== undefined && job.token === this.#holderOf(kind, job) ? 'running' : 'waiting';
   }
 
-  #stored(kind: string, job: LinedJob): StoredJob {
+  #stored(kind: string, job: QueuedJob): StoredJob {
     const { version, value } = mapsIn(this.#state).get(jobsMap, `${kind}\n${job.key}`) as Required<StoredKey>;
     // A copy of a view would contain its whole page.
     const stored = { key: job.key, version, value: value.slice(), state: this.#stateOf(kind, job) };
-    const size = job.place?.part === 'holder' ? (this.#lines.get(kind)?.groups.get(job.place.group)?.size ?? 0) : 0;
+    const size =
+      job.position?.part === 'holder' ? (this.#queues.get(kind)?.groups.get(job.position.group)?.size ?? 0) : 0;
     return size > 1 ? { ...stored, blocked: size - 1 } : stored;
   }
 }

@@ -1,7 +1,7 @@
 import type { ClusterTime, SignalOptions, VersionedMap } from '@paxakos/coordination';
 import { abortable } from '../runs/waiting.ts';
 import { dueAtOf, type JobRecord, recordIn, type StoredJob } from './job-record.ts';
-import { placeOf } from './lined-job.ts';
+import { positionOf } from './queued-job.ts';
 import { unlessChanged } from './run-hold.ts';
 
 /** Returns the record with which a waiting job is due at `now`, or `undefined` if it needs no change. */
@@ -11,7 +11,7 @@ function dueRecord(job: StoredJob, now: number): JobRecord | undefined {
   // A job that has started holds its group, whatever its version. It keeps `at`, which its handler sees as `scheduledAt`.
   if (record.last !== undefined) return { ...record, notBefore: now };
   // The clock of its planner was ahead. The job has joined its group, and a new version would move it to the end.
-  if (placeOf(job.version, record, now)?.part === 'queue') return undefined;
+  if (positionOf(job.version, record, now)?.part === 'queue') return undefined;
   return { ...record, at: undefined, ...(record.group !== undefined && { plannedAt: now }) };
 }
 

@@ -40,7 +40,7 @@ export class SharedLock {
     this.parts = parts;
     this.lock = lock;
     whenAborted(lock.signal, () => void this.retire());
-    this.#rest();
+    this.#startIdleTimer();
   }
 
   get isOpen(): boolean {
@@ -64,11 +64,11 @@ export class SharedLock {
   leave(): Promise<void> | undefined {
     this.#holds -= 1;
     if (this.#isRetired) return this.retire();
-    if (this.#holds === 0) this.#rest();
+    if (this.#holds === 0) this.#startIdleTimer();
     return undefined;
   }
 
-  #rest(): void {
+  #startIdleTimer(): void {
     this.#cancelIdle = this.parts.clock.after(idleMs, () => void this.retire());
   }
 }

@@ -5,7 +5,7 @@ import { whenAborted } from '@paxakos/core/plugin-kit';
 type Values = Pick<ReadonlyMap<string, unknown>, 'get'>;
 
 interface Follower {
-  tell(): void;
+  notify(): void;
   end(error?: unknown): void;
 }
 
@@ -27,18 +27,18 @@ class Mirror {
   async run(map: VersionedMap, prefix: string): Promise<void> {
     const onReset = (all: readonly KeyValue<unknown>[]): void => {
       this.#items = new Map(all.map((item) => [item.key, item]));
-      for (const each of this.followers.keys()) this.#tell(each);
+      for (const each of this.followers.keys()) this.#notify(each);
     };
     for await (const change of map.watch({ prefix }, { signal: this.ending.signal, onReset })) {
       const { key, value } = change;
       if (value === undefined) this.#items?.delete(key);
       else this.#items?.set(key, change);
-      this.#tell(key.slice(0, key.indexOf('\n') + 1));
+      this.#notify(key.slice(0, key.indexOf('\n') + 1));
     }
   }
 
-  #tell(prefix: string): void {
-    for (const follower of this.followers.get(prefix) ?? []) follower.tell();
+  #notify(prefix: string): void {
+    for (const follower of this.followers.get(prefix) ?? []) follower.notify();
   }
 }
 
@@ -79,17 +79,17 @@ export class ScheduleFeed {
         if (error === undefined) resolve();
         else reject(error);
       };
-      const tell = (): void => {
+      const notify = (): void => {
         try {
           onChange(mirror.values);
         } catch (error) {
           end(error);
         }
       };
-      const follower = { tell, end };
+      const follower = { notify, end };
       const unwatch = whenAborted(signal, () => end());
       mirror.followers.set(prefix, peers.add(follower));
-      if (mirror.isLoaded) tell();
+      if (mirror.isLoaded) notify();
     });
   }
 

@@ -55,13 +55,13 @@ function coveredUntil({ cursor, spans }: ScheduleRecord, end: number): Pick<Sche
 
 /**
  * Switches a record to the timetable of a process that begins to run it. If that is new, the former one decides which ticks are due until
- * now. A rival is not new for `turnMs`, or while a run may block its process.
+ * now. A rival is not new for `rivalMs`, or while a run may block its process.
  */
 export function redefined(
   record: ScheduleRecord,
   schedule: Schedule,
   time: ClusterTime,
-  turnMs: number,
+  rivalMs: number,
 ): ScheduleRecord {
   const { timetable } = schedule;
   if (hasTimetable(record, timetable)) return record;
@@ -69,7 +69,7 @@ export function redefined(
   if (
     rival &&
     hasTimetable(rival, timetable) &&
-    (Math.abs(time.reached - rival.at) <= turnMs || running.some(({ startedAt }) => startedAt <= rival.at))
+    (Math.abs(time.reached - rival.at) <= rivalMs || running.some(({ startedAt }) => startedAt <= rival.at))
   )
     return following(record, timetable, time);
   const settled = withDueTicks(

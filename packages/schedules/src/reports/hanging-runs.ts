@@ -7,7 +7,7 @@ import { hidesNames, listOf } from './problem-text.ts';
 /** A member looks at all runs at this interval, in milliseconds. */
 const scanMs = 2_500;
 /** A run is a problem after this many milliseconds without its job. It is longer than the default of `graceMs`. */
-const patienceMs = 5_000;
+const hangingAfterMs = 5_000;
 const remedy =
   'restart that process. To prevent this, pass signal to each slow call of the handler, and pass timeoutMs to handle()';
 
@@ -64,19 +64,19 @@ export class HangingRuns {
     const [former, finishing] = [this.#sightings, this.#finishing];
     this.#sightings = new Map();
     this.#finishing = new Set();
-    const news: OrphanedRun[] = [];
+    const newlyHanging: OrphanedRun[] = [];
     for (const run of view.orphanedRuns()) {
       if (!run.isCancelled && finishing.has(run.token)) {
         this.#finishing.add(run.token);
         continue;
       }
       const { since = now, isHanging: wasHanging = false } = former.get(run.token) ?? {};
-      const isHanging = now >= since + patienceMs;
+      const isHanging = now >= since + hangingAfterMs;
       this.#sightings.set(run.token, { run, since, isHanging });
-      if (isHanging && !wasHanging) news.push(run);
+      if (isHanging && !wasHanging) newlyHanging.push(run);
     }
-    if (news.length === 0) return;
-    const reason = `${problemText(news.length)}: ${listOf(news.map(textOf), '; ')}. To go on, ${remedy}`;
+    if (newlyHanging.length === 0) return;
+    const reason = `${problemText(newlyHanging.length)}: ${listOf(newlyHanging.map(textOf), '; ')}. To go on, ${remedy}`;
     this.#context.host.reportTrouble({ type: 'warning', reason });
   }
 

@@ -1,8 +1,8 @@
 import type { MemberContext } from '@paxakos/coordination';
 import { currentMaps } from '@paxakos/coordination/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
-import type { JobLine } from '../jobs/job-line.ts';
-import type { LinedJob } from '../jobs/lined-job.ts';
+import type { JobQueue } from '../jobs/job-queue.ts';
+import type { QueuedJob } from '../jobs/queued-job.ts';
 import type { HangingRuns } from './hanging-runs.ts';
 import { hidesNames, listOf } from './problem-text.ts';
 
@@ -58,9 +58,9 @@ export class JobProblems {
   /** Called after each change of a job. */
   note(
     kind: string,
-    { failedCount, groups }: JobLine,
-    before: LinedJob | undefined,
-    after: LinedJob | undefined,
+    { failedCount, groups }: JobQueue,
+    before: QueuedJob | undefined,
+    after: QueuedJob | undefined,
   ): void {
     const [failed, blocked] = this.#failed.get(kind) ?? [0, 0];
     this.#failedCount += failedCount - failed;

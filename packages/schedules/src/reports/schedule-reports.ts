@@ -55,7 +55,7 @@ export class ScheduleReports {
   }
 
   /** Warns of the numbers and dates in a call that seem to be meant otherwise. */
-  doubt(policy: RunPolicy & Partial<Schedule>, expression?: unknown): void {
+  suspiciousArguments(policy: RunPolicy & Partial<Schedule>, expression?: unknown): void {
     for (const option of ['timeoutMs', 'lateMs'] as const)
       warnOfDate(this.warnOnce, `${policy.call}.${option}`, policy[option]);
     const ofInterval = doubtAboutMs(expression);
@@ -66,8 +66,8 @@ export class ScheduleReports {
     if (ofDate !== undefined) this.#warn(policy, `has a date that ${ofDate}`);
   }
 
-  ambiguous(policy: RunPolicy, doubt: string): void {
-    this.#warn(policy, doubt);
+  ambiguous(policy: RunPolicy, warning: string): void {
+    this.#warn(policy, warning);
   }
 
   /** `record` has the end of the run. */
@@ -181,14 +181,14 @@ export class ScheduleReports {
 
   abandonedEnded(task: Task, run: ClaimedRun, { outcome, durationMs }: RunEnd): void {
     const end = `has ended after ${secondsOf(durationMs ?? 0)}, with ${outcome === 'succeeded' ? 'a return' : 'an error'}`;
-    const doubt = 'Its writes may have come after those of later runs';
-    this.#warn(task, `notes that the abandoned attempt ${run.attempt} of ${nameOfRun(task, run)} ${end}. ${doubt}`);
+    const warning = 'Its writes may have come after those of later runs';
+    this.#warn(task, `notes that the abandoned attempt ${run.attempt} of ${nameOfRun(task, run)} ${end}. ${warning}`);
   }
 
   jobFailed(policy: RunPolicy, error: unknown): void {
     // A job such as `() => fetch(url)` leaves no frame of its own.
-    const place = frameOf(error) ?? frameOf(policy.origin)?.replace(/^at/, 'scheduled at');
-    const text = [textOf(error, briefBytes), place].filter(Boolean).join(', ');
+    const frame = frameOf(error) ?? frameOf(policy.origin)?.replace(/^at/, 'scheduled at');
+    const text = [textOf(error, briefBytes), frame].filter(Boolean).join(', ');
     const isRetried = policy.failed === 'retry' || isPaxakosError(error, 'PAXAKOS_RETRY_AFTER');
     const sequel = isRetried ? 'is retried, unless that was its last attempt' : 'is not retried';
     const problem =

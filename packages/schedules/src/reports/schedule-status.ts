@@ -7,17 +7,17 @@ import type { RunPolicy, Schedule } from '../runs/run-arguments.ts';
 import type { RunResult, RunStatus, ScheduleStatus } from '../schedules-api.ts';
 
 /** The range of the time after which a run without `timeoutMs` is overdue, unless earlier runs were that slow, in milliseconds. */
-const patienceMsMin = 5_000;
-const patienceMsMax = 3_600_000;
+const allowedMsMin = 5_000;
+const allowedMsMax = 3_600_000;
 /** A schedule without a run is overdue if its tick is late by this many milliseconds. */
 export const unclaimedMsMax = 60_000;
 
-const patienceOf = (startedAt: number, nextAt: number): number =>
-  Math.max(patienceMsMin, Math.min(nextAt - startedAt, patienceMsMax));
+const allowedMsOf = (startedAt: number, nextAt: number): number =>
+  Math.max(allowedMsMin, Math.min(nextAt - startedAt, allowedMsMax));
 
 /** Returns the time after which a run with `timeoutMs` is overdue. */
 export const overdueMsOf = ({ timeoutMs, graceMs }: RunPolicy): number | undefined =>
-  Number.isFinite(timeoutMs) ? Math.ceil(timeoutMs + graceMs) + patienceMsMin : undefined;
+  Number.isFinite(timeoutMs) ? Math.ceil(timeoutMs + graceMs) + allowedMsMin : undefined;
 
 /** Returns the time at which a run that starts now becomes overdue. */
 export function overdueAtOf(record: ScheduleRecord, schedule: Schedule, startedAt: number): number {
@@ -25,7 +25,7 @@ export function overdueAtOf(record: ScheduleRecord, schedule: Schedule, startedA
   const overdueMs = overdueMsOf(schedule);
   if (overdueMs !== undefined) return startedAt + overdueMs;
   const usual = historyOf(record).map(({ outcome, durationMs }) => (outcome === 'succeeded' && durationMs) || 0);
-  return startedAt + Math.max(patienceOf(startedAt, timetable.after(startedAt)), 2 * Math.max(0, ...usual));
+  return startedAt + Math.max(allowedMsOf(startedAt, timetable.after(startedAt)), 2 * Math.max(0, ...usual));
 }
 
 /** Returns the time from which a schedule lacks a process, unless its record changes or one of its runs has its lock. It may be infinite. */
@@ -47,7 +47,9 @@ export function overdueFrom(record: ScheduleRecord): number {
   const nextAt = record.nextAt ?? Number.POSITIVE_INFINITY;
   if (running.length === 0) return isPaused(record) ? Number.POSITIVE_INFINITY : nextAt + unclaimedMsMax;
   // The claim of an older release has no `overdueAt`.
-  return Math.min(...running.map(({ startedAt, overdueAt }) => overdueAt ?? startedAt + patienceOf(startedAt, nextAt)));
+  return Math.min(
+    ...running.map(({ startedAt, overdueAt }) => overdueAt ?? startedAt + allowedMsOf(startedAt, nextAt)),
+  );
 }
 
 export function runStatusOf(run: Omit<ClaimedRun, 'lane'>): RunStatus {

@@ -4,7 +4,7 @@ import { isPaused, isRecord } from '../record/schedule-record.ts';
 import { overdueFrom, untakenFrom } from './schedule-status.ts';
 
 /** What one schedule adds to the totals. */
-interface Share {
+interface Summary {
   readonly name: string;
   readonly missed: number;
   readonly failed: number;
@@ -19,31 +19,32 @@ interface Share {
 const sliceKeys = 256;
 
 /** The schedules for which a time has passed. */
-class LateShares {
+class LateSchedules {
   readonly #from: 'overdueFrom' | 'untakenFrom';
-  readonly #late = new Set<Share>();
-  readonly #due: DueQueue<Share>;
+  readonly #late = new Set<Summary>();
+  readonly #due: DueQueue<Summary>;
   #checkedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(from: 'overdueFrom' | 'untakenFrom', isCurrent: (share: Share) => boolean) {
+  constructor(from: 'overdueFrom' | 'untakenFrom', isCurrent: (summary: Summary) => boolean) {
     this.#from = from;
     this.#due = new DueQueue(isCurrent);
   }
 
-  add(share: Share): void {
-    if (Number.isFinite(share[this.#from])) this.#due.add(share[this.#from], share);
+  add(summary: Summary): void {
+    if (Number.isFinite(summary[this.#from])) this.#due.add(summary[this.#from], summary);
   }
 
-  delete(share: Share): void {
-    this.#late.delete(share);
+  delete(summary: Summary): void {
+    this.#late.delete(summary);
   }
 
-  at(now: number): ReadonlySet<Share> {
+  at(now: number): ReadonlySet<Summary> {
     // The wall clock may have stepped back.
-    for (const share of now < this.#checkedAt ? this.#late : [])
-      if (now < share[this.#from] && this.#late.delete(share)) this.add(share);
+    for (const summary of now < this.#checkedAt ? this.#late : [])
+      if (now < summary[this.#from] && this.#late.delete(summary)) this.add(summary);
     this.#checkedAt = now;
-    for (let share = this.#due.take(now); share !== undefined; share = this.#due.take(now)) this.#late.add(share);
+    for (let summary = this.#due.take(now); summary !== undefined; summary = this.#due.take(now))
+      this.#late.add(summary);
     return this.#late;
   }
 }
@@ -55,48 +56,48 @@ class Totals {
   paused = 0;
   isLoaded = false;
   /** By key. A trigger, and a record that this release cannot read, have no share. */
-  readonly #shares = new Map<string, Share | undefined>();
-  readonly #isCurrent = (share: Share): boolean => this.#shares.get(`${share.name}\n`) === share;
-  readonly #overdue = new LateShares('overdueFrom', this.#isCurrent);
-  readonly #untaken = new LateShares('untakenFrom', this.#isCurrent);
+  readonly #summaries = new Map<string, Summary | undefined>();
+  readonly #isCurrent = (summary: Summary): boolean => this.#summaries.get(`${summary.name}\n`) === summary;
+  readonly #overdue = new LateSchedules('overdueFrom', this.#isCurrent);
+  readonly #untaken = new LateSchedules('untakenFrom', this.#isCurrent);
 
   get keyCount(): number {
-    return this.#shares.size;
+    return this.#summaries.size;
   }
 
   set(key: string, value: unknown): void {
-    const former = this.#shares.get(key);
+    const former = this.#summaries.get(key);
     if (former !== undefined) {
       this.#add(former, -1);
       this.#overdue.delete(former);
       this.#untaken.delete(former);
     }
-    const share = shareOf(key, value);
-    if (value === undefined) this.#shares.delete(key);
-    else this.#shares.set(key, share);
-    if (share === undefined) return;
-    this.#add(share, 1);
-    this.#overdue.add(share);
-    this.#untaken.add(share);
+    const summary = summaryOf(key, value);
+    if (value === undefined) this.#summaries.delete(key);
+    else this.#summaries.set(key, summary);
+    if (summary === undefined) return;
+    this.#add(summary, 1);
+    this.#overdue.add(summary);
+    this.#untaken.add(summary);
   }
 
-  overdueAt(now: number): ReadonlySet<Share> {
+  overdueAt(now: number): ReadonlySet<Summary> {
     return this.#overdue.at(now);
   }
 
   /** Returns the schedules that lack a process at this time, unless one holds the lock of a lane. */
-  untakenAt(now: number): ReadonlySet<Share> {
+  untakenAt(now: number): ReadonlySet<Summary> {
     return this.#untaken.at(now);
   }
 
-  #add({ failed, missed, paused }: Share, sign: 1 | -1): void {
+  #add({ failed, missed, paused }: Summary, sign: 1 | -1): void {
     this.missed += sign * missed;
     this.failed += sign * failed;
     this.paused += sign * paused;
   }
 }
 
-function shareOf(key: string, record: unknown): Share | undefined {
+function summaryOf(key: string, record: unknown): Summary | undefined {
   if (!key.endsWith('\n') || !isRecord(record)) return undefined;
   const { failed, missed } = record.counts;
   return {

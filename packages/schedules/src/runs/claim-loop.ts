@@ -19,7 +19,7 @@ import {
 import { overdueAtOf } from '../reports/schedule-status.ts';
 import type { ClusterTime } from './cluster-clock.ts';
 import type { JobCall } from './job-call.ts';
-import { joined, placeOf, rejoined } from './process-line.ts';
+import { joined, rankOf, rejoined } from './process-line.ts';
 import type { Schedule } from './run-arguments.ts';
 import { type RunParts, RunSupervisor } from './run-supervisor.ts';
 import { abortable } from './waiting.ts';
@@ -35,9 +35,9 @@ type Write = (name: string, change: (stored: Stored) => Change) => Promise<Chang
 /** The first process in line gets this head start, in milliseconds. Usually, the others then see its claim, and append nothing. */
 const headStartMs = 250;
 /** The time for which a loop waits for the news of its own change, in milliseconds. */
-const newsMs = 100;
+const watchDelayMs = 100;
 /** A bid leaves its gate after this many milliseconds, so that the locks of a dead process do not delay other schedules. */
-const gateMsMax = 5_000;
+const permitMsMax = 5_000;
 /** The range of the time for which a loop leaves another expression in the record, in milliseconds. It doubles with each turn. */
 const rivalMsMin = 250;
 const rivalMsMax = 4_000;
@@ -68,7 +68,7 @@ export class ClaimLoop extends WorkLoop {
   /** Outlives a removal of the record, so that the removal repeats no tick. */
   #spans: readonly Span[] = [];
   /** Ends the wait for a lock. */
-  #bidding: AbortController | undefined;
+  #lockWait: AbortController | undefined;
   /** Chooses the place of this process in the line. */
   readonly #fraction: number;
   /** False if the maps have no room for this process in the line. */
@@ -115,11 +115,11 @@ export class ClaimLoop extends WorkLoop {
 
   protected override end(reason: unknown): void {
     super.end(reason);
-    this.#onNews();
+    this.#onChange();
   }
 
-  #onNews(): void {
-    this.#bidding?.abort(null);
+  #onChange(): void {
+    this.#lockWait?.abort(null);
     this.wake();
   }
 
@@ -133,7 +133,7 @@ export class ClaimLoop extends WorkLoop {
     else await super.onError(error);
   }
 
-  protected async turn(): Promise<number> {
+  protected async step(): Promise<number> {
     if (!this.#isWatching) await this.#watch();
     const seen = this.#seen;
     if (seen === undefined) return Number.POSITIVE_INFINITY;
@@ -146,10 +146,10 @@ export class ClaimLoop extends WorkLoop {
     const time = await this.readTime();
     if (this.#seen !== seen) return 0;
     const { lane, record } = this.#offerOf(seen, time);
-    if (lane !== undefined) await this.#bid(lane);
+    if (lane !== undefined) await this.#lockAndClaim(lane);
     else if (record === seen.record) return this.#idle(record, time);
     else await this.#update();
-    return newsMs;
+    return watchDelayMs;
   }
 
   /** The watch may lag. So only a read tells whether a date has to be stored, or whether the loop has to end. */
@@ -164,20 +164,20 @@ export class ClaimLoop extends WorkLoop {
   async #reread({ hasTrigger }: Stored): Promise<number> {
     const wasNew = this.isNew;
     const record = await this.#update();
-    if (!this.hasDate) return newsMs;
+    if (!this.hasDate) return watchDelayMs;
     if (wasNew && record?.expression !== this.#schedule.timetable.expression)
       this.#parts.reports.dateIgnored(this.#schedule, record);
     if (this.#isOtherKind(record) || isOver(record, hasTrigger)) this.cancel();
-    return newsMs;
+    return watchDelayMs;
   }
 
   /** Resolves to the record afterwards. */
   #update(): Promise<ScheduleRecord | undefined> {
     const signal = this.ending;
     const choose = (offer: Offer): Change | undefined => (offer.lane === undefined ? offer : undefined);
-    const { gates, store } = this.#parts;
+    const { semaphores, store } = this.#parts;
     const write: Write = (name, change) => store.update(name, change, signal);
-    return gates.updates.pass(async () => this.#change(write, await this.readTime(), choose), signal);
+    return semaphores.updates.withPermit(async () => this.#change(write, await this.readTime(), choose), signal);
   }
 
   async #watch(): Promise<void> {
@@ -188,13 +188,13 @@ export class ClaimLoop extends WorkLoop {
       this.#seen = stored;
       this.#spans = stored.record?.spans ?? this.#spans;
       this.#noteExpression(stored.record);
-      this.#onNews();
+      this.#onChange();
     };
     this.#parts.store.follow(this.#schedule.name, this.ending, onChange).catch(async (error: unknown) => {
       this.#seen = undefined;
       await this.onError(error);
       this.#isWatching = false;
-      this.#onNews();
+      this.#onChange();
     });
   }
 
@@ -250,7 +250,7 @@ export class ClaimLoop extends WorkLoop {
   }
 
   #defers(seen: Stored, record: ScheduleRecord): boolean {
-    if (this.#deferred === seen || placeOf(record, this.#parts.id) === 0) return false;
+    if (this.#deferred === seen || rankOf(record, this.#parts.id) === 0) return false;
     this.#deferred = seen;
     return true;
   }
@@ -259,20 +259,20 @@ export class ClaimLoop extends WorkLoop {
     const { id, random } = this.#parts;
     const { expression } = this.#schedule.timetable;
     const msMax = typeof expression === 'number' ? Math.min(expression / 4, headStartMs) : headStartMs;
-    return msMax * (0.4 + 0.6 * (placeOf(record, id) ?? random()));
+    return msMax * (0.4 + 0.6 * (rankOf(record, id) ?? random()));
   }
 
   /** Waits for the lock of a lane, unless the record changes first. Then claims a run, if one is still due. */
-  async #bid(lane: number): Promise<void> {
-    const { clock, gates, locks } = this.#parts;
+  async #lockAndClaim(lane: number): Promise<void> {
+    const { clock, semaphores, locks } = this.#parts;
     const { name } = this.#schedule;
-    this.#bidding = new AbortController();
-    const { signal } = this.#bidding;
+    this.#lockWait = new AbortController();
+    const { signal } = this.#lockWait;
     const options = { ...this.lockOptions, signal };
     let starting: Promise<void> | undefined;
-    await gates.claims.pass(async () => {
+    await semaphores.claims.withPermit(async () => {
       starting = locks.take(lockOf(name, lane), options).then((lock) => this.#start(lane, lock));
-      await endWithin(clock, gateMsMax, starting);
+      await endWithin(clock, permitMsMax, starting);
     }, signal);
     await starting;
   }

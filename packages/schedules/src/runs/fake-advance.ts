@@ -23,14 +23,14 @@ const edgeMs = 1_000;
  * that a majority runs; for their work; for a job, which may hang; and for a job that probably waits for the advance, because it has set a
  * fake timer or has outlasted an earlier wait.
  */
-const patience = { time: 1_000, work: 30_000, job: 1_000, sleepingJob: 25 };
+const waitLimits = { time: 1_000, work: 30_000, job: 1_000, sleepingJob: 25 };
 
 const sleepers = new Set<Sleeper>();
 const adapted = new WeakSet<FakeClock>();
 /** The sleepers and jobs for which an advance has waited in vain. */
 const stuck = new WeakSet<object>();
 /** The sleepers whose question for the time is still open. In an outage, an advance does not wait for them. */
-const unheard = new WeakSet<Sleeper>();
+const unanswered = new WeakSet<Sleeper>();
 
 /** If the timers are fake, lets their advances wait for `sleeper`. Returns a function that ends this. */
 export function followFakeTime(sleeper: Sleeper): () => void {
@@ -71,14 +71,14 @@ async function advance(clock: FakeClock, tick: FakeClock['tickAsync'], ms: numbe
       await tick(edgeMs);
       await fakeTime.leap(() => tick(stepMs - 2 * edgeMs));
       await tick(edgeMs);
-      await until(() => jobs().length === 0, patience.sleepingJob);
+      await until(() => jobs().length === 0, waitLimits.sleepingJob);
     } else await tick(stepMs);
     await settle(clock, timers);
   }
 }
 
-const heard = (): Sleeper[] => [...sleepers].filter((sleeper) => !unheard.has(sleeper));
-const busy = (): Sleeper[] => heard().filter((sleeper) => sleeper.wakeAt === undefined && !stuck.has(sleeper));
+const responsive = (): Sleeper[] => [...sleepers].filter((sleeper) => !unanswered.has(sleeper));
+const busy = (): Sleeper[] => responsive().filter((sleeper) => sleeper.wakeAt === undefined && !stuck.has(sleeper));
 const jobs = (): object[] => [...sleepers].flatMap((sleeper) => [...sleeper.jobs]);
 const newJobs = (): object[] => jobs().filter((job) => !stuck.has(job));
 const hasWork = (): boolean => busy().length + newJobs().length > 0;
@@ -88,7 +88,7 @@ async function settle(clock: FakeClock, timers: number): Promise<void> {
   for (const sleeper of sleepers) if (sleeper.wakeAt !== undefined) stuck.delete(sleeper);
   const woken = new Map<Sleeper, number | undefined>();
   const due = (): Sleeper[] =>
-    heard().filter((each) => (each.wakeAt ?? Infinity) <= clock.now && woken.get(each) !== each.wakeAt);
+    responsive().filter((each) => (each.wakeAt ?? Infinity) <= clock.now && woken.get(each) !== each.wakeAt);
   for (let isUnsettled = hasWork(); isUnsettled || due().length > 0; ) {
     // The news of the last change arrives meanwhile.
     await readTime();
@@ -97,25 +97,25 @@ async function settle(clock: FakeClock, timers: number): Promise<void> {
       sleeper.wake();
     }
     isUnsettled = hasWork();
-    await until(() => busy().length === 0, patience.work);
+    await until(() => busy().length === 0, waitLimits.work);
     for (const sleeper of busy()) stuck.add(sleeper);
-    await outwait(newJobs(), timers);
+    await waitForJobs(newJobs(), timers);
   }
 }
 
 async function readTime(): Promise<void> {
-  const asked = heard();
+  const asked = responsive();
   for (const sleeper of asked) {
-    unheard.add(sleeper);
-    void Promise.allSettled([sleeper.readTime()]).then(() => unheard.delete(sleeper));
+    unanswered.add(sleeper);
+    void Promise.allSettled([sleeper.readTime()]).then(() => unanswered.delete(sleeper));
   }
-  await until(() => !asked.some((sleeper) => unheard.has(sleeper)), patience.time);
+  await until(() => !asked.some((sleeper) => unanswered.has(sleeper)), waitLimits.time);
 }
 
-async function outwait(started: readonly object[], timers: number): Promise<void> {
+async function waitForJobs(started: readonly object[], timers: number): Promise<void> {
   const haveEnded = (): boolean => !jobs().some((job) => started.includes(job));
-  await until(() => haveEnded() || fakeTime.foreignTimers() > timers, patience.job);
-  await until(haveEnded, patience.sleepingJob);
+  await until(() => haveEnded() || fakeTime.foreignTimers() > timers, waitLimits.job);
+  await until(haveEnded, waitLimits.sleepingJob);
   for (const job of started) stuck.add(job);
 }
 

@@ -30,6 +30,6 @@ export function sentBack(record: ScheduleRecord, id: NodeId): ScheduleRecord {
 }
 
 /** Returns 0 for the first process, up to 1 for the last one, and `undefined` for one without a place. */
-export function placeOf({ line = [] }: ScheduleRecord, id: NodeId): number | undefined {
+export function rankOf({ line = [] }: ScheduleRecord, id: NodeId): number | undefined {
   return line.includes(id) ? line.indexOf(id) / Math.max(1, line.length - 1) : undefined;
 }

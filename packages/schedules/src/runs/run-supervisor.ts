@@ -7,14 +7,14 @@ import { type ClaimedRun, type RunEnd, type ScheduleRecord, unreported } from '.
 import { lockOf, type ScheduleStore, type Stored } from '../record/schedule-store.ts';
 import { type CallParts, JobCall } from './job-call.ts';
 import type { Schedule } from './run-arguments.ts';
-import type { Gate } from './waiting.ts';
+import type { Semaphore } from './waiting.ts';
 
 /** The parts of a member or a client that the runs of its schedules use. */
 export interface RunParts extends CallParts {
   readonly locks: Locks;
   readonly store: ScheduleStore;
   /** Leave room for the other calls of the process. Each kind of work has its own gate, so that new schedules delay no run. */
-  readonly gates: Readonly<Record<'updates' | 'claims' | 'ends', Gate>>;
+  readonly semaphores: Readonly<Record<'updates' | 'claims' | 'ends', Semaphore>>;
   /** Returns the number of schedules in the cluster, as far as the process knows it. */
   scheduleCount(this: void): number;
   /** Returns true if a schedule must store only a brief error. */
@@ -31,7 +31,7 @@ interface OwnEnd {
 }
 
 /** After this many milliseconds, a process waits in line for the lock of another one's run. Shorter runs cost the others nothing. */
-const suspectMs = 500;
+const monitorDelayMs = 500;
 
 /** Sees the claimed runs of one schedule to their end: calls the job for those of this process, and notices if another process dies. */
 export class RunSupervisor {
@@ -44,7 +44,7 @@ export class RunSupervisor {
   /** The ends of this process's runs that the record may still lack, by token. */
   readonly #ends = new Map<number, OwnEnd>();
   /** Each controller ends the wait for a run whose job is not in progress here. */
-  readonly #suspects = new Map<number, AbortController>();
+  readonly #monitors = new Map<number, AbortController>();
   readonly #tasks = new Set<Promise<void>>();
 
   /** `onEnd` is called after each piece of work, with its error if it has failed. */
@@ -90,7 +90,7 @@ export class RunSupervisor {
   #onLateEnd(run: ClaimedRun, end: RunEnd, recorded: RunEnd): void {
     if (end.outcome !== 'succeeded') return;
     this.#ends.set(run.token, { end, run, countedAs: recorded.outcome });
-    this.#pursue(run);
+    this.#monitor(run);
   }
 
   /** Notes a claim that may take effect, although its job will not be called. */
@@ -102,23 +102,23 @@ export class RunSupervisor {
   follow({ record }: Stored): void {
     const running = record?.running ?? [];
     const isOver = (token: number): boolean => !running.some((run) => run.token === token);
-    for (const [token, waiting] of this.#suspects) if (isOver(token)) waiting.abort(null);
+    for (const [token, waiting] of this.#monitors) if (isOver(token)) waiting.abort(null);
     for (const [token, { run }] of this.#ends)
-      if (run !== undefined) this.#pursue(run);
+      if (run !== undefined) this.#monitor(run);
       else if (isOver(token) && !this.#own.has(token) && token <= (record?.token ?? 0)) this.#ends.delete(token);
-    for (const run of running) this.#pursue(run);
+    for (const run of running) this.#monitor(run);
   }
 
-  #pursue(run: ClaimedRun): void {
-    if (this.#own.has(run.token) || this.#suspects.has(run.token)) return;
+  #monitor(run: ClaimedRun): void {
+    if (this.#own.has(run.token) || this.#monitors.has(run.token)) return;
     const waiting = new AbortController();
-    this.#suspects.set(run.token, waiting);
-    this.#track(this.#outlive(run, waiting.signal), () => this.#suspects.delete(run.token));
+    this.#monitors.set(run.token, waiting);
+    this.#track(this.#recordWhenOver(run, waiting.signal), () => this.#monitors.delete(run.token));
   }
 
   /** Resolves once the jobs of this process have ended, or are given up. */
   async close(): Promise<void> {
-    for (const waiting of this.#suspects.values()) waiting.abort(null);
+    for (const waiting of this.#monitors.values()) waiting.abort(null);
     // A late success adds a task.
     while (this.#tasks.size > 0) await Promise.all(this.#tasks);
   }
@@ -133,10 +133,10 @@ export class RunSupervisor {
   }
 
   /** A process records the end of a run before it releases the lock. So the next holder knows that a run is interrupted if it finds one. */
-  async #outlive(run: ClaimedRun, signal: AbortSignal): Promise<void> {
+  async #recordWhenOver(run: ClaimedRun, signal: AbortSignal): Promise<void> {
     const { clock, locks } = this.#parts;
     if (this.#ends.has(run.token)) return this.#record(run);
-    await pause(clock, suspectMs, signal);
+    await pause(clock, monitorDelayMs, signal);
     if (signal.aborted) return;
     const lock = await locks.take(lockOf(this.#schedule.name, run.lane), { signal });
     try {
@@ -147,7 +147,7 @@ export class RunSupervisor {
   }
 
   async #record(run: ClaimedRun): Promise<void> {
-    const { gates, isNearLimit, reports, scheduleCount, store } = this.#parts;
+    const { semaphores, isNearLimit, reports, scheduleCount, store } = this.#parts;
     const schedule = this.#schedule;
     const own = this.#ends.get(run.token);
     const { end = unreported, countedAs } = own ?? {};
@@ -160,7 +160,7 @@ export class RunSupervisor {
         ? ended(record, schedule, run.token, stored, bytes)
         : succeededLate(record, run, end, countedAs, bytes);
     };
-    const { before, record } = await gates.ends.pass(() =>
+    const { before, record } = await semaphores.ends.withPermit(() =>
       store.change(schedule.name, (stored) => ({ record: stored.record && change(stored.record) })),
     );
     if (this.#ends.get(run.token) === own) this.#ends.delete(run.token);

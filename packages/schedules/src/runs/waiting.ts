@@ -40,7 +40,7 @@ export class Alarm {
 }
 
 /** Limits the number of tasks that are in progress. The others wait in order. */
-export class Gate {
+export class Semaphore {
   #free: number;
   readonly #waiting = new Set<() => void>();
 
@@ -49,14 +49,14 @@ export class Gate {
   }
 
   /** True if a task would pass at once. */
-  get isOpen(): boolean {
+  get hasFreePermit(): boolean {
     return this.#free > 0;
   }
 
   /** Rejects with an `AbortedError` if `signal` is aborted during the wait. */
-  async pass<Result>(task: () => Promise<Result>, signal?: AbortSignal): Promise<Result> {
+  async withPermit<Result>(task: () => Promise<Result>, signal?: AbortSignal): Promise<Result> {
     if (this.#free > 0) this.#free -= 1;
-    else await this.#turn(signal);
+    else await this.#waitForPermit(signal);
     try {
       return await task();
     } finally {
@@ -66,7 +66,7 @@ export class Gate {
     }
   }
 
-  #turn(signal: AbortSignal | undefined): Promise<void> {
+  #waitForPermit(signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
       const end = (): void => {
         this.#waiting.delete(end);

@@ -48,7 +48,7 @@ export abstract class WorkLoop implements Sleeper {
   abstract get jobs(): Iterable<JobCall>;
   protected abstract get isNew(): boolean;
   /** Resolves to the time until the next turn, in milliseconds. */
-  protected abstract turn(): Promise<number>;
+  protected abstract step(): Promise<number>;
   /** Resolves once the runs of this process have ended, or are given up. */
   protected abstract close(): Promise<void>;
 
@@ -80,7 +80,7 @@ export abstract class WorkLoop implements Sleeper {
     ends.push(clusterClock.follow(this.wake), followFakeTime(this));
     while (!this.isEnding) {
       this.idleUntil = undefined;
-      await this.turn().then(
+      await this.step().then(
         (ms) => this.alarm.sleep(this.isEnding ? 0 : ms),
         (error: unknown) => this.onError(error),
       );

@@ -31,11 +31,11 @@ function parse(expression: string): Parsed {
 }
 
 /** A time, and the first tick after it. That is also the first tick after each time in between. */
-type Gap = readonly [from: number, tick: number];
+type TickInterval = readonly [from: number, tick: number];
 
 /** A recent gap of each valid timetable, so that the start of many schedules parses each expression once. A full cache starts anew. */
-const gaps = new Map<string, Gap>();
-const gapsMax = 16_384;
+const intervals = new Map<string, TickInterval>();
+const intervalsMax = 16_384;
 
 /** The ticks of a cron expression in a time zone. */
 export class CronTimetable implements Timetable {
@@ -56,7 +56,7 @@ export class CronTimetable implements Timetable {
   problem(): string | undefined {
     // To croner, a string with a colon is a single date.
     if (this.expression.includes(':')) return 'it has a colon';
-    if (gaps.has(this.#key)) return undefined;
+    if (intervals.has(this.#key)) return undefined;
     try {
       // The clock of the process only guesses which gap is needed next.
       if (Number.isFinite(this.#next(Date.now() - 1_000))) return undefined;
@@ -79,11 +79,11 @@ export class CronTimetable implements Timetable {
   }
 
   #next(time: number): number {
-    const gap = gaps.get(this.#key);
-    if (gap !== undefined && gap[0] <= time && time < gap[1]) return gap[1];
+    const interval = intervals.get(this.#key);
+    if (interval !== undefined && interval[0] <= time && time < interval[1]) return interval[1];
     const tick = parse(this.expression).pattern.isFixedTime ? this.#nextFixed(time) : this.#nextShown(time);
-    if (gaps.size >= gapsMax) gaps.clear();
-    if (Number.isFinite(tick)) gaps.set(this.#key, [time, tick]);
+    if (intervals.size >= intervalsMax) intervals.clear();
+    if (Number.isFinite(tick)) intervals.set(this.#key, [time, tick]);
     return tick;
   }
 

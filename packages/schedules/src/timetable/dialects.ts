@@ -33,10 +33,10 @@ function fromAws(fields: readonly string[]): string | undefined {
 }
 
 /** Returns a warning if a common scheduler reads a valid expression differently. */
-export function doubtAbout({ expression }: Timetable): string | undefined {
+export function ambiguityOf({ expression }: Timetable): string | undefined {
   if (typeof expression === 'number') return undefined;
-  const doubt = differenceIn(expression.split(' '));
-  return doubt && `reads '${expression}' as "${new CronTimetable(expression, 'UTC').describe()}". ${doubt}`;
+  const difference = differenceIn(expression.split(' '));
+  return difference && `reads '${expression}' as "${new CronTimetable(expression, 'UTC').describe()}". ${difference}`;
 }
 
 function differenceIn(fields: readonly string[]): string | undefined {
@@ -89,7 +89,7 @@ export function ownSpellingOf(given: string): string | undefined {
     /^[/a-z.~]\S{3}/.test(fields[5] ?? '') && fields.slice(0, 5).join(' '),
   ];
   const found = candidates
-    .map((each) => typeof each === 'string' && mended(each))
+    .map((each) => typeof each === 'string' && normalized(each))
     .find((each) => each && isValid(each));
   return found ? `'${found}'` : undefined;
 }
@@ -119,7 +119,7 @@ function intervalIn(text: string): number | undefined {
 }
 
 /** Shortens names, splits ranges that wrap around, and replaces the `H` of Jenkins and the lone `L` of Quartz. */
-function mended(text: string): string {
+function normalized(text: string): string {
   const fields = text.split(' ');
   if (fields.length < 5) return text;
   const ranges = [
@@ -130,7 +130,7 @@ function mended(text: string): string {
     [1, 12],
     [0, 6],
   ].slice(fields.length === 5 ? 1 : 0);
-  const mend = (field: string, at: number): string => {
+  const normalize = (field: string, at: number): string => {
     const [min, max] = ranges[at] ?? [];
     if (min === undefined || max === undefined) return field;
     const names = { 6: days, 12: months }[max] ?? [];
@@ -152,5 +152,5 @@ function mended(text: string): string {
       .replace(/^24$/, max === 23 ? '0' : '24')
       .replace(/(?<=^|,)(\w+)-(\w+)(?=,|$)/g, split);
   };
-  return fields.map(mend).join(' ');
+  return fields.map(normalize).join(' ');
 }

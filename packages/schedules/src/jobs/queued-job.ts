@@ -5,7 +5,7 @@ import { dueAtOf, isSuspect, type JobRecord, longErrorBytesOf } from './job-reco
 export const aheadMsMax = 10_000;
 
 /** The place of a job in its group. */
-export interface GroupPlace {
+export interface GroupPosition {
   readonly group: string;
   /** A job is `'later'` if its date came after its plan. It joins the `'queue'` only then. */
   readonly part: 'holder' | 'queue' | 'later';
@@ -16,7 +16,7 @@ export interface GroupPlace {
 }
 
 /** What a member remembers about a job. Its data stays in the map. */
-export interface LinedJob extends Due {
+export interface QueuedJob extends Due {
   readonly key: string;
   readonly plan: number;
   readonly by: number | undefined;
@@ -26,12 +26,12 @@ export interface LinedJob extends Due {
   readonly isAbortable: boolean;
   readonly isSuspect: boolean;
   readonly longErrorBytes: number;
-  readonly place: GroupPlace | undefined;
+  readonly position: GroupPosition | undefined;
   /** On the member's monotonic clock. */
   offeredAt: number;
 }
 
-export function linedJob(key: string, version: number, record: JobRecord, now: number): LinedJob {
+export function queuedJob(key: string, version: number, record: JobRecord, now: number): QueuedJob {
   const { plan = version, by, run, error } = record;
   const dueAt = dueAtOf(record);
   const part = error !== undefined ? 'failed' : dueAt === undefined ? 'undated' : 'dated';
@@ -46,12 +46,12 @@ export function linedJob(key: string, version: number, record: JobRecord, now: n
     part,
     dueAt: dueAt ?? now,
     order: part === 'failed' ? key : [digitsOf(dueAt ?? 0), digitsOf(version)].join(''),
-    place: placeOf(version, record, now),
+    position: positionOf(version, record, now),
     offeredAt: Number.NEGATIVE_INFINITY,
   };
 }
 
-export function placeOf(version: number, record: JobRecord, now: number): GroupPlace | undefined {
+export function positionOf(version: number, record: JobRecord, now: number): GroupPosition | undefined {
   const { group, holdsGroup, at = 0 } = record;
   if (group === undefined) return undefined;
   // The handler of a member module has no clock.

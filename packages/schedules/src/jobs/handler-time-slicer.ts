@@ -13,7 +13,7 @@ interface Slice {
 }
 
 /** Calls the handlers of one process in slices, so that their blocks of the event loop do not add up. */
-export class HandlerTurns {
+export class HandlerTimeSlicer {
   readonly #clock: Clock;
   readonly #stopping: AbortSignal;
   #slice: Slice | undefined;

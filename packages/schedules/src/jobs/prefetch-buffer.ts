@@ -10,7 +10,7 @@ const shortMs = 10;
  * Offers for the places that are about to become free, so that short jobs need not wait for a query. An offer is no claim: if the runs
  * take long after all, the member offers these jobs to the others a second later.
  */
-export class JobReserve {
+export class PrefetchBuffer {
   readonly #clock: Clock;
   #offers: { readonly job: StoredJob; readonly until: number }[] = [];
   #streak = 0;
