@@ -1,10 +1,10 @@
-/** A limit passes in this many steps, so a block that no step shows takes at most this part of it. */
+/** A timeout is counted in up to this many steps, so an undetected block of the event loop uses up at most one step of it. */
 const steps = 8;
-/** A step shows a block of the event loop if it is late by this many milliseconds. */
+/** A step that is late by this many milliseconds counts as a block of the event loop. */
 const blockMsMin = 50;
-/** A limit omits this many blocks, so it ends even if the loop stays blocked. */
+/** At most this many blocked steps are not counted, so that a call times out even if the event loop stays blocked. */
 const blocksMax = 16;
-/** A signal is costly, so the calls that begin within this part of a step share one. */
+/** Creating a signal is costly, so calls that begin within this fraction of a step share one. */
 const sharedPart = 0.02;
 
 export interface Limit {
@@ -17,8 +17,9 @@ export interface Limit {
 const newLimit = (): Limit => ({ abort: new AbortController(), calls: 0, sharedUntil: 0 });
 
 /**
- * Times the calls of a store. After a block of the event loop, Node.js runs the overdue timers before it reads the answers, so a block does
- * not count. Core's `TimeLimit` does the same, but this package cannot import it.
+ * Applies `timeoutMs` to the calls of a store, without counting the time in which the event loop is blocked. After a block, Node.js runs overdue
+ * timers before it reads the answers, so a plain timer would fail calls that have succeeded. Core's `TimeLimit` does the same, but this package
+ * cannot import it.
  */
 export class CallTimer {
   readonly stepMs: number;
@@ -31,12 +32,12 @@ export class CallTimer {
     this.stepMs = Math.ceil(timeoutMs / this.#steps);
   }
 
-  /** Restarts the time of all calls, because they wait behind long work that makes progress. */
+  /** Restarts the timeouts of all open calls. Call it when a long operation that they wait for makes progress. */
   renew(): void {
     this.#renewals += 1;
   }
 
-  /** Returns the limit of a call that begins now. The call must `leave` it. */
+  /** Starts the timeout of a call. The caller must pass the result to `leave` when the call ends. */
   enter(): Limit {
     const now = performance.now();
     const { abort, calls, sharedUntil } = this.#latest;
@@ -52,7 +53,7 @@ export class CallTimer {
     limit.timer = undefined;
   }
 
-  /** A read from the cache of a replica ends before the next tick, and a timer would take as long as that read. */
+  /** Starts the timer in the next tick. A cached read has ended by then, and a timer would cost as much as that read. */
   #startSoon(limit: Limit, now: number): void {
     limit.sharedUntil = now + this.stepMs * sharedPart;
     process.nextTick(() => {

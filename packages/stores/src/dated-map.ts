@@ -1,5 +1,5 @@
-// The time of a `ttlMs` stands still while the cluster is down. So each value also has the date of its end, by the wall clock, and the
-// `ttlMs` only frees its room.
+// A map's `ttlMs` does not count down while the cluster is down. So each value also stores its expiry date by the wall clock, and `ttlMs` only
+// frees the space.
 import { createHash } from 'node:crypto';
 import { CallTimer } from './call-timer.ts';
 import { KeyOrder } from './key-order.ts';
@@ -8,7 +8,7 @@ import { StoreLog } from './store-log.ts';
 import { codeOf, type Item, isOver, pageKeys, type StoreMap } from './store-map.ts';
 import { checkedMs, invalid, type StoreOptions } from './store-options.ts';
 
-/** A stored value. It is absent from `expiresAt` on, in Unix milliseconds. */
+/** A stored value. It counts as expired from `expiresAt` on, in Unix milliseconds. */
 export interface Dated {
   readonly expiresAt?: number;
 }
@@ -20,21 +20,24 @@ export interface Found<Value> {
 }
 
 const dayMs = 86_400_000;
-/** A key that ends later gets no `ttlMs`. */
+/** A key with a longer lifetime gets no `ttlMs`. */
 export const lifetimeMsMax: number = 3_650 * dayMs;
 const keyLengthMax = 512;
 
-/** A visitor may choose a key, so it can have any length. Only the shortened ones have the greatest length. */
+/**
+ * Shortens a long key with a hash, because a visitor may choose a key of any length. Only shortened keys have the maximum length, so they cannot
+ * collide with others.
+ */
 export function fittingKey(text: string): string {
   if (text.length < keyLengthMax) return text;
   return text.slice(0, keyLengthMax - 64) + createHash('sha256').update(text, 'utf16le').digest('hex');
 }
 
-/** The map would warn that 1.7e9 to 2^31 looks like a date in seconds, unless it is a number of whole days. */
+/** Rounds a long TTL up to whole days. Otherwise, the map would warn that a value from 1.7e9 to 2^31 looks like a date in seconds. */
 export const ttlFor = (ms: number): number =>
   ms > 19 * dayMs ? Math.ceil(ms / dayMs) * dayMs : Math.max(1, Math.ceil(ms));
 
-/** A map whose values end at a date, and whose calls have a time limit. */
+/** Wraps a map, so that its values expire at a date, and its calls have a timeout. */
 export class DatedMap<Value extends Dated> {
   readonly order: KeyOrder = new KeyOrder();
   readonly quota: MapQuota;
@@ -66,8 +69,8 @@ export class DatedMap<Value extends Dated> {
   }
 
   /**
-   * Gives all steps of a call one time limit, and logs its failure, unless the error has the code `expected`. Express and Fastify answer
-   * with the `statusCode` of an error.
+   * Runs `steps` under one timeout, and logs a failure, unless the error has the code `expected`. Most errors get `statusCode: 503`, which
+   * Express and Fastify use for the response.
    */
   async call<Result>(steps: (signal: AbortSignal) => Promise<Result>, expected = 'ENOENT'): Promise<Result> {
     const limit = this.#timer.enter();
@@ -80,7 +83,7 @@ export class DatedMap<Value extends Dated> {
         Object.assign(error, { stack: error.stack?.replace(error.message, message), message });
       }
       this.log.failure(error);
-      // Node.js prints a warning in the next tick, and the caller may end the process.
+      // Let Node.js print the warning, which it does in the next tick, before the caller can end the process.
       await new Promise((resolve) => process.nextTick(resolve));
       throw codeOf(error) === 'PAXAKOS_INVALID' ? error : Object.assign(error, { statusCode: 503 });
     } finally {
@@ -88,7 +91,7 @@ export class DatedMap<Value extends Dated> {
     }
   }
 
-  /** Awaits calls that wait for each other. None of them times out while others succeed. */
+  /** Awaits calls that queue behind each other. Each success restarts the timeouts, so none of them times out while there is progress. */
   many<Result>(calls: readonly Promise<Result>[]): Promise<Result[]> {
     const renew = (result: Result): Result => {
       this.#timer.renew();
@@ -102,7 +105,7 @@ export class DatedMap<Value extends Dated> {
     return this.#live(await this.#map.get(key, { signal }));
   }
 
-  /** A value that is already over deletes its key. Resolves to the new version, or else to 0. */
+  /** Stores a value, and resolves to its version. If the value has already expired, it deletes the key instead, and resolves to 0. */
   async set(
     key: string,
     value: Value,
@@ -116,7 +119,10 @@ export class DatedMap<Value extends Dated> {
     return (await this.quota.write({ key, value }, write, signal)).version;
   }
 
-  /** Stores what `change` returns, unless that is its argument. It runs again if another change comes first. `known` spares the first read. */
+  /**
+   * A read-modify-write with compare-and-set, which retries after a conflict. It writes nothing if `change` returns its argument. `known` saves
+   * the first read.
+   */
   async update(
     key: string,
     change: (value: Value | undefined) => Value | undefined,
@@ -137,7 +143,7 @@ export class DatedMap<Value extends Dated> {
     }
   }
 
-  /** Each page has its own time limit, and is from its own moment. */
+  /** Yields the live values, page by page. Each page has its own timeout, and the pages are not one consistent snapshot. */
   async *entries(prefix: string, expected?: string): AsyncGenerator<Found<Value>, void> {
     for (let after: string | undefined = ''; after !== undefined; ) {
       const range: { prefix: string; after: string } = { prefix, after };
@@ -154,7 +160,7 @@ export class DatedMap<Value extends Dated> {
     return this.call((signal) => this.order.enqueue(key, () => this.#map.delete(key, { signal })));
   }
 
-  /** Ends the value of a key with only the right to set it. */
+  /** Expires a key by overwriting it, for a client that may set keys but not delete them. */
   async expire(key: string, signal: AbortSignal): Promise<void> {
     await this.#map.set(key, { expiresAt: 0 }, { ttlMs: 1, signal }).catch((error: unknown) => {
       // This value is smaller than any that it replaces, so a full map refuses it only if the key is absent.
@@ -166,9 +172,10 @@ export class DatedMap<Value extends Dated> {
     await this.call((signal) => this.order.all(() => this.#deleteAll(prefix, signal)));
   }
 
-  /** Many keys take longer than the time limit, which therefore starts anew whenever the cluster answers a read. */
+  /** Deleting many keys can exceed the timeout. So this polls the cluster with reads, and each answer restarts the timeout. */
   async #deleteAll(prefix: string, signal: AbortSignal): Promise<void> {
-    // A replica may answer `get` from its cache. A member that is too old for `getExpiry` serves no cache.
+    // Poll with `getExpiry`, because a replica may answer `get` from its cache. If a member is too old for `getExpiry`, there is no cache, so `get`
+    // works.
     const get = (): Promise<unknown> => this.#map.get(prefix, { signal });
     const unlessTooOld = (error: unknown): Promise<unknown> =>
       codeOf(error) === 'PAXAKOS_UPGRADE' ? get() : Promise.reject(error);

@@ -5,7 +5,7 @@ import { bytesOf, deleteItem, type Item, isOver, type StoreMap } from './store-m
 export interface Growth {
   readonly key: string;
   readonly value: unknown;
-  /** A further key that the write relies on. */
+  /** Another key that the write depends on, and that must not be evicted for it. */
   readonly needs?: string;
 }
 
@@ -18,15 +18,15 @@ interface Use {
 
 interface RefusedWrite {
   readonly growth: Growth;
-  /** False if the limit of all maps together has refused it. */
+  /** True if this map's own limit has refused the write, and false if the shared limit of all maps has. */
   readonly isOwnLimit: boolean;
-  /** True if it has not waited for a round yet. */
+  /** True if the write has not waited for an eviction batch yet. */
   readonly isFirst: boolean;
 }
 
 interface Batch {
   readonly writes: (RefusedWrite & { readonly bytes: number })[];
-  /** That of the latest write, which ends last. */
+  /** The signal of the latest write, because that write times out last. */
   signal: AbortSignal;
   readonly result: Promise<BatchResult>;
 }
@@ -36,24 +36,25 @@ interface BatchResult {
   readonly bytesMax: number;
 }
 
-/** A round deletes up to this many keys, which fit into one entry. */
+/** A batch evicts up to this many keys, which fit into one log entry. */
 const batchKeysMax = 1_024;
-/** A round that evicts deletes at least this share of the keys, because the member looks at all keys to find the oldest ones. */
+/** A batch evicts at least this share of the keys, because the member has to scan all keys to find the oldest ones. */
 const batchShareMin = 0.01;
 
 /** What an eviction needs of its store. */
 export interface EvictionParts {
   readonly map: StoreMap;
   readonly sweep: ExpirySweep;
-  /** A round looks for expired values for at most this long, so that its writes do not time out. */
+  /** A batch scans for expired values for at most this many milliseconds, so that its writes do not time out. */
   readonly scanMsMax: number;
-  /** Gets the number of values that a round has deleted before their date. */
+  /** Called with the number of unexpired values that a batch has evicted. */
   readonly onEvicted: (count: number) => void;
 }
 
 /**
- * Frees space in a full map. It deletes expired values first, and then the keys that were changed longest ago. The writes that wait at the
- * same time share a round. Sizes are estimates, and a wrong estimate costs another round.
+ * Frees space in a full map. It deletes expired values first, and then the least recently written keys. Refused writes that wait at the same time
+ * share one batch, and batches run one at a time. Sizes are estimates: if a batch frees too little, the write is refused again, and joins the
+ * next batch.
  */
 export class Eviction {
   readonly #parts: EvictionParts;
@@ -64,7 +65,7 @@ export class Eviction {
     this.#parts = parts;
   }
 
-  /** Resolves to `'never'` if the write exceeds the whole map, and to `'nothing'` if the round has found no key to delete. */
+  /** Resolves to `'never'` if the write is larger than the map's limit, and to `'nothing'` if the batch has found no key to delete. */
   async freeSpace(write: RefusedWrite, signal: AbortSignal): Promise<'some' | 'nothing' | 'never'> {
     if (this.#next === undefined) {
       const next: Batch = { writes: [], signal, result: this.#last.then(() => this.#run(next)) };
@@ -80,18 +81,18 @@ export class Eviction {
 
   async #run(batch: Batch): Promise<BatchResult> {
     const { map, scanMsMax, sweep } = this.#parts;
-    // `authorize` may hide the limits. Any other failure recurs with the next read.
+    // `authorize` may forbid reading the limits. Any other error can be ignored too, because the next read fails with it again.
     const use = (await map.getLimits?.({ signal: batch.signal }).catch(() => undefined)) as Use | undefined;
     this.#next = undefined;
     const { signal } = batch;
     const { keyCount = 0, keysMax = 0, bytes: used = 0, bytesMax = Number.POSITIVE_INFINITY } = use ?? {};
     const writes = batch.writes.filter(({ bytes }) => bytes <= bytesMax);
     if (writes.length === 0) return { hasFreed: false, bytesMax };
-    // If all maps together are full, the free part of this map's own limits is of no use.
+    // If the shared limit of all maps is reached, free space within this map's own limits does not help.
     const isOwn = use !== undefined && writes.every(({ isOwnLimit }) => isOwnLimit);
     const keys = writes.length - (isOwn ? keysMax - keyCount : 0);
     const bytes = writes.reduce((sum, write) => sum + write.bytes, 0) - (isOwn ? bytesMax - used : 0);
-    // An earlier round has freed enough meanwhile. If that estimate is wrong, the next round evicts.
+    // An earlier batch has freed enough meanwhile. If that estimate is wrong, the next batch evicts.
     if (keys <= 0 && bytes <= 0 && writes.every(({ isFirst }) => isFirst)) return { hasFreed: true, bytesMax };
     const wanted = { keys: Math.max(keys, 1), bytes };
     const keysMin = Math.floor(keyCount * batchShareMin);
@@ -112,13 +113,13 @@ export class Eviction {
   async #evict(victims: readonly Item[], signal: AbortSignal): Promise<void> {
     const { map, onEvicted } = this.#parts;
     const results = await Promise.all(victims.map((item) => deleteItem(map, item, signal)));
-    // A number is the counter of a rate limit, which belongs to the value of its window.
+    // Do not count numbers: each is the counter of a rate limit's window, and the window itself is counted.
     const { length } = victims.filter(({ value }, at) => results[at] && typeof value !== 'number');
     if (length > 0) onEvicted(length);
   }
 }
 
-/** Returns the first items that add up to an amount, but no more than fit into a round. */
+/** Returns the first items that add up to the wanted keys and bytes, but at most `batchKeysMax`. */
 function firstItems(items: readonly Item[], { keys, bytes }: Amount): readonly Item[] {
   const taken: Item[] = [];
   let bytesLeft = bytes;

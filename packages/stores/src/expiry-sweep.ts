@@ -13,15 +13,15 @@ interface Candidate extends Pick<Item, 'key' | 'version'> {
 
 /** A scan of the whole map begins at most once in this many milliseconds. */
 const scanIntervalMs = 60_000;
-/** Further values that expire before the next scan wait for that scan. */
+/** A scan remembers up to this many values that will expire soon. The next scan finds the others. */
 const upcomingMax = 4_096;
-/** A `ttlMs` that ends later than its date by more than this has stood still during a downtime. */
+/** If a key's `ttlMs` ends more than this many milliseconds after its `expiresAt`, the cluster must have been down. */
 const lagMsMin = 1_000;
 
 /**
- * Deletes the values whose date has passed, but which the map still holds. A key's `ttlMs` stands still while the cluster is down, so after
- * a downtime of an hour, each older value stays for an hour too long. Only the store knows the dates, so it finds such values by scanning
- * the map page by page. Each call continues where the last one has stopped. A scan also notes the values that will expire before the next one.
+ * Deletes values that have expired, but that the map still holds. A key's `ttlMs` does not count down while the cluster is down, so after an hour
+ * of downtime, each older value stays an hour too long. Only the store knows the expiry dates, so it finds such values by scanning the map page
+ * by page. Each call resumes the scan where the last call stopped. A scan also remembers the values that will expire before the next scan.
  */
 export class ExpirySweep {
   readonly #map: StoreMap;
@@ -40,8 +40,8 @@ export class ExpirySweep {
   }
 
   /**
-   * Deletes expired values until it has freed `wanted`, has no more to find, or has scanned for `scanMsMax`. Resolves to what it has freed.
-   * `oldest` are the oldest items of the map. With them, it scans only if they suggest that there was a downtime.
+   * Deletes expired values until it has freed `wanted`, finds no more, or has scanned for `scanMsMax`. Resolves to the amount that it has freed.
+   * If the caller passes the `oldest` items of the map, a scan starts only if they suggest that the cluster was down.
    */
   async free(wanted: Amount, signal: AbortSignal, scanMsMax: number, oldest?: readonly Item[]): Promise<Amount> {
     const deadline = Date.now() + scanMsMax;
@@ -69,7 +69,7 @@ export class ExpirySweep {
     if (this.#after === '') this.#scannedAt = Date.now();
   }
 
-  /** Keeps the items that expire up to the date `until`. */
+  /** Remembers the items that expire by the date `until` as candidates for deletion. */
   #note(items: readonly Item[], until: number): void {
     for (const item of items) {
       const expiresAt = expiryOf(item.value);
@@ -80,12 +80,12 @@ export class ExpirySweep {
     }
   }
 
-  /** A cache that evicts is always full, and must not read its whole map each minute. */
+  /** Avoids needless scans: a cache that evicts is always full, and must not read its whole map each minute. */
   async #isScanDue(oldest: readonly Item[] | undefined, signal: AbortSignal): Promise<boolean> {
     // The wall clock may step back.
     if (this.#scannedAt !== undefined && Math.abs(Date.now() - this.#scannedAt) < scanIntervalMs) return false;
     if (oldest === undefined) return true;
-    // The oldest key has lived through each downtime that any other key has. So if its `ttlMs` is on time, all are.
+    // The oldest key has existed during every downtime that affects any other key. So if its `ttlMs` is on time, all are.
     const dated = oldest.find(({ value }) => expiryOf(value) !== undefined);
     if (dated === undefined) return this.#hasSeenDates || this.#scannedAt === undefined;
     const leftMs = (expiryOf(dated.value) as number) - Date.now();

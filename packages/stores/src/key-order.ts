@@ -12,11 +12,11 @@ const ignore = (): void => {};
 /** Runs the changes of each key in the order of their calls. */
 export class KeyOrder {
   readonly #last = new Map<string, QueuedChange>();
-  /** The last turn of a key, if it only writes and has not begun. */
+  /** The last change of each key, if it is a `put` that has not begun. */
   readonly #waiting = new Map<string, { steps: () => Promise<unknown> }>();
   #cleared: Promise<unknown> | undefined;
 
-  /** Resolves once the changes that were called so far have ended. */
+  /** Resolves once all changes of this key that are queued so far have ended. */
   after(key: string): Promise<unknown> | undefined {
     return this.#last.get(key)?.ended ?? this.#cleared;
   }
@@ -30,7 +30,7 @@ export class KeyOrder {
     return result;
   }
 
-  /** For a write that does not read. It replaces one that still waits, so a thousand misses of a cache cost two writes. */
+  /** Queues a write that does not depend on the old value. It replaces a `put` that still waits, so a thousand cache misses cost two writes. */
   put(key: string, steps: () => Promise<unknown>): Promise<unknown> {
     const earlier = this.#waiting.get(key);
     if (earlier !== undefined) {
@@ -46,7 +46,7 @@ export class KeyOrder {
     return result;
   }
 
-  /** For a change of all keys. */
+  /** Queues a change of all keys, such as `clear`. It runs after all earlier changes, and before all later ones. */
   all(steps: () => Promise<unknown>): Promise<unknown> {
     const result = Promise.all([this.#cleared, ...[...this.#last.values()].map(({ ended }) => ended)]).then(steps);
     this.#last.clear();

@@ -16,19 +16,19 @@ export interface KeyvStore {
   on(event: string, listener: (error: Error) => void): this;
 }
 
-/** With the quotes, `clear()` of the namespace `a` leaves `a:b` alone. */
+/** The quotes keep `clear()` of the namespace `a` from deleting the keys of the namespace `a:b`. */
 const prefixOf = (namespace: string | undefined): string => `keyv ${JSON.stringify(namespace ?? '')}:`;
 
 class PaxakosKeyvStore implements KeyvStore {
-  /** Keyv 5 offers `iterator()` only for the dialects in its list. Each version lists this one. */
+  /** Keyv 5 offers `iterator()` only for the dialects that it knows. All its versions know `sqlite`, so the store claims to be that. */
   readonly opts: object = { dialect: 'sqlite', url: '' };
   readonly #map: DatedMap<Entry>;
   readonly #legacy: LegacyKeys;
   #isVersion6 = false;
   #isShared6 = false;
-  /** One for each Keyv that uses this store. */
+  /** The error listeners, one for each Keyv that uses this store. */
   readonly #listeners: ((error: Error) => void)[] = [];
-  /** The latest one comes first. */
+  /** The namespaces of the Keyv instances that use this store, the latest first. */
   #namespaces: readonly (string | undefined)[] = [];
 
   constructor(map: StoreMap, options: StoreOptions) {
@@ -38,8 +38,9 @@ class PaxakosKeyvStore implements KeyvStore {
   }
 
   /**
-   * Only Keyv 6 reads this, before it looks at the calls. If it finds all of them, it sends keys without their namespace. The store could not
-   * tell those of a second Keyv apart, so that one finds too few calls, and prefixes its keys itself.
+   * Detects Keyv 6, which reads this property before it checks which methods the store has. If it finds all methods, it sends keys without their
+   * namespace. The store could not then tell the keys of two instances apart. So it hides some methods from a second instance, which makes that
+   * instance prefix its keys itself.
    */
   get capabilities(): undefined {
     this.#isShared6 = this.#isVersion6;
@@ -52,7 +53,7 @@ class PaxakosKeyvStore implements KeyvStore {
     return undefined;
   }
 
-  /** With these calls, Keyv 5 would skip its hooks, and `has` would reject during an outage. */
+  /** Shows or hides the methods that only Keyv 6 should see. With them, Keyv 5 would skip its hooks, and `has` would reject during an outage. */
   #offerCallsOf6(isOffered: boolean): void {
     for (const name of ['has', 'hasMany', 'setMany', 'deleteMany'])
       if (isOffered) Reflect.deleteProperty(this, name);
@@ -75,7 +76,7 @@ class PaxakosKeyvStore implements KeyvStore {
 
   on(event: string, listener: (error: Error) => void): this {
     if (event === 'error') this.#listeners.push(listener);
-    // Each version listens once it has looked at the calls.
+    // Every version of Keyv calls `on` after it has checked the methods, so they can be restored now.
     this.#offerCallsOf6(this.#isVersion6);
     return this;
   }
@@ -102,7 +103,7 @@ class PaxakosKeyvStore implements KeyvStore {
     });
   }
 
-  /** Keyv 5 would take a failed read for a miss, and tell nobody. */
+  /** Emits the error of a read. Keyv 5 would otherwise treat it as a cache miss, and not report it. */
   readonly #failRead = (error: Error): never => {
     if (!this.#isVersion6) for (const listener of this.#listeners) listener(error);
     throw error;
@@ -123,7 +124,7 @@ class PaxakosKeyvStore implements KeyvStore {
       try {
         await this.#map.set(mapKey, entry, signal);
       } catch (error) {
-        // The former value is outdated, and cache-manager hides this error.
+        // Delete the old value, which is now stale. The application may not notice the failure, because cache-manager hides it.
         const isRefused = ['PAXAKOS_INVALID', 'PAXAKOS_MAP_FULL'].includes(codeOf(error) as string);
         if (isRefused && this.#map.evicts) await this.#remove(key, mapKey, signal);
         throw error;
@@ -169,12 +170,15 @@ class PaxakosKeyvStore implements KeyvStore {
     for await (const [key, value] of this.#legacy.entries(own)) yield [key, value as Awaited<Value>];
   }
 
-  /** The namespace, if the keys come without it. */
+  /** The namespace under Keyv 6, which passes keys without their namespace. Otherwise `undefined`. */
   get #namespace6(): string | undefined {
     return (this.#isVersion6 && this.namespace) || undefined;
   }
 
-  /** Keyv 5 puts the namespace before a key, unless `useKeyPrefix` is false. The keys of Keyv 6 get the same places. */
+  /**
+   * Returns the map's key for a key of Keyv. Keyv 5 prefixes keys with the namespace, unless `useKeyPrefix` is false. Keys of Keyv 6 get the same
+   * prefix here, so both versions use the same keys.
+   */
   #locate(given: string): { readonly mapKey: string; readonly fields: Omit<Entry, 'value'> } {
     const own = this.#namespace6;
     const plain = this.#isShared6 && given.startsWith(`${own}::`) ? given.slice(`${own}::`.length) : String(given);

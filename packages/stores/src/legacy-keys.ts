@@ -1,15 +1,15 @@
-// Release 0.1 did not learn the namespace of Keyv 6. It stored those values as keys without a namespace, in the form `NAMESPACE::KEY`.
-// They stay readable until they are replaced or deleted. `authorize` may allow a call only what that release needed for it: `get` lists nothing,
-// `set` neither reads nor deletes, and `clear` only deletes a prefix.
+// Release 0.1 did not know the namespace of Keyv 6, and stored its values under legacy keys of the form `NAMESPACE::KEY`. These values stay
+// readable until they are replaced or deleted. Each call must also work with only the rights that it needed in 0.1, because `authorize` may grant
+// no more: `get` may not list keys, `set` may neither read nor delete, and `clear` may only delete a prefix.
 import { type Dated, type DatedMap, type Found, fittingKey } from './dated-map.ts';
 import { codeOf } from './store-map.ts';
 
 /** A stored value of Keyv. */
 export interface Entry extends Dated {
   readonly value: unknown;
-  /** Exists unless the key of Keyv is the namespace, a colon, and the end of the map's key. */
+  /** The original key of Keyv. It is omitted if it can be derived: the namespace, a colon, and the end of the map's key. */
   readonly key?: string;
-  /** Marks a key without a namespace that looks like an early one. */
+  /** Marks a key without a namespace that contains `::`, so that it is not mistaken for a legacy key. */
   readonly isBare?: boolean;
 }
 
@@ -17,10 +17,10 @@ const forbidden = 'PAXAKOS_FORBIDDEN';
 const prefixOf = (namespace: string): string => `keyv "":\n${namespace}::`;
 const isLegacy = (entry: Entry | undefined): entry is Entry => entry !== undefined && entry.isBare !== true;
 
-/** The early keys of a map. Without a namespace, there are none. */
+/** Reads and removes the legacy keys of a map. A Keyv without a namespace has none. */
 export class LegacyKeys {
   readonly #map: DatedMap<Entry>;
-  /** A namespace without early keys costs one read. One that cannot be listed counts as having some. */
+  /** Caches whether a namespace has legacy keys, so that one without any costs one read. If listing is forbidden, it is assumed to have some. */
   readonly #hasAny = new Map<string, Promise<boolean>>();
 
   constructor(map: DatedMap<Entry>) {
@@ -40,7 +40,7 @@ export class LegacyKeys {
     return isLegacy((await this.#map.update(fittingKey(prefixOf(namespace) + key), change, signal)).former);
   }
 
-  /** Called after a new value is stored. Otherwise, the early value would come back when the new one ends. */
+  /** Removes the legacy value after a new value is stored. Otherwise, the legacy value would reappear when the new one expires. */
   async supersede(namespace: string | undefined, key: string, signal: AbortSignal): Promise<void> {
     if (namespace === undefined) return;
     try {
@@ -57,7 +57,7 @@ export class LegacyKeys {
       if (isLegacy(value)) yield [String(value.key).slice(namespace.length + 2), value.value];
   }
 
-  /** Later calls see none of these keys, also if they do not await this one. */
+  /** Deletes the legacy keys of a namespace. Later calls see none of them, even if the caller does not await this call. */
   async clear(namespace: string | undefined): Promise<void> {
     if (namespace === undefined) return;
     this.#hasAny.set(namespace, Promise.resolve(false));
@@ -76,7 +76,7 @@ export class LegacyKeys {
       await this.#map.many(keys.map((key) => this.#map.delete(key)));
     } catch (error) {
       if (codeOf(error) !== forbidden) throw error;
-      // This also deletes the bare keys that look like early ones.
+      // This also deletes keys with `isBare`, which only look like legacy keys.
       await this.#map.clear(prefix);
     }
   }

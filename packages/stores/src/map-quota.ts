@@ -3,16 +3,16 @@ import { type Amount, ExpirySweep } from './expiry-sweep.ts';
 import type { StoreLog } from './store-log.ts';
 import { codeOf, type StoreMap } from './store-map.ts';
 
-/** A quarter of the room of a new cluster, so that three stores leave a quarter to the application. */
+/** The default limits of a store's map: a quarter of a new cluster's quota, so that three stores leave a quarter to the application. */
 const limits = { keysMax: 16_384, bytesMax: 16 * 2 ** 20 };
-/** A restore can remove the limit, and an upgrade can make it possible. */
+/** The store sets its limits again at this interval, because a restore can remove them, and an upgrade can make them available. */
 const checkMs = 60_000;
-/** Another process may have emptied the map just before a round of evictions. */
+/** A write fails after this many eviction batches in a row have found nothing. One is not enough: another process may just have emptied the map. */
 const emptyBatchesMax = 3;
 /** A write spends at most this share of its time limit on a scan for expired values, and then evicts live ones. */
 const scanShareMax = 0.2;
 
-/** Gives the map of a store a limit, and makes room in it. Without evictions, only expired values go. */
+/** Sets the default limits of a store's map, and frees space when the map is full. Without eviction, it deletes only expired values. */
 export class MapQuota {
   readonly #store: string;
   readonly #map: StoreMap;
@@ -35,7 +35,7 @@ export class MapQuota {
     this.#sweep = sweep;
   }
 
-  /** Runs a write that may need room. */
+  /** Runs a write. If the map is full, it frees space and retries. */
   async write<Result>(growth: Growth, write: () => Promise<Result>, signal: AbortSignal): Promise<Result> {
     await this.limit(signal);
     this.#sweep.noteWrite(growth.value);
@@ -61,7 +61,7 @@ export class MapQuota {
     return this.#sweeping;
   }
 
-  /** It waits for the first write, so that a limit which the program sets at its start is not replaced. */
+  /** Sets the default limits. Only writes call this, so that it does not replace limits that the application sets at its start. */
   limit(signal: AbortSignal): Promise<void> {
     if (this.#limiting !== undefined && performance.now() - this.#limitedAt < checkMs) return this.#limiting;
     const limit = async (): Promise<void> => {

@@ -1,5 +1,5 @@
-// Before 11.2, `@fastify/session` saves a copy of the session that it has read, with the same call as a new one. The store must tell them
-// apart, or else a slow request would revive a destroyed session. So it adds a mark, which the library copies, and which JSON leaves out.
+// Before 11.2, `@fastify/session` saves a copy of a loaded session with the same call as a new session. The store must tell the two apart, or else
+// a slow request would revive a destroyed session. So it adds a mark to each loaded session. The library copies that mark, and JSON omits it.
 
 const markKey = '__paxakosRead';
 

@@ -1,6 +1,6 @@
-// The first request of a visitor stores the end of its window, and counts as one. The later ones increment a second key, which is named
-// after the version of the first. So requests never conflict inside a window, and a late one cannot count in the next window.
-// A process remembers the windows that it has seen, so a later request needs no read before its write.
+// A visitor's first request stores the end of the window, and counts as one hit. Later requests increment a second key, whose name contains the
+// version of the first key. So requests within a window never conflict, and a late request cannot count in the next window. Each process caches the
+// windows that it has seen, so that a later request needs no read before its write.
 import { type Dated, DatedMap, type Found, fittingKey, lifetimeMsMax, ttlFor } from './dated-map.ts';
 import { codeOf, type StoreMap } from './store-map.ts';
 import { checkedMs, checkNames, invalid, type StoreOptions } from './store-options.ts';
@@ -27,15 +27,15 @@ export interface RateLimitStore {
 
 type Window = Required<Dated>;
 
-/** A counter outlasts its window by this much, so that a process whose clock is late does not count from 0 again. */
+/** A counter lives this many milliseconds longer than its window, so that a process with a slow clock does not count from 0 again. */
 const lateMs = 5_000;
 
-/** The library warns if two stores with one prefix count a request, so the prefix that it sees includes the number of the map. */
+/** `express-rate-limit` warns if two stores with the same prefix count one request. So the prefix that it sees includes a number for each map. */
 const mapNumbers = new WeakMap<object, number>();
 let mapCount = 0;
 /** For each map, the default prefixes that the stores of this process have got. */
 const defaultPrefixes = new WeakMap<object, Set<string>>();
-/** Beyond this number, a store forgets the window that it has known longest. The next request of that visitor reads it again. */
+/** Beyond this number, a store drops its oldest cached window. The next request of that visitor reads the window again. */
 const knownWindowsMax = 16_384;
 
 class PaxakosRateLimitStore implements RateLimitStore {
@@ -101,7 +101,10 @@ class PaxakosRateLimitStore implements RateLimitStore {
     return [window, former === undefined ? 0 : await this.#add(window, 1, signal)];
   }
 
-  /** Another process may have reset or evicted the window. Nobody reads its counter then, so a needless increment does no harm. */
+  /**
+   * Counts a hit in a cached window, and resolves to `undefined` if that window is stale. Another process may have reset or evicted it. The
+   * increment is then harmless, because nobody reads the counter of that window.
+   */
   async #countInKnown(key: string, signal: AbortSignal): Promise<[Found<Window>, number] | undefined> {
     const window = this.#known.get(key);
     if (window === undefined || window.value.expiresAt <= Date.now()) return undefined;
@@ -111,11 +114,11 @@ class PaxakosRateLimitStore implements RateLimitStore {
   }
 
   /**
-   * A change whose condition cannot hold tells the version of its key. It shares the entry of the increment, and spares a read. The change
-   * is a `set`, because `authorize` may deny deletions to a limiter.
+   * Gets the version of a key from the conflict of a write whose condition always fails. That write shares the log entry of the increment, which
+   * saves a read. It is a `set`, because `authorize` may forbid a limiter to delete.
    */
   async #versionOf({ key, value }: Found<Window>, signal: AbortSignal): Promise<number | undefined> {
-    // The increment waits for the limit too, so both are made in one turn.
+    // The increment awaits this too, so both writes are sent in the same turn of the event loop.
     await this.#windows.quota.limit(signal);
     try {
       await this.#map.set(key, value, { if: Number.MAX_SAFE_INTEGER, signal });
@@ -126,7 +129,7 @@ class PaxakosRateLimitStore implements RateLimitStore {
     return undefined;
   }
 
-  /** Never rejects, because the library calls it after the response, where that ends the process. The request then stays counted. */
+  /** Never rejects: the library calls it after the response, where a rejection would end the process. After a failure, the request stays counted. */
   decrement(key: string): Promise<void> {
     const steps = async (signal: AbortSignal): Promise<void> => {
       const window = await this.#windows.get(this.#keyOf(key), signal);
@@ -148,7 +151,10 @@ class PaxakosRateLimitStore implements RateLimitStore {
     return this.#reset(() => this.#windows.clear(this.#base()));
   }
 
-  /** The library declares that a reset returns nothing, so programs do not await it. The log has the failure. */
+  /**
+   * The library's types say that a reset returns nothing, so programs do not await it. A failure is logged, and must not be an unhandled
+   * rejection.
+   */
   #reset(steps: () => Promise<void>): Promise<void> {
     const result = (async () => steps())();
     result.catch(() => {});
@@ -170,7 +176,7 @@ class PaxakosRateLimitStore implements RateLimitStore {
     );
   }
 
-  /** With its quotes, no prefix is the beginning of another one. */
+  /** The quotes ensure that no limiter's prefix is the beginning of another's. */
   #base(): string {
     return `rate ${JSON.stringify(this.#prefix ?? this.#checkedWindowMs())}`;
   }

@@ -2,7 +2,7 @@ import type { Dated } from './dated-map.ts';
 
 interface Cookie {
   readonly expires?: string | null;
-  /** Only `@fastify/session` has it: the date that the request has read. */
+  /** The expiry date with which the request has loaded the session. Only `@fastify/session` sets it. */
   readonly originalExpires?: string;
   readonly originalMaxAge?: number | null;
 }
@@ -28,27 +28,27 @@ const hasSameLifetime = (one: SessionRecord, other: SessionRecord): boolean =>
   Math.abs((one.cookie.originalMaxAge ?? 0) - (other.cookie.originalMaxAge ?? 0)) < 100;
 
 /**
- * Returns the stored session with the cookie of a request that has changed no data. `loaded` is what that request has read, if that is known.
- * Returns `stored` if there is nothing to write.
+ * Returns the stored session with the new cookie of a request that has changed no data, or `stored` itself if there is nothing to write. `loaded`
+ * is the session as that request has read it, if known.
  */
 export function touched(stored: SessionRecord, given: SessionRecord, loaded: SessionRecord | undefined): SessionRecord {
   const withCookie = { ...given, data: stored.data };
-  // A new `maxAge` alone is no change for the library, as with "remember me".
+  // The request has changed `maxAge`, as "remember me" does. The library does not count that as a change, but it must be stored.
   if (loaded !== undefined && !hasSameLifetime(given, loaded)) return withCookie;
   if (loaded !== undefined && !hasSameLifetime(stored, loaded)) return stored;
-  // The requests of one page would each write. A browser knows the date of a cookie only to the second.
+  // Skip tiny extensions, or else each request of a page would write. A browser knows the date of a cookie only to the second anyway.
   const gainMsMin = Math.min(1_000, (given.expiresAt - Date.now()) / 100);
   return given.expiresAt - stored.expiresAt > Math.max(0, gainMsMin) ? withCookie : stored;
 }
 
 /**
- * `@fastify/session` copies what it reads, so the store knows only the date that a request has read. If the stored date is another one, a
- * second request has written since, and a different lifetime counts as the change of that one.
+ * Guesses which session a request of `@fastify/session` has read. That library copies sessions, so the store knows only the expiry date that was
+ * read. If the stored date differs, another request has written since, and any difference in lifetime is attributed to that request.
  */
 export const presumedRead = (stored: SessionRecord, given: SessionRecord): SessionRecord =>
   (given.cookie.originalExpires ?? null) === (stored.cookie.expires ?? null) ? stored : given;
 
-/** `@fastify/session` keeps the key of a session when it regenerates it, and changes this text. */
+/** Returns the generation of a session. To regenerate a session, `@fastify/session` keeps its key, and changes only the generation. */
 export function generationOf({ data }: SessionRecord, id: string): string {
   return JSON.parse(data).__fastifySessionMetadata?.generation ?? id;
 }

@@ -20,7 +20,7 @@ type Callback<Result = any> = (error: any, result?: Result) => void;
 export interface SessionStore {
   get(id: string, callback: Callback): void;
   set(id: string, session: object, callback?: Callback<never>): void;
-  /** Only moves the end of a session that exists. */
+  /** Only extends the expiry of an existing session. */
   touch(id: string, session: object, callback?: Callback<never>): void;
   /** For `@fastify/session`. Fails with the code `ENOENT` if the session has ended or was regenerated. */
   compareAndSet(id: string, generation: string, session: object, callback?: Callback<never>): void;
@@ -42,12 +42,12 @@ const keyOf = (id: string): string => fittingKey(`${prefix}${id}`);
 interface Loaded {
   readonly id: string;
   readonly record: SessionRecord;
-  /** What the map has had then. */
+  /** The map's item at that time. */
   readonly found: Found<SessionRecord> | undefined;
 }
 
 class Sessions {
-  /** By the session object of a request, or by its mark. */
+  /** What each request has loaded, by its session object or by that object's mark (see `old-fastify.ts`). */
   readonly loaded = new WeakMap<object, Loaded>();
   readonly map: DatedMap<SessionRecord>;
   readonly #idleMs: number;
@@ -68,7 +68,7 @@ class Sessions {
     return session;
   }
 
-  /** A request that has read a session cannot create it again: it may be slower than a logout. */
+  /** A request that has loaded a session never recreates it, because a logout may have destroyed the session meanwhile. */
   async save(id: string, session: object, isTouch: boolean): Promise<undefined> {
     const [key, given] = [keyOf(id), recordOf(session, this.#idleMs)];
     if (this.#isForFastify) this.#checkVersion(session);
@@ -117,7 +117,7 @@ class Sessions {
     return known?.id === id ? known : undefined;
   }
 
-  /** A touch undoes nothing, so later calls need not wait for it, and the requests of one page do not take turns. */
+  /** Queues the changes of a session in order. A touch overwrites no data, so it is not queued, and the requests of one page run concurrently. */
   #change(id: string, isTouch: boolean, steps: (signal: AbortSignal) => Promise<void>): Promise<void> {
     const { order } = this.map;
     return this.map.call(async (signal) => {
@@ -135,7 +135,10 @@ class Sessions {
 }
 
 function callsOf(sessions: Sessions): SessionStore {
-  /** A callback runs once. It throws, for example, if a handler of Fastify answers twice, and that must not end the server. */
+  /**
+   * Calls a callback exactly once, and logs what it throws. It throws, for example, if a Fastify handler replies twice, which must not crash the
+   * server.
+   */
   const answer = <Result>(call: Promise<Result>, callback: Callback<Result> | undefined): void =>
     void call
       .then(
@@ -200,7 +203,7 @@ export function sessionStore(
 
 const remedy = "for express-session, pass its default export: import session from 'express-session'";
 
-/** Only `express-session` listens to its store. */
+/** Only `express-session` calls `on`. So this call means that the application has forgotten the option `session`. */
 function lacksModule(): never {
   throw invalid('sessionStore.session', undefined, remedy);
 }

@@ -1,11 +1,11 @@
 import { codeOf } from './store-map.ts';
 
-/** Further failures of a kind are only counted, until the minute is over. */
+/** Further failures with the same code are only counted until the minute is over. */
 const warningsPerMinuteMax = 5;
 /** A store warns of evictions at most once in this many milliseconds. */
 const evictionWarningMs = 3_600_000;
 
-/** What an eviction costs, by store. A cache is meant to evict, so it does not warn. */
+/** The words for the warning about evictions, by store. Keyv has none, because a cache is meant to evict. */
 const evictionCosts: Readonly<Record<string, readonly [noun: string, effect: string]>> = {
   sessionStore: ['live session', 'logs users out'],
   rateLimitStore: ['live window', 'resets the counts of visitors'],
@@ -15,7 +15,7 @@ const evictionCosts: Readonly<Record<string, readonly [noun: string, effect: str
 export class StoreLog {
   readonly #store: string;
   readonly #kinds = new Map<string, { readonly since: number; count: number }>();
-  /** An error may pass several layers, and fail many calls at once. */
+  /** Ensures that each error is logged once, although it may pass several layers and fail many calls. */
   readonly #logged = new WeakSet<object>();
   #evictionsWarnedAt: number | undefined;
   #unreportedEvictions = 0;
@@ -44,7 +44,7 @@ export class StoreLog {
     this.#logged.add(Object(error));
     const given = codeOf(error);
     const code = typeof given === 'string' ? given : '';
-    // The callbacks of an application may throw any number of codes.
+    // Group only by our own codes. The application's callbacks may throw any number of codes, which would grow the map without bound.
     const kind = code.startsWith('PAXAKOS_') ? code : what;
     const [now, former] = [performance.now(), this.#kinds.get(kind)];
     const minute = former !== undefined && now - former.since < 60_000 ? former : { since: now, count: 0 };

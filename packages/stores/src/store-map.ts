@@ -31,7 +31,7 @@ export interface StoreMap {
 /** A store lists its map in pages of this many keys. */
 export const pageKeys = 256;
 
-/** Returns the date from which a stored value is absent, in Unix milliseconds. */
+/** Returns the expiry date of a stored value, in Unix milliseconds. */
 export const expiryOf = (value: unknown): number | undefined => (value as { expiresAt?: number } | null)?.expiresAt;
 
 export const isOver = ({ value }: Item): boolean => (expiryOf(value) ?? Number.POSITIVE_INFINITY) <= Date.now();

@@ -4,7 +4,7 @@ import { inspect } from 'node:util';
 export interface StoreOptions {
   /**
    * A call that has no answer after this many milliseconds fails with `PAXAKOS_ABORTED`.
-   * @defaultValue 5,000, which outlasts a change of the leader
+   * @defaultValue 5,000, which is longer than a leader change takes
    */
   readonly timeoutMs?: number;
   /**
