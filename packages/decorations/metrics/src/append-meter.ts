@@ -19,11 +19,11 @@ import { Tally } from './tally.ts';
 const settled = Promise.resolve();
 const expectedCodes = ['PAXAKOS_ABORTED', 'PAXAKOS_LOST', 'PAXAKOS_NO_QUORUM', 'PAXAKOS_OVERLOADED'];
 
-/** Times the appends that pass it. It is a route, because a wrapper of `aroundAppend` costs several promises for each append. */
+/** Measures the appends that pass through it. It is a `Route`, because a wrapper of `aroundAppend` would cost several promises for each append. */
 export class AppendMeter implements Route {
   readonly durations: Durations = new Durations();
   readonly failures: Tally = new Tally('code', expectedCodes);
-  /** The start of each append that has failed an attempt. */
+  /** The start time of each append that had a failed attempt, so that its duration includes the retries. */
   readonly retried: WeakMap<RoutedAppend, number> = new WeakMap();
   /** The number of open attempts, and the size of their entries. */
   count = 0;
@@ -45,7 +45,7 @@ export class AppendMeter implements Route {
     });
   }
 
-  /** Appends begin and end in bursts. A burst shares one reading of the clock, which costs more than the rest of the measurement. */
+  /** Caches the time until the next microtask. Appends begin and end in bursts, and reading the clock costs more than the rest of the measurement. */
   now(): number {
     if (this.#now !== undefined) return this.#now;
     void settled.then(this.#forgetTime);
@@ -78,7 +78,7 @@ export class AppendMeter implements Route {
   }
 }
 
-/** Stands between an attempt and its listener. One object plays both roles, to spare an allocation. */
+/** Wraps both an attempt and its listener. One object plays both roles, to save an allocation. */
 class TimedAttempt implements Attempt, AttemptListener {
   inner: Attempt | undefined;
   readonly #meter: AppendMeter;
@@ -87,7 +87,7 @@ class TimedAttempt implements Attempt, AttemptListener {
   readonly #startedAt: number;
   readonly #bytes: number;
   #isOpen = true;
-  /** The error of a stall that ends the attempt. It comes again as the failure, and counts once. */
+  /** The error of the stall that has ended the attempt. `onFailure` receives the same error, which must not be counted twice. */
   #lastStall: unknown;
 
   constructor(meter: AppendMeter, append: RoutedAppend, listener: AttemptListener) {
@@ -129,7 +129,7 @@ class TimedAttempt implements Attempt, AttemptListener {
 
   noteFailure(error: unknown): void {
     if (!this.#close()) return;
-    // The line sends such an entry again, and its caller notices nothing.
+    // `PAXAKOS_OUT_OF_TURN` does not count as a failure: the send queue sends the entry again, and the caller notices nothing.
     if (error !== this.#lastStall && !isPaxakosError(error, 'PAXAKOS_OUT_OF_TURN'))
       this.#meter.failures.addError(error);
     this.#meter.retried.set(this.#append, this.#startedAt);
@@ -150,7 +150,7 @@ class TimedAttempt implements Attempt, AttemptListener {
 }
 
 /**
- * Creates a decoration that marks the place at which `metrics` times appends. Add it right after `delegation`, so that the appends of
+ * Creates a decoration that marks the layer at which `metrics` times appends. Add it right after `delegation`, so that the appends of
  * clients, locks and maps count, too. Without it, `metrics` times only the appends of the layers above itself.
  */
 export function appendMeter(): Decoration<'appendMeter', object, Record<never, never>> {

@@ -4,7 +4,7 @@ import type { AsyncService, RecordBatch, Recorded } from '@paxakos/link';
 /** Adds `count` records, whose amounts add up to `sum`, to one metric. `label` is empty if the metric has none. */
 export type Recorder = (sum: number, label: string, count: number) => void;
 
-/** Twice the number of clients that a member serves. It forgets the one that has been silent longest. */
+/** Twice the number of clients that a member can serve. Beyond it, the member forgets the sender that has been silent longest. */
 const sendersMax = 8_192;
 const batchLengthMax = 1_024;
 
@@ -22,14 +22,14 @@ const isRecorded = (record: Recorded): boolean =>
 export function recordService(recorders: ReadonlyMap<string, Recorder>): AsyncService {
   const lastNumbers = new Map<string, number>();
   return {
-    // Otherwise, rules that were written without a thought of metrics would leave them at 0.
+    // Every client may send metrics. Otherwise, rules of `authorize` that do not mention metrics would leave them at 0.
     authorize: async (request) => request,
     async answer(request) {
       const { sender, number, records } = (request ?? {}) as RecordBatch;
       const isList = Array.isArray(records) && records.length <= batchLengthMax;
       if (typeof sender !== 'string' || sender.length > 64 || !Number.isSafeInteger(number) || !isList)
         throw new InvalidError('request', request, 'run the same release on clients and members', 'is malformed');
-      // A query may arrive twice.
+      // A batch may arrive twice, so ignore numbers that this sender has already used.
       if (number <= (lastNumbers.get(sender) ?? 0)) return null;
       lastNumbers.delete(sender);
       lastNumbers.set(sender, number);

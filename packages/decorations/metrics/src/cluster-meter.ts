@@ -50,7 +50,7 @@ export class ClusterMeter {
     };
   }
 
-  /** Counts the voters of the next round, and those that have answered beyond the smallest majority. Learners do not count. */
+  /** Counts the voters of the next round. `spare` is how many more of them have answered than a majority needs. Learners do not count. */
   #votes(answered: readonly NodeId[]): { readonly voters: number; readonly spare: number } {
     const { node, openRounds } = this.#host;
     const cluster = openRounds().clusters.findLast(({ from }) => from <= node.committed + 1);

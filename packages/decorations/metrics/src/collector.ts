@@ -15,7 +15,8 @@ type Reading = readonly (readonly [Labels, Samples])[];
 const collectors = new WeakMap<AnyRegistry, Collector>();
 
 /**
- * Adds the series of a node to a registry. A failed node keeps them until another node takes its labels, and a stopped node has none.
+ * Adds the series of a node to a registry. A failed node keeps its series until another node registers with the same labels. A stopped node has
+ * none.
  */
 export function register(registry: AnyRegistry, source: Source): void {
   addFamilies(registry, families);
@@ -27,7 +28,7 @@ export function addFamilies(registry: AnyRegistry, added: Readonly<Record<string
   collectors.set(registry, collector);
   for (const [family, declared] of Object.entries(added)) {
     const metric = collector.metricOf(family, declared);
-    // The registry ignores a metric that it has under this name. A scrape in OpenMetrics has cut `_total` off the name.
+    // Registering the same metric again does nothing. Restore its name first, because a scrape in OpenMetrics format cuts off `_total`.
     registry.registerMetric(Object.assign(metric, { name: `paxakos_${family}` }));
   }
 }
@@ -67,7 +68,7 @@ class Collector {
   }
 
   async #valuesOf(family: string): Promise<readonly object[]> {
-    // A registry asks all its metrics at once, so they share one reading.
+    // A registry reads all its metrics at the same time, so they share one reading of the nodes.
     this.#reading ??= this.#read().finally(() => {
       this.#reading = undefined;
     });

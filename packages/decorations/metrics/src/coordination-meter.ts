@@ -16,7 +16,7 @@ export class CoordinationMeter {
   readonly #apis: unknown[];
   readonly #locks: (() => Samples) | undefined;
   readonly #recipes: (() => Promise<Samples>)[] = [];
-  /** By the name of their metric. */
+  /** The recorders, by the name of their metric. */
   readonly #recorders = new Map<string, Recorder>();
 
   constructor(host: DecorationHost) {
@@ -64,7 +64,7 @@ function meterLocks({ clock, onEvent }: DecorationHost, probe: Probe, recorders:
   onEvent('trouble', ({ trouble }) => {
     if (trouble.type === 'lost') lost += trouble.count ?? 1;
   });
-  // The entries that a node replays before it starts have been counted in its former life.
+  // Subscribe only after `init`: the entries that a node replays at its start were already counted before the restart.
   onEvent('init', () =>
     onEvent('apply', ({ entry, outcome }) => {
       if (outcome === true && entry?.type === 'lease/clear') expired += 1;

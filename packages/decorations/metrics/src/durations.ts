@@ -4,7 +4,7 @@ import type { Labels, Sample } from './families.ts';
 const shortBounds: readonly number[] = [0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 10_000];
 export const longBounds: readonly number[] = [1, 5, 25, 100, 250, 1_000, 5_000, 15_000, 60_000, 300_000, 3_600_000];
 
-/** A histogram of durations. That of prom-client hashes and checks its labels at each observation, which is too slow for an append. */
+/** A histogram of durations. The histogram of prom-client hashes and checks its labels at each observation, which is too slow for appends. */
 export class Durations {
   readonly #bounds: Float64Array;
   readonly #counts: Float64Array;

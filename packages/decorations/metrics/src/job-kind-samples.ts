@@ -1,7 +1,7 @@
 import type { ProbeReading } from '@paxakos/link';
 import { labelled, type Sample, type Samples } from './families.ts';
 
-/** Returns the samples for the kinds of jobs. Schedules limit the number of these kinds. */
+/** Returns the samples for each kind of job. `@paxakos/schedules` limits the number of kinds. */
 export function jobKindSamples(kinds: NonNullable<ProbeReading['jobKinds']>): Samples {
   const split = (field: 'jobs' | 'runs', label: string): readonly Sample[] =>
     kinds.flatMap((each) =>

@@ -19,7 +19,7 @@ export interface MetricsOptions {
   readonly waitMs?: number | undefined;
   /** The storage of the node, which must come from `timedStorage`. Without it, the node has no sync times. */
   readonly storage?: Storage | undefined;
-  /** Repeats `tuning.queuedBytesMax`, `tuning.openBytesMax` and the `queuedBytesMax` of `delegation`, if the node sets them. */
+  /** If you set `tuning.queuedBytesMax`, `tuning.openBytesMax` or the `queuedBytesMax` of `delegation`, pass the same values here. */
   readonly limits?: { readonly [Name in 'queuedBytesMax' | 'openBytesMax' | 'delegatedBytesMax']?: number | undefined };
 }
 

@@ -11,7 +11,10 @@ export interface Metrics {
   readonly registry: Registry<RegistryContentType>;
 }
 
-/** `metrics` measures these decorations if they were added first. It measures recipes in any order, and no longer reads `schedules` from here. */
+/**
+ * `metrics` measures these decorations if they were added before it. It finds recipes in any order, so `schedules` is listed only for
+ * compatibility.
+ */
 export type MetricsNeeds = Readonly<
   Record<'appendMeter' | 'delegation' | 'clients' | 'locks' | 'maps' | 'schedules', Need<object, true>>
 >;

@@ -82,7 +82,7 @@ export class NodeMeter {
     const { clients, delegation } = this.#host.uses as Neighbours;
     const { limits = {} } = this.#options;
     const { queuedBytesMax = 64 * mebibyte, openBytesMax = 32 * mebibyte, delegatedBytesMax = 64 * mebibyte } = limits;
-    // An estimate: it includes the entries that already have a round, and lacks the size of those that other members have sent.
+    // This is an estimate. It includes entries that already have a round, and omits the size of entries that other members have sent.
     const ownBytes = Math.max(0, this.#appends.bytes - (delegation?.inFlightBytes ?? 0));
     const queuedBytes = queuedAppends === 0 ? 0 : ownBytes + queuedAppends * entryOverheadBytes;
     return {

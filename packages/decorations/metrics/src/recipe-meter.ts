@@ -61,7 +61,7 @@ export function meterRecipe(
 async function gaugeOf(host: DecorationHost, recipe: InstalledRecipe, name: string): Promise<readonly Sample[]> {
   const pauses = new WorkPauses(host.clock);
   const reading = recipe.readGauge(name).then(single, (error: unknown) => {
-    // The node reports an outage by itself.
+    // Errors of the cluster are not reported here, because the node already reports outages.
     if (!isPaxakosError(error) || error.code === 'PAXAKOS_INVALID') host.reportError(`the gauge ${name}`, error);
     return [];
   });

@@ -13,7 +13,7 @@ interface Peer {
   open: { readonly nonce: string; readonly sentAt: number } | undefined;
 }
 
-/** Measures the round trips to the other members. It sends nothing unless it is asked to, and a member without metrics does not answer. */
+/** Measures the round trips to the other members. It sends pings only during a scrape, and a member without metrics does not answer. */
 export class RoundTrips {
   readonly #host: DecorationHost;
   readonly #channel: Channel;

@@ -11,7 +11,7 @@ export function timedStorage(storage: Storage): Storage {
   const append: Storage['append'] = (records) => {
     const startedAt = realTime.now();
     const written = storage.append(records);
-    // The node handles a failure.
+    // Ignore a failure here, because the node receives it through `written`.
     written.then(() => durations.add(realTime.now() - startedAt), ignore);
     return written;
   };
