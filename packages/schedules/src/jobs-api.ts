@@ -20,25 +20,25 @@ export interface HandleOptions<Data = unknown>
    * @defaultValue 16
    */
   readonly concurrency?: number;
-  /** Checks and types `data` before each run. If it refuses the data, the run has failed. */
+  /** Checks and types `data` before each run. If the data is invalid, the run fails. */
   readonly schema?: ValueSchema<Data>;
   /**
-   * For a job that throws or times out. With `'skip'`, it has failed for good. `'retry'` runs it again after a backoff.
+   * Applies if a job throws or times out. With `'skip'`, the job fails permanently. `'retry'` runs it again after a backoff.
    * @defaultValue `'skip'`
    */
   readonly failed?: 'skip' | 'retry';
   /**
-   * For a run whose process dies, or that a stop interrupts. `'retry'` runs the job again. With `'skip'`, it has failed for good.
+   * Applies if the worker dies or stops during a run. `'retry'` runs the job again. With `'skip'`, the job fails permanently.
    * @defaultValue `'retry'`
    */
   readonly interrupted?: 'skip' | 'retry';
   /**
-   * For a run whose key gets a new plan. `'abort'` aborts its signal. `'finish'` lets it end. Either way, the new plan starts after that end.
+   * Applies if `plan` replaces a running job. `'abort'` aborts the run's signal, and `'finish'` does not. The new job starts after that run ends.
    * @defaultValue `'abort'`
    */
   readonly replaced?: 'abort' | 'finish';
   /**
-   * The number of attempts after which a job has failed for good, from 1 to 1,000.
+   * The number of attempts after which a job fails permanently, from 1 to 1,000.
    * @defaultValue 10
    */
   readonly attemptsMax?: number;
@@ -50,7 +50,7 @@ export interface JobStatus {
   readonly key: string;
   /** Absent if the job was planned without a group. */
   readonly group?: string;
-  /** A job also waits between its attempts. `'failed'` lasts until `retry`, `plan` or `cancel`. */
+  /** A job is also `'waiting'` between its attempts. It stays `'failed'` until a call of `retry`, `plan` or `cancel`. */
   readonly state: 'waiting' | 'running' | 'failed';
   /** The date of the job, or the end of its backoff; `null` if it was planned without a date, and has not started. */
   readonly at: string | null;
@@ -60,7 +60,7 @@ export interface JobStatus {
   readonly running: RunStatus | null;
   /** The attempt that has ended last. */
   readonly last: RunResult | null;
-  /** The reason why the job has failed for good, or `null`. */
+  /** The reason why the job has failed permanently, or `null`. */
   readonly error: string | null;
   /** The number of jobs that wait behind this one in its group. Absent if there are none, or if this job has not started yet. */
   readonly blocked?: number;
@@ -73,9 +73,9 @@ export interface JobKindStatus extends Readonly<Record<JobStatus['state'], numbe
   readonly due?: number;
   /** The number of waiting jobs that wait for their date, for their backoff, or for a backoff in their group. Present if `due` is. */
   readonly delayed?: number;
-  /** The time since which the oldest of the `due` jobs is due, as an ISO 8601 string, or `null`. Present if `due` is. */
+  /** The time at which the oldest of the `due` jobs became due, as an ISO 8601 string, or `null`. Present if `due` is. */
   readonly oldestDueAt?: string | null;
-  /** The number of waiting jobs whose group is held by a job that has failed for good. Absent if there are none. */
+  /** The number of waiting jobs whose group is blocked by a permanently failed job. Absent if there are none. */
   readonly blocked?: number;
   /** The earliest date of a waiting job, as an ISO 8601 string. It lies in the past during a backlog. */
   readonly nextAt: string | null;
@@ -97,7 +97,7 @@ export interface ListJobsOptions extends SignalOptions {
   readonly state?: JobStatus['state'];
   /** Selects the jobs of this group, in the order in which they will run. */
   readonly group?: string;
-  /** Selects the jobs whose keys come after this string. With `group`, selects the jobs behind the one with this key, or all if it is gone. */
+  /** Selects the jobs whose keys sort after this key. With `group`, selects the jobs behind this key's job, or all jobs if that job is gone. */
   readonly after?: string;
   /**
    * The maximum number of jobs in the result, up to 1,000.
@@ -114,7 +114,7 @@ export interface JobCalls {
   /**
    * Stores a job, which one of the processes that handle its kind runs at least once. It replaces the job with the same kind and key.
    *
-   * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if there is no room, and `AppendError` (`PAXAKOS_UPGRADE`) while a member is too old.
+   * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if the quota of jobs is full, and `AppendError` (`PAXAKOS_UPGRADE`) while a member is too old.
    * @example
    * ```ts
    * await replica.schedules.plan('mail', 'order-1', { at: new Date(Date.now() + 60_000), data: { to: 'ada' } });
@@ -122,7 +122,8 @@ export interface JobCalls {
    */
   plan<Data = unknown>(kind: string, key: string, options?: PlanOptions<Data> & SignalOptions): Promise<void>;
   /**
-   * Removes a job in any state, and aborts the signal of its run, whose later plans of that key have no effect. Resolves to false if it does not exist.
+   * Removes a job in any state. Resolves to false if the job does not exist. If the job is running, its signal is aborted, and its handler
+   * can no longer plan that key again.
    *
    * @example
    * ```ts
@@ -135,7 +136,7 @@ export interface JobCalls {
    * delays the jobs. Resolves when `signal` is aborted or the process stops, but not before its runs have ended or are given up.
    *
    * @throws `ForbiddenError` (`PAXAKOS_FORBIDDEN`) if the members refuse this client, and the error with which the process has left its
-   * cluster for good.
+   * cluster permanently.
    * @example
    * ```ts
    * replica.schedules.handle('mail', ({ key, data }) => sendMail(key, data), { failed: 'retry' }).catch(console.error);
@@ -147,7 +148,7 @@ export interface JobCalls {
     options?: HandleOptions<Data>,
   ): Promise<void>;
   /**
-   * Lets a job that has failed for good begin again with its first attempt, and before the other jobs of its group. Resolves to false for any other job.
+   * Restarts a permanently failed job at its first attempt, ahead of the other jobs of its group. Resolves to false for any other job.
    *
    * @example
    * ```ts
@@ -165,7 +166,8 @@ export interface JobCalls {
    */
   job(kind: string, key: string, options?: SignalOptions): Promise<JobStatus | undefined>;
   /**
-   * Resolves to jobs of a kind, sorted by key, or to those of one group in their order. A list of more than 64 is no snapshot.
+   * Resolves to jobs of a kind, sorted by key, or to those of one group in their order. More than 64 jobs are read in pages, so
+   * such a list is not a consistent snapshot.
    *
    * @example
    * ```ts
@@ -190,7 +192,7 @@ export interface JobCalls {
  */
 export interface JobKindCalls {
   /**
-   * Lets no process start a further run of this kind, also after restarts. Plans are still stored, and running jobs finish. The kind need
+   * Stops all workers from starting jobs of this kind, even after restarts. New jobs are still stored, and running jobs finish. The kind need
    * not have jobs. Up to 1,000 kinds can be paused.
    *
    * @example

@@ -42,9 +42,9 @@ import { ambiguityOf } from './timetable/dialects.ts';
 const loopsMax = 12_000;
 /** The time for which a call waits for the schedules that its own process has just begun to run, in milliseconds. */
 const registrationMsMax = 10_000;
-/** The number of schedules that may pass each gate at once. */
+/** The number of concurrent writes that each semaphore allows. */
 const permitsMax = 256;
-/** The time for which `remove` waits for a sign of the processes that may run the schedule, in milliseconds. */
+/** `remove` waits this many milliseconds for a process that still runs the schedule to clear `rollCall`. */
 const rollCallMs = 2_000;
 
 const overviewLength = 100;
@@ -84,7 +84,7 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     const scheduleCount = (): number => Math.max(1, this.#loops.size, clusterClock.scheduleCount);
     const isNearLimit = (record: ScheduleRecord): boolean => {
       const { jobs = false, schedules = false } = clusterClock.nearLimit ?? {};
-      // A finished date counts towards the quota of jobs.
+      // A schedule whose date is over counts towards the quota of jobs.
       return schedules || (jobs && dateOf(record) !== undefined);
     };
     this.#parts = {
@@ -157,7 +157,7 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     if (all.length === 0) return [];
     const { reached: now } = await abortable(this.#parts.clusterClock.read(), signal);
     const statuses: ScheduleStatus[] = [];
-    // In portions, because a client can have only so many open calls.
+    // Read in batches, because a client has a limit on open calls.
     for (let at = 0; at < all.length; at += 256) {
       const portion = all.slice(at, at + 256).map(([name, record]) => this.#statusOf(name, record, now, options));
       statuses.push(...(await Promise.all(portion)));
@@ -188,7 +188,7 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     return { schedules, histories, hasMore };
   }
 
-  /** If no other process runs the schedule, the record keeps the run of a dead process. Only its lock tells. */
+  /** Omits runs whose locks are gone. The record keeps the run of a dead process if no other process runs the schedule. */
   async #statusOf(name: string, record: ScheduleRecord, now: number, options: SignalOptions): Promise<ScheduleStatus> {
     const holders = await Promise.all(
       record.running.map(({ lane }) => this.#parts.locks.holdersOf(lockOf(name, lane), options)),
@@ -247,7 +247,7 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     if (own?.isEnding === false) await this.#registered([own], signal);
     const othersOf = ({ running }: ScheduleRecord): ClaimedRun[] => running.filter(({ node }) => node !== id);
     const call = (record: ScheduleRecord): ScheduleRecord | undefined =>
-      // No process creates the record of a date again, so its removal cancels it everywhere.
+      // No process recreates the record of a schedule with a date, so its removal cancels that schedule everywhere.
       dateOf(record) !== undefined || (record.line?.every((each) => each === id) && othersOf(record).length === 0)
         ? undefined
         : { ...record, rollCall: record.rollCall ?? random() };
@@ -257,7 +257,8 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     const isAnswered = (record: ScheduleRecord | undefined): boolean => record?.rollCall !== called.rollCall;
     await this.#waitFor(name, isAnswered, signal);
     try {
-      // A blocked process cannot answer, but holds the lock of its run. `holdersOf` would need the right to list schedules.
+      // A blocked process cannot clear `rollCall`, but still holds its run's lock. Try to take that lock, because `holdersOf` would need the right
+      // to list schedules.
       for (const { lane } of othersOf(called))
         await (await locks.take(lockOf(name, lane), { ...options, waitMs: 0 })).release();
     } catch (error) {

@@ -88,7 +88,7 @@ export interface ScheduleOptions {
   /** Withdraws this process from the schedule, and aborts the signals of its runs. */
   readonly signal?: AbortSignal;
   /**
-   * The time that a job has to end after a stop, a withdrawal, a revocation or `timeoutMs`, in milliseconds. At most 3,600,000.
+   * The milliseconds that a job gets to end after a stop, an abort of `signal`, a revoked lock or `timeoutMs`. At most 3,600,000.
    * @defaultValue 2,000
    */
   readonly graceMs?: number;
@@ -136,7 +136,7 @@ export interface ScheduleStatus {
   readonly isPaused?: boolean;
   /** True if a run lasts much longer than expected, or if no process has taken a tick that is a minute late. */
   readonly isOverdue?: boolean;
-  /** The due ticks that wait for an overdue run. When it ends, `missed` decides about them. */
+  /** The number of due ticks that wait for an overdue run. When that run ends, the option `missed` decides which of them run. */
   readonly blockedTicks?: number;
 }
 
@@ -166,7 +166,7 @@ export interface Schedules {
    * Resolves when `signal` is aborted or the process stops, but not before its jobs have ended or are given up.
    *
    * @throws `ForbiddenError` (`PAXAKOS_FORBIDDEN`) if the members refuse this client, `MapFullError` (`PAXAKOS_MAP_FULL`) if there is no
-   * room for a new schedule, and the error with which the process has left its cluster for good.
+   * quota left for a new schedule, and the error with which the process has left its cluster permanently.
    * @example
    * ```ts
    * replica.schedules.run('report', '0 3 * * *', writeReport, { timeZone: 'Europe/Berlin' }).catch(console.error);
@@ -193,7 +193,7 @@ export interface Schedules {
    */
   trigger(name: string, options?: SignalOptions): Promise<void>;
   /**
-   * Forgets a schedule that no process runs any more. Resolves to false if it does not exist. Waits up to 2 s for a sign of other processes.
+   * Forgets a schedule that no process runs any more. Resolves to false if it does not exist. Waits up to 2 s to detect other processes.
    * A schedule with a date is cancelled at once, also if processes run it.
    *
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if a process still runs the schedule, and the errors of `node.append`.

@@ -70,7 +70,7 @@ const jobGauges = {
 };
 
 /**
- * Creates a decoration that runs each tick of a job in one process. Add `locks` and `maps` first. `maps({})` is enough.
+ * Creates a decoration for cron jobs and background jobs. Add `locks` and `maps` first. `maps({})` is enough.
  *
  * @returns The decoration. Its API is `node.schedules`.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
@@ -180,7 +180,7 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
   };
 }
 
-/** Jobs must not crowd out dates, so this many schedules may exist whatever the jobs take. */
+/** Jobs must not crowd out schedules with dates, so this many schedules are allowed even if the quota of jobs is full. */
 const assuredSchedules = 65_536;
 
 function quotasIn(state: unknown): Pick<ClusterTime, 'isFull' | 'nearLimit'> {

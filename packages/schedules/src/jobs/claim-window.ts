@@ -1,13 +1,16 @@
-/** A process claims at once only as many jobs as it can begin within this many milliseconds. */
+/** A worker claims only as many jobs at a time as it can start within this many milliseconds. */
 const aheadMs = 100;
 
 /**
- * Limits the jobs that a process claims at once, so that idle processes share a burst. The window begins at one job, and doubles with each
- * round of claims, unless the handlers compute. No member can do this, because each knows only its own processes.
+ * Limits how many jobs a worker claims at a time, so that idle workers get a share of a burst. It works like TCP slow start: the window begins at
+ * one job, and doubles with each batch of claims. It stays small if the handlers block the event loop. A member cannot balance the load instead,
+ * because it knows only the workers that are connected to it.
+ *
+ * Call `enter` for each claim, and `leave` once its handler has started or the attempt has ended.
  */
 export class ClaimWindow {
   readonly #concurrency: number;
-  /** The attempts whose handlers have not had their slice yet. */
+  /** The claimed attempts whose handlers have not finished their first time slice. */
   readonly #starting = new Set<object>();
   #size = 1;
   #blockedMs = 0;
@@ -27,7 +30,7 @@ export class ClaimWindow {
     this.#starting.add(attempt);
   }
 
-  /** Only an attempt whose handler was called has `blockedMs`. Returns true if the window has opened by this call. */
+  /** Pass `blockedMs` only if the handler was called. Returns true if this call has reopened the window. */
   leave(attempt: object, blockedMs?: number): boolean {
     const wasClosed = this.available === 0;
     this.#starting.delete(attempt);
@@ -38,7 +41,7 @@ export class ClaimWindow {
     return wasClosed && this.available > 0;
   }
 
-  /** Notes that only this many jobs were due. The next burst begins with that window. */
+  /** Called if only `count` jobs were due. The next burst begins with a window of that size. */
   shrinkTo(count: number): void {
     this.#size = Math.max(1, count);
   }

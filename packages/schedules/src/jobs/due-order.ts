@@ -1,11 +1,11 @@
 import { SortedKeys } from '@paxakos/coordination/jobs';
 
-/** A job, or the turn of a group. */
+/** An item that becomes due: a job, or the entry of a group in the round robin. */
 export interface Due {
   readonly part: 'dated' | 'undated' | 'failed';
-  /** Without a date, the time at which this member first saw it. */
+  /** The date of the item. If it has none, the time at which this member first saw it. */
   readonly dueAt: number;
-  /** Sorts the items of its part. */
+  /** The sort key among the items with the same `part`. */
   readonly order: string;
 }
 
@@ -15,7 +15,7 @@ export const digitsOf = (number: number): string => number.toString(36).padStart
 /** Items that have not failed, in the order in which they become due. */
 export class DueOrder<Item extends Due> {
   readonly #dated = new SortedKeys<Item>(orderOf);
-  /** These are kept apart, because they are due whatever the clocks say. */
+  /** Items without a date have their own list, because they are due whatever the clocks say. */
   readonly #undated = new SortedKeys<Item>(orderOf);
 
   get isEmpty(): boolean {
@@ -30,7 +30,7 @@ export class DueOrder<Item extends Due> {
     (item.part === 'dated' ? this.#dated : this.#undated).delete(item);
   }
 
-  /** Yields the earliest first. All that are due at `now` come before the others. */
+  /** Yields the items, earliest first. All items that are due at `now` come before the others. */
   *at(now: number): IterableIterator<Item> {
     const dated = this.#dated.from('');
     let next = dated.next();

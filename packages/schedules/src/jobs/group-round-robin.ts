@@ -1,20 +1,29 @@
 import { type Due, DueOrder, digitsOf } from './due-order.ts';
 import { type GroupedJob, JobGroup } from './job-group.ts';
 
-/** The place of a group among the others. A group gets the last place whenever its front changes. */
+/** The position of a group in the round robin. A group moves to the back whenever its first job (`front`) changes. */
 interface RotationEntry extends Due {
   readonly front: GroupedJob;
 }
 
-/** When a change has happened: its version, and the time of this member. */
+/** The version of a change, and the time at which this member has processed it. */
 export interface Moment {
   readonly version: number;
   readonly now: number;
 }
 
-/** The groups of one kind. Each has one turn, however many jobs it has, and none while its job has failed for good. */
+/**
+ * Serves the job groups of one kind in round-robin order, so that a long group cannot starve the others.
+ *
+ * `JobQueue` calls `change` for each grouped job that it adds or deletes, and `dueAt` lists the jobs that may be offered. Only the first job of a
+ * group (its `front`) may run. Each write to that job sends the group to the back of the rotation. If the front has a future date, the group is
+ * sorted by that date instead.
+ *
+ * Invariant: each group has exactly one entry in `#rotation`, however many jobs it has. The exception is a group whose front has failed
+ * permanently, which has none.
+ */
 export class GroupRoundRobin {
-  /** The number of jobs that wait behind one that has failed for good. */
+  /** The number of jobs that wait behind a permanently failed job of their group. */
   blockedCount = 0;
   readonly #groups = new Map<string, { readonly group: JobGroup; entry: RotationEntry | undefined }>();
   readonly #rotation = new DueOrder<RotationEntry>();
@@ -43,23 +52,23 @@ export class GroupRoundRobin {
     if (known.entry !== undefined) this.#rotation.add(known.entry);
   }
 
-  /** Yields the next job of each group that is due, in the order of their turns. Returns the earliest date of the others. */
+  /** Yields the first job of each group if that job is due, in round-robin order. Returns the earliest date of the other groups. */
   *dueAt(now: number): Generator<GroupedJob, number> {
     let nextAt = Number.POSITIVE_INFINITY;
     for (const { front, part } of this.#rotation.at(now)) {
       if (front.part !== 'dated' || front.dueAt <= now) yield front;
       else if (part === 'dated') return Math.min(nextAt, front.dueAt);
-      // The date has passed only on the clock of this member.
+      // The date had passed on this member's clock, but has not at the caller's time `now`.
       else nextAt = Math.min(nextAt, front.dueAt);
     }
     return nextAt;
   }
 }
 
-/** A date in the past gives no earlier turn. Otherwise, a long group of such jobs would make all others wait. */
+/** A past date does not move a group forward. Otherwise, a long group of overdue jobs would starve all other groups. */
 function rotationEntryOf(front: GroupedJob, { version, now }: Moment): RotationEntry {
   if (front.part === 'dated' && front.dueAt > now)
     return { front, part: 'dated', dueAt: front.dueAt, order: front.order };
-  // A new plan can move a job to another group, and so renew two turns at once.
+  // One write can move a job to another group, and so create two entries with the same version. The job's position breaks the tie.
   return { front, part: 'undated', dueAt: now, order: [digitsOf(version), front.position.order].join('') };
 }

@@ -9,7 +9,7 @@ import { checkedPolicy, policyNames, type RunPolicy } from '../runs/run-argument
 export interface Handling extends RunPolicy {
   readonly concurrency: number;
   readonly replaced: 'abort' | 'finish';
-  /** Exists if the call has a schema. Resolves to the data for the handler. */
+  /** Validates the data of a job, and resolves to the data for the handler. Defined only if the options have a `schema`. */
   readonly checkData: ((data: unknown) => Promise<unknown>) | undefined;
   handler(this: void, run: JobRun): unknown;
 }

@@ -11,47 +11,59 @@ import { answerJobsMax, type FetchRequest, type FetchResponse, type NextPoll } f
 import { PrefetchBuffer } from './prefetch-buffer.ts';
 import type { RunHold } from './run-hold.ts';
 
-/** While other processes have due jobs, a process with a free place looks at this interval whether they have died, in milliseconds. */
+/** While other workers hold due jobs, a worker with a free slot polls at this interval in case they die, in milliseconds. */
 const sharedMs = 500;
-/** A far date needs no timer of its length. */
+/** The longest sleep. If the next job is due later, the loop wakes up and sleeps again. */
 const sleepMsMax = 3_600_000;
-/** Each query names the running keys. Beyond this length of them, no job starts, so that they fit into it even as JSON with escapes. */
+/**
+ * Each query lists the keys of the running jobs. Above this total length, the worker fetches no more jobs, so that the list fits into a query
+ * even as JSON with escapes.
+ */
 const keysLengthMax = 128_000;
 
-/** The end of a run waits at most this many milliseconds for the next claims, whose entry it shares. */
+/** The result of a run waits up to this many milliseconds for the next claims, so that both share one log entry. */
 const batchMs = 10;
-/** A process without a free place asks for news only after this many milliseconds. Short jobs have ended by then. */
+/** A worker without a free slot waits this many milliseconds before it opens a long poll. Short jobs have ended by then. */
 const busyMs = 20;
-/** While due jobs fill all places, a reading of the time serves for this many milliseconds. */
+/** While there are enough due jobs to fill all slots, the worker caches the cluster time for this many milliseconds. */
 const timeMs = 100;
-/** The offers by which a reserve exceeds `concurrency`, so that one query serves several entries. */
+/** Prefetch this many jobs beyond `concurrency`, so that one query feeds several writes. */
 const prefetchExtra = 32;
-/** While this many suspects of a kind wait in a process, it asks for no further ones. */
+/** While this many jobs of a kind are quarantined, the worker fetches no more jobs that are suspected of crashes. */
 const quarantinedMax = 64;
 
 async function afterMicrotasks(): Promise<void> {
   for (let hops = 0; hops < 8; hops += 1) await Promise.resolve();
 }
 
-/** Handles one kind of job with one timer and one open query. Each turn asks a member for as many due jobs as the process can start. */
+/**
+ * The worker for one kind of job. It needs one timer and one open query, however many jobs wait.
+ *
+ * Each `step` fetches as many due jobs as the worker can start (`schedules/offers`), and starts a `JobAttempt` for each free slot. The loop then
+ * sleeps until the next job is due, a run ends, or a long poll (`schedules/news`) reports a change. Both queries list the running keys, which is
+ * how the worker learns of a cancellation. An offer reserves nothing in the log: only the claim of the attempt decides who runs a job. The
+ * results of runs wait in `#batch`, so that they share a log entry with the next claims.
+ *
+ * Invariant: `#attempts` has at most one attempt for each key, and `#active` has at most `concurrency` attempts.
+ */
 export class HandleLoop extends WorkLoop {
   readonly handling: Handling;
   readonly isPlanned = true;
   isNearLimit = false;
   readonly #parts: JobParts;
-  /** By key. */
+  /** The attempts by the key of their job, from the claim until the result is recorded. */
   readonly #attempts = new Map<string, JobAttempt>();
   readonly #tasks = new Set<Promise<void>>();
   readonly #holds: JobHolds;
   readonly #prefetched: PrefetchBuffer;
-  /** The attempts whose handlers have not ended. */
+  /** The attempts that use a concurrency slot. An attempt frees its slot when its handler ends. */
   readonly #active = new Set<JobAttempt>();
-  /** The suspects that wait, without a place. */
+  /** Jobs that may have crashed a worker. They wait here, and use no concurrency slot. */
   readonly #quarantined = new Set<JobAttempt>();
   readonly #window: ClaimWindow;
   #listening: AbortController | undefined;
   #cancelBusy: (() => void) | undefined;
-  /** The ends that wait for the next claims. */
+  /** Delays the results of runs until the next claims are sent. `begin` releases the results. */
   #batch: { readonly begun: Promise<void>; begin(): void } | undefined;
   #time: { readonly now: number; readonly readAt: number } | undefined;
   #isFull = false;
@@ -101,7 +113,7 @@ export class HandleLoop extends WorkLoop {
     if (this.#active.size >= this.handling.concurrency) return false;
     this.#quarantined.delete(attempt);
     this.#active.add(attempt);
-    // The open query may leave out suspects.
+    // The open query may have `skipsSuspects` set, so ask again.
     this.wake();
     return true;
   }
@@ -129,7 +141,7 @@ export class HandleLoop extends WorkLoop {
     this.#stopListening();
     const now = await this.#now();
     const request = this.#requestAt(now);
-    // The answer says nothing about a later attempt with the same key, which may start from the reserve meanwhile.
+    // A prefetched job with the same key may start during the query. The answer must not be applied to that later attempt.
     const asked = new Map(this.#attempts);
     const { offers, changed, nextAt, isShared, sharesLocks = false, isNearLimit = false } = await this.#ask(request);
     if (this.isEnding) return 0;
@@ -156,7 +168,7 @@ export class HandleLoop extends WorkLoop {
     await this.#holds.close();
   }
 
-  /** Sends the ends that wait, and claims a job for each free place. The ends come first, and in the same entry. */
+  /** Sends the waiting results, and claims a job for each free slot. The results come first in the same log entry. */
   async #fill(): Promise<void> {
     this.#batch?.begin();
     await Promise.resolve();
@@ -169,7 +181,7 @@ export class HandleLoop extends WorkLoop {
     await this.#fill();
     if (this.isEnding) return;
     if (this.#prefetched.size <= this.handling.concurrency) this.wake();
-    // The open query does not name the new runs, so they would not hear of a cancellation.
+    // The open query does not list the new runs, so they would miss a cancellation. Replace it soon.
     else this.#whenBusy(this.wake);
   }
 
@@ -178,7 +190,7 @@ export class HandleLoop extends WorkLoop {
     this.#cancelBusy = this.#parts.clock.after(busyMs, ask);
   }
 
-  /** A member takes only so many keys, with those whose ends are not recorded yet. */
+  /** A query may list at most `concurrencyMax` keys, including those of ended runs whose results are not recorded yet. */
   get #freeSlots(): number {
     const { concurrency } = this.handling;
     const keysMax = Math.min(2 * concurrency + this.#quarantined.size, concurrencyMax);
@@ -190,7 +202,7 @@ export class HandleLoop extends WorkLoop {
     this.#listening?.abort(null);
   }
 
-  /** An older reading is safe, because it only makes fewer jobs due. */
+  /** Resolves to the cluster time. A cached time is safe, because it can only make fewer jobs due. */
   async #now(): Promise<number> {
     const readAt = this.#parts.clock.now();
     if (this.#time === undefined || !this.#isFull || readAt >= this.#time.readAt + timeMs)
@@ -201,7 +213,7 @@ export class HandleLoop extends WorkLoop {
   #nextBatch(): Promise<void> {
     if (this.isEnding) return Promise.resolve();
     if (this.#batch !== undefined) return this.#batch.begun;
-    // The other runs of this turn end within the next microtasks.
+    // Other runs that end in this turn of the event loop do so within a few microtasks. Wait for them, and refill all slots together.
     if (this.#prefetched.size > 0) void afterMicrotasks().then(() => this.#fillFromBuffer());
     else this.wake();
     let begin = (): void => {};
@@ -239,7 +251,7 @@ export class HandleLoop extends WorkLoop {
     try {
       return (await this.#parts.link.query<FetchResponse>('schedules/offers', request, options)).value;
     } catch (error) {
-      // The member tells the time, so it has schedules, but it lacks this service.
+      // The member has answered the query for the time, so it has schedules. It lacks this service only because it is too old.
       if (!lacksService(error)) throw error;
       throw new AppendError('PAXAKOS_UPGRADE', 'none', 'a member is too old for jobs: upgrade paxakos on all members');
     }
@@ -265,7 +277,7 @@ export class HandleLoop extends WorkLoop {
       .then(() => {
         this.#attempts.delete(offer.key);
         this.#tasks.delete(task);
-        // While all places are taken, the end of the next run wakes the loop.
+        // If no slot is free, there is no need to wake the loop: the end of the next run does that.
         this.#active.delete(attempt);
         this.#quarantined.delete(attempt);
         if (this.#window.leave(attempt) || (this.#freeSlots > 0 && this.#batch === undefined)) this.wake();

@@ -1,9 +1,12 @@
 import type { Clock } from '@paxakos/core/contracts';
 import { pause } from '@paxakos/core/plugin-kit';
 
-/** After this many milliseconds of handlers, timers and sockets get their turn. */
+/** After handlers have run for this many milliseconds, the slicer yields to timers and sockets. */
 const sliceMs = 50;
-/** After a longer slice, they get this share of its time, up to `sliceMs`. The renewal of a lock takes several turns of the event loop. */
+/**
+ * After a slice of `sliceMs` or more, the slicer pauses for this share of its length, up to `sliceMs`. A single yield is not enough, because the
+ * renewal of a lock takes several turns of the event loop.
+ */
 const restShare = 0.05;
 
 interface Slice {
@@ -12,7 +15,7 @@ interface Slice {
   count: number;
 }
 
-/** Calls the handlers of one process in slices, so that their blocks of the event loop do not add up. */
+/** Calls the handlers of one process in time slices, so that many CPU-heavy handlers do not add up to one long block of the event loop. */
 export class HandlerTimeSlicer {
   readonly #clock: Clock;
   readonly #stopping: AbortSignal;
@@ -29,7 +32,7 @@ export class HandlerTimeSlicer {
     return this.#clock.now() < since + sliceMs ? fn() : ended.then(() => this.take(fn));
   }
 
-  /** Counts a run that begins. Resolves after its slice, to the milliseconds for which each such run has blocked on average. */
+  /** Counts a starting run. Resolves after the present slice, to the average milliseconds for which its runs have blocked the event loop. */
   begin(): Promise<number> {
     const slice = this.#present();
     slice.count += 1;

@@ -19,49 +19,49 @@ export interface JobParts extends LoopParts {
   readonly jobs: VersionedMap;
   readonly runs: RunCalls;
   readonly slicer: HandlerTimeSlicer;
-  /** Admits one job at a time whose process has died repeatedly, so that the culprit does not use up the attempts of the others. */
+  /** Jobs that may crash their workers (`isSuspect`) run one at a time, so that the real culprit does not use up the attempts of the others. */
   readonly suspects: Semaphore;
   /** Adds a run to the metrics of its kind. */
   countRun(this: void, kind: string, outcome: RunEnd['outcome']): void;
 }
 
-/** The loop for which an attempt works. */
+/** The worker that has started an attempt. */
 export interface AttemptOwner {
   readonly handling: Handling;
   readonly ending: AbortSignal;
-  /** True if the member has last asked for brief errors. */
+  /** True if the member's last answer said that the quota is nearly full, so that failed runs must store brief errors. */
   readonly isNearLimit: boolean;
-  /** Returns `undefined` if another process has the job, or the majority is gone. */
+  /** Takes the lock for a run. Returns `undefined` if another process has the job, or if no majority is reachable. */
   hold(id: string): RunHold | Promise<RunHold | undefined>;
-  /** Frees the place of an attempt that has to wait. */
+  /** Frees the slot of a suspect job while it waits for the `suspects` semaphore. */
   quarantine(attempt: JobAttempt): void;
-  /** Gives that attempt a place again. Returns false if none is free. */
+  /** Gives a quarantined attempt a slot again. Returns false if no slot is free. */
   readmit(attempt: JobAttempt): boolean;
-  /** Called when timers have run after the call of a handler. */
+  /** Called after the time slice in which the handler was called. `blockedMs` estimates how long the handler has blocked the event loop. */
   onRunBegun(attempt: JobAttempt, blockedMs: number): void;
   /** Called when a handler has ended, or is given up. */
   onRunEnd(attempt: JobAttempt, durationMs: number): void;
-  /** Repeats a write through an outage, so that a job that has ended does not run again. */
+  /** Retries a write until an outage is over, so that a finished job does not run again. */
   persist(write: () => Promise<unknown>): Promise<void>;
 }
 
-/** A suspect leaves its gate after this many milliseconds, because it may hang. */
+/** A suspect job releases the `suspects` semaphore after this many milliseconds even if it still runs, because it may hang. */
 const aloneMsMax = 30_000;
 /** A run without `timeoutMs` causes a warning after this many milliseconds. */
 const warnAfterMs = 300_000;
 
-/** What the calls of a handler see of its run. */
+/** The run as `plan` and `cancel` see it if its own handler calls them. */
 export interface OwnRun extends EnclosingRun {
-  /** Stores a plan for the key of the run, unless the job is cancelled. */
+  /** Enqueues the run's own key again, unless the job was cancelled. */
   replan(plan: JobPlan, options: SignalOptions): Promise<void>;
 }
 
 /**
- * Sees one offered job through: claims it, calls the handler, and records the end. Each write names the version
- * that it replaces, so none of them touches a later plan, or revives a cancelled one.
+ * One attempt at an offered job: claims the job, calls the handler, and records the result. Each write is a compare-and-set on the job's version,
+ * so it can neither overwrite a newer job with the same key, nor revive a cancelled job.
  */
 export class JobAttempt {
-  /** The plan that the key had when this process last looked. */
+  /** The `plan` number that this worker has last seen for the key, or 0 if the job is deleted. */
   seen: number;
   /** Exists while the handler runs. */
   call: JobCall | undefined;
@@ -73,10 +73,10 @@ export class JobAttempt {
   readonly #plan: number;
   #own: OwnRun | undefined;
   #ended: JobCall | undefined;
-  /** Exists if `handle` waits for a handler that a stop has given up. */
+  /** Set if a stop has given up the handler, and `handle` must still wait for it. */
   #lateEnd: Promise<void> | undefined;
   #isReplaced = false;
-  /** Ends the wait of a suspect. */
+  /** Aborts the wait for the `suspects` semaphore. */
   #waiting: AbortController | undefined;
 
   constructor(parts: JobParts, owner: AttemptOwner, offer: StoredJob) {
@@ -89,7 +89,7 @@ export class JobAttempt {
     this.seen = this.#plan;
   }
 
-  /** Notes that the job was moved or cancelled. `by` is the token of the run that has moved it. */
+  /** Called if the job was replaced, or cancelled (`plan` is 0). If a handler has replaced the job, `by` is the token of its run. */
   replace(plan: number, by: number): void {
     this.seen = plan;
     this.#waiting?.abort(null);
@@ -117,7 +117,7 @@ export class JobAttempt {
     const unwatch = whenAborted(owner.ending, () => waiting.abort(null));
     let work: Promise<void> | undefined;
     const start = async (): Promise<void> => {
-      // Without a place, the job must not hold up the suspects of other kinds. It is offered again for the next free one.
+      // No slot is free, so release the semaphore for the suspects of other kinds. The member offers this job again later.
       if (mustWait && !owner.readmit(this)) return;
       work = this.#attempt();
       await endWithin(clock, aloneMsMax, abortable(work, owner.ending));
@@ -132,12 +132,12 @@ export class JobAttempt {
 
   async #attempt(): Promise<void> {
     const taking = this.#owner.hold(this.#id);
-    // Without a pause, the claim shares the entry of its turn.
+    // Avoid a needless `await`, so that this claim shares a log entry with the other writes of this turn of the event loop.
     const hold = taking instanceof Promise ? await taking : taking;
     if (hold === undefined) return;
     const { run } = this.#record;
     try {
-      // A process records the end of a run before it lets go. So a run that a member offers is interrupted.
+      // A worker records the result of a run before it releases the lock. So if an offered job still has a run, that run was interrupted.
       await (run === undefined
         ? this.#claim(hold)
         : this.#fail(hold, this.#record, this.#offer.version, run, unreported));
@@ -163,7 +163,7 @@ export class JobAttempt {
     const owner = this.#owner;
     const { token } = record.run;
     if (this.#isReplaced) return;
-    // The handler was never called, so this is no attempt.
+    // The lock was lost before the handler was called. Undo the claim, so that it does not count as an attempt.
     if (!hold.lock.isHeld) return owner.persist(() => hold.close({ version, record: holding(this.#record) }));
     const known = { version, plans: 0 };
     const own: OwnRun = {
@@ -192,7 +192,7 @@ export class JobAttempt {
     if (isAwaited) this.#lateEnd = lateEnd;
   }
 
-  /** Only the log can tell that the job still exists, because a cancellation may be on its way (H120). */
+  /** Uses compare-and-set, because a cancellation may be in flight, and only the log can tell whether the job still exists (H120). */
   async #replan(
     own: OwnRun,
     known: { version: number; plans: number },
@@ -202,7 +202,7 @@ export class JobAttempt {
     const { jobs } = this.#parts;
     const number = ++known.plans;
     own.hasReplanned = true;
-    // The last of several plans counts.
+    // If the handler calls `plan` several times, the last call wins.
     for (let version: number | undefined = known.version; version !== undefined && number === known.plans; ) {
       if (own.state === 'cancelled') return;
       const set: { readonly version: number } | undefined = await unlessChanged(
@@ -213,7 +213,10 @@ export class JobAttempt {
     }
   }
 
-  /** The query leaves before the end of the run is recorded, so the other jobs of the group are still there. */
+  /**
+   * Warns if a job that has enqueued itself again is no longer first in its group. The query is sent before the result of the run is recorded, so
+   * the other jobs of the group cannot have run yet.
+   */
   async #warnIfOvertaken(group: string): Promise<void> {
     const { link, reports } = this.#parts;
     const { ending: signal, handling } = this.#owner;
@@ -245,7 +248,7 @@ export class JobAttempt {
           signal,
           check,
         });
-      // Other handlers may use up the slice during the check.
+      // Other handlers may use up the time slice while the data is validated.
       return handling.checkData?.(data).then((checked) => slicer.take(() => call(checked))) ?? call(data);
     };
     return new JobCall(
@@ -257,9 +260,9 @@ export class JobAttempt {
     );
   }
 
-  /** A success ends its plan even if the run was given up meanwhile. */
+  /** Deletes the job after a success, even if the run was given up meanwhile. A newer job with the same key stays. */
   async #succeed(hold: Pick<RunHold, 'close'>, version: number): Promise<void> {
-    // A transaction that the handler has not awaited may still plan.
+    // A transaction that the handler has not awaited may still enqueue this key.
     if (this.#own?.state === 'planned') this.#own.state = 'over';
     if (await hold.close({ version })) return;
     const item = await this.#parts.jobs.get(this.#id);
@@ -271,7 +274,7 @@ export class JobAttempt {
     const { handling, isNearLimit } = this.#owner;
     const ended = endedJob(record, run, handling, isNearLimit ? briefEnd(end) : end);
     if (!(await hold.close({ version, record: ended }))) return;
-    // The dead process has not counted its run.
+    // The worker of that run has died before it could count the run in the metrics.
     if (end === unreported) this.#parts.countRun(handling.name, end.outcome);
     if (ended.error !== undefined)
       this.#parts.reports.givenUp(handling, this.#offer.key, run, end, end.error ?? ended.error);

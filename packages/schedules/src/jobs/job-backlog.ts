@@ -14,7 +14,7 @@ interface GroupCounts {
   readonly group: JobGroup;
   /** The jobs whose own date has not come yet. */
   futureCount: number;
-  /** What the group adds to the delayed jobs of its kind. */
+  /** The number of delayed jobs that this group contributes to its kind. */
   delayedCount: number;
   head: Head | undefined;
 }
@@ -22,16 +22,16 @@ interface GroupCounts {
 const waitsForDate = ({ part, token }: QueuedJob): boolean => part === 'dated' && token === undefined;
 
 /**
- * Counts the delayed jobs of one kind, and finds the oldest due job of its groups, without a walk through the backlog.
+ * Counts the delayed jobs of one kind, and finds the oldest due job of its groups, without a scan of the backlog.
  *
- * The counts are those of the time `#now`. A reading moves that time, and corrects the counts for the jobs whose dates it passes.
- * A job behind a backoff in its group is delayed too, because no further worker could start it. One behind a failed job is neither
- * delayed nor due.
+ * The counts are valid for the time `#now`. `delayedAt` moves that time, and corrects the counts for each job whose date lies in between. A job
+ * that waits behind a backoff in its group counts as delayed, because an additional worker could not start it. A job behind a permanently failed
+ * job is neither delayed nor due.
  */
 export class JobBacklog {
   #now: number | undefined;
   #delayedCount = 0;
-  /** Also those whose date has passed, because the clock may step back. */
+  /** The unclaimed jobs with a date. Jobs whose date has passed stay here, because the clock may step back. */
   readonly #dated = new SortedKeys<QueuedJob>(orderOf);
   readonly #groups = new Map<string, GroupCounts>();
   readonly #heads = new SortedKeys<Head>(({ order }) => order);
@@ -68,7 +68,7 @@ export class JobBacklog {
     return waitsForDate(job) && job.dueAt > (this.#now as number);
   }
 
-  /** Returns the counts of the job's group, if it has one. */
+  /** Adds `futureChange` to the number of jobs with a future date. Returns the counts of the job's group, if it has one. */
   #count(job: QueuedJob, futureChange: number): GroupCounts | undefined {
     if (job.position === undefined) {
       this.#delayedCount += futureChange;

@@ -19,7 +19,10 @@ import { answerJobsMax, type JobRange } from './job-view.ts';
 import { unlessChanged } from './run-hold.ts';
 import { RunNowWriter } from './run-now.ts';
 
-/** The limit for the sum of `concurrency` in one process. Beside a member of 0.5, each run holds a lock, and each kind has an open query. */
+/**
+ * The limit for the sum of `concurrency` in one process. In a cluster with a member of 0.5, each run holds its own lock. Each kind also has an
+ * open query.
+ */
 const slotsMax = 8_192;
 
 /** Returns the calls for the jobs of a member or a client. */
@@ -56,9 +59,9 @@ export function jobCalls(parts: JobParts): JobCalls & JobKindCalls & RunNowCalls
         if (isRemoved && run !== undefined) run.state = 'over';
         return isRemoved ?? false;
       }
-      // A plan of this run may follow at once.
+      // The handler may call `plan` right after it has cancelled its own job, and that call must take effect.
       if (run !== undefined) run.state = 'over';
-      // The first change only tells whether the job exists: version 0 means absent. With a read, a later `plan` could overtake this call.
+      // The first delete only tests whether the job exists: version 0 means absent. A read instead would let a later `plan` overtake this call.
       const isAbsent = unlessChanged(jobs.delete(id, { if: 0, ...options }).then(() => true));
       const [wasAbsent] = await Promise.all([isAbsent, jobs.delete(id, options)]);
       if (wasAbsent && run !== undefined) run.state = 'cancelled';
@@ -70,7 +73,7 @@ export function jobCalls(parts: JobParts): JobCalls & JobKindCalls & RunNowCalls
       const job = await find('retry', kind, key, options);
       if (job?.state !== 'failed') return false;
       const record = recordIn(job);
-      // Without an attempt, the plan itself was refused, and has neither its date nor its data.
+      // A failed job without any attempt was invalid when it was enqueued, so its date and its data were never stored.
       if (record.last === undefined) {
         const remedy = record === unreadable ? record.error : 'its plan was invalid: plan it again, or cancel it';
         throw new InvalidError('retry: the key', key, remedy as string);
@@ -107,7 +110,7 @@ async function control(
   await runs.pause(kind, call === 'pauseKind', checkedSignal(call, options));
 }
 
-/** The refusal is synchronous, so that it rejects the transaction, whose function awaits nothing. */
+/** Makes a call throw inside a transaction. It throws synchronously, because the function of a transaction awaits no promise. */
 function outsideTransactions<Name extends 'plan' | 'cancel'>(name: Name, call: JobCalls[Name]): JobCalls[Name] {
   return ((kind: string, key: string, options?: SignalOptions) => {
     refuseInTransaction(name);
@@ -165,7 +168,7 @@ async function list(parts: JobParts, kind: string, options: ListJobsOptions): Pr
   if (typeof after !== 'string')
     throw new InvalidError('jobs.after', after, 'pass the key of the last job that you have');
   checkedInteger('jobs.limit', limit, 1, 1_000);
-  // The list of a group begins anew if the last job of a page has left it.
+  // Deduplicate by key: the listing of a group restarts from its first job if the last job of a page has left the group.
   const found = new Map<string, JobStatus>();
   for (let last = after; found.size < limit; ) {
     const count = Math.min(limit - found.size, answerJobsMax);

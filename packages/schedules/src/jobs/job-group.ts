@@ -5,21 +5,22 @@ export type GroupedJob = QueuedJob & { readonly position: GroupPosition };
 
 const orderOf = ({ position }: GroupedJob): string => position.order;
 
-/** Clocks decide only where a later date falls between the commits, and never put a job before an earlier commit. */
+/** Returns true if a delayed job goes before a queued job. It must have been committed first, so no clock can put it ahead of an earlier commit. */
 const hasJoinedBefore = ({ position: later }: GroupedJob, { position: queued }: GroupedJob): boolean =>
   later.version < queued.version && later.joinsAt <= queued.joinsAt;
 
 /**
- * The jobs of one group, in their order. The job that has started comes first. The jobs that were due at once follow in the order of their
- * commits. A job with a later date goes before the first of them that was both committed after it, and planned after that date.
+ * The jobs of one group, in the order in which they run. The job that has started (the holder) comes first. Jobs that were due when they were
+ * enqueued (`#queue`) follow in commit order. A delayed job (`#later`) goes before the first queued job that was both committed after it, and
+ * enqueued after its date.
  */
 export class JobGroup {
   size = 0;
-  /** The log lets only one job hold a group. */
+  /** The job that has started. The log allows only one such job in a group. */
   #holder: GroupedJob | undefined;
   readonly #queue = new SortedKeys(orderOf);
   readonly #later = new SortedKeys(orderOf);
-  /** The first job behind the holder, or `undefined` if a change has made it unknown. The search for it may pass many jobs. */
+  /** Caches `next`, because the search may visit many jobs. It is `undefined` after a change that may affect it. */
   #next: GroupedJob | undefined;
 
   /** The only job that may start. */
@@ -33,7 +34,7 @@ export class JobGroup {
     return this.#next;
   }
 
-  /** The number of jobs that wait behind one that has failed for good. */
+  /** The number of jobs that wait behind a permanently failed job. */
   get blockedCount(): number {
     return this.#holder?.part === 'failed' ? this.size - 1 : 0;
   }
@@ -52,13 +53,13 @@ export class JobGroup {
     else if (job === this.#holder) this.#holder = undefined;
   }
 
-  /** Returns false for a job of the group that waits behind the first job of the queue. */
+  /** Returns true if adding or deleting this job may change `next`. Jobs behind the first queued job cannot. */
   #decidesNext(job: GroupedJob): boolean {
     const queued = this.#queue.first;
     return queued === undefined || job === queued || (job.position.part === 'later' && hasJoinedBefore(job, queued));
   }
 
-  /** Yields the jobs in their order: those behind `after`, which must belong to the group, or else all. */
+  /** Yields the jobs in order. With `after`, which must belong to the group, it yields only the jobs behind that one. */
   *list(after?: GroupedJob): IterableIterator<GroupedJob> {
     if (after === undefined && this.#holder !== undefined) yield this.#holder;
     if (after === undefined || after.position.part === 'holder') return yield* this.#merged();
@@ -73,7 +74,7 @@ export class JobGroup {
   *#merged(): IterableIterator<GroupedJob> {
     const later = this.#later.from('');
     let next = later.next();
-    // Jobs with an early date and a late commit. They wait for a further job of the queue, and must not hold back the later dates.
+    // Delayed jobs with an early date but a late commit. They wait for a later queued job, and must not hold back jobs with later dates.
     const passed = new Set<GroupedJob>();
     for (const job of this.#queue.from('')) {
       for (const each of passed) if (hasJoinedBefore(each, job) && passed.delete(each)) yield each;

@@ -11,7 +11,7 @@ interface HoldParts extends SharingParts {
   readonly random: Random;
 }
 
-/** Takes the locks for the runs of one kind: one for all of them, or one for each if a member is too old for that. */
+/** Takes the locks for the runs of one kind. All runs share one lock, unless a member is too old for that. Each run then takes its own. */
 export class JobHolds {
   isSharing = false;
   readonly #parts: HoldParts;
@@ -26,12 +26,12 @@ export class JobHolds {
     this.#options = options;
   }
 
-  /** Returns `undefined` if another process has the job, or the majority is gone. */
+  /** Returns `undefined` if another process has the job, or if no majority is reachable. */
   take(id: string): RunHold | Promise<RunHold | undefined> {
     const { jobs, random } = this.#parts;
     if (!this.isSharing) return this.#lock(id).then((lock) => lock && keyHold(jobs, id, lock));
     if (this.#shared?.isOpen) return this.#shared.hold(id);
-    // For `authorize`, it is the lock of a job of this kind.
+    // The name has the form of a job's lock, so that `authorize` treats it as a lock of this kind.
     this.#taking ??= this.#lock(`${this.#handling.name}\n\n${randomId(random)}`)
       .then((lock) => {
         this.#shared = lock && new SharedLock(this.#parts, lock);

@@ -9,17 +9,18 @@ import { recordIn } from './job-record.ts';
 import { JobView } from './job-view.ts';
 import { aheadMsMax, type QueuedJob } from './queued-job.ts';
 
-/** A load lets other work run after this many bytes. Each job counts with `jobBytes` beside its value. */
+/** A load yields to the event loop after this many bytes. Each job counts as `jobBytes` plus the size of its value. */
 const sliceBytes = 1024 * 1024;
 const jobBytes = 500;
-/** The time that processes get to take a kind that is new to this member, in milliseconds. */
+/** A kind that is new to this member is not reported as overdue for this many milliseconds, so that workers can pick it up. */
 const noticeMs = 5_000;
-/** A process asks within milliseconds, so a member remembers only this many deletions. */
+/** A member remembers only this many deletions of running jobs. That is enough, because workers ask within milliseconds. */
 const deletedMax = 4_096;
 
 /**
- * Sorts the jobs in the state of a member, so that no process reads those that wait. It decides nothing: a claim is checked in the log.
- * Unlike a watch, it never lags behind the state that a query reads. It begins on demand, so that unused jobs cost nothing.
+ * A member's in-memory index of the stored jobs, sorted by kind and due time, so that no worker has to read the backlog. It decides nothing,
+ * because the log checks each claim. Unlike a watch, it never lags behind the state that a query reads: `viewOf` first processes all pending
+ * changes. The index is built on first use, so it costs nothing in a cluster without jobs.
  */
 export class JobIndex {
   readonly #context: MemberContext;
@@ -29,16 +30,16 @@ export class JobIndex {
   #kinds = new SortedKeys();
   /** The open queries by their kind. */
   readonly #waits = new Map<string, Set<QueryWait>>();
-  /** The plans of running jobs that were deleted, by id. A new plan that follows at once must not hide a cancellation (H120). */
+  /** The `plan` numbers of running jobs that were deleted, by id. A new job with the same key must not hide the cancellation (H120). */
   readonly #deleted = new Map<string, number>();
   #maps: MapContent | undefined;
-  /** The changes that the lines do not have yet. */
+  /** The changes that are not in `#queues` yet. */
   readonly #pending: StoredKey[] = [];
   /** The load that is in progress. */
   #load: { after: string } | undefined;
-  /** By this many milliseconds, the member's wall clock is known to be ahead of the cluster. */
+  /** The member's wall clock is known to be this many milliseconds ahead of the cluster time. */
   #errorMs = 0;
-  /** The sum for all jobs in the lines. */
+  /** The sum of `longErrorBytes` over all indexed jobs. */
   #longErrorBytes = 0;
   #wasNearLimit = false;
 
@@ -49,7 +50,7 @@ export class JobIndex {
     this.#wallClock = wallClock;
   }
 
-  /** Returns `undefined` while the jobs are being loaded. The view must be used at once. */
+  /** Returns `undefined` while the jobs are being loaded. The view is valid only until the next `await`. */
   viewOf(state: unknown): JobView | undefined {
     const maps = mapsIn(state);
     if (maps !== this.#maps) this.#follow(maps);
@@ -82,7 +83,10 @@ export class JobIndex {
     wait.onEnd(() => waits.delete(wait) && waits.size === 0 && this.#waits.delete(kind));
   }
 
-  /** Sorts the jobs anew if the member's clock has turned out to be wrong, or was set right. A process reads the time before it asks for jobs. */
+  /**
+   * Rebuilds the index if the member's clock turns out to be wrong, or was corrected. Each worker reads the time before it fetches jobs, which
+   * calls this.
+   */
   adjustTo({ reached, ceiling }: ClusterTime): void {
     const own = this.#wallClock();
     const errorMs = own - Math.min(Math.max(own, reached), ceiling);
@@ -106,7 +110,7 @@ export class JobIndex {
     this.#pending.length = 0;
     maps.onJobChange = (change) => {
       if (this.#pending.push(change) > 1) return;
-      // Unless a process waits for news, the answer to the entry leaves first, so that its process works meanwhile.
+      // Unless a worker has a long poll open, update the index after the reply to the entry is sent, so that its sender can work meanwhile.
       void (this.#waits.size > 0 ? Promise.resolve() : pause(clock, 0, host.signal)).then(() => this.#catchUp());
     };
     void this.#reload(maps);
@@ -117,7 +121,7 @@ export class JobIndex {
     for (const change of this.#pending.splice(0)) this.#wake(this.#note(change));
     const wasNearLimit = this.#wasNearLimit;
     this.#wasNearLimit = this.#isNearLimit;
-    // One kind may fill the quota while the jobs of another one run.
+    // Wake all workers: one kind may fill the quota while jobs of another kind run, and their errors must be brief too.
     if (this.#wasNearLimit && !wasNearLimit) this.#wakeAll();
   }
 
@@ -157,14 +161,14 @@ export class JobIndex {
     for (const wait of this.#waits.get(kind) ?? []) wait.wake();
   }
 
-  /** Returns the kind of the job. */
+  /** Updates the index for one changed key. Returns the kind of the job. */
   #note(change: StoredKey): string {
     const end = change.key.indexOf('\n');
     if (end < 0) return '';
     const [kind, key] = [change.key.slice(0, end), change.key.slice(end + 1)];
     const queue = this.#queues.get(kind) ?? this.#open(kind);
     const before = queue.byKey.get(key);
-    // The empty key stands for a pause or its end. The jobs that have become late meanwhile are no sign of a missing process.
+    // A run, a pause or a resume (the empty key) restarts the overdue timer. Jobs that became late meanwhile do not mean that a worker is missing.
     if (before?.token !== undefined || key === '') queue.excusedUntil = this.#context.clock.now() + unclaimedMsMax;
     const moment = { version: change.version, now: this.#now };
     queue.delete(key, moment);

@@ -13,9 +13,9 @@ export class JobQueue {
   readonly groups: GroupRoundRobin = new GroupRoundRobin();
   readonly backlog: JobBacklog = new JobBacklog();
   failedCount = 0;
-  /** Until this time on the member's monotonic clock, the kind counts as handled. */
+  /** The kind is not reported as overdue before this time on the member's monotonic clock. */
   excusedUntil: number;
-  /** True if the last offer had no group. The offers alternate between the groups and the other jobs. */
+  /** True if the last offered job had no group. Offers alternate between jobs with a group and jobs without one. */
   areGroupsNext = false;
   readonly #ungrouped = new DueOrder<QueuedJob>();
   readonly #failed = new SortedKeys<QueuedJob>(orderOf);
@@ -25,7 +25,7 @@ export class JobQueue {
     this.excusedUntil = excusedUntil;
   }
 
-  /** Adds a job whose key the line does not have. */
+  /** Adds a job. The queue must not contain its key yet. */
   add(key: string, record: JobRecord, moment: Moment): void {
     const job = queuedJob(key, moment.version, record, moment.now);
     this.byKey.set(key, job);

@@ -8,20 +8,20 @@ import { resultOf, runStatusOf } from '../reports/schedule-status.ts';
 import { bytesOf } from '../runs/error-text.ts';
 import type { RunPolicy } from '../runs/run-arguments.ts';
 
-/** A plan, and its attempts so far. A success deletes it. */
+/** A stored job: what `plan` has enqueued, and the attempts so far. A success deletes the record. */
 export interface JobRecord extends JobPlan {
-  /** The version that the plan had before its first claim. It tells this plan from later ones with the same key. */
+  /** The version of the record before its first claim. It distinguishes this job from later jobs with the same key. */
   readonly plan?: number;
   readonly run?: ClaimedRun | undefined;
-  /** True if the run goes on after a new plan. */
+  /** True if the run has `replaced: 'finish'`, so that a new job with the same key does not abort it. */
   readonly finishes?: true | undefined;
-  /** If the job has failed for good, `error` has the error of this run. */
+  /** The last run that has ended. If the job has failed permanently, the error of this run is in the record's own `error`. */
   readonly last?: (ClaimedRun & RunEnd) | undefined;
   /** The end of the backoff after a failure. */
   readonly notBefore?: number | undefined;
-  /** The number of attempts that stops have interrupted. */
+  /** The number of attempts that were interrupted by a clean stop of their worker. */
   readonly stops?: number | undefined;
-  /** True from the first start of a job with a group. The log frees the group with the first change that lacks this field. */
+  /** Set when a job with a group first starts. The log frees the group at the first write of this job that lacks the field. */
   readonly holdsGroup?: true | undefined;
 }
 
@@ -32,7 +32,7 @@ export interface StoredJob extends Omit<StoredKey, 'map'> {
   readonly blocked?: number;
 }
 
-/** Stands for a value that this release cannot read. It is never run or overwritten. */
+/** Replaces a stored value that this release cannot read. Such a job is never run or overwritten. */
 export const unreadable: JobRecord = {
   format: 1,
   error: 'it is stored in an unknown format: install the release that wrote it, or cancel it',
@@ -52,11 +52,14 @@ export function recordIn({ value }: Pick<StoredKey, 'value'>): JobRecord {
 
 export const dueAtOf = ({ at, notBefore }: JobRecord): number | undefined => notBefore ?? at;
 
-/** Returns true if the job may be what kills its processes: one has died in its last attempt, which was not its first but for stops. */
+/**
+ * Returns true if this job may be crashing its workers: a worker died during the last attempt, and that was at least the second attempt. Clean
+ * stops do not count.
+ */
 export const isSuspect = ({ run, last, stops = 0 }: JobRecord): boolean =>
   run === undefined && last?.durationMs === null && last.attempt - stops >= 2;
 
-/** Returns a record with which a job that has started keeps the first place in its group. */
+/** Returns the record with `holdsGroup` set, so that a job that has started stays first in its group. */
 export const holding = (record: JobRecord): JobRecord =>
   record.group === undefined ? record : Object.assign({}, record, { holdsGroup: true } as const);
 
@@ -82,7 +85,7 @@ export function claimedJob(
   return Object.assign({}, holding(record), { at, plan, run, finishes: replaced === 'finish' || undefined });
 }
 
-/** Stands in `last` for the error that a failed job has in `error`. Only older releases show this text. */
+/** Replaces `last.error` of a permanently failed job, so that the error is stored only once. Only older releases show this text. */
 const errorPointer = "see the job's error";
 
 /** Returns the record after a run that has not succeeded. */
@@ -94,7 +97,7 @@ export function endedJob(record: JobRecord, run: ClaimedRun, policy: RunPolicy, 
   return { ...record, run: undefined, last, notBefore: next?.notBefore, error, stops };
 }
 
-/** Returns the bytes by which the error and the stack of a job exceed a brief error, which older releases store twice. */
+/** Returns how many bytes of a job's error and stack exceed the allowance of two brief errors. Older releases store the error twice. */
 export function longErrorBytesOf({ error = '', last }: JobRecord): number {
   if (last === undefined) return 0;
   return Math.max(0, bytesOf(`${error}${last.error ?? ''}${last.stack ?? ''}`) - 2 * briefErrorBytes);

@@ -16,7 +16,7 @@ const isFetchRequest = ({ now, count, own }: FetchRequest): boolean =>
 const isRange = ({ state, after, count }: JobRange): boolean =>
   [null, 'waiting', 'running', 'failed'].includes(state) && typeof after === 'string' && isCount(count);
 
-/** A process that could not record the end of a run must not start it. */
+/** A worker also needs the right `plan`, because it could not record the result of a run without it. */
 const handling = ['handle', 'plan'] as const;
 const listing = ['listJobs'] as const;
 
@@ -53,9 +53,9 @@ export function jobServices(
       onFetch(request.kind);
       return view.offer(request, format.readByAll >= runsVersion);
     }),
-    // It offers nothing, so a process can withdraw it at any time.
+    // A long poll that only signals a change. It reserves no job, so a worker can abort it at any time.
     news: service<FetchRequest & NextPoll>(handling, isFetchRequest, (view, known) => view.hasNews(known) || undefined),
-    // A worker may lack the right to list jobs.
+    // This service needs only the rights of a worker, which may not be allowed to list jobs.
     front: service<{ kind: string; group: string }>(
       handling,
       ({ group }) => typeof group === 'string',

@@ -10,7 +10,7 @@ import type { QueuedJob } from './queued-job.ts';
 
 /** An answer has at most this many jobs, which is about 1 MiB. */
 export const answerJobsMax = 64;
-/** For this many milliseconds, a member offers a job to no second process. */
+/** After a member has offered a job, it does not offer that job again for this many milliseconds. */
 export const offerMs = 1_000;
 const kindsMax = 1_000;
 const noKinds: ReadonlySet<string> = new Set();
@@ -25,25 +25,25 @@ const withoutJobs = {
   isOverdue: false,
 };
 
-/** The request of a process that handles a kind. */
+/** A worker's request for the due jobs of one kind. */
 export interface FetchRequest {
   readonly kind: string;
   /** The time that the cluster has reached. */
   readonly now: number;
   /** The number of jobs that the process can start. */
   readonly count: number;
-  /** The keys that the process runs, each with the plan that it has seen last. 0 stands for none. */
+  /** The keys that the worker runs, each with the `plan` number that it has last seen, or 0 for a deleted job. */
   readonly own: readonly (readonly [key: string, plan: number])[];
-  /** True if the process has enough jobs that are suspected of crashes. A member of 0.6 ignores it. */
+  /** True if the worker wants no more jobs that are suspected of crashes. A member of 0.6 ignores it. */
   readonly skipsSuspects?: boolean;
   /** A process of 0.6 omits it, and gets no job with a group. */
   readonly takesGroups?: boolean;
 }
 
-/** Tells a process when to ask again. */
+/** Tells a worker when to ask again. */
 export interface NextPoll {
   readonly nextAt: number | null;
-  /** True if another process has a due job, and may die. */
+  /** True if another worker holds a due job. That worker may die, so this one must poll. */
   readonly isShared: boolean;
   /** True if failed runs must store brief errors. Members and processes up to 0.7.3 omit it. */
   readonly isNearLimit?: boolean;
@@ -53,7 +53,10 @@ export interface FetchResponse<Job = StoredJob> extends NextPoll {
   readonly offers: readonly Job[];
   /** True if the runs of a process may share one lock. A member of 0.5 omits it. */
   readonly sharesLocks?: boolean;
-  /** Those of the own keys that have another plan by now, and the token of the run that has made it. 0 stands for none. */
+  /**
+   * The keys of `own` whose jobs were replaced or deleted. `plan` is 0 after a deletion. `by` is the token of the run that has enqueued the new
+   * job, or 0.
+   */
   readonly changed: readonly (readonly [key: string, plan: number, by: number])[];
 }
 
@@ -65,7 +68,7 @@ export interface JobRange {
   readonly count: number;
 }
 
-/** A living run whose job was cancelled, or has got a new plan from elsewhere. */
+/** A run that is still in progress, although its job was cancelled, or replaced by a caller other than its own handler. */
 export interface OrphanedRun {
   /** The stored key of the job. */
   readonly id: string;
@@ -91,7 +94,7 @@ interface MemberTime {
   readonly monotonic: number;
 }
 
-/** The jobs and their locks at one moment. Its calls take no longer if more jobs wait. */
+/** The jobs and their locks at one moment. The cost of its calls does not grow with the backlog. */
 export class JobView {
   readonly #state: unknown;
   readonly #queues: ReadonlyMap<string, JobQueue>;
@@ -114,7 +117,10 @@ export class JobView {
     return this.#time.wall;
   }
 
-  /** `isReadByAll` tells whether all members read the format in which runs share a lock. */
+  /**
+   * Returns the due jobs for a worker, and marks them as offered. `isReadByAll` is true if all members can read the format in which runs share a
+   * lock.
+   */
   offer(request: FetchRequest, isReadByAll: boolean): FetchResponse {
     const response = this.#responseFor(request);
     for (const job of response.offers) job.offeredAt = this.#time.monotonic;
@@ -125,7 +131,7 @@ export class JobView {
     return { ...response, sharesLocks, isNearLimit: this.#isNearLimit, offers };
   }
 
-  /** Returns true if a process with this outlook should ask again now. */
+  /** Returns true if the answer has changed since the worker received `known`, so that the worker should fetch again now. */
   hasNews(known: FetchRequest & NextPoll): boolean {
     if (this.#isNearLimit && known.isNearLimit === false && known.own.length > 0) return true;
     const { offers, changed, nextAt, isShared } = this.#responseFor(known);
@@ -145,7 +151,7 @@ export class JobView {
     const offers: QueuedJob[] = [];
     let isShared = false;
     let nextAt = Number.POSITIVE_INFINITY;
-    // The source whose turn it is comes first, and moves to the end after each offer.
+    // Alternate between the jobs without a group and the groups: take from the first source, and swap the sources after each offer.
     const sources = [queue.dueAt(now)];
     if (takesGroups && !queue.groups.isEmpty)
       sources[queue.areGroupsNext ? 'unshift' : 'push'](queue.groups.dueAt(now));
@@ -204,7 +210,7 @@ export class JobView {
 
   *#ofGroup(queue: JobQueue, group: string, state: JobRange['state'], after: string): IterableIterator<QueuedJob> {
     const last = queue.byKey.get(after);
-    // If that job is gone, it has probably run, and so have all before it.
+    // If the job `after` is gone, it has probably run, as have all jobs before it. So list the group from its start.
     const from = last?.position?.group === group ? (last as GroupedJob) : undefined;
     for (const job of queue.groups.get(group)?.list(from) ?? []) {
       yield job;
@@ -295,7 +301,7 @@ export class JobView {
     return job.position !== undefined && mapsIn(this.#state).runs?.hasRunIn(`${kind}\n${job.position.group}`) === true;
   }
 
-  /** Returns the token of the key's living run, which may belong to a former plan. */
+  /** Returns the token of the run that holds this key. That run may belong to an earlier job with the same key. */
   #holderOf(kind: string, { key }: QueuedJob): number | undefined {
     const id = `${kind}\n${key}`;
     return mapsIn(this.#state).runs?.tokenOf(id) ?? leasesIn(this.#state).holderOf(jobLockOf(id))?.token;
@@ -308,7 +314,7 @@ export class JobView {
 
   #stored(kind: string, job: QueuedJob): StoredJob {
     const { version, value } = mapsIn(this.#state).get(jobsMap, `${kind}\n${job.key}`) as Required<StoredKey>;
-    // A copy of a view would contain its whole page.
+    // `value` is a view into a larger buffer. Slice it, or else a clone of the answer would contain that whole buffer.
     const stored = { key: job.key, version, value: value.slice(), state: this.#stateOf(kind, job) };
     const size =
       job.position?.part === 'holder' ? (this.#queues.get(kind)?.groups.get(job.position.group)?.size ?? 0) : 0;

@@ -2,13 +2,13 @@ import type { Clock } from '@paxakos/core/contracts';
 import type { StoredJob } from './job-record.ts';
 import { offerMs } from './job-view.ts';
 
-/** A process keeps a reserve after this many runs in a row have each taken less than `shortMs`. */
+/** A worker prefetches jobs after this many runs in a row have each taken less than `shortMs`. */
 const streakMin = 32;
 const shortMs = 10;
 
 /**
- * Offers for the places that are about to become free, so that short jobs need not wait for a query. An offer is no claim: if the runs
- * take long after all, the member offers these jobs to the others a second later.
+ * Holds offered jobs for the slots that are about to become free, so that short jobs need not wait for a query. These jobs are not claimed yet:
+ * if the running jobs take long after all, the member offers them to other workers a second later.
  */
 export class PrefetchBuffer {
   readonly #clock: Clock;
@@ -20,7 +20,10 @@ export class PrefetchBuffer {
     this.#clock = clock;
   }
 
-  /** False during a long run. Otherwise, the process would get the same offers again and again, and keep them from the others. */
+  /**
+   * True if the worker should prefetch. It is false during a long run, or else the worker would fetch the same jobs again and again, and keep
+   * them from other workers.
+   */
   get isWanted(): boolean {
     return this.#streak >= streakMin && this.#clock.now() < this.#endedAt + shortMs;
   }

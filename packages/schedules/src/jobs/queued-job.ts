@@ -1,15 +1,15 @@
 import { type Due, digitsOf } from './due-order.ts';
 import { dueAtOf, isSuspect, type JobRecord, longErrorBytesOf } from './job-record.ts';
 
-/** The time of a plan counts only up to this many milliseconds ahead of the member. Otherwise, a wrong clock could hold a group until a far date. */
+/** `plannedAt` is capped at this many milliseconds ahead of the member's clock. Otherwise, a wrong clock could block a group until a distant date. */
 export const aheadMsMax = 10_000;
 
-/** The place of a job in its group. */
+/** The position of a job in its group. */
 export interface GroupPosition {
   readonly group: string;
-  /** A job is `'later'` if its date came after its plan. It joins the `'queue'` only then. */
+  /** `'holder'` is the job that has started. `'queue'` jobs were due when they were enqueued. `'later'` jobs join the group at their date. */
   readonly part: 'holder' | 'queue' | 'later';
-  /** Sorts the jobs of that part. */
+  /** The sort key among the jobs with the same `part`. */
   readonly order: string;
   readonly version: number;
   readonly joinsAt: number;
@@ -22,12 +22,12 @@ export interface QueuedJob extends Due {
   readonly by: number | undefined;
   /** The token of its run, whose process may be dead. */
   readonly token: number | undefined;
-  /** True if a new plan aborts that run. */
+  /** True if a new job with the same key aborts that run. */
   readonly isAbortable: boolean;
   readonly isSuspect: boolean;
   readonly longErrorBytes: number;
   readonly position: GroupPosition | undefined;
-  /** On the member's monotonic clock. */
+  /** The time at which the job was last offered to a worker, on the member's monotonic clock. */
   offeredAt: number;
 }
 
@@ -54,7 +54,7 @@ export function queuedJob(key: string, version: number, record: JobRecord, now: 
 export function positionOf(version: number, record: JobRecord, now: number): GroupPosition | undefined {
   const { group, holdsGroup, at = 0 } = record;
   if (group === undefined) return undefined;
-  // The handler of a member module has no clock.
+  // A job that the handler of a member module has enqueued lacks `plannedAt`, because such a handler has no clock.
   const plannedAt = Math.min(record.plannedAt ?? now, now + aheadMsMax);
   const part = holdsGroup ? 'holder' : at > plannedAt ? 'later' : 'queue';
   const order = part === 'later' ? [digitsOf(at), digitsOf(version)].join('') : digitsOf(version);

@@ -2,24 +2,24 @@ import type { Lock, VersionedMap } from '@paxakos/coordination';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import type { JobRecord } from './job-record.ts';
 
-/** A run that has begun, and the version that its job has since. */
+/** The token of a run that has begun, and the version of its job after the claim. */
 export interface Begun {
   readonly token: number;
   readonly version: number;
 }
 
-/** The end of a run. It takes effect only if the job has `version`. Without a record, it deletes the job. */
+/** The write that ends a run. It takes effect only if the job still has `version`. Without `record`, it deletes the job. */
 export interface Closing {
   readonly version: number;
   readonly record?: JobRecord;
 }
 
-/** What keeps the other runs of a key away from one attempt. */
+/** One attempt's exclusive right to run a key. Call `begin` to claim the job, `close` to record the result, and always `release`. */
 export interface RunHold {
   readonly lock: Lock;
-  /** Stores the record for the token of the new run. Resolves to `undefined` if the job has another version, or another run. */
+  /** Claims the job, and stores `recordOf(token)`. Resolves to `undefined` if the job has another version, or another run. */
   begin(recordOf: (token: number) => JobRecord, version: number): Promise<Begun | undefined>;
-  /** Resolves to false if the job has another version. */
+  /** Records the result of the run. Resolves to false if the job has another version. */
   close(closing: Closing): Promise<boolean>;
   /** Lets the next run of the key begin. Never rejects. */
   release(): Promise<void>;
@@ -35,7 +35,7 @@ export async function closeIn(jobs: VersionedMap, id: string, { record, version 
   return (await unlessChanged(change.then(() => true))) ?? false;
 }
 
-/** A lock for one run, as beside a member of 0.5. */
+/** Returns a hold that uses one lock for one run, as a cluster with a member of 0.5 requires. */
 export function keyHold(jobs: VersionedMap, id: string, lock: Lock): RunHold {
   const { token } = lock;
   return {

@@ -8,17 +8,17 @@ import { unlessChanged } from './run-hold.ts';
 function dueRecord(job: StoredJob, now: number): JobRecord | undefined {
   const record = recordIn(job);
   if ((dueAtOf(record) ?? now) <= now) return undefined;
-  // A job that has started holds its group, whatever its version. It keeps `at`, which its handler sees as `scheduledAt`.
+  // A job that has started keeps its position in its group, even with a new version. Keep `at`, which its handler sees as `scheduledAt`.
   if (record.last !== undefined) return { ...record, notBefore: now };
-  // The clock of its planner was ahead. The job has joined its group, and a new version would move it to the end.
+  // The process that enqueued the job had a fast clock. The job has already joined its group, and a new version would move it to the end.
   if (positionOf(job.version, record, now)?.part === 'queue') return undefined;
   return { ...record, at: undefined, ...(record.group !== undefined && { plannedAt: now }) };
 }
 
 /**
- * Makes waiting jobs due. Each call reads its job, and writes it back unless it has changed, so members and workers of earlier releases need
- * to know nothing new. A delayed job joins its group with that write. So the calls of a process write in their order, although they read
- * at the same time.
+ * Implements `runNow`. Each call reads its job, and writes it back with compare-and-set, so it also works with members and workers of earlier
+ * releases. That write puts a delayed job at the end of its group. The calls of one process therefore write in the order in which they were made,
+ * although they read concurrently.
  */
 export class RunNowWriter {
   readonly #jobs: VersionedMap;
@@ -33,7 +33,7 @@ export class RunNowWriter {
   async write(id: string, reading: Promise<[StoredJob | null, ClusterTime]>, options: SignalOptions): Promise<boolean> {
     const sending = abortable(Promise.all([reading, this.#sent]), options.signal).then(([[job, time]]) => {
       const record = job?.state === 'waiting' ? dueRecord(job, time.reached) : undefined;
-      // Within an object, so that the next call does not wait for the commit.
+      // Wrap the promise in an object, so that the next call does not wait for the commit.
       return { commit: job && record && unlessChanged(this.#jobs.set(id, record, { if: job.version, ...options })) };
     });
     this.#sent = Promise.allSettled([this.#sent, sending]).then(() => {});

@@ -9,25 +9,31 @@ import { type Begun, type Closing, closeIn, type RunHold } from './run-hold.ts';
 const idleMs = 1_000;
 const [encoder, placeholder] = [new TextEncoder(), '"token":-1'];
 
-/** Returns the JSON of a claimed job before and after its token, which only the log knows. The run follows the data, which may have any text. */
+/**
+ * Returns the JSON of a claimed job, split at its token, which only the log can fill in. The job's data may contain the placeholder too, but
+ * `run` comes after the data, so the last match is the right one.
+ */
 function around(recordOf: (token: number) => JobRecord): { readonly head: Uint8Array; readonly tail: Uint8Array } {
   const text = recipeTextOf(recordOf(-1));
   const end = text.lastIndexOf(placeholder) + placeholder.length;
   return { head: encoder.encode(text.slice(0, end - 2)), tail: encoder.encode(text.slice(end)) };
 }
 
-/** What the runs of one kind share. */
+/** The dependencies of a `SharedLock`. */
 export interface SharingParts {
   readonly clock: Clock;
   readonly jobs: VersionedMap;
   readonly runs: RunCalls;
-  /** Resolves in the turn in which the next runs begin, so that an end shares their entry. */
+  /** Resolves just before the next claims are sent, so that the result of a run shares their log entry. */
   nextBatch(this: void): Promise<void>;
-  /** Repeats a write through an outage. */
+  /** Retries a write until an outage is over. */
   persist(this: void, write: () => Promise<unknown>): Promise<void>;
 }
 
-/** The lock under which one process runs the jobs of a kind. It only shows that the process lives: the log keeps the runs of a key apart. */
+/**
+ * The lock under which one worker runs all its jobs of a kind. It only shows that the worker is alive. The log itself ensures that a key has one
+ * run at a time.
+ */
 export class SharedLock {
   readonly lock: Lock;
   readonly parts: SharingParts;
@@ -77,7 +83,7 @@ class SharedHold implements RunHold {
   readonly lock: Lock;
   readonly #shared: SharedLock;
   readonly #key: string;
-  /** Exists while the log may have the run. It is 0 if the result of the start is unknown. */
+  /** The token of the run, while the log may list that run. It is 0 if the result of the claim is unknown. */
   #token: number | undefined;
 
   constructor(shared: SharedLock, key: string) {
@@ -95,7 +101,7 @@ class SharedHold implements RunHold {
       return begun;
     } catch (error) {
       if (Object(error).effect !== 'unknown') throw error;
-      // The end of this run names no token. So it must never meet a later run under the same lock.
+      // The token is unknown, so the end of this run would match any run of this key under this lock. Retire the lock, so that none follows.
       this.#token = 0;
       void this.#shared.retire();
       throw error;
@@ -121,7 +127,7 @@ class SharedHold implements RunHold {
   }
 
   async release(): Promise<void> {
-    // The loss or the release of the lock ends the run too.
+    // If the lock is no longer held, the log already treats the run as ended.
     if (this.#token !== undefined && this.lock.isHeld) await this.#shared.parts.persist(() => this.#end());
     await this.#shared.leave();
   }

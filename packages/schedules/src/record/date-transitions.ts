@@ -5,8 +5,8 @@ import { dateOf, endedKeptMs, hasEnded, isPauseSpan, type ScheduleRecord } from 
 import { adapted, created, following, storedTimetable } from './tick-transitions.ts';
 
 /**
- * An older date is not accepted, because it may have run, and its record may have expired since. The margin of a day covers clocks that
- * step back.
+ * An older date is ignored, because it may have run already, and its record may have expired since. The margin of one day covers clocks that step
+ * back.
  */
 const dateAgeMsMax = endedKeptMs - 86_400_000;
 
@@ -16,7 +16,7 @@ export const withStoredDate = (schedule: Schedule, record: ScheduleRecord): Sche
   timetable: storedTimetable(record) ?? schedule.timetable,
 });
 
-/** Returns the record after the first step of a call of `run`, which creates it or moves its date. */
+/** Returns the record for a new call of `run` with a date. The call creates the record, or moves its date. */
 export function dated(
   stored: ScheduleRecord | undefined,
   schedule: Schedule,
@@ -26,7 +26,7 @@ export function dated(
   const date = dateOf(timetable) as number;
   if (date < time.reached - dateAgeMsMax || stored?.expression === timetable.expression) return stored;
   const record = stored ? adapted(stored, withStoredDate(schedule, stored), time) : created(schedule, time, []);
-  // A process that restarts with a former date must not repeat it, nor displace the present one.
+  // A process that restarts with an earlier date must neither repeat that run nor overwrite the present date.
   if (record.spans.some((span) => !isPauseSpan(span) && span[1] >= date)) return stored;
   const cursor = Math.min(time.reached, date - 1);
   return following({ ...record, expression: timetable.expression, cursor }, timetable, time);

@@ -1,19 +1,19 @@
-// The log accepts the end of a run even if the quota of jobs is full, so it cannot keep long errors from filling that quota. The members
-// therefore tell the processes when to store only brief errors.
+// The log accepts the result of a run even if the quota of jobs is full, so long errors could fill that quota. The members therefore tell the
+// workers when to store only brief errors.
 import type { MapContent } from '@paxakos/coordination/jobs';
 import { shortened } from '../runs/error-text.ts';
 import type { RunEnd } from './schedule-record.ts';
 
-/** The size of an error near a limit, and in a history, in bytes of JSON. */
+/** The maximum size of an error in a history, or while a quota is nearly full, in bytes of JSON. */
 export const briefErrorBytes = 200;
-/** A quota is near its limit beyond this share, at which the alert for limits fires too. */
+/** A quota counts as nearly full above this share. The Prometheus alert for limits fires at the same share. */
 const usedShareMax = 0.8;
 /** The long errors and the stacks of all jobs take at most this share of their quota, so that the rest stays free for later jobs. */
 const errorShareMax = 1 / 8;
 /** A failure with a brief error adds about this many bytes to a job. Each stored job may still fail. */
 const failureBytes = 512;
 
-/** Returns true if jobs must store brief errors. `errorBytes` is what their long errors take. */
+/** Returns true if jobs must store brief errors. `errorBytes` is the total size of their long errors. */
 export function areJobsNearLimit({ room }: MapContent, errorBytes = 0): boolean {
   const { keys, bytes } = room.useOf('jobs');
   return bytes.used + keys.used * failureBytes > bytes.max * usedShareMax || errorBytes > bytes.max * errorShareMax;

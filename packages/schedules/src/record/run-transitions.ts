@@ -4,7 +4,7 @@ import { backoffMsOf, type RunPolicy, type Schedule } from '../runs/run-argument
 import { fittedEnd, historyOf, packedHistory } from './schedule-history.ts';
 import type { ClaimedRun, RunEnd, ScheduleRecord, WaitingRun } from './schedule-record.ts';
 
-/** Lets the first waiting run begin. Returns `undefined` if a later holder of a lock has already made a claim. */
+/** Moves the first waiting run to `running`. Returns `undefined` if no run waits, or if a later lock holder has already claimed a run. */
 export function claimed(record: ScheduleRecord, claim: Omit<ClaimedRun, keyof WaitingRun>): ScheduleRecord | undefined {
   const [run, ...waiting] = record.waiting;
   if (run === undefined || claim.token <= record.token) return undefined;
@@ -12,7 +12,7 @@ export function claimed(record: ScheduleRecord, claim: Omit<ClaimedRun, keyof Wa
   return overtakenBy({ ...record, token: claim.token, waiting, running }, claim.node);
 }
 
-/** Ends the run with this token, if it is still in progress. A run whose job was never called waits again. */
+/** Ends the run with this token, if it is still in progress. If its function was never called (`'unstarted'`), the run waits again. */
 export function ended(
   record: ScheduleRecord,
   schedule: Schedule,
@@ -50,7 +50,7 @@ export function nextAttemptOf(
   if (attempt >= schedule.attemptsMax || end.isUnrecoverable) return undefined;
   const next = { ...same, attempt: attempt + 1 };
   if (end.outcome === 'interrupted') return next;
-  // Only after a failure: an outage may follow an interruption, and `missed` decides about its ticks.
+  // Only a failure extends the overlap. An interruption may be followed by an outage, and the option `missed` decides about the ticks of an outage.
   if (schedule.overlap === 'skip') next.firstStartedAt ??= run.startedAt;
   if (retryAt !== undefined) return { ...next, notBefore: retryAt, waitMs: retryAt - run.startedAt };
   return { ...next, notBefore: run.startedAt + (end.durationMs ?? 0) + backoffMsOf(schedule, attempt) };
@@ -61,8 +61,8 @@ export const repeats = (other: WaitingRun, run: WaitingRun): boolean =>
   other.scheduledAt === run.scheduledAt && other.isTriggered === run.isTriggered && other.attempt > run.attempt;
 
 /**
- * Records the success of a run that was given up, and ends the attempts at its tick. If the history no longer has the run, `countedAs`
- * tells which count to correct. Without it, none changes.
+ * Records the late success of a run that was given up, and cancels the retries of its tick. It also corrects the count of the outcome that was
+ * recorded first. If the history no longer has the run, `countedAs` gives that outcome. If both are missing, no count changes.
  */
 export function succeededLate(
   record: ScheduleRecord,

@@ -9,13 +9,13 @@ interface Follower {
   end(error?: unknown): void;
 }
 
-/** Further schedules share one watch of the whole map, because each watch of a client is an open request. */
+/** Beyond this number of watches, schedules share one watch of the whole map, because each watch of a client is an open request. */
 const ownWatchesMax = 128;
 
 /** The latest values of the keys with a prefix. */
 class Mirror {
   readonly ending = new AbortController();
-  /** By the prefix of their schedule. */
+  /** The followers, by the key prefix of their schedule. */
   readonly followers = new Map<string, Set<Follower>>();
   readonly values: Values = { get: (key) => this.#items?.get(key)?.value };
   #items: Map<string, KeyValue<unknown>> | undefined;
@@ -42,10 +42,10 @@ class Mirror {
   }
 }
 
-/** Tells the loops of one process about the changes of their schedules. */
+/** Notifies the loops of one process when their schedules change. */
 export class ScheduleFeed {
   readonly #map: VersionedMap;
-  /** By the prefix of their watch. */
+  /** The mirrors, by the key prefix that they watch. */
   readonly #mirrors = new Map<string, Mirror>();
   /** False if `authorize` does not let this client list all schedules. */
   #mayShare = true;

@@ -6,7 +6,7 @@ export type EndedRun = Omit<ClaimedRun, 'lane'> & RunEnd;
 
 const runsMax = 20;
 const bytesMax = 8 * 1024;
-/** The histories of all schedules share this many bytes, because they take room from the maps of the application. */
+/** The histories of all schedules share this many bytes, because they use space that the application's maps could use. */
 const totalBytes = 4 * 1024 * 1024;
 
 /** Returns the size that the history of one schedule may have. */
@@ -18,14 +18,14 @@ export function historyOf({ history = [], last }: ScheduleRecord): readonly Ende
   return last === null || runs.some(({ token }) => token === last.token) ? runs : [last, ...runs].slice(0, runsMax);
 }
 
-/** Returns the end as the last run keeps it. With many schedules, its error and its stack shrink as the history does. */
+/** Returns a result in the size that `last` may store. With many schedules, its error and its stack shrink along with the history. */
 export function fittedEnd(end: RunEnd, historyBytes: number): RunEnd {
   const bytes = Math.floor(historyBytes / 4);
   if (bytes <= briefErrorBytes) return briefEnd(end);
   return { ...briefEnd(end, bytes), stack: end.stack && shortened(end.stack, bytes) };
 }
 
-/** Returns the stored form of as many of the first runs as fit. It leaves out the latest run, which the record has as `last`. */
+/** Packs as many of the newest runs as fit into `bytes`. The result omits the newest run, which the record stores as `last`. */
 export function packedHistory(runs: readonly EndedRun[], bytes: number): readonly PastRun[] {
   const encoder = new TextEncoder();
   let left = bytes;

@@ -14,14 +14,14 @@ export interface WaitingRun {
   readonly firstStartedAt?: number | undefined;
 }
 
-/** A run that a process has claimed. The process holds the lock of its lane, with this token. */
+/** A run that a process has claimed. Each concurrent run of a schedule has its own lane, and the process holds that lane's lock with this token. */
 export interface ClaimedRun extends WaitingRun {
   readonly startedAt: number;
   readonly node: NodeId;
   readonly token: number;
   readonly lane: number;
   readonly overdueAt?: number;
-  /** True if an earlier attempt has succeeded meanwhile, so that none follows. */
+  /** True if an earlier attempt has succeeded meanwhile, so that this attempt is not retried. */
   readonly isFinal?: boolean;
 }
 
@@ -30,11 +30,11 @@ export interface RunEnd extends Pick<RunResult, 'outcome' | 'durationMs' | 'erro
   readonly isUnrecoverable?: true;
   /** The time of the next attempt, if a `RetryAfterError` or `jitter` has set it. The run is then retried whatever `failed` says. */
   readonly retryAt?: number;
-  /** True if a stop or a withdrawal has interrupted the run. */
+  /** True if the run was interrupted because its process stopped, or because the `signal` of `run` or `handle` was aborted. */
   readonly isStopped?: true;
 }
 
-/** The end of a run whose process has lost its lock without a word. */
+/** The result of a run whose process has lost its lock without reporting a result, usually because it died. */
 export const unreported: RunEnd = { outcome: 'interrupted', durationMs: null, error: null };
 
 /** A run in the history. It is a tuple, because each change of a record writes the whole history. */
@@ -50,7 +50,7 @@ export type PastRun = readonly [
   error: string | null,
 ];
 
-/** No tick from the first to the last of these times is ever taken again. */
+/** A range of time whose ticks are used up: none of them ever starts again. */
 export type Span = readonly [first: number, last: number];
 
 /**
@@ -61,9 +61,9 @@ export interface ScheduleRecord extends Pick<ScheduleStatus, 'expression' | 'tim
   readonly format: 1;
   /** The cluster in which the record was written. It differs after a restore. */
   readonly cluster: ClusterId;
-  /** Each tick up to this time was taken or missed. The cursor moves back if the time of the cluster does. */
+  /** Each tick up to this time was started or missed. The cursor moves back if the cluster time does. */
   readonly cursor: number;
-  /** Contain all ticks that were ever taken, in order. */
+  /** Sorted ranges that cover every tick that was ever started, so that no tick repeats if the clocks step back. */
   readonly spans: readonly Span[];
   readonly nextAt: number | null;
   /** The token of the last claim. */
@@ -75,13 +75,13 @@ export interface ScheduleRecord extends Pick<ScheduleStatus, 'expression' | 'tim
   readonly history?: readonly PastRun[] | undefined;
   /** The processes, in the order in which they try to claim a run. Some may be dead. */
   readonly line?: readonly NodeId[];
-  /** Set by `remove`. Each process that runs the schedule clears it. */
+  /** A liveness probe that `remove` sets. Any process that still runs the schedule clears it, and the removal then fails. */
   readonly rollCall?: number | undefined;
-  /** The timetable that the present one has displaced, and when. */
+  /** The timetable that the present one has replaced, and the time of that change. */
   readonly rival?: Pick<ScheduleStatus, 'expression' | 'timeZone'> & { readonly at: number };
 }
 
-/** A pause is a span that contains all ticks. So the processes of releases without `pause` obey it too. */
+/** A pause is stored as a span that covers all ticks, so that processes of releases without `pause` obey it too. */
 export const pauseSpan: Span = [0, 221_845_392_000_000];
 export const isPauseSpan = ([, last]: Span): boolean => last === pauseSpan[1];
 export const isPaused = ({ spans }: ScheduleRecord): boolean => spans.some(isPauseSpan);
@@ -90,7 +90,7 @@ export const isPaused = ({ spans }: ScheduleRecord): boolean => spans.some(isPau
 export const dateOf = ({ expression }: Pick<ScheduleRecord, 'expression'>): number | undefined =>
   typeof expression === 'string' && expression.includes(':') ? Date.parse(expression) : undefined;
 
-/** Returns true if the date of a schedule was taken or missed, and no run is left. */
+/** Returns true if the date of a schedule was started or missed, and no run is waiting or in progress. */
 export const hasEnded = (record: ScheduleRecord): boolean =>
   record.cursor >= (dateOf(record) ?? Number.POSITIVE_INFINITY) && record.waiting.length + record.running.length === 0;
 

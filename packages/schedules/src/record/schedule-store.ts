@@ -12,7 +12,7 @@ import { endedKeptMs, hasEnded, isRecord, type ScheduleRecord } from './schedule
 
 // `reservedNames` reads these keys and locks, to tell `authorize` what a client does.
 
-/** No name contains a line break, so this key is a prefix only of the keys of its own schedule. */
+/** No name contains a line break, so as a prefix this key matches only the keys of its own schedule. */
 const recordKeyOf = (name: string): string => `${name}\n`;
 const triggerKeyOf = (name: string): string => `${name}\ntrigger`;
 export const lockOf = (name: string, lane: number): string => `${reservedNames.schedules.locks.prefix}${lane}/${name}`;
@@ -42,7 +42,7 @@ const recordsIn = (items: Items): readonly Named[] =>
 
 const plainAttemptsMax = 12;
 
-/** In a full quota, an error of this many bytes fits into the space that the claim of its run frees. */
+/** Even in a full quota, an error of this many bytes fits, because the end of a run frees the space of its claim. */
 const leastErrorBytes = 40;
 
 const trimmed = (record: ScheduleRecord, errorBytes: number): ScheduleRecord => ({
@@ -92,13 +92,13 @@ export class ScheduleStore {
       }, signal && { signal });
     const ifFull = (errorBytes: number) => (error: unknown) =>
       isPaxakosError(error, 'PAXAKOS_MAP_FULL') ? attempt(errorBytes) : Promise.reject(error);
-    // Neither a history nor an error may stop its schedule.
+    // If the quota is full, drop the history and shorten the error, so that the schedule keeps running.
     return attempt().catch(ifFull(briefErrorBytes)).catch(ifFull(leastErrorBytes));
   }
 
   /**
-   * Works like `change`, but ignores triggers. Processes that start together conflict on each of their schedules, and transactions would
-   * then take turns, one at a time. So it first tries plain conditional writes.
+   * Works like `change`, but ignores triggers, and first tries plain compare-and-set writes. Processes that start together conflict on each of
+   * their schedules, and conflicting transactions would be queued and run one at a time.
    */
   async update(name: string, change: (stored: Stored) => Change, signal: AbortSignal): Promise<Changed> {
     const { map } = this.#data;
@@ -130,7 +130,7 @@ export class ScheduleStore {
     return storedIn({ get: (key) => (key === item?.key ? item.value : undefined) }, name).record;
   }
 
-  /** Tells whether a schedule exists. For an older client, `'ended'` counts as true. */
+  /** Resolves to whether a schedule exists, or to `'ended'` if its date is over. An older client reads `'ended'` as true. */
   async has(name: string, signal: AbortSignal | undefined): Promise<boolean | 'ended'> {
     const item = await this.#data.map.get(recordKeyOf(name), signal && { signal });
     return isRecord(item?.value) && hasEnded(item.value) ? 'ended' : item !== undefined;
@@ -157,8 +157,8 @@ export class ScheduleStore {
   }
 
   /**
-   * Deletes a schedule, unless `objection` returns a record, which is then stored instead. Resolves to that record, or tells whether the
-   * schedule has existed. A record in an unknown format is always deleted.
+   * Deletes a schedule, and resolves to whether it existed. If `objection` returns a record, that record is stored and returned instead. A record
+   * in an unknown format is always deleted.
    */
   remove(
     name: string,

@@ -14,9 +14,9 @@ import {
   type WaitingRun,
 } from './schedule-record.ts';
 
-/** A step of the cluster's time by more than this many milliseconds can be undone. After a smaller step back, a schedule waits. */
+/** If the cluster time steps back by more than this many milliseconds, the cursor moves back too. After a smaller step, the schedule waits. */
 const stepMs = 10_000;
-/** With more spans, the earliest ones are joined. The ticks between them can then no longer run. */
+/** Beyond this number, the earliest spans are merged. The ticks between them can then no longer run. */
 const spansMax = 8;
 /** The number of runs that may overlap. Further ticks wait. */
 const lanesMax = 16;
@@ -34,17 +34,17 @@ export function created({ timetable }: Schedule, time: ClusterTime, spans: reado
 export function adapted(record: ScheduleRecord, schedule: Schedule, time: ClusterTime): ScheduleRecord {
   const { cluster, ceiling } = time;
   if (record.cluster !== cluster) {
-    // The lost cluster may have started any tick since the backup.
+    // The record comes from a backup. The original cluster may have started any tick since then.
     const doubtful = schedule.interrupted === 'skip' && { ...coveredUntil(record, ceiling), waiting: [] };
     return following({ ...record, ...doubtful, cluster }, schedule.timetable, time);
   }
-  // A date that was taken or missed stays so.
+  // The cursor of a schedule with a date never moves back, so a date that was started or missed stays over.
   return record.cursor > ceiling + stepMs && dateOf(record) === undefined
     ? following({ ...record, cursor: ceiling }, schedule.timetable, time)
     : record;
 }
 
-/** Marks the ticks from the cursor up to `end` as taken. The span keeps them so if the clocks step back. */
+/** Marks the ticks from the cursor up to `end` as used. A span records them too, in case the clocks step back. */
 function coveredUntil({ cursor, spans }: ScheduleRecord, end: number): Pick<ScheduleRecord, 'cursor' | 'spans'> {
   if (end <= cursor) return { cursor, spans };
   const [earlier, later] = [spans.filter(([first]) => first <= cursor), spans.filter(([first]) => first > cursor)];
@@ -54,8 +54,9 @@ function coveredUntil({ cursor, spans }: ScheduleRecord, end: number): Pick<Sche
 }
 
 /**
- * Switches a record to the timetable of a process that begins to run it. If that is new, the former one decides which ticks are due until
- * now. A rival is not new for `rivalMs`, or while a run may block its process.
+ * Switches a record to the timetable of a process that begins to run the schedule. If that timetable is new, the previous one decides which ticks
+ * were due until now. The record's `rival` does not count as new for `rivalMs` after it was replaced, nor while a run from before then is in
+ * progress, because that run may block the rival's process.
  */
 export function redefined(
   record: ScheduleRecord,
@@ -114,7 +115,7 @@ export function storedTimetable({ expression, timeZone }: ScheduleRecord): Timet
   }
 }
 
-/** Returns the time after which the next tick lies. It is never inside a span, so no tick is taken twice. */
+/** Returns the time from which to search for the next tick. It is never inside a span, so no tick starts twice. */
 function positionOf({ cursor, spans }: ScheduleRecord, { reached }: ClusterTime): number {
   return spans.reduce((position, [first, last]) => (first <= reached ? Math.max(position, last) : position), cursor);
 }
@@ -123,7 +124,7 @@ export function nextTickOf(record: ScheduleRecord, timetable: Timetable, time: C
   return isPaused(record) ? Number.POSITIVE_INFINITY : timetable.after(positionOf(record, time));
 }
 
-/** Records the timetable, its next tick, and the timetable that it displaces. */
+/** Returns the record with this timetable and its next tick. If the timetable differs from the stored one, the stored one becomes the `rival`. */
 export function following(record: ScheduleRecord, timetable: Timetable, time: ClusterTime): ScheduleRecord {
   const next = nextTickOf(record, timetable, time);
   const { expression, timeZone } = timetable;
@@ -132,7 +133,7 @@ export function following(record: ScheduleRecord, timetable: Timetable, time: Cl
   return { ...record, ...displaced, expression, timeZone, nextAt: Number.isFinite(next) ? next : null };
 }
 
-/** Lets up to `countMax` due ticks wait, and counts those that the options drop. */
+/** Adds up to `countMax` due ticks to `waiting`, and counts the ticks that the options drop as missed. */
 function withDueTicks(record: ScheduleRecord, schedule: Schedule, time: ClusterTime, countMax: number): ScheduleRecord {
   const { timetable, missed, missedMax, lateMs } = schedule;
   const { reached } = time;
@@ -164,7 +165,10 @@ function overlapEndOf({ last }: ScheduleRecord, { overlap }: Schedule, firstDue:
   return last.startedAt + (last.durationMs ?? 0);
 }
 
-/** Adds a tick. If it follows many missed ones, it begins a new span: the time may have jumped, and those ticks run if it returns. */
+/**
+ * Adds a tick to the spans. After many missed ticks, it begins a new span: the clocks may have jumped ahead, and the skipped ticks must still run
+ * if the clocks are corrected.
+ */
 function withTick(spans: readonly Span[], tick: number, timetable: Timetable): readonly Span[] {
   const earlier = spans.filter(([first]) => first < tick);
   const later = spans.slice(earlier.length);
@@ -185,7 +189,7 @@ export interface Offer {
   readonly usesTrigger?: boolean;
 }
 
-/** `busy` contains the runs whose jobs have not ended in this process. The record may have given them up already. */
+/** Decides the next step of a schedule. `busy` has the runs that are in progress in this process, even if the record has given them up. */
 export function offerOf(
   record: ScheduleRecord,
   schedule: Schedule,
@@ -200,10 +204,10 @@ export function offerOf(
   const { waiting } = record;
   const ready = waiting.find((run) => waitMsOf(run, record, schedule, time) === 0);
   if (ready !== undefined) return { record: withFirst(record, ready), lane };
-  // A tick keeps its lane between its attempts. So ticks stay in order, and retries do not pile up.
+  // A tick that waits for a retry still counts as using a lane. So ticks stay in order, and retries do not pile up.
   const ticked = used.size + waiting.length >= lanes ? record : withDueTicks(record, schedule, time, 1);
   const tick = ticked.waiting[waiting.length];
-  // Ticks and triggers take turns, so that neither starves the other.
+  // Ticks and triggers alternate, so that neither starves the other.
   if (!hasTrigger || waiting.length >= waitingMax || (tick !== undefined && record.last?.isTriggered !== false))
     return tick === undefined ? { record: ticked } : { record: withFirst(ticked, tick), lane };
   const triggered = { scheduledAt: time.reached, attempt: 1, isTriggered: true };

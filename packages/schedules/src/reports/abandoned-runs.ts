@@ -5,12 +5,12 @@ import type { Task } from '../runs/run-arguments.ts';
 import { hidesNames, listOf } from './problem-text.ts';
 import { nameOfRun } from './schedule-reports.ts';
 
-/** Further runs are only counted, because a run may never end. */
+/** Only this many runs are kept by name, because a run may never end. Further runs are only counted. */
 const keptMax = 1_000;
 const remedy =
   'pass signal to each slow call of the handler, and send token with each write. To end such a run now, restart its process';
 
-/** Adds the runs of this process to its health whose handlers still work, although the cluster has gone on without them. */
+/** Reports abandoned runs in the health of this process. Their handlers are still running, although the cluster has given them up. */
 export class AbandonedRuns {
   readonly #id: string;
   readonly #host: MemberContext['host'] | undefined;
@@ -23,7 +23,7 @@ export class AbandonedRuns {
     (this.#host ?? context.link).problems?.add(() => this.#problem());
   }
 
-  /** Returns the function to call once the handler has ended. */
+  /** Registers an abandoned run. Returns the function to call once its handler has ended. */
   add(task: Task, run: ClaimedRun): () => void {
     const owner = task.call === 'run' ? 'schedule' : 'kind';
     const entry = { name: `${nameOfRun(task, run)} of the ${owner} ${showText(task.name)}` };

@@ -6,14 +6,14 @@ import { hidesNames, listOf } from './problem-text.ts';
 
 /** A member looks at all runs at this interval, in milliseconds. */
 const scanMs = 2_500;
-/** A run is a problem after this many milliseconds without its job. It is longer than the default of `graceMs`. */
+/** A run counts as hanging this many milliseconds after its job was cancelled or replaced. This is longer than the default of `graceMs`. */
 const hangingAfterMs = 5_000;
 const remedy =
   'restart that process. To prevent this, pass signal to each slow call of the handler, and pass timeoutMs to handle()';
 
 interface Sighting {
   readonly run: OrphanedRun;
-  /** On the member's monotonic clock. */
+  /** The time at which a scan first found the run, on the member's monotonic clock. */
   readonly since: number;
   readonly isHanging: boolean;
 }
@@ -30,12 +30,12 @@ const problemText = (count: number): string =>
     : `${count} runs have not ended, although their jobs were cancelled or replaced`;
 
 /**
- * Reports the runs that go on after their jobs were cancelled or replaced. No list shows such a run, but its key and its group wait for it.
- * The member finds them in its state, so it also reports those of older workers, and those that began before its own start.
+ * Reports runs that continue after their jobs were cancelled or replaced. No listing shows such a run, but it blocks its key and its group. The
+ * member finds these runs in its state, so it also reports those of older workers, and those that began before the member started.
  */
 export class HangingRuns {
   readonly #context: MemberContext;
-  /** By token. */
+  /** The orphaned runs that the last scan has found, by token. */
   #sightings = new Map<number, Sighting>();
   /** The tokens of the replaced runs that have `replaced: 'finish'`. */
   #finishing = new Set<number>();
@@ -46,12 +46,12 @@ export class HangingRuns {
     context.host.problems?.add(() => this.#problem());
   }
 
-  /** Notes that a run may finish after a new plan. The state does not keep that fact. */
+  /** Notes that a replaced run has `replaced: 'finish'`. The state loses that fact when the job is replaced. */
   letFinish(token: number): void {
     this.#finishing.add(token);
   }
 
-  /** Returns true at intervals, if `scan` has something to do. */
+  /** Returns true at most once in `scanMs`, and only if there are runs to check. */
   isScanDue(maps: MapContent): boolean {
     const now = this.#context.clock.now();
     if (now < this.#scanAt) return false;

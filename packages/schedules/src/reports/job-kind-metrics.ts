@@ -10,7 +10,7 @@ type Reading = NonNullable<ProbeReading['jobKinds']>[number];
 /** This many kinds have their own series. The others are added up under `otherKinds`. */
 const kindsMax = 100;
 const otherKinds = '(other)';
-/** If all series are taken, a kind loses its own after this many milliseconds without a job. */
+/** If `kindsMax` is reached, a kind loses its series after this many milliseconds without a job. */
 const idleMs = 300_000;
 const states = ['due', 'delayed', 'blocked', 'running', 'failed'] as const;
 
@@ -19,7 +19,7 @@ export const labelOfRun = (kind: string, outcome: RunEnd['outcome']): string => 
 
 interface Series {
   readonly runs: Record<RunEnd['outcome'], number>;
-  /** On the member's monotonic clock. */
+  /** The last time at which the kind had a job or a worker, on the member's monotonic clock. */
   activeAt: number;
 }
 

@@ -6,10 +6,10 @@ import type { QueuedJob } from '../jobs/queued-job.ts';
 import type { HangingRuns } from './hanging-runs.ts';
 import { hidesNames, listOf } from './problem-text.ts';
 
-/** A key is a problem once this many of its runs in a row were aborted by a new plan, each within `replacedMs` of the next. */
+/** A key is reported once `plan` has aborted this many of its runs in a row, each within `replacedMs` of the previous one. */
 const replacedMax = 5;
 const replacedMs = 60_000;
-/** The number of keys for which a member counts that. */
+/** The maximum number of keys for which a member counts aborted runs. */
 const countedMax = 10_000;
 
 const failedRemedy = 'see "paxakos jobs list KIND --state failed", and retry or cancel them';
@@ -19,11 +19,14 @@ const replacedRemedy = "plan less often, or pass replaced: 'finish' to handle()"
 interface Replaced {
   readonly name: string;
   readonly count: number;
-  /** On the member's monotonic clock. */
+  /** The time of the last aborted run, on the member's monotonic clock. */
   readonly at: number;
 }
 
-/** Adds the jobs that have failed for good, those that never get to their end, and the paused kinds to the health of a member and of its clients. */
+/**
+ * Reports three problems in the health of a member and its clients: permanently failed jobs, jobs that are always replaced before they finish,
+ * and paused kinds.
+ */
 export class JobProblems {
   readonly #context: MemberContext;
   readonly #hanging: HangingRuns;
@@ -31,7 +34,7 @@ export class JobProblems {
   readonly #failed = new Map<string, readonly [failed: number, blocked: number]>();
   #failedCount = 0;
   #blockedCount = 0;
-  /** By the id of the job, the latest one last. */
+  /** The jobs whose runs `plan` has aborted, by id. The most recently aborted job comes last. */
   readonly #replaced = new Map<string, Replaced>();
 
   constructor(context: MemberContext, hanging: HangingRuns) {
@@ -39,7 +42,7 @@ export class JobProblems {
     this.#hanging = hanging;
   }
 
-  /** Calls `catchUp` before each look at the problems. */
+  /** Registers the problems with the node's health. Each health check calls `catchUp` first. */
   addToHealth(catchUp: () => void): void {
     for (const find of [() => this.#failedProblem(), () => this.#replacedProblem(), () => this.#pausedProblem()])
       this.#context.host.problems?.add(() => {
@@ -73,7 +76,7 @@ export class JobProblems {
     const isReplaced =
       before.isAbortable && after !== undefined && after.plan !== before.plan && after.by !== before.token;
     if (isReplaced) this.#noteReplaced(kind, before.key);
-    // A run has got to its end: it has deleted its job, recorded a failure, or planned the next one.
+    // The run was not aborted, so reset the count: it has deleted its job, recorded a failure, or enqueued its key again.
     else if (
       this.#replaced.size > 0 &&
       (after === undefined || (before.token !== undefined && after.token === undefined))

@@ -6,13 +6,16 @@ import { lockOf } from '../record/schedule-store.ts';
 import { hidesNames } from './problem-text.ts';
 import { ScheduleTotals } from './schedule-totals.ts';
 
-/** After its start or an outage, a member gives the processes this many milliseconds to take what has become due meanwhile. */
+/** After a member's start or an outage, workers get this many milliseconds to pick up overdue work before the member reports it. */
 const startMs = 5_000;
 const namedMax = 5;
 const remedy =
   'start a process that calls schedules.handle() or schedules.run() for it, or else cancel the jobs or remove the schedule';
 
-/** Warns of due jobs and ticks that no process takes, and adds that problem to the health of the member and of its clients. Returns the check, for `checkWithMaps`. */
+/**
+ * Warns of due jobs and ticks that no process picks up, and reports them in the health of the member and its clients. Returns the check, which
+ * the caller passes to `checkWithMaps`.
+ */
 export function watchOverdueWork(
   context: MemberContext,
   index: JobIndex,
@@ -21,7 +24,7 @@ export function watchOverdueWork(
   const { clock, host } = context;
   let startedAt: number | undefined;
   let overdue: readonly string[] = [];
-  /** What the last check has found. One check is not enough: a job whose date is long past may have been planned a moment ago. */
+  /** The overdue work of the previous check. Two checks must agree, because a job with an old date may have been enqueued a moment ago. */
   let suspected = new Set<string>();
   let quietUntil = Number.NEGATIVE_INFINITY;
   const text = (): string =>
@@ -39,7 +42,7 @@ export function watchOverdueWork(
       ...kinds.filter(({ isOverdue }) => isOverdue).map(({ kind }) => `jobs of the kind ${showText(kind)}`),
       ...schedules.map((name) => `the schedule ${showText(name)}`),
     ];
-    // Without a majority, no process can take work, and the remedy would be wrong.
+    // Without a majority, no process can pick up work, so the advice to start a worker would be wrong.
     const hasNews = found.some((each) => suspected.has(each) && !former.has(each));
     if (hasNews && !(await host.node.health().catch(() => undefined))?.hasQuorum) quietUntil = clock.now() + startMs;
     overdue = found.filter((each) => former.has(each) || (suspected.has(each) && clock.now() >= quietUntil));

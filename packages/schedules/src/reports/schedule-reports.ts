@@ -6,22 +6,22 @@ import { lockOf } from '../record/schedule-store.ts';
 import { frameOf, shortened, textOf } from '../runs/error-text.ts';
 import type { RunPolicy, Schedule, Task } from '../runs/run-arguments.ts';
 
-/** The size of an error in a warning, so that the remedy still fits into a line of the log. */
+/** The maximum size of an error's text in a warning, so that the remedy still fits into a log line. */
 const quoteBytes = 800;
-/** The same for a warning that carries the error itself. */
+/** A lower limit for warnings that also carry the error object. */
 const briefBytes = 260;
 
 const secondsOf = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
 
-/** Returns the words for a job or a tick, without its kind or its schedule. */
+/** Returns the name of a job or a tick for a message, without its kind or its schedule. */
 export const nameOfRun = ({ key }: Task, { scheduledAt }: ClaimedRun): string =>
   key === undefined ? `the tick ${isoOf(scheduledAt)}` : `the job ${showText(key)}`;
 
-/** Turns what goes wrong in the schedules of one process into `trouble` events. */
+/** Reports the problems of one process's schedules and jobs as `trouble` events. */
 export class ScheduleReports {
   readonly warnOnce: WarnOnce;
   readonly #reportTrouble: (trouble: CommunicatorTrouble) => void;
-  /** The origins of the calls that have had the warning about `attemptsMax`. */
+  /** The calls of `run` and `handle` that have already had the warning about `attemptsMax`, identified by their `origin`. */
   readonly #advised = new WeakSet<Error>();
 
   constructor(reportTrouble: (trouble: CommunicatorTrouble) => void) {
@@ -46,7 +46,7 @@ export class ScheduleReports {
       this.#warn(policy, `has missed ${missed} of its ticks, as the options missed and overlap allow`, true);
   }
 
-  /** `record` is the one that the first step of `run` has left, and does not have the date. */
+  /** Reports that `run` has ignored its date. `record` is the stored record, if there is one. */
   dateIgnored(policy: Schedule, record: ScheduleRecord | undefined): void {
     const cause =
       record === undefined ? 'it is more than 7 days ago' : 'that or a later date has run, or it is too old';
@@ -54,7 +54,7 @@ export class ScheduleReports {
     this.#warn(policy, `ignores the date ${policy.timetable.expression}, because ${cause}. It may have run. ${remedy}`);
   }
 
-  /** Warns of the numbers and dates in a call that seem to be meant otherwise. */
+  /** Warns of numbers and dates in a call that are probably mistakes, such as a Unix time in seconds that is passed as an interval. */
   suspiciousArguments(policy: RunPolicy & Partial<Schedule>, expression?: unknown): void {
     for (const option of ['timeoutMs', 'lateMs'] as const)
       warnOfDate(this.warnOnce, `${policy.call}.${option}`, policy[option]);
@@ -70,7 +70,7 @@ export class ScheduleReports {
     this.#warn(policy, warning);
   }
 
-  /** `record` has the end of the run. */
+  /** Reports an interrupted run. `record` already contains its result. */
   interrupted(schedule: Schedule, run: ClaimedRun, record: ScheduleRecord): void {
     const problem = `was interrupted in its run for ${isoOf(run.scheduledAt)} on ${JSON.stringify(run.node)}`;
     const isAgain = record.waiting.some((other) => repeats(other, run));
@@ -89,18 +89,18 @@ export class ScheduleReports {
     this.#warn(schedule, `${problem}, ${sequel}${hint}`, isAgain || hasSucceeded);
   }
 
-  /** Without the key, so that the log can leave out repetitions. */
+  /** Reports an interrupted job that runs again. The text omits the key, so that the logger can suppress repeated warnings. */
   repeated(policy: RunPolicy, { node }: ClaimedRun): void {
     this.#warn(policy, `was interrupted on ${JSON.stringify(node)}, and repeats that job`, true);
   }
 
-  /** Reports a job that waits for the others that are suspected of crashes. */
+  /** Reports a job that is suspected of crashing workers, and has to wait for another such job. */
   suspectWaits(policy: RunPolicy, key: string): void {
     const cause = 'because its process has died in its last attempt. Such jobs start one after another, or 30 s apart';
     this.#warn(policy, `holds back the job ${showText(key)}, ${cause}`);
   }
 
-  /** Reports a job whose own plan has moved it behind other jobs of its group, once for each kind. */
+  /** Reports a job that has enqueued itself again, and so fell behind other jobs of its group. It warns once for each kind. */
   overtaken({ name }: RunPolicy, key: string, group: string): void {
     const problem = `has planned its own job ${showText(key)} again, so other jobs of the group ${showText(group)} overtake it`;
     const remedy = 'To wait and keep the order, throw new RetryAfterError(ms) instead';
@@ -186,7 +186,7 @@ export class ScheduleReports {
   }
 
   jobFailed(policy: RunPolicy, error: unknown): void {
-    // A job such as `() => fetch(url)` leaves no frame of its own.
+    // The stack of a job such as `() => fetch(url)` has no frame of the application, so fall back to the call of `run` or `handle`.
     const frame = frameOf(error) ?? frameOf(policy.origin)?.replace(/^at/, 'scheduled at');
     const text = [textOf(error, briefBytes), frame].filter(Boolean).join(', ');
     const isRetried = policy.failed === 'retry' || isPaxakosError(error, 'PAXAKOS_RETRY_AFTER');
@@ -195,11 +195,11 @@ export class ScheduleReports {
       policy.call === 'run'
         ? `continues, although its job has failed (${text})`
         : `has thrown (${text}). The job ${sequel}`;
-    // Without the tick or the key, so that the log can leave out repetitions.
+    // The text omits the tick and the key, so that the logger can suppress repeated warnings.
     this.#warn(policy, problem, false, { error, isThrown: true });
   }
 
-  /** Reports an error of the cluster, after which the schedule tries again. The process reports an outage by itself. */
+  /** Reports an error of the cluster, after which the loop tries again. A lost majority is skipped, because the process reports it elsewhere. */
   delayed(policy: RunPolicy, error: unknown): void {
     if (!isPaxakosError(error, 'PAXAKOS_NO_QUORUM'))
       this.#warn(policy, `is delayed (${textOf(error, quoteBytes)})`, false, { error });

@@ -1,4 +1,4 @@
-// What `list`, `history` and the metrics tell about a record.
+// Converts the record of a schedule into the status that `list`, `history` and the metrics show.
 
 import { type EndedRun, historyOf } from '../record/schedule-history.ts';
 import { type ClaimedRun, isoOf, isPaused, type ScheduleRecord } from '../record/schedule-record.ts';
@@ -6,7 +6,7 @@ import { storedTimetable } from '../record/tick-transitions.ts';
 import type { RunPolicy, Schedule } from '../runs/run-arguments.ts';
 import type { RunResult, RunStatus, ScheduleStatus } from '../schedules-api.ts';
 
-/** The range of the time after which a run without `timeoutMs` is overdue, unless earlier runs were that slow, in milliseconds. */
+/** A run without `timeoutMs` is overdue at the next tick, but within these bounds in milliseconds. Slow earlier runs extend that time. */
 const allowedMsMin = 5_000;
 const allowedMsMax = 3_600_000;
 /** A schedule without a run is overdue if its tick is late by this many milliseconds. */
@@ -28,7 +28,10 @@ export function overdueAtOf(record: ScheduleRecord, schedule: Schedule, startedA
   return startedAt + Math.max(allowedMsOf(startedAt, timetable.after(startedAt)), 2 * Math.max(0, ...usual));
 }
 
-/** Returns the time from which a schedule lacks a process, unless its record changes or one of its runs has its lock. It may be infinite. */
+/**
+ * Returns the time from which a schedule counts as having no process, unless its record changes or a run still holds its lock. It may be
+ * infinite.
+ */
 export function untakenFrom(record: ScheduleRecord): number {
   const { nextAt, running, waiting, last } = record;
   if (isPaused(record)) return Number.POSITIVE_INFINITY;
@@ -36,7 +39,7 @@ export function untakenFrom(record: ScheduleRecord): number {
     ...running.map(({ startedAt }) => startedAt),
     ...waiting.map((run) => run.notBefore ?? run.scheduledAt),
   ];
-  // Later ticks wait for the attempts at an earlier one, and for the end of a long run.
+  // Later ticks wait for the retries of an earlier tick and for the end of a long run, so those count first.
   const dueAt = open.length > 0 ? Math.min(...open) : (nextAt ?? Number.POSITIVE_INFINITY);
   return Math.max(dueAt, last === null ? 0 : last.startedAt + (last.durationMs ?? 0)) + unclaimedMsMax;
 }

@@ -15,10 +15,10 @@ interface Summary {
   readonly lanes: readonly number[];
 }
 
-/** The first load lets other work run after this many keys. */
+/** The first load yields to the event loop after this many keys. */
 const sliceKeys = 256;
 
-/** The schedules for which a time has passed. */
+/** Tracks the schedules whose `overdueFrom` or `untakenFrom` has passed. */
 class LateSchedules {
   readonly #from: 'overdueFrom' | 'untakenFrom';
   readonly #late = new Set<Summary>();
@@ -55,7 +55,7 @@ class Totals {
   failed = 0;
   paused = 0;
   isLoaded = false;
-  /** By key. A trigger, and a record that this release cannot read, have no share. */
+  /** The summaries by key. The value is `undefined` for a trigger, and for a record that this release cannot read. */
   readonly #summaries = new Map<string, Summary | undefined>();
   readonly #isCurrent = (summary: Summary): boolean => this.#summaries.get(`${summary.name}\n`) === summary;
   readonly #overdue = new LateSchedules('overdueFrom', this.#isCurrent);
@@ -85,7 +85,7 @@ class Totals {
     return this.#overdue.at(now);
   }
 
-  /** Returns the schedules that lack a process at this time, unless one holds the lock of a lane. */
+  /** Returns the schedules that seem to have no process at `now`. The caller must still check whether a run holds the lock of its lane. */
   untakenAt(now: number): ReadonlySet<Summary> {
     return this.#untaken.at(now);
   }
@@ -111,7 +111,7 @@ function summaryOf(key: string, record: unknown): Summary | undefined {
   };
 }
 
-/** Keeps the totals of a member up to date with a watch. It begins on demand, so that unused schedules cost nothing. */
+/** Keeps the totals of a member up to date with a watch. The watch starts on first use, so it costs nothing in a cluster without schedules. */
 export class ScheduleTotals {
   static readonly #all = new WeakMap<RecipeData, ScheduleTotals>();
   readonly #context: MemberContext;
@@ -172,7 +172,7 @@ export class ScheduleTotals {
     for await (const { key, value } of data.map.watch({ prefix: '' }, { signal: stopping })) {
       totals.set(key, value);
       unloaded -= 1;
-      // A later pause would let a burst of changes overflow the watch.
+      // Yield only during the first load. Later, a pause would let a burst of changes overflow the watch.
       if (unloaded > 0 && unloaded % sliceKeys === 0) await pause(clock, 0, stopping);
     }
   }

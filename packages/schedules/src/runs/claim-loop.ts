@@ -32,16 +32,22 @@ export interface LoopParts extends RunParts, WorkParts {
 
 type Write = (name: string, change: (stored: Stored) => Change) => Promise<Changed>;
 
-/** The first process in line gets this head start, in milliseconds. Usually, the others then see its claim, and append nothing. */
+/**
+ * The first process in the record's `line` gets up to this head start, in milliseconds. The others then usually see its claim, and append
+ * nothing.
+ */
 const headStartMs = 250;
-/** The time for which a loop waits for the news of its own change, in milliseconds. */
+/** After a write, the loop waits up to this many milliseconds for the watch to deliver the change. */
 const watchDelayMs = 100;
-/** A bid leaves its gate after this many milliseconds, so that the locks of a dead process do not delay other schedules. */
+/** A wait for a lock returns its permit after this many milliseconds, so that the locks of a dead process do not delay other schedules. */
 const permitMsMax = 5_000;
-/** The range of the time for which a loop leaves another expression in the record, in milliseconds. It doubles with each turn. */
+/**
+ * If another process writes a different expression, the loop waits before it writes its own again. These are the bounds of that wait, in
+ * milliseconds. It doubles each time.
+ */
 const rivalMsMin = 250;
 const rivalMsMax = 4_000;
-/** With many schedules, that time grows by this many milliseconds for each, to limit the rate of entries. */
+/** That wait is at least this many milliseconds for each schedule in the cluster, to limit the rate of log entries. */
 const rivalMsEach = 10;
 
 function otherKind(name: string, hasDate: boolean): InvalidError {
@@ -50,8 +56,10 @@ function otherKind(name: string, hasDate: boolean): InvalidError {
 }
 
 /**
- * Takes part in one schedule. Each turn compares the record with the time, and then sleeps, updates the record or claims a
- * run. The watch only tells when to act: each change reads the record, and decides again.
+ * Runs one schedule in one process. Each `step` compares the stored record with the cluster time, and then sleeps, updates the record, or claims
+ * a run. To claim a run, the loop takes the lock of a lane, and writes the claim with that lock's token. `RunSupervisor` then calls the function.
+ *
+ * The watch may lag, so it only tells the loop when to act. Each write reads the record again, and repeats the decision.
  */
 export class ClaimLoop extends WorkLoop {
   /** Resolves once the cluster knows the schedule, or when the loop has ended. */
@@ -63,17 +71,17 @@ export class ClaimLoop extends WorkLoop {
   #onRegistered: (() => void) | undefined;
   #isWatching = false;
   #seen: Stored | undefined;
-  /** The content for which this process has already given the head start. */
+  /** The version of the schedule for which this process has already waited out the head start of the others. */
   #deferred: Stored | undefined;
-  /** Outlives a removal of the record, so that the removal repeats no tick. */
+  /** A copy of the record's spans. If the record is removed and created again, they prevent a tick from running twice. */
   #spans: readonly Span[] = [];
-  /** Ends the wait for a lock. */
+  /** Aborts the wait for a lock. */
   #lockWait: AbortController | undefined;
-  /** Chooses the place of this process in the line. */
+  /** A random number that decides this process's position in the record's `line`. */
   readonly #fraction: number;
-  /** False if the maps have no room for this process in the line. */
+  /** False once the quota is too full to add this process to the record's `line`. */
   #joins = true;
-  /** While the record has another expression: the time on the process's clock at which this loop writes its own. */
+  /** If the record has a different expression, the time on this process's clock at which the loop writes its own again. */
   #assertsAt = Number.POSITIVE_INFINITY;
   #rivalMs = rivalMsMin;
 
@@ -199,8 +207,8 @@ export class ClaimLoop extends WorkLoop {
   }
 
   /**
-   * The processes of different expressions take turns in the record. So an expression leaves the record soon after its last process, and
-   * the next process that starts does not take its ticks for missed ones.
+   * Processes with different expressions, as in a rolling deploy, overwrite each other's expression in the record. An old expression therefore
+   * disappears soon after its last process stops, and a process that starts later does not count the old ticks as missed.
    */
   #noteExpression(record: ScheduleRecord | undefined): void {
     const { clock, scheduleCount } = this.#parts;
@@ -243,7 +251,7 @@ export class ClaimLoop extends WorkLoop {
       Math.max(1, this.#assertsAt - this.#parts.clock.now()),
       ...record.waiting.map((run) => waitMsOf(run, record, this.#schedule, time)),
     ];
-    // A tick that is due waits for the end of a run.
+    // Ignore times that have passed: such a tick waits for the end of a run, which wakes the loop.
     const sleepMs = Math.min(...times.filter((ms) => ms > 0));
     this.idleUntil = time.reached + sleepMs;
     return sleepMs;
@@ -304,7 +312,7 @@ export class ClaimLoop extends WorkLoop {
     return record?.running.find((run) => run.token === token);
   }
 
-  /** Writes what `choose` makes of the current offer, if anything. Resolves to the record afterwards. */
+  /** Passes the current offer to `choose`, and writes the change that it returns, if any. Resolves to the record afterwards. */
   async #change(
     write: Write,
     time: ClusterTime,
@@ -314,16 +322,16 @@ export class ClaimLoop extends WorkLoop {
     const readAt = clock.now();
     const change = (stored: Stored): Change => {
       if (this.#isOtherKind(stored.record)) {
-        // The date was removed, and the name has got another schedule before this process has noticed.
+        // The schedule with a date was removed, and a repeating schedule has taken its name before this process noticed.
         if (this.hasDate && !this.isNew) return { record: stored.record };
         throw otherKind(this.#schedule.name, this.hasDate);
       }
       const record = this.hasDate && this.isNew ? dated(stored.record, this.#schedule, time) : stored.record;
       // A process that has missed the run of a date and the removal of its record must not repeat that run.
       if (this.hasDate && record === undefined) return { record };
-      // The end of a date always gets room among the jobs, so their limit must apply here.
+      // A finished date moves to the quota of jobs even if that quota is full. So the limit must be enforced here, when the date is created.
       if (this.hasDate && stored.record === undefined && time.isFull) throw new MapFullError(true);
-      // Otherwise, a slow transaction would take the progress of other processes for a step of the clocks.
+      // Add the elapsed time. Otherwise, a slow transaction would mistake the progress of other processes for a backward step of the clocks.
       const ceiling = time.ceiling + Math.ceil(clock.now() - readAt);
       return choose(this.#offerOf({ ...stored, record }, { ...time, ceiling })) ?? { record };
     };

@@ -2,11 +2,11 @@ import type { ClusterTime as MembersTime } from '@paxakos/coordination';
 import { freshReads } from '@paxakos/coordination/jobs';
 import type { Clock } from '@paxakos/core/contracts';
 
-/** The time of the cluster, as a member tells it to schedules. */
+/** The cluster time as a member reports it, together with facts that schedules need. */
 export interface ClusterTime extends MembersTime {
   /** The number of schedules in the cluster. It travels with the time, which each claim reads. An older member omits it. */
   readonly scheduleCount?: number;
-  /** True if there is no room for a further date. */
+  /** True if the quota allows no further schedule with a date. */
   readonly isFull?: boolean;
   /** The quotas that have space only for brief errors. An older member omits it. */
   readonly nearLimit?: { readonly jobs: boolean; readonly schedules: boolean } | undefined;
@@ -14,10 +14,10 @@ export interface ClusterTime extends MembersTime {
 
 /** While the process runs schedules, it reads the time at least this often, in milliseconds, to notice steps. */
 const pollMs = 5_000;
-/** The followers are told if their timers are late by this many milliseconds, or early by that many. */
+/** The listeners of `follow` are called if their timers turn out to be late by `lateMs`, or early by `earlyMs`. */
 const lateMs = 250;
 const earlyMs = 5_000;
-/** An answer that took longer than this many milliseconds is discarded. After a pause, it would look like a step back. */
+/** An answer that took longer than this many milliseconds is discarded. After a pause of the process, it would look like a backward clock step. */
 const answerMsMax = 5_000;
 
 /** The time of the cluster, as one process sees it. The process's own wall clock plays no part. */
@@ -26,10 +26,10 @@ export class ClusterClock {
   readonly #ask: () => Promise<ClusterTime>;
   readonly #followers = new Set<() => void>();
   #last: ClusterTime | undefined;
-  /** The time of the cluster minus that of the process's monotonic clock, and its range since the followers were last told. */
+  /** The cluster time minus the process's monotonic time. `#offsets` is the range of that offset since the listeners were last called. */
   #offset = 0;
   #offsets = { min: Number.POSITIVE_INFINITY, max: Number.NEGATIVE_INFINITY };
-  /** The offset if the member has read its clock as soon as the last question was asked. */
+  /** The upper bound of the offset. It assumes that the member read its clock at the moment when the last request was sent. */
   #offsetMax = 0;
   #cancelPoll: (() => void) | undefined;
 
@@ -72,7 +72,7 @@ export class ClusterClock {
 
   #poll(): void {
     this.#cancelPoll?.();
-    // A loop gets the same error when it needs the time.
+    // The error can be ignored here, because a loop gets it too when it next reads the time.
     if (this.#followers.size > 0) this.#cancelPoll = this.#clock.after(pollMs, () => void this.read().catch(() => {}));
   }
 
@@ -81,7 +81,7 @@ export class ClusterClock {
     const time = await this.#ask();
     if (this.#clock.now() - askedAt > answerMsMax) return this.#read();
     const least = time.reached - this.#clock.now();
-    // A slow answer says little, so the offset changes only as far as the answer demands.
+    // A slow answer is imprecise, so move the offset only as far as is needed to agree with the answer.
     const offset = this.#last === undefined ? least : Math.max(least, Math.min(this.#offset, time.reached - askedAt));
     const { min, max } = this.#offsets;
     const hasStepped = offset > min + lateMs || offset < max - earlyMs;

@@ -1,6 +1,9 @@
-/** The size of a stored error, and that of its stack, in bytes of JSON. Both must fit into the 8 KiB by which a full quota lets a job grow. */
+/**
+ * The maximum size of a stored error, and of its stack, in bytes of JSON. Together they must fit into the 8 KiB by which a job may grow in a full
+ * quota.
+ */
 export const errorBytesMax = 2_000;
-/** Of a longer chain of causes, the first two and the last ones stay. */
+/** A longer chain of causes is cut in the middle: the first two and the last two stay. */
 const textsMax = 5;
 const depthMax = 32;
 const gap = ' … ';
@@ -20,7 +23,7 @@ function countWithin(characters: readonly string[], bytes: number): number {
   });
 }
 
-/** Returns a text, or its beginning and its end, within this many bytes of JSON. A database names the cause after the query. */
+/** Shortens a text to this many bytes of JSON by cutting out the middle. The end stays, because database errors name the cause after the query. */
 export function shortened(text: string, bytesMax: number): string {
   if (text.length <= bytesMax && bytesOf(text) <= bytesMax) return text;
   const half = (bytesMax - bytesOf(gap)) / 2;
@@ -41,7 +44,7 @@ function messagesOf(error: unknown): readonly string[] {
   return texts.length > textsMax ? texts.toSpliced(2, texts.length - textsMax + 1, '…') : texts;
 }
 
-/** Returns the text of anything that was thrown, with its causes. The long messages share the bytes that the short ones leave. */
+/** Returns the text of any thrown value, with its causes. Short messages stay whole, and long ones share the remaining bytes. */
 export function textOf(error: unknown, bytesMax: number = errorBytesMax): string {
   try {
     const texts = [...messagesOf(error)];

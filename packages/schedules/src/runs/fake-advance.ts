@@ -1,35 +1,36 @@
-// Makes `advanceTimersByTimeAsync` of Jest and Vitest quick and exact while schedules run. By itself, it would fire each heartbeat of a
-// day, and would race past a tick while the claim waits for a real disk or socket. So it stops at each tick, and leaps in between.
+// Makes `advanceTimersByTimeAsync` of Jest and Vitest fast and exact while schedules run. Unpatched, it would fire every heartbeat of a simulated
+// day, and would race past a tick while the claim waits for a real disk or socket. The patched version stops at each tick, and leaps over the time
+// in between.
 import { type FakeClock, fakeTime, realTime } from '@paxakos/core/plugin-kit';
 
-/** One schedule or kind of job of one process, as an advance sees it. */
+/** The loop of one schedule or one kind of job, as the patched fake clock sees it. */
 export interface Sleeper {
   /** The time of the next step, in milliseconds since 1970; `undefined` while a step or the record of a run is in progress. */
   readonly wakeAt: number | undefined;
   /** The jobs in progress. */
   readonly jobs: Iterable<object>;
-  /** True if any change can give it work, of which it may not have heard yet. */
+  /** True for a worker of jobs. A job may have been enqueued without its knowing yet, so each advance wakes it first. */
   readonly isPlanned?: boolean;
   readTime(): Promise<unknown>;
   wake(): void;
 }
 
-/** A shorter advance never leaps, so that each time limit of the nodes follows it. */
+/** An advance of up to this many milliseconds never leaps, so that all timeouts of the nodes fire as usual. */
 const leapsFromMs = 300_000;
 /** The nodes work as usual for this many milliseconds on both sides of a leap, to notice new keys and to delete expired ones. */
 const edgeMs = 1_000;
 /**
- * The number of real timers of 1 ms for which an advance waits, so that a slow machine gets more time: for the members' time, which shows
- * that a majority runs; for their work; for a job, which may hang; and for a job that probably waits for the advance, because it has set a
- * fake timer or has outlasted an earlier wait.
+ * How long an advance waits, counted in real timers of 1 ms, so that a slow machine gets more time. `time` is for the cluster time, whose arrival
+ * shows that a majority runs. `work` is for the steps of the loops. `job` is for a job, which may hang. `sleepingJob` is for a job that probably
+ * waits for fake time, because it has set a fake timer or has outlasted an earlier wait.
  */
 const waitLimits = { time: 1_000, work: 30_000, job: 1_000, sleepingJob: 25 };
 
 const sleepers = new Set<Sleeper>();
 const adapted = new WeakSet<FakeClock>();
-/** The sleepers and jobs for which an advance has waited in vain. */
+/** The sleepers and jobs for which a wait has already timed out. */
 const stuck = new WeakSet<object>();
-/** The sleepers whose question for the time is still open. In an outage, an advance does not wait for them. */
+/** The sleepers whose request for the cluster time has no answer yet. During an outage, an advance does not wait for them. */
 const unanswered = new WeakSet<Sleeper>();
 
 /** If the timers are fake, lets their advances wait for `sleeper`. Returns a function that ends this. */
@@ -83,14 +84,14 @@ const jobs = (): object[] => [...sleepers].flatMap((sleeper) => [...sleeper.jobs
 const newJobs = (): object[] => jobs().filter((job) => !stuck.has(job));
 const hasWork = (): boolean => busy().length + newJobs().length > 0;
 
-/** Resolves once each schedule has done what is due. `timers` is the number of foreign fake timers before any job began. */
+/** Resolves once each schedule has done what is due. `timers` is the number of the application's fake timers before any job began. */
 async function settle(clock: FakeClock, timers: number): Promise<void> {
   for (const sleeper of sleepers) if (sleeper.wakeAt !== undefined) stuck.delete(sleeper);
   const woken = new Map<Sleeper, number | undefined>();
   const due = (): Sleeper[] =>
     responsive().filter((each) => (each.wakeAt ?? Infinity) <= clock.now && woken.get(each) !== each.wakeAt);
   for (let isUnsettled = hasWork(); isUnsettled || due().length > 0; ) {
-    // The news of the last change arrives meanwhile.
+    // This round trip also gives the watches time to deliver the last change.
     await readTime();
     for (const sleeper of due()) {
       woken.set(sleeper, sleeper.wakeAt);

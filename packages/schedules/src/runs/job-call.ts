@@ -20,13 +20,18 @@ export interface CallParts extends Pick<RecipeContext, 'record'> {
   readonly probe: Probe;
 }
 
-/** The interval at which a call looks at the clock, in milliseconds. A gap of twice this time counts as a block of the event loop. */
+/** The interval at which a run checks the clock, in milliseconds. A gap of twice this length counts as a blocked event loop. */
 const beatMs = 250;
 
-/** The runs under one lock share the error, because its stack would cost as much as an empty job. */
+/** The runs under one lock share one error object, because creating its stack costs as much as running an empty job. */
 const releasedErrors = new WeakMap<Lock, Error>();
 
-/** One call of a job. It aborts the job after `timeoutMs`, and gives up a job that does not end although it must. */
+/**
+ * One call of the function of a job or a schedule. Its signal is aborted after `timeoutMs`, when its lock ends, or by `interrupt`.
+ *
+ * JavaScript cannot kill a function. So if the function still runs `graceMs` after a timeout, a revocation or a stop, the run is *given up*:
+ * `outcome` resolves, and the cluster continues without it. `end` resolves only when the function really returns or throws.
+ */
 export class JobCall {
   /** Resolves when the job has ended or is given up. */
   readonly outcome: Promise<RunEnd>;
@@ -49,11 +54,11 @@ export class JobCall {
   #hasCheckThrown = false;
   /** True if the job was cancelled or replaced, so that its outcome does not matter. */
   #isObsolete = false;
-  /** The time at which the job is abandoned, because its lock is lost and other processes go on. */
+  /** After the loss of the lock, the time at which the run is reported as abandoned. Other processes may then run the job. */
   #abandonAt = Number.POSITIVE_INFINITY;
   #isAbandoned = false;
 
-  /** `ending` is aborted when the process stops or withdraws. */
+  /** `ending` is aborted when the process stops, or when the `signal` of `run` or `handle` is aborted. */
   constructor(parts: CallParts, task: Task, run: ClaimedRun, lock: Lock, ending: AbortSignal) {
     this.#parts = parts;
     this.#task = task;
@@ -80,17 +85,17 @@ export class JobCall {
     this.#aborting.abort(reason);
   }
 
-  /** True if `run` or `handle` waits for `end`, also after the run is given up. Only `timeoutMs` lets it go on without the job. */
+  /** True if `run` or `handle` must wait for `end` even after the run is given up. That applies to a stop, unless the job has `timeoutMs`. */
   get isAwaited(): boolean {
     return this.#isStopped && !Number.isFinite(this.#task.timeoutMs);
   }
 
-  /** Gives up the job if it runs under this lock, which is about to be handed over. Otherwise, the others would take it for a crash. */
+  /** Gives up the run if it uses this lock, which is about to be released. Otherwise, other processes would mistake the stop for a crash. */
   giveUpUnder(lock: Lock): void {
     if (lock === this.#lock) this.#giveUp();
   }
 
-  /** Aborts the signal of a run that is over, as the release of a lock of its own would. */
+  /** Aborts the signal of a finished run. A shared lock stays held, so its release cannot do that. */
   release(): void {
     this.#unwatchLock();
     const { name, token } = this.#lock;
@@ -99,7 +104,7 @@ export class JobCall {
     this.#aborting.abort(error);
   }
 
-  /** True if the process stops or withdraws, and has not lost the lock before. */
+  /** True if the loop is ending (see `ending`), and the lock was not lost or revoked before. */
   get #isStopped(): boolean {
     return this.#ending.aborted && reasonOf(this.#lock.signal.reason) === 'ended';
   }
@@ -128,7 +133,7 @@ export class JobCall {
     try {
       const given = { name, scheduledAt: new Date(this.#run.scheduledAt), attempt, isTriggered, token, signal, check };
       await probe.observe({ type: 'run', ...given }, () => runPlannedJob(this.#lock, this.#task.run, () => job(given)));
-      // A job that knows nothing of the abort cannot have cut its work short.
+      // Warn only if the job has used its signal or `check`. Otherwise, it cannot have cut its work short.
       if (isAborted(signal) && (wasUsed(signal) || this.#hasCheckThrown) && !this.#isObsolete)
         reports.returnedAfterAbort(this.#task, this.#run, signal.reason);
       return this.#conclude('succeeded', { error: null });
@@ -169,7 +174,7 @@ export class JobCall {
     const { clusterClock, random } = this.#parts;
     const waitMs = ownWaitMsOf(this.#task, this.#run.attempt, namedMs, random);
     if (waitMs === undefined) return undefined;
-    // `startedAt` is from before the commit of the claim, so adding the duration to it would end the wait early.
+    // Use the present time. `startedAt` was read before the claim committed, so `startedAt` plus the duration would end the wait too early.
     return { retryAt: Math.max(clusterClock.latest(), this.#run.startedAt) + waitMs };
   }
 
@@ -207,7 +212,10 @@ export class JobCall {
     this.#aborting.abort(error);
   }
 
-  /** No timer may outlast a stop. The lock tells the end of the grace, but a job with `timeoutMs` is also given up if the lock is lost. */
+  /**
+   * Cancels the timers, which must not keep a stopped process alive. The lock signals the end of `graceMs`. A job with `timeoutMs` also gets its
+   * own grace timer, so that it is given up even if the lock is lost.
+   */
   #onEnding(): void {
     for (const timer of ['beat', 'timeout'] as const) {
       this.#timers.get(timer)?.();
@@ -221,7 +229,7 @@ export class JobCall {
     this.#after('grace', this.#task.graceMs, () => this.#giveUp());
   }
 
-  /** Reports that the job goes on, and later that it has ended. */
+  /** Reports that the function is still running without its lock, and reports again when it has ended. */
   #abandon(): void {
     if (this.#isAbandoned || this.#settle === undefined) return;
     this.#isAbandoned = true;

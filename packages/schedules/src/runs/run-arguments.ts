@@ -15,13 +15,13 @@ export interface RunPolicy
   readonly name: string;
   readonly signal: AbortSignal | undefined;
   readonly durationMs: number | undefined;
-  /** True if the call asks for several attempts, and may not know that they exclude failures. */
+  /** True if the call sets `attemptsMax` above 1 without `failed`. The caller then probably expects failed runs to be retried, but they are not. */
   readonly expectsRetries: boolean;
-  /** Its stack shows the call. */
+  /** An error whose stack shows where the application has called `run` or `handle`. */
   readonly origin: Error;
 }
 
-/** What a run calls. Only a planned job has `key` and `run`. */
+/** The function and the options of a run. Only a planned job has `key` and `run`. */
 export interface Task extends RunPolicy {
   readonly job: ScheduledJob;
   readonly key?: string;

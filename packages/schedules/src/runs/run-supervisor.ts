@@ -13,7 +13,10 @@ import type { Semaphore } from './waiting.ts';
 export interface RunParts extends CallParts {
   readonly locks: Locks;
   readonly store: ScheduleStore;
-  /** Leave room for the other calls of the process. Each kind of work has its own gate, so that new schedules delay no run. */
+  /**
+   * Limit the concurrent writes, so that schedules do not crowd out the process's other calls. Each kind of write has its own semaphore, so that
+   * registering many schedules delays no run.
+   */
   readonly semaphores: Readonly<Record<'updates' | 'claims' | 'ends', Semaphore>>;
   /** Returns the number of schedules in the cluster, as far as the process knows it. */
   scheduleCount(this: void): number;
@@ -21,19 +24,28 @@ export interface RunParts extends CallParts {
   isNearLimit(this: void, record: ScheduleRecord): boolean;
 }
 
-/** The end of a run of this process. */
+/** The result of a run of this process. */
 interface OwnEnd {
   readonly end: RunEnd | 'unstarted';
-  /** Only for a success, which is recorded even if the run was given up. */
+  /** Set only for a success, which must be recorded even if the run was given up. */
   readonly run?: ClaimedRun;
-  /** The outcome of the run if it was given up. Absent once a write may have corrected that count. */
+  /** The outcome that was counted if the run was given up. It is cleared before a write, so that a retry does not correct the count twice. */
   countedAs?: RunEnd['outcome'] | undefined;
 }
 
-/** After this many milliseconds, a process waits in line for the lock of another one's run. Shorter runs cost the others nothing. */
+/** Once another process's run has lasted this many milliseconds, this process queues for its lock. Shorter runs cost the other processes nothing. */
 const monitorDelayMs = 500;
 
-/** Sees the claimed runs of one schedule to their end: calls the job for those of this process, and notices if another process dies. */
+/**
+ * Ensures that each claimed run of one schedule gets a recorded result, even if its process dies.
+ *
+ * For a run of this process, `start` calls the function, records the result, and only then releases the lock. If the write fails, the result
+ * stays in `#ends`, and `follow` retries it. For a run of another process, `follow` waits for that run's lock. Call `follow` with each new
+ * version of the record, and `close` at the end.
+ *
+ * Invariant: a process tries to record a result before it releases the lock. So if the next holder of the lock still finds the run in the record,
+ * it records the run as interrupted.
+ */
 export class RunSupervisor {
   readonly #parts: RunParts;
   readonly #schedule: Schedule;
@@ -41,9 +53,9 @@ export class RunSupervisor {
   /** The calls of jobs that have neither ended nor been given up. */
   readonly calls: Set<JobCall> = new Set();
   readonly #own = new Map<number, ClaimedRun>();
-  /** The ends of this process's runs that the record may still lack, by token. */
+  /** The results of this process's runs that may not be recorded yet, by token. */
   readonly #ends = new Map<number, OwnEnd>();
-  /** Each controller ends the wait for a run whose job is not in progress here. */
+  /** The runs that this process monitors but does not execute, by token. Each controller aborts the wait for that run's lock. */
   readonly #monitors = new Map<number, AbortController>();
   readonly #tasks = new Set<Promise<void>>();
 
@@ -93,7 +105,7 @@ export class RunSupervisor {
     this.#monitor(run);
   }
 
-  /** Notes a claim that may take effect, although its job will not be called. */
+  /** Called if the result of a claim is unknown. If the claim has committed, the run is put back as unstarted. */
   abandon(token: number): void {
     this.#ends.set(token, { end: 'unstarted' });
   }
@@ -132,7 +144,10 @@ export class RunSupervisor {
     this.#tasks.add(task);
   }
 
-  /** A process records the end of a run before it releases the lock. So the next holder knows that a run is interrupted if it finds one. */
+  /**
+   * Records this process's own result for a run. Without one, it waits for the run's lock, and records an interruption if the run is still
+   * listed.
+   */
   async #recordWhenOver(run: ClaimedRun, signal: AbortSignal): Promise<void> {
     const { clock, locks } = this.#parts;
     if (this.#ends.has(run.token)) return this.#record(run);

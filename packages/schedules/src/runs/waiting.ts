@@ -39,7 +39,7 @@ export class Alarm {
   }
 }
 
-/** Limits the number of tasks that are in progress. The others wait in order. */
+/** Limits the number of concurrent tasks. Further tasks wait in FIFO order. */
 export class Semaphore {
   #free: number;
   readonly #waiting = new Set<() => void>();
@@ -48,7 +48,7 @@ export class Semaphore {
     this.#free = tasksMax;
   }
 
-  /** True if a task would pass at once. */
+  /** True if a task could start without waiting. */
   get hasFreePermit(): boolean {
     return this.#free > 0;
   }

@@ -2,7 +2,7 @@
 // A proxy would not work either, because the platform's calls accept only a real signal.
 
 const used = new WeakSet<AbortSignal>();
-/** By the prototype of the platform, which differs between the environments of a test runner. */
+/** The tracking prototype for each `AbortSignal.prototype`, which differs between the environments of a test runner. */
 const prototypes = new WeakMap<object, object>();
 
 function watchingPrototype(base: AbortSignal): object {

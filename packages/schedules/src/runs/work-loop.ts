@@ -23,10 +23,13 @@ const finalCodes: readonly string[] = [
   'PAXAKOS_EXILED',
   'PAXAKOS_OUTDATED',
 ];
-/** These end it only while it is new. */
+/** These errors end a loop only while `isNew` is true. Later, the loop retries after them. */
 const setupCodes: readonly string[] = ['PAXAKOS_INVALID', 'PAXAKOS_MAP_FULL'];
 
-/** The life of one call of `run` or `handle`: it takes turns and sleeps between them, until a stop, a withdrawal or a final error. */
+/**
+ * The loop behind one call of `run` or `handle`. It calls `step` and sleeps, until the process stops, the caller's `signal` is aborted, or a
+ * fatal error occurs.
+ */
 export abstract class WorkLoop implements Sleeper {
   readonly ending: AbortSignal;
   protected readonly alarm: Alarm;
@@ -47,7 +50,7 @@ export abstract class WorkLoop implements Sleeper {
   abstract get wakeAt(): number | undefined;
   abstract get jobs(): Iterable<JobCall>;
   protected abstract get isNew(): boolean;
-  /** Resolves to the time until the next turn, in milliseconds. */
+  /** Does one round of work. Resolves to the time until the next step, in milliseconds. */
   protected abstract step(): Promise<number>;
   /** Resolves once the runs of this process have ended, or are given up. */
   protected abstract close(): Promise<void>;

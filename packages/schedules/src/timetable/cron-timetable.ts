@@ -3,12 +3,12 @@ import type { Timetable } from '../ticks.ts';
 import { changeIn, offsetOf } from './zone-offset.ts';
 
 const dayMs = 86_400_000;
-/** `count` takes a step for each day with ticks, and two more for each change of the offset. Then it returns what it has. */
+/** `count` takes one step for each day with ticks, and two more for each change of the UTC offset. At this limit, it returns a partial count. */
 const countStepsMax = 4_000;
-/** An expression has no further tick if this many steps find none, because each of its times lies in a gap. */
+/** If this many steps find no tick, the expression has none left: each of its times falls into an hour that daylight saving time skips. */
 const searchStepsMax = 200;
 
-/** Croner only finds the local times that match. Its own rules for zones lose the tick of a gap that ends at midnight. */
+/** Croner is used only to find matching local times. Its own handling of time zones loses a tick in a skipped hour that ends at midnight. */
 interface Parsed {
   readonly cron: Cron;
   readonly pattern: CronPattern;
@@ -33,7 +33,7 @@ function parse(expression: string): Parsed {
 /** A time, and the first tick after it. That is also the first tick after each time in between. */
 type TickInterval = readonly [from: number, tick: number];
 
-/** A recent gap of each valid timetable, so that the start of many schedules parses each expression once. A full cache starts anew. */
+/** Caches a recent interval for each valid timetable, so that starting many schedules parses each expression once. A full cache is cleared. */
 const intervals = new Map<string, TickInterval>();
 const intervalsMax = 16_384;
 
@@ -58,7 +58,7 @@ export class CronTimetable implements Timetable {
     if (this.expression.includes(':')) return 'it has a colon';
     if (intervals.has(this.#key)) return undefined;
     try {
-      // The clock of the process only guesses which gap is needed next.
+      // The process's clock is used only to fill the cache with the interval that is probably needed next.
       if (Number.isFinite(this.#next(Date.now() - 1_000))) return undefined;
       return Number.isFinite(this.#matchAfter(0)) ? undefined : 'no date matches it';
     } catch (error) {
@@ -104,7 +104,7 @@ export class CronTimetable implements Timetable {
     return local - change.before < change.at ? local - change.before : Math.max(change.at, local - change.after);
   }
 
-  /** Any other time is due whenever the local clock shows it. */
+  /** An expression without fixed times is due whenever the local clock shows a matching time, even twice in a repeated hour. */
   #nextShown(time: number): number {
     let from = time;
     for (let steps = 0; steps < searchStepsMax; steps += 1) {
@@ -114,7 +114,7 @@ export class CronTimetable implements Timetable {
       const change = changeIn(this.timeZone, from + 1, seenTo);
       if (change !== undefined) from = change.at - 1;
       else if (tick === seenTo || !Number.isFinite(tick)) return tick;
-      // Two offsets differ by less than two days, so no tick lies earlier.
+      // Two UTC offsets differ by less than two days, so no tick can be earlier than this.
       else from = tick - 2 * dayMs;
     }
     return Number.POSITIVE_INFINITY;
@@ -134,7 +134,7 @@ export class CronTimetable implements Timetable {
     return this.#earliest(start, to, Number.POSITIVE_INFINITY).slice(-count);
   }
 
-  /** Returns a time after which `count` to twice as many ticks follow until `to`. More than `count` must follow after `from`. */
+  /** Returns a start time such that between `count` and `2 * count` ticks follow it, up to `to`. More than `count` ticks must follow `from`. */
   #startBefore(from: number, to: number, count: number): number {
     let [earlier, later] = [from, to];
     for (let spanMs = 1_000; later - earlier > 1; spanMs *= 4) {
@@ -147,7 +147,7 @@ export class CronTimetable implements Timetable {
     return earlier;
   }
 
-  /** From each tick, it counts the rest of the local day at once, or the part of it before a change of the offset. */
+  /** Counts a whole local day in one step, or the part of the day before the UTC offset changes. */
   count(from: number, to: number): number {
     const { expression, timeZone } = this;
     let count = 0;
@@ -155,7 +155,7 @@ export class CronTimetable implements Timetable {
       const { pattern } = parse(expression);
       const offset = offsetOf(timeZone, tick);
       const dayEnd = Math.min(to, (Math.floor((tick + offset) / dayMs) + 1) * dayMs - offset - 1);
-      // The tick at the end of a gap may belong to the day before, so it tells nothing about its own day.
+      // A tick that a skipped hour has postponed may belong to the day before, so it says nothing about the day on which it runs.
       const change = changeIn(timeZone, tick - 1, dayEnd);
       const end = change === undefined ? dayEnd : Math.max(tick, change.at - 1);
       count += 1 + ticksOfDayUpTo(pattern, end + offset) - ticksOfDayUpTo(pattern, tick + offset);

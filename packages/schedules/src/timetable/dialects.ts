@@ -85,7 +85,7 @@ export function ownSpellingOf(given: string): string | undefined {
     `@${text}`,
     { '@minutely': '* * * * *', '@secondly': '* * * * * *' }[text],
     hour && `${Number(minute)} ${Number(hour)} * * *`,
-    // A line of a crontab goes on with a command.
+    // In a crontab, a command follows the five fields.
     /^[/a-z.~]\S{3}/.test(fields[5] ?? '') && fields.slice(0, 5).join(' '),
   ];
   const found = candidates

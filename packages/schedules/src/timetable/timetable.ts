@@ -6,7 +6,7 @@ import { ownSpellingOf } from './dialects.ts';
 
 const intervalMsMin = 10;
 const intervalMsMax = 366 * 24 * 3_600_000;
-/** The span of a pause ends in the year 9000. */
+/** A date must lie inside `pauseSpan`, which ends in the year 9000. */
 const dateMax = Date.UTC(8999, 11, 31);
 const expressionLengthMax = 255;
 const usualRemedy = "pass a cron expression such as '0 3 * * *', an interval as a number of milliseconds, or a Date";
@@ -34,7 +34,7 @@ export function timetableOf(expression: unknown, timeZone?: unknown): Timetable 
   throw refusal(spelling === undefined ? `${problem}; ${usualRemedy}` : `write it as ${spelling}`);
 }
 
-/** The check of a zone costs more than the rest of a registration. The bound exceeds the number of zones, but not of their spellings. */
+/** Caches valid time zones, because the check costs more than the rest of `run`. The bound fits all zones, but not all their spellings. */
 const validZones = new Set(['UTC']);
 const validZonesMax = 1_000;
 

@@ -1,5 +1,5 @@
 const dayMs = 86_400_000;
-/** The bound of each cache. A full one starts anew. */
+/** The maximum size of each cache. A full cache is cleared. */
 const zonesMax = 1_000;
 const daysMax = 4_096;
 
