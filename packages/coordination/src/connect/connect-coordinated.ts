@@ -43,7 +43,7 @@ export interface CoordinatedClient<Values = object, E extends AnyLogEntry = AnyL
   readonly maps: ClusterMaps<Values>;
 }
 
-/** A stop waits this many milliseconds for the member to take the last records. */
+/** A stopping client waits this many milliseconds for its member to accept the last metric records. */
 const flushMsMax = 250;
 
 /**
@@ -67,7 +67,7 @@ export async function connectCoordinated<Values extends object, const D extends 
   const equip = (link: ClusterLink): ClientFeatures<object> => {
     const { apis, handOver } = clientFeatures(link, { locks, maps, local: others.localMember }, recipes);
     if (others.localMember !== undefined) replicaRecords = recordLocks(link, (apis as CoordinatedClient<Values>).locks);
-    // A recipe may have the name `query` or `watch`.
+    // The APIs of the recipes come last, because a recipe may itself be named `query` or `watch`.
     return { apis: { ...queryCalls(link, []), ...apis }, handOver };
   };
   const client = await connectLink(others, equip);
@@ -112,7 +112,7 @@ async function runEnding(link: ClusterLink, fn: () => Promise<void>, msMax: numb
   await endWithin(link.clock, msMax, Promise.resolve().then(fn).catch(report));
 }
 
-/** Checks the recipes, and replaces those that are off. */
+/** Validates the recipes, and replaces each one whose flag is off with a stub. */
 function switched(recipes: readonly ClientRecipe[], typed: Readonly<Record<string, boolean>>): readonly ClientRecipe[] {
   if (!Array.isArray(recipes as unknown)) throw new InvalidError('decorations', recipes, 'pass an array of recipes');
   if (typeof typed !== 'object' || typed === null) throw new InvalidError('flags', typed, 'pass an object of booleans');
@@ -137,7 +137,7 @@ function switched(recipes: readonly ClientRecipe[], typed: Readonly<Record<strin
   });
 }
 
-/** Behaves like the API of a decoration that is off on a node. */
+/** Returns the stub API of a recipe whose flag is off. Its calls reject, like those of a disabled decoration on a node. */
 function inertApi({ name, inert }: ClientRecipe): object {
   const refuse = (): Promise<never> => {
     const refusal = disabledCall(name)();

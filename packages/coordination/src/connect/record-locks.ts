@@ -2,7 +2,7 @@ import { isPaxakosError } from '@paxakos/core/contracts';
 import type { ClusterLink, Probe } from '@paxakos/link';
 import { RecordSender } from '../recipe/record-sender.ts';
 
-/** Counts the lock calls of a replica in the metrics of its member, which takes no lock itself. */
+/** Records the lock calls of a replica in the metrics of its member. The member cannot count them, because the replica takes the locks. */
 export function recordLocks(link: ClusterLink, locks: object): RecordSender {
   const sender = RecordSender.of(link);
   (Reflect.get(locks, Symbol.for('paxakos.probe')) as Probe).addObserver((operation, work) => {

@@ -117,7 +117,7 @@ export function elections(): Recipe<'elections', Elections, ElectionsNeeds> {
       }));
     },
   });
-  // `ElectionsNeeds` lacks the optional `clients`.
+  // The cast is needed because the type `ElectionsNeeds` omits the optional `clients`.
   return recipe as never;
 }
 
@@ -152,7 +152,8 @@ class LockElections implements Elections {
     const { locks, stopping } = this.#parts;
     const lock = lockOf(name);
     const how = { ...others, graceMs, reentrant, ...(signal && { signal, endSignal: signal }) };
-    // A job that awaits this call gets one term even during its grace. Outside a grace, the locks refuse that term.
+    // If a lock's function or a job makes this call during a stop, it still gets one term within its grace period. After that period, the locks
+    // refuse the term.
     let outlastsStop = isEnclosed();
     const isOver = (): boolean => (stopping.aborted && !outlastsStop) || signal?.aborted === true;
     if (!isOver()) this.#checkNesting(name, reentrant);
@@ -162,8 +163,8 @@ class LockElections implements Elections {
         result = isOver() ? 'again' : await this.#serve(name, term, job, reentrant);
       };
       try {
-        // `using` follows the async context of its function. That slows the process down, and a job may run for months. But a
-        // long grace needs the context, so that it also covers the locks that the job holds or awaits when the stop begins.
+        // `using` tracks the async context of its function, which slows the process down, and a job may run for months. So `take` is preferred. A
+        // long grace period needs the context, though, so that it also covers the locks that the job holds or awaits when the stop begins.
         if (reentrant || graceMs > jobGraceMs) await locks.using(lock, serve, how);
         else {
           const term = await locks.take(lock, how);
@@ -182,7 +183,10 @@ class LockElections implements Elections {
     }
   }
 
-  /** Reports a call that the job of the same election may have made. The call cannot be traced to the job without an async context. */
+  /**
+   * Reports a possible deadlock if a job of the same election is running in this process. Without an async context, it is unknown whether that job
+   * made this call.
+   */
   #checkNesting(name: string, isReentrant: boolean): void {
     const running = this.#terms.get(name);
     if (running === undefined || !running.term.isHeld || (isReentrant && running.isReentrant)) return;

@@ -30,10 +30,10 @@ function remoteTable(link: ClusterLink): RemoteTable {
     });
   let isServed = false;
   const appendServed = async (entry: AnyLogEntry, signal: AbortSignal): Promise<Commit<unknown>> => {
-    // Members with maps but without locks would apply the claim, and would never clear it. This query fails on such members.
+    // A member with maps but without locks would apply a claim and never clear it. So first send a query that fails on such a member.
     if (!isServed) await report({ session: '', withPlaces: false }, signal);
     isServed = true;
-    // With the id of the client, the id of the entry could be too long.
+    // Strip the client's id from the entry's id, which could otherwise exceed the length limit.
     return append({ ...entry, id: entry.id.slice(link.id.length + 1) }, signal);
   };
   return {
@@ -48,7 +48,10 @@ function remoteTable(link: ClusterLink): RemoteTable {
   };
 }
 
-/** A read waits for a move to another member, and for slow disks. A canvass fails if the client reaches only some members. */
+/**
+ * Resolves to true if either a linearizable read or a direct poll of the members (`canvass`) finds a majority. Neither is enough alone: the read is
+ * delayed by slow disks and by a failover to another member, and the poll fails if the client reaches only some members.
+ */
 function hasMajority(link: ClusterLink, waitMs: number, signal: AbortSignal): Promise<boolean> {
   return new Promise((resolve, reject) => {
     link.query('round', null, { mode: 'linearizable', signal }).then(() => resolve(true), reject);

@@ -5,7 +5,10 @@ interface Runtime {
   };
 }
 
-/** Returns `HOST:PID`, or `undefined` if the runtime does not tell. There is no import, because this package also runs in browsers. */
+/**
+ * Returns `HOST:PID`, or `undefined` if the runtime does not provide them. It avoids importing `node:os`, because this package also runs in
+ * browsers.
+ */
 export function defaultLabel(): string | undefined {
   const { process } = globalThis as Runtime;
   try {

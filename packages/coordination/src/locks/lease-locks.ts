@@ -112,7 +112,7 @@ export class LeaseLocks implements Locks {
     const missing: string[] = [];
     for (const name of names) {
       const holders = entered.filter(({ lock }) => lock.names.includes(name));
-      // A lock that admits more holders than this call does would not protect it.
+      // Reenter only a lock that is at least as exclusive as this call asks for.
       const part = holders.find((holder) => holder.limit <= limit)?.lock;
       if (part !== undefined) parts.add(part);
       else if (holders.length === 0) missing.push(name);
@@ -129,7 +129,10 @@ export class LeaseLocks implements Locks {
     return lock;
   }
 
-  /** Reports a call that waits for its own caller. If both admit further holders, that shows only once the call has a place in line. */
+  /**
+   * Reports a deadlock if a call waits for a lock that its own caller holds. If both calls allow further holders, the call may not have to wait, so
+   * the report is delayed until the call is queued.
+   */
   #warning(names: readonly string[], entered: readonly EnclosingLock[], options: TakeLeaseOptions): TakeLeaseOptions {
     const { limit = 1, onPlace } = options;
     const held = entered.filter(({ lock }) => lock.isHeld);
@@ -149,7 +152,7 @@ export class LeaseLocks implements Locks {
   }
 }
 
-/** The recipes that take reserved locks name their own calls. */
+/** Warns if a transaction's function takes a lock. Reserved locks are skipped, because their recipes warn under the names of their own calls. */
 function noteCall(call: string, name: Name): void {
   if (typeof name !== 'string' || !isReserved(name)) warnInTransaction('locks', call);
 }

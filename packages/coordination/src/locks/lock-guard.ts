@@ -17,7 +17,7 @@ import { blocksGroup, groupOf } from '../state/entries/reserved-names.ts';
 
 type Host = DecorationHost<AnyLogEntry, ClientsNeeds>;
 
-/** Checks every entry of locks that a client sends. */
+/** Validates and authorizes every lock entry that a client sends. */
 export function guardLocks(host: Host, format: LeaseFormat): void {
   guardEntries(
     host,
@@ -81,12 +81,15 @@ async function demandLeaseBatch(
   const batch = decodeLeaseBatch(bytes);
   checkRequest(bytes, batch !== undefined);
   await demandClaims(host, caller, batch as LeaseBatch);
-  // A refused client falls back to the entries of version 1.
+  // If batches are not allowed yet, this error makes the client fall back to entries of version 1.
   const refusal = format.allowsBatches(currentState(host)?.leases) ? undefined : format.refusal();
   if (refusal !== undefined) throw refusal;
 }
 
-/** A revocation never makes two holders, so it is the one entry with which a client may act on the claims of others. */
+/**
+ * Authorizes a revocation. It is the only entry with which a client may act on the claims of others, which is safe because it never creates two
+ * holders.
+ */
 async function checkedRevocation(
   host: Host,
   caller: ClientCaller,
@@ -97,7 +100,7 @@ async function checkedRevocation(
   if (version !== 3) throw tooNew(version);
   checkRequest(entry, typeof name === 'string');
   if (groupOf(name) !== undefined) throw new ForbiddenError('revoke entries of presence', 'let their processes leave');
-  // An `authorize` function that protects a lock from a client may not know the operation `revoke`.
+  // Demand `lock` too, because an older `authorize` function may protect a lock without knowing the operation `revoke`.
   if (caller.isRestricted)
     await caller.demand([
       { operation: 'revoke', name },
@@ -137,7 +140,7 @@ async function demandOwn(
   if ((known.includes(undefined) ? await read('linearizable') : known).some(isForeign)) throw foreignClaim();
 }
 
-/** No process makes longer ids, and the table would not accept them. */
+/** The maximum length of the id of a session or claim. No process creates a longer id, and the lease table would refuse one. */
 const idLengthMax = 1_024;
 
 function isTexts(value: unknown): boolean {

@@ -28,7 +28,7 @@ export interface TakeLockOptions {
   readonly limit?: number;
   /** A value that `holdersOf` returns on every node: plain data of at most 1,024 characters as JSON. */
   readonly value?: unknown;
-  /** Called whenever the waiting call's place in line changes. 1 means that the call is next. */
+  /** Called whenever the position of the waiting call in the queue changes. 1 means that the call is next. */
   readonly onPlace?: (place: number) => void;
   /**
    * If the node stops or `endSignal` is aborted, the node aborts the lock's signal, and waits up to this many milliseconds for the release
@@ -50,7 +50,7 @@ export interface TakeLockOptions {
    */
   readonly holdMsMax?: number;
   /**
-   * If the process dies, its restart does not free the lock, which expires instead. For work that another process does under it.
+   * Keeps the lock until it expires, even if its process dies and restarts. Use it if another process does the work that the lock protects.
    * @defaultValue false
    */
   readonly outlivesProcess?: boolean;
@@ -93,7 +93,7 @@ const optionNames = [
   'label',
 ];
 
-/** Returns the options for the leaser, which checks their values. Throws an `InvalidError` if one of the others is invalid. */
+/** Converts the options of a call to those of the leaser. Checks the option names, `shared` and `reentrant`; the leaser checks the other values. */
 export function leaseOptions(call: string, options: TakeLockOptions): TakeLeaseOptions {
   checkNames(call, options, optionNames);
   const { shared = false, reentrant, ...others } = options;

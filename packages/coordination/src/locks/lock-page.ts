@@ -18,14 +18,14 @@ export interface LockPage {
   readonly hasMore: boolean;
 }
 
-/** A page takes no further lock once it has this many holders and waiters. */
+/** A page ends once its locks have this many holders and waiters in total. */
 const claimsMax = 1_000;
-/** An index outlasts at least this many changes without a page. */
+/** A name index is kept for at least this many changes after the last page was read. */
 const spareChanges = 1_024;
 
 interface NameIndex {
   readonly names: SortedKeys;
-  /** The locks that stand for groups of presence. No list of locks shows them. */
+  /** The names of the locks that implement presence groups. Lists of locks omit them. */
   readonly groups: SortedKeys;
   /** The number of changes since the last page. */
   changes: number;
@@ -72,7 +72,10 @@ function indexOf(table: LeaseTable): NameIndex {
   return index;
 }
 
-/** Sorts the names of a table. The index ends once its upkeep has cost as much as a new one, so locks pay for it only while it is read. */
+/**
+ * Builds a sorted index of the lock names, and keeps it up to date. The index is dropped once updating it has cost as much as a rebuild, so it
+ * slows locks down only while somebody lists them.
+ */
 function newIndex(table: LeaseTable): NameIndex {
   const index = { names: new SortedKeys(), groups: new SortedKeys(), changes: 0 };
   const note = (name: string, isUsed: boolean): void => {

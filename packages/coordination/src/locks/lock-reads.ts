@@ -35,7 +35,7 @@ export async function statusOf(
   return (await link.query<StatusAnswer>('locks/status', request, options)).value;
 }
 
-/** The first status is not older than any earlier answer. */
+/** Yields the status of a lock, and again after each change. The first status is at least as recent as any earlier answer on this link. */
 export function watchStatus(
   link: ClusterLink,
   name: string,

@@ -2,7 +2,7 @@ import type { Clock } from '@paxakos/core/contracts';
 import { claimDetails, type LeaseClaim, type LeaseTable, wallMsOf } from '@paxakos/leaser';
 import type { LockClaim, LockStatus } from './locks-api.ts';
 
-/** A status lists only this many waiters, because a watch builds it after each step of a long line. */
+/** A status lists at most this many waiters, because a watch rebuilds the status whenever a long queue advances. */
 const waitersMax = 1_000;
 
 /** Returns the status of a lock. It shares no object with the table, and has no `undefined`, so it reaches a client unchanged. */
@@ -27,8 +27,8 @@ function shown(claim: LeaseClaim, nowMs: number): LockClaim {
 }
 
 /**
- * Returns a text that is the same on all members, and changes with the status of a lock. Holders and waiters join only at the ends of their
- * lists, so the lengths and the last items show each change.
+ * Returns a fingerprint that changes with the status of a lock, and is the same on all members. Holders and waiters join only at the ends of their
+ * lists, so the lengths and the last items reveal every change.
  */
 export function statusMark(table: LeaseTable, name: string): string {
   const holders = table.holdersOf(name);

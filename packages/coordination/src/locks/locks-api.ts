@@ -77,7 +77,7 @@ export interface HoldingClaim extends LockClaim {
   readonly isRevoked: boolean;
 }
 
-/** The holders of a lock, and its line. */
+/** The holders of a lock, and its queue of waiters. */
 export interface LockStatus {
   readonly name: string;
   /** The earliest holder comes first. */

@@ -31,7 +31,7 @@ export interface LocksOptions {
    */
   readonly label?: string;
   /**
-   * Ends the locks, terms and runs of a replica as soon as its machine proves that its process is dead. Work that outlasts the process, such
+   * Ends the locks, terms and runs of a replica as soon as its machine proves that its process is dead. Work that outlives the process, such
    * as a child process or a request on its way, then overlaps with the next holder sooner. A node always frees its locks when it restarts
    * on its directory. `connect` refuses `true`, because no member sees the process of a client.
    * @defaultValue false: the locks of a dead replica expire

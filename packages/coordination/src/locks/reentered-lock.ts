@@ -9,13 +9,13 @@ export function isReleased(lock: Lease): boolean {
 }
 
 /**
- * The lock of a reentrant call. It is held as long as the locks that it has entered, and does not release them. If these lack some of its
- * names, it has a lock of its own for the rest.
+ * The lock of a reentrant call. It is held as long as the enclosing locks are, and never releases them. If the call asks for further names, it
+ * takes and releases a lock of its own for those.
  */
 export class ReenteredLock implements Lease {
   readonly name: string;
   readonly names: readonly string[];
-  /** The greatest token of the parts, because only that one exceeds the tokens of all earlier holders of each name. */
+  /** The greatest token of the underlying locks. Only that token exceeds the tokens of all earlier holders of every name. */
   readonly token: number;
   readonly holder: NodeId;
   readonly value: unknown;

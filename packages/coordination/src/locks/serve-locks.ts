@@ -24,7 +24,7 @@ export interface StatusAnswer {
   readonly status: LockStatus;
 }
 
-/** A renewal changes no claim. Most lease entries are renewals, so the waiting queries cost little. */
+/** Returns true if an entry of this type can change a claim. Renewals cannot, and most lease entries are renewals, so waiting queries rarely wake. */
 const isAffectedBy = (type: string): boolean => type.startsWith('lease/') && type !== 'lease/extend';
 
 /** The common part of the services that read one lock. */
@@ -66,7 +66,7 @@ export function serveSessions(clients: ClientServices, feeds: SessionFeeds): voi
         `session/${session}`,
         ...names.map((name) => `line/${name}`),
       ]),
-    // The request was allowed with the claims.
+    // A client may always read its claims, because each claim was authorized when it was made.
     authorize: async (request) => request,
     prepare: (request, wait: QueryWait) => {
       const { session, withPlaces, seen, since } = (request ?? {}) as SessionRequest;
@@ -132,14 +132,15 @@ function listService(clock: Clock): ClientService {
         const after = page.locks.at(-1)?.name;
         if (locks.length > 0 || !page.hasMore || after === undefined)
           return { locks: locks.slice(0, limit), hasMore: page.hasMore || locks.length > limit };
-        // The client continues after the last lock that it gets, so an empty page would hold it up for ever.
+        // Every lock of this page is hidden. The client continues after the last lock that it receives, so it would ask for this page forever. Skip
+        // ahead.
         page = (await ask({ prefix, after, limit: Math.max(limit, 256) })) as LockPage;
       }
     },
   };
 }
 
-/** Returns the keys of the lines in which the claims of a session wait. */
+/** Returns the wake-up key of each lock queue in which a claim of the session waits. */
 function linesOf(table: LeaseTable, session: string): readonly string[] {
   const waiting = Array.from(table.claimsOf(session), (claim) => table.find(claim)).filter(
     (claim) => claim?.token === undefined,

@@ -4,7 +4,7 @@ import type { ClusterMap, DeleteOptions } from './calls/versioned-map.ts';
 import type { MapTransactions } from './maps.ts';
 import type { InputOf } from './schemas/value-schema.ts';
 
-/** A `ClusterMap`, in whose place a fake may have a mere `VersionedMap`. */
+/** A `ClusterMap` whose extra methods are optional, so that a fake only has to implement `VersionedMap`. */
 export interface FakeableMap<Value = unknown, Input = Value>
   extends Omit<ClusterMap<Value, Input>, 'increment' | 'delete'>,
     Omissible<Pick<ClusterMap, 'increment'>> {

@@ -6,6 +6,6 @@ export type EvictionRecorder = (map: string, count: number) => void;
 /** What all maps of one process share. */
 export interface MapParts extends CallParts {
   readonly transactions: Pick<TransactionRunner, 'carryOut'>;
-  /** They get each call of `countEvictions`. */
+  /** Each of these functions is called for each call of `countEvictions`. */
   readonly evictionRecorders: readonly EvictionRecorder[];
 }

@@ -34,15 +34,18 @@ export interface StoreReadOptions {
   readonly signal?: AbortSignal;
 }
 
-/** What a client should know before it fetches the keys of a function. */
+/** Hints that let a client prefetch the keys that a function reads. */
 export interface LookUpHints {
-  /** The name of the call in an error, unless it is a transaction. */
+  /** The name of the call, for error messages. Absent for a transaction. */
   readonly call?: string;
   /** The keys that the function will probably read. */
   readonly expected?: readonly Read[];
   /** True if the function reads only the expected keys, and only their values and versions. A replica may then use its read cache. */
   readonly isCacheable?: boolean;
-  /** True if the function serves several callers. It then rejects with `PAXAKOS_FORBIDDEN` also if `authorize` is slow for one key. */
+  /**
+   * True if the function runs for several callers. A key for which `authorize` is slow then causes `PAXAKOS_FORBIDDEN`, so that it does not delay
+   * them all.
+   */
   readonly isShared?: boolean;
 }
 
@@ -65,7 +68,7 @@ export interface MapStore {
   readonly clock: Clock;
   /** Aborted when the process stops. */
   readonly signal: AbortSignal;
-  /** Aborted when the calls of a client end, which is after the graces of its jobs. */
+  /** Aborted when a stopping client refuses all further calls, which is after the grace periods of its jobs. */
   readonly closed?: AbortSignal;
   get(address: KeyAddress, options: StoreReadOptions): Promise<MapItem | undefined>;
   expiryOf(address: KeyAddress, options: StoreReadOptions): Promise<ItemExpiry | undefined>;
@@ -74,15 +77,20 @@ export interface MapStore {
     look: (items: ItemSource) => Iterable<MapItem>,
     options: StoreReadOptions,
   ): Promise<readonly (MapItem & ItemExpiry)[]>;
-  /** Settles as the last call of `fn` does, whose reads were true at one moment. A client calls `fn` several times. */
+  /**
+   * Calls `fn` with a consistent view of the keys, and returns or throws as `fn` does. A client may call `fn` several times; the last call counts.
+   */
   lookUp<Result>(fn: (items: ItemSource) => Result, options: StoreReadOptions, hints?: LookUpHints): Promise<Result>;
   /** Resolves to all items of a map, in the order of their versions. */
   items(map: string, options: StoreReadOptions): Promise<readonly MapItem[]>;
-  /** Resolves to the first of them, up to the size of a page. */
+  /** Resolves to the `count` items of a map that have the lowest versions, up to the size of one page. */
   oldest(map: string, count: number, options: StoreReadOptions): Promise<readonly MapItem[]>;
   /** Resolves to the items that a range had at one moment, in its order. */
   range(range: KeyRange, options: StoreReadOptions): Promise<readonly MapItem[]>;
-  /** The same for a watch, which outlasts an outage. The result has all changes up to `since`, or without it all committed ones. */
+  /**
+   * Reads a range for a watch, and keeps trying during an outage. The result includes all changes up to the version `since`, or all committed
+   * changes if `since` is undefined.
+   */
   watchedRange(range: KeyRange, since: number | undefined, signal: AbortSignal): Promise<RangeContent>;
   /** Resolves to the limits of the maps and their use, after all committed changes. */
   usage(signal: AbortSignal | undefined): Promise<MapUsage>;
@@ -90,7 +98,7 @@ export interface MapStore {
   warn(reason: string): void;
   /** Passes the selected changes to `receiver` from now on, without waiting for it. Returns a function that ends this. */
   follow(selection: KeySelection, start: WatchStart, receiver: WatchReceiver): () => void;
-  /** Resolves to the highest version of the format `maps`, up to `wanted`, that all members can apply. `isFresh` asks anew. */
+  /** Resolves to the highest version of the format `maps`, up to `wanted`, that all members can apply. `isFresh` bypasses the cached answer. */
   formatUpTo(wanted: number, isFresh?: boolean): number | Promise<number>;
   /** Appends an entry, and resolves to its outcome. The entry takes effect at most once, even if a leader fails meanwhile. */
   append(content: ChangeContent, signal: AbortSignal | undefined): Promise<unknown>;

@@ -130,7 +130,7 @@ interface MapOpener {
   further(name: string): ClusterMap;
   /** Returns a `maps` API with only this map, and a writer of its own. */
   separate(name: string, codec: Codec): object;
-  /** An older copy lacks it. */
+  /** Absent if an older copy of this package has created the API. */
   readonly runs?: RunCalls;
   readonly evictionRecorders?: EvictionRecorder[];
 }
@@ -163,7 +163,8 @@ export function mapsOver(
   const parts = { store, writer, transactions, pauses, evictionRecorders };
   const isOfLibrary = schemas.some(([name]) => isLibraryMap(name));
   let hasJobs = false;
-  // Only `schedules` opens the map of jobs, so that shows that this process has them. Its copy of this package may be an older one.
+  // Only `schedules` opens the map of jobs, so opening it shows that this process can plan jobs. This also works if `schedules` uses an older copy
+  // of this package.
   const allowPlanning = (): void => {
     hasJobs = true;
   };
@@ -190,7 +191,7 @@ export function mapsOver(
       );
     },
   };
-  // Programs list their maps with `Object.keys`, and may have a map with the name of one of these calls.
+  // These calls are not enumerable, because programs list their maps with `Object.keys`. A map with the same name takes precedence.
   for (const [name, value] of Object.entries(
     limitCalls(
       parts,

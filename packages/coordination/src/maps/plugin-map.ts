@@ -48,7 +48,8 @@ export function jobsBeside(data: RecipeData): RecipeData & { readonly runs: RunC
  * them, and otherwise the error that names the other members. Call it while a decoration is installed.
  */
 export function coordinationRefusal(host: DecorationHost, what: string): () => UpgradeError | undefined {
-  // Only a state from `coordinated` declares this format. The first release declares none, so there the log must be the proof.
+  // Only a state from `coordinated` declares this format. The first release declares no formats, so for it the proof is that the log already has
+  // such entries.
   const format = host.format('coordination');
   let isProven = false;
   return () => {

@@ -165,13 +165,13 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
         await this.#parts.store.get({ map: this.#format.name, key }, { ...linearizable, ...(signal && { signal }) })
       )?.value;
     } catch (error) {
-      // A client that may only write has not read the fields that it passes.
+      // A client that may only write cannot have read the stored fields, so none need to be preserved.
       if (isPaxakosError(error, 'PAXAKOS_FORBIDDEN')) return undefined;
       throw error;
     }
   }
 
-  /** The calls on a map of the library have their own names. */
+  /** Warns if a transaction's function makes this call. For the library's own maps, the public call warns under its own name. */
   #note(call: string): void {
     if (this.#owner !== undefined) warnInTransaction(this.#owner, call);
   }
@@ -239,7 +239,7 @@ function readOptionsOf(call: string, options: MapReadOptions | undefined, names 
   checkNames(call, options, names);
   const { consistency = 'linearizable' } = options;
   const signal = checkedSignal(call, options.signal);
-  // A stale read of a member would not look at its signal.
+  // Check the signal here, because a stale read on a member never does.
   if (signal?.aborted) throw new AbortedError('none', signal.reason);
   return signal === undefined ? { consistency } : { consistency, signal };
 }

@@ -22,9 +22,12 @@ import type { MemberVersion } from './member-version.ts';
 import { overtaken } from './versions/switch-route.ts';
 import type { VersionSwitch } from './versions/version-switch.ts';
 
-/** Checks each entry of the application with the version in force, and again if a switch overtakes it. */
+/**
+ * Validates each entry of the application with the schema of the version in force. If a version switch commits before the entry, the state skips
+ * the entry, and this class validates it with the new version and appends it again.
+ */
 export class CheckedAppends {
-  /** What clients say of their entries. The signal of a request is the key, because it passes through all layers. */
+  /** The description that a client has sent with each entry. The key is the request's signal, because that object passes through all layers. */
   readonly descriptions: WeakMap<AbortSignal, EntryDescription | undefined> = new WeakMap();
   /** False while the flag `schemas` is off. */
   usesSchemas = false;
@@ -68,7 +71,7 @@ export class CheckedAppends {
           'only the leader appends it; set version and previous instead',
         );
       if (this.#switch === undefined || !isInLine(options)) return this.#append(entry, options, next);
-      // Later appends must wait for one that is checked again.
+      // Keep this append's position in the send order, so that later appends wait if it has to be validated and sent again.
       const place = new KeptPlace();
       return this.#append(entry, place.options(options), next).finally(() => place.release());
     };
@@ -92,7 +95,8 @@ export class CheckedAppends {
         if (this.#switch === undefined) return next(kept, options);
         const isStamped = this.#switch.state?.needsStamp(kept.type) === true;
         const appending = next(isStamped ? ({ ...kept, [versionKey]: version.version } as AnyLogEntry) : kept, options);
-        // No version can overtake the newest one. But a ticket may belong to an earlier copy, which was skipped.
+        // No switch can follow the newest version, so the entry cannot be skipped. The exception is a session ticket, which may belong to an
+        // earlier copy that was skipped.
         if (isStamped && version === this.#newest && options.session === undefined) return appending;
         const again = (): Promise<Commit<unknown>> => this.#append(entry, options, next);
         return this.#followed(appending, { type: kept.type, version, isStamped, again }, options);
@@ -116,7 +120,7 @@ export class CheckedAppends {
     } catch (error) {
       const isRefused = isPaxakosError(error, 'PAXAKOS_UPGRADE') && error.members.size === 0;
       if (!isRefused || (error.effect !== 'none' && session === undefined)) throw error;
-      // The leader has applied the switch before this member.
+      // The leader has applied a switch that this member has not. Catch up, and then validate the entry again.
       await this.#host.node.read(() => {}, { consistency: 'linearizable', ...(signal && { signal }) }).catch(() => {});
       if (!isOvertaken()) throw error;
       return await sent.again().catch((later: unknown) => Promise.reject(error.effect === 'none' ? later : error));
@@ -124,18 +128,18 @@ export class CheckedAppends {
     if (!isStamped && this.#versions.length === 1 && !isOvertaken()) return commit;
     const aborted = (reason: unknown): Error => new AbortedError('unknown', reason);
     const outcome = await unlessAborted(commit.applied(), signal, aborted).catch((error: unknown) => {
-      // The outcome is lost. Without a switch since the check, the entry has taken effect all the same.
+      // The outcome is lost. But if no switch has happened since the validation, the entry cannot have been skipped, so ignore the error.
       const isPassed = this.#switch?.state !== undefined && this.#host.node.round >= commit.round;
       if (!isPassed || isOvertaken()) throw error;
     });
     if (!isSkipped(outcome)) return commit;
-    // The skipped entry has used the ticket up.
+    // With the caller's own session, the skipped entry has consumed the ticket, so it cannot be sent again.
     if (session !== undefined || !isOvertaken() || KeptPlace.of(options)?.renumber() === false)
       throw overtaken(type, this.#inForce.version);
     return await sent.again();
   }
 
-  /** Returns the entry for the log. `description` is absent if the caller has the definition of this member, or none. */
+  /** Validates an entry, and returns the form to append. `description` is absent if the caller uses this member's definition, or has none. */
   #checked(
     inForce: MemberVersion,
     entry: AnyLogEntry,

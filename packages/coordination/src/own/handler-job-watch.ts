@@ -1,4 +1,4 @@
-// No gate can hold the job of a handler back, because nobody knows of it before its entry has committed. So the member acts afterwards.
+// A job that a handler plans cannot be checked in advance, because it is unknown until its entry has committed. So the member reacts afterwards.
 import type { DecorationHost, DecorationProblem } from '@paxakos/core/contracts';
 import { warnOnce } from '../shared/warn-once.ts';
 import { currentState } from '../state/combined/coordinated.ts';
@@ -29,7 +29,8 @@ export function watchHandlerJobs(host: DecorationHost, hasSchedules: boolean): v
     const found = problem();
     if (found !== undefined) warn(`${found.message}: ${found.remedy}`);
     if (jobs?.first?.raisesFormat !== true) return;
-    // An older release refuses this snapshot, whereas the log shows it nothing new. The node itself reports a failing disk.
+    // Store a snapshot now. An older release refuses that snapshot, whereas it would replay the log without the job. The node itself reports a
+    // failing disk.
     host
       .openSnapshot(jobs.first.round)
       .then((snapshot) => snapshot.close())
@@ -39,7 +40,7 @@ export function watchHandlerJobs(host: DecorationHost, hasSchedules: boolean): v
   const follow = (): void => {
     jobs = currentState(host)?.handlerJobs;
     if (jobs === undefined) return;
-    // Neither a snapshot nor a listener may see the state amid an entry.
+    // Defer these callbacks, because neither a snapshot nor a listener may see the state in the middle of an entry.
     jobs.onFirst = () => void Promise.resolve().then(onFirst);
     jobs.onInvalid = ({ message }) =>
       void Promise.resolve(`a handler's job is invalid, see "paxakos jobs list ${invalidKind}": ${message}`).then(warn);

@@ -3,10 +3,13 @@ import { isSmallValue, isThenable, syncResult } from '@paxakos/core/plugin-kit';
 import type { OwnState } from '../state/combined/combined-state.ts';
 import { isSameBytes } from '../state/combined/same-bytes.ts';
 
-/** The bytes of states or results that the trials of one query may copy: at once, and then in each millisecond. Other calls run without a trial. */
+/**
+ * A token bucket for the bytes of states and results that the trials of one query may copy: its size, and its refill per millisecond. While it is
+ * empty, the query runs without a trial.
+ */
 const budgetBytesMax = 1024 * 1024;
 const budgetBytesPerMs = 8;
-/** What a trial costs at least, in the same bytes. */
+/** The minimum that one trial takes from the budget, in bytes. */
 const trialBytesMin = 256;
 
 /**
@@ -23,7 +26,10 @@ export class MutationTrial {
   #canCopy = true;
   #hasMutated = false;
 
-  /** Without `mayCopy`, the query runs on the state itself, and a change is undone. So `thaw` only makes states that the member uses. */
+  /**
+   * Without `mayCopy`, the query runs on the real state, and a mutation is undone afterwards. Then `thaw` only creates states that the member
+   * really uses.
+   */
   constructor(factory: StateFactory<OwnState, never>, mayCopy: boolean, codec: Codec, clock: Clock) {
     this.#mayCopy = mayCopy;
     this.#factory = factory;
@@ -33,8 +39,8 @@ export class MutationTrial {
   }
 
   /**
-   * Returns true if `run` changes a copy of `state`, or if an earlier call has done so. `replace` gets the successor of a changed `state`.
-   * `run` returns the size of its result.
+   * Returns true if `run` mutates the state, or did so in an earlier call. If the real state was mutated, `replace` receives a restored one. `run`
+   * must return the size of its result.
    */
   mutates(state: OwnState, run: (copy: OwnState) => number, replace: (restored: OwnState) => void): boolean {
     if (this.#hasMutated || !this.#canCopy) return this.#hasMutated;
@@ -52,7 +58,10 @@ export class MutationTrial {
     return this.#hasMutated;
   }
 
-  /** An asynchronous `thaw` is too late for the next entry, so the change then stays, as in a state that is too large for a trial. */
+  /**
+   * Undoes a mutation. An asynchronous `thaw` would finish too late for the next entry, so the mutation then stays, as it does in a state too large
+   * for a trial.
+   */
   #restore(bytes: Uint8Array, replace: (restored: OwnState) => void): void {
     const restored = this.#factory.thaw(this.#codec.decode(new Uint8Array(bytes)) as never);
     if (isThenable(restored)) restored.then(undefined, () => {});
@@ -67,7 +76,7 @@ export class MutationTrial {
       const before = this.#encoded(copy);
       return before && { copy, before };
     } catch {
-      // The next snapshot reports this fault of the state.
+      // `freeze` or `thaw` has failed. Skip the trial; the next snapshot reports the error.
       return undefined;
     }
   }

@@ -8,12 +8,12 @@ import { type QueryAnswer, resultBytesMax } from './query-messages.ts';
 
 const textLengthMax = 1_000;
 
-/** One query of the application on a member. Whatever its function does wrong becomes an answer, so that it harms only its caller. */
+/** Runs one query of the application on a member. Any fault of the query's function becomes a failure answer, so that it affects only the caller. */
 export class OwnQuery {
   readonly #read: (state: never, argument: never) => unknown;
   readonly #codec: Codec;
   readonly #trial: MutationTrial;
-  /** Called once if a thawed copy answers differently. */
+  /** Called once if the query answers differently on a frozen and thawed copy, which means that `freeze` or `thaw` loses data. */
   #onForgotten: (() => void) | undefined;
 
   constructor(
@@ -40,7 +40,7 @@ export class OwnQuery {
     if (tried?.copy === state) return tried.answer;
     const answer = this.#run(state, argument);
     if (tried === undefined || this.#onForgotten === undefined || isSame(tried.answer, answer)) return answer;
-    // A query may read the clock, or count its calls.
+    // Run both again before warning, because a query that reads the clock or counts its calls differs anyway.
     if (isSame(tried.answer, this.#run(tried.copy, argument)) && isSame(answer, this.#run(state, argument))) {
       this.#onForgotten();
       this.#onForgotten = undefined;

@@ -1,7 +1,7 @@
 import type { Channel, DecorationHost, NodeId } from '@paxakos/core/contracts';
 import { ByteReader, ByteWriter, endWithin, MalformedError, whenAborted } from '@paxakos/core/plugin-kit';
 
-/** A member gets a question this often, with at least this pause in milliseconds, before it counts as silent. */
+/** A question is sent this many times, at least this many milliseconds apart, before a member counts as silent. */
 const triesMax = 5;
 const pauseMsMin = 200;
 const version = 1;
@@ -70,7 +70,7 @@ export class PeerQuestions<Answer extends object> {
   /** Resolves to the answers of those members that answer within about a second. */
   async ask(members: readonly NodeId[], body: Uint8Array): Promise<ReadonlyMap<NodeId, Answer>> {
     const { clock, node, pace, random, signal } = this.#host;
-    // An answer to an earlier life must not match.
+    // Start at a random id, so that a late answer to this node's previous process does not match.
     const id = (this.#lastId ?? Math.floor(random() * 2 ** 32) * 2 ** 16) + 1;
     this.#lastId = id;
     const answers = new Map<NodeId, Answer>();

@@ -53,7 +53,7 @@ export class PeerTypes {
   #own: HandledTypes;
   readonly #channel: Channel;
   readonly #pauses: WorkPauses;
-  /** The last answer of each member. It outlasts that member, which may return with the same code. */
+  /** The last answer of each member. It is kept while that member is down, because the member may return with the same code. */
   readonly #heard = new Map<NodeId, HandledTypes>();
 
   constructor(host: DecorationHost, ofCode: HandledTypes) {
@@ -91,7 +91,7 @@ export class PeerTypes {
     const typesOf = (id: NodeId): HandledTypes => (id === node.id ? this.#own : this.#heard.get(id));
     const older = (): NodeInfo[] => node.members.all.filter(({ id }) => typesOf(id)?.includes(type) === false);
     const known = older();
-    // The application's later entries wait behind this one, so a refusal must be quick. The answers serve the next attempt.
+    // Refuse at once, because the application's later entries wait behind this one. Also ask again, so that the next attempt has fresh answers.
     if (known.length > 0) {
       this.#question(known);
       return known.map(({ id }) => id);

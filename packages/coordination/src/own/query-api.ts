@@ -45,7 +45,7 @@ export interface QueryCalls<Q = UnknownQueries> {
   ): Promise<ResultOf<Q[Name]>>;
   /**
    * Yields the linearizable result of a query, and then each different one. It skips results, above all for a slow reader, but never goes
-   * back to an earlier state. It outlasts an outage, ends with `stop()`, and throws if the query fails.
+   * back to an earlier state. It survives an outage, ends with `stop()`, and throws if the query fails.
    *
    * @example
    * ```ts

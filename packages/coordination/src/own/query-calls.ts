@@ -42,7 +42,7 @@ export function queryCalls(link: ClusterLink, expected: readonly string[], isMem
   const watch = (name: string, argument?: unknown, options: WatchQueryOptions = {}): AsyncIterableIterator<unknown> => {
     const given = signalIn('watch', options, []);
     let message = messageOf(link, name, argument);
-    // A watch that has had a result must also outlast a takeover by an older process.
+    // A watch that has had a result keeps waiting if an older process, which lacks the query, takes over.
     const isTooOld = (error: unknown): boolean =>
       isLacking(error) && (message.last !== undefined || expected.includes(name));
     const next = async (signal: AbortSignal): Promise<readonly unknown[]> => {

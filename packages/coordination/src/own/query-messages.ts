@@ -1,6 +1,6 @@
 import type { QueryFailure } from '@paxakos/errors';
 
-/** The service that runs the queries of the application. Another form of its messages needs another name. */
+/** The service that runs the queries of the application. If the format of its messages changes, the name must change too. */
 export const queryService = 'paxakos/queries';
 
 export const nameLengthMax = 255;

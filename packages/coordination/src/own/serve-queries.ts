@@ -44,7 +44,10 @@ type Queried = Pick<MemberVersion, 'state' | 'queries'>;
 type Queries = ReadonlyMap<string, OwnQuery>;
 type Verdict = () => Promise<void> | undefined;
 
-/** `ownQueries` with the queries of the version in force. Queries wait while `verdict` returns a promise. `mayCopy` allows trials on copies. */
+/**
+ * Like `ownQueries`, but uses the queries of the version in force. Queries wait while `startupWait` returns a promise. `mayCopy` allows mutation
+ * trials on copies of the state.
+ */
 export function versionedQueries<Q>(
   versions: readonly Queried[],
   mayCopy: boolean,
@@ -81,7 +84,7 @@ const forgottenText = (query: string): string =>
   `freeze or thaw forgets a part of the state: the query ${showText(query)} has another result after a restart. Let freeze return all that the handlers change, and let thaw restore it`;
 
 function stepsOf(host: DecorationHost, queriesOf: (state: unknown) => Queries, verdict: Verdict): QuerySteps {
-  // Several queries share one read, so the later ones still get a state that is replaced.
+  // Maps a mutated state to its restored replacement. The queries of a batch share one read, so the later ones still receive the old object.
   const successors = new WeakMap<object, OwnState>();
   const ownOf = (state: unknown): OwnState =>
     (state instanceof CombinedState ? state.own : (successors.get(state as object) ?? state)) as OwnState;

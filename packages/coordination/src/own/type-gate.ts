@@ -55,7 +55,8 @@ export function typeGate(types: HandledTypes): TypeGate {
     create: () => factory.create(),
     thaw: (frozen) =>
       afterThaw(factory.thaw(frozen), (state) => {
-        // The older `thaw` would drop what it does not know, and this member would go on with another state than the others.
+        // Refuse a snapshot whose log has used an unknown type. This older `thaw` would drop the data that it does not know, and the member would
+        // diverge.
         const newer = usedTypesIn(state).find((type) => types?.includes(type) === false);
         if (newer === undefined) return state;
         const remedy = 'run the newer member definition, and never remove the handler of a type that was used';
@@ -77,10 +78,10 @@ function recorderOf(host: DecorationHost, maps: object): (type: string) => Promi
   const { map } = pluginMap(maps, usedTypesMap);
   const refusal = coordinationRefusal(host, 'a record of types');
   return async (type) => {
-    // A member without locks and maps would not handle the record itself.
+    // Skip the record if a member has no locks and maps, because that member could not apply it.
     if (refusal()?.isRetryable === false) return;
     await map.set(type, true).catch((error: unknown) => {
-      // Whatever has become of the record, the application's entry was not appended.
+      // Even if the record may have been committed, the application's entry was not appended, so its effect is `'none'`.
       throw isAppendError(error) || isPaxakosError(error, 'PAXAKOS_MAP_FULL')
         ? Object.assign(error, { effect: 'none' })
         : error;

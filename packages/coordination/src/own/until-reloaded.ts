@@ -7,14 +7,14 @@ import { endOfCall } from '../shared/end-of-call.ts';
 const reloadMs = 10_000;
 const retryMs = 500;
 
-/** When a call is repeated. */
+/** Says when `untilReloaded` repeats a call. */
 export interface ReloadWait {
   /** Returns true for the refusal of a member whose code is older than the caller's. The call must have had no effect. */
   isTooOld(error: unknown): boolean;
   readonly signal: AbortSignal | undefined;
   /** If true, the call waits without a limit, and reports once that it waits. */
   readonly isPatient?: boolean;
-  /** Called after each refusal. If its signal is aborted, the call rejects with that refusal instead of waiting on. */
+  /** Called after each refusal. If the signal that it returns is aborted, the call stops waiting and rejects with that refusal. */
   readonly givesWay?: (refusal: unknown) => AbortSignal | undefined;
   /** Called if the call rejects because its time is up. */
   readonly onExpiry?: (refusal: unknown) => void;

@@ -16,7 +16,7 @@ export function usedTypesIn(state: unknown): readonly string[] {
   return mapOutlineIn(state, usedTypesMap, Number.MAX_SAFE_INTEGER).first.map(({ key }) => key);
 }
 
-/** Returns what the log has used that led to this state. Applications do not need this function. */
+/** Returns the formats and entry types that the log has used up to this state. Applications do not need this function. */
 export function usedBy(state: unknown): LogUsage {
   if (!(state instanceof CombinedState)) return { formats: {}, entryTypes: [] };
   const formats = {

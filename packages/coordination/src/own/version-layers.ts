@@ -9,9 +9,9 @@ import { versionRecords } from './versions/version-records.ts';
 import type { MemberVersionApi } from './versions/version-status.ts';
 import { VersionSwitch } from './versions/version-switch.ts';
 
-/** The decorations that keep one member to the version in force. */
+/** The decorations that make a member use the version of its definition that is in force. */
 export interface VersionLayers {
-  /** Their places are below all others, below `clients`, above `maps`, and above all others. */
+  /** The four groups are installed in this order: below all other decorations, below `clients`, above `maps`, and above all others. */
   readonly lowest: readonly object[];
   readonly below: readonly object[];
   readonly above: readonly object[];
@@ -48,7 +48,7 @@ export function versionLayers(versions: readonly MemberVersion[], mayCopy = true
       return {};
     },
   });
-  // The flag of this name switches the schemas off, but not the versions.
+  // This decoration exists for its flag: `schemas: false` switches the schemas off, but not the versions.
   const schemas = defineDecoration()({
     name: 'schemas',
     install(): object {

@@ -7,11 +7,11 @@ import { WorkTimes } from './work-times.ts';
 
 /** The number of different pairs of a query and an argument that may wait on one member. A further watch fails. */
 const groupsMax = 10_000;
-/** A slice ends after this many milliseconds. The pause after it takes `pauseFactor` times as long, and at least `pauseMsMin`. */
+/** A sweep runs queries for about this many milliseconds. It then pauses `pauseFactor` times as long, and at least `pauseMsMin`. */
 const sliceMs = 4;
 const pauseFactor = 4;
 const pauseMsMin = 10;
-/** The size of the new results that wait for the turns of their watches. Any further query runs again in that turn. */
+/** The maximum size of the results that are kept until their watches fetch them. Beyond it, a query runs again when its watch fetches the result. */
 const keptBytesMax = 16 * 1024 * 1024;
 
 const watchesFull: DecorationProblem = {
@@ -25,7 +25,7 @@ const watchesFull: DecorationProblem = {
 interface Waiter {
   readonly last: string;
   readonly wait: QueryWait;
-  /** The caller may have seen this round. After an ejection, the state passes through earlier rounds again. */
+  /** The round at which the watch began to wait. Results of earlier rounds are ignored; they occur while an ejected state is rebuilt. */
   since: RoundNum;
   /** True if a sweep has found another result. */
   hasNews: boolean;
@@ -45,17 +45,25 @@ interface Group {
 }
 
 /**
- * Runs the queries of waiting watches again after the state has changed. An entry only sets a flag. The queries run later and in turn, in
- * at most a fifth of the member's time, so more watches get their results later, and do not slow the appends down further.
+ * Reruns the queries of waiting watches after the state has changed.
+ *
+ * Applying an entry only sets a flag. A timer then runs the due queries in round robin, in short time slices that use at most a fifth of the
+ * member's time. So more watches make results arrive later, but do not slow appends down further.
  */
 export class WatchSweeper {
   readonly #host: DecorationHost;
   readonly #groups = new Map<string, Group>();
   /** The groups whose query must run, in the order in which they became due. */
   readonly #due = new Set<Group>();
-  /** The latest groups that have left with a result. They may return beyond the limit, if newcomers have taken their places (H113). */
+  /**
+   * The keys of the groups that have recently left with a result. They may return even above `groupsMax`, in case new watches have filled the limit
+   * meanwhile (H113).
+   */
   readonly #away = new Set<string>();
-  /** Results of the present state only, because a client passes an answer on to watches that have seen later states meanwhile. */
+  /**
+   * Cached results, cleared whenever the state changes. An older result must not be sent, because a client shares an answer among watches that may
+   * have seen later states.
+   */
   readonly #kept = new Map<Group, Result>();
   #keptBytes = 0;
   readonly #timer: DueTimer;
@@ -169,7 +177,7 @@ export class WatchSweeper {
     };
     // Without a state, nothing is due. The `QueryRunner` lets each watch look again once there is one.
     node.read(slice, { consistency: 'stale' }).catch(() => this.#due.clear());
-    // Whatever makes a slice long happens in its last query.
+    // Attribute the time to the last query, because a slow query always ends its slice.
     const workMs = this.#workTimes.counted(clock.now() - startedAt, shortened(lastKey));
     this.#pausedUntil = clock.now() + Math.max(workMs * pauseFactor, pauseMsMin);
   }

@@ -3,11 +3,11 @@ const firstMsMax = 200;
 const kindsMax = 1_024;
 
 /**
- * Tells slow work from a pause of the process, for those who rest after work in proportion to its time. The clock shows both alike, but
- * slow work is slow again, and a pause hits it once.
+ * Distinguishes slow work from a pause of the process, for callers that back off in proportion to the time that work took. Both look alike on the
+ * clock, but slow work is slow every time. So a long time counts in full only if the previous one was long too.
  */
 export class WorkTimes {
-  /** The last time of each kind of work for which that was long. */
+  /** The last duration of each kind of work, if it exceeded `firstMsMax`. */
   readonly #slow = new Map<string, number>();
 
   /** Notes that work has taken `ms`. Returns the part of that time which counts as work. */

@@ -7,7 +7,7 @@ import type { GroupReport } from './roster.ts';
 
 /** A feed remembers at least this many changes, and at most twice as many. A watch that is further behind gets all claims. */
 const changesKept = 1_024;
-/** A feed outlasts its last listener by one to two such intervals, in milliseconds, because a watch asks again after each report. */
+/** A feed is kept for one to two such intervals after its last listener has left, in milliseconds, because a watch asks again after each report. */
 const lingerMs = 5_000;
 
 /** The latest changes of one group. */
@@ -22,8 +22,8 @@ interface Feed {
 }
 
 /**
- * Tells watches what has changed in their groups, so that the size of a report follows the changes, and not the group. Only watched groups
- * have a feed. This memory is no part of the state: without it, the next report contains all claims.
+ * Keeps the recent changes of each watched presence group, so that a report contains only the changes and not the whole group. This is a local
+ * cache, and not part of the state: without it, the next report contains all claims.
  */
 export class GroupFeeds {
   readonly #host: DecorationHost;

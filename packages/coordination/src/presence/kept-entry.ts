@@ -27,7 +27,10 @@ interface Update {
   reject(error: unknown): void;
 }
 
-/** `take` outlasts an outage by itself. If the cluster refuses the return of an entry, the entry waits for this many milliseconds. */
+/**
+ * If the cluster refuses to add an entry again, retry after this many milliseconds. An outage needs no retry here, because `take` waits for its
+ * end.
+ */
 const refusedMs = 2_000;
 
 /** Keeps one entry of this process in its group. It makes a new claim if the current one is lost, or if the value changes. */
@@ -37,7 +40,10 @@ export class KeptEntry implements OwnPresence {
   readonly ended: Promise<void>;
   readonly #parts: KeptEntryParts;
   readonly #pauses: WorkPauses;
-  /** Aborted once the entry has left and has no claim. Until then, a new claim is awaited, so that `leave` removes it too. */
+  /**
+   * Aborted once the entry has left and holds no claim. While it still holds one, a pending new claim is awaited, so that `leave` releases that
+   * too.
+   */
   readonly #givenUp = new AbortController();
   #lock: Lock;
   /** The value of the last claim that was granted. */
@@ -62,7 +68,7 @@ export class KeptEntry implements OwnPresence {
     const copy = checkedValue('update', value);
     const { link, stopping } = this.#parts;
     if (endOfCall(link, stopping).aborted) throw new StoppedError('update');
-    // The stop has removed the entry, which must not fail a job that reports its progress during its grace.
+    // The stop has removed the entry. Do not throw, because a job may still report its progress during its grace period.
     if (this.#hasLeft && stopping.aborted) return;
     if (this.#hasLeft) throw new InvalidError('update: entry', this.id, 'call join again', 'has left its group');
     this.#update ??= pendingUpdate();
@@ -110,7 +116,7 @@ export class KeptEntry implements OwnPresence {
     try {
       this.#lock = await this.#parts.locks.take(former.name, { shared: true, value, signal: this.#givenUp.signal });
     } catch (error) {
-      // An entry that has joined during a grace ends with that grace.
+      // An entry that joined during the grace period of a stop ends with that period.
       this.#hasLeft ||= isPaxakosError(error, 'PAXAKOS_STOPPED');
       if (this.#hasLeft) update?.resolve();
       else if (update === undefined) await this.#onRefusal(error);
@@ -121,7 +127,7 @@ export class KeptEntry implements OwnPresence {
     this.#published = value;
     this.#isRefused = false;
     update?.resolve();
-    // If the new claim ended before the former one, the former value would show again.
+    // Release the former claim now. If it outlived the new one, the old value would be listed again.
     await former.release();
   }
 

@@ -4,8 +4,8 @@ import { type LockHolder, reservedNames } from '../recipe/index.ts';
 import type { PresenceEntry } from './presence-api.ts';
 
 /**
- * An entry is a shared claim on the lock of its group, so presence has no entries in the log and no state of its own. This is the value of
- * such a claim. An update or a return makes a new claim with the same key, and the claim with the greatest revision counts.
+ * The value of a presence claim. A presence entry is a shared claim on the lock of its group, so presence needs no log entries or state of its own.
+ * An update, or a rejoin after an outage, makes a new claim with the same key, and the claim with the greatest revision counts.
  */
 export type ClaimValue = readonly [key: string, revision: number, value?: unknown];
 
@@ -28,7 +28,7 @@ export function randomKey(random: Random): string {
   return Array.from({ length: keyLength }, () => Math.floor(random() * 36).toString(36)).join('');
 }
 
-/** The holder comes from the table, so a process cannot make the id of another one. */
+/** Returns the id of an entry. The holder comes from the lease table, so a process cannot forge the id of another one. */
 export function entryIdOf(holder: string, key: string): string {
   return `${holder}/${key}`;
 }
@@ -55,7 +55,7 @@ export function checkedValue(call: string, value: unknown): unknown {
     const copy = structuredClone(value);
     if (JSON.stringify(copy).length <= valueTextMax) return copy;
   } catch {
-    // The error of the leaser states the limits of a lock.
+    // Fall through to the error below, because the leaser's error would state the limits of a lock.
   }
   const remedy =
     'pass plain data of at most 1,000 characters as JSON, nested at most 31 levels deep and not circular, with no symbol or __proto__ as a key';

@@ -16,7 +16,7 @@ interface Version {
   readonly token: number;
 }
 
-/** Turns the claims of a group into its entries. The work follows the size of each report. */
+/** Turns the claims of a group into its entries. The cost of an update is proportional to the size of the report. */
 export class Roster {
   readonly #byToken = new Map<number, Version>();
   /** The claims of each entry. There are several during an update, and after an outage. The first one counts. */

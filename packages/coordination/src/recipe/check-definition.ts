@@ -5,7 +5,7 @@ import { isReserved, type RecipeNames, reservedNames } from '../state/entries/re
 import type { RecipeDefinition } from './recipe.ts';
 
 const fields = ['name', 'stability', 'inert', 'locks', 'map', 'verbs', 'create', 'services', 'metrics', 'list'];
-/** The properties of a client. A node checks its own. */
+/** The names that a recipe cannot have, because every client has these properties. A node checks its own property names. */
 const takenNames = 'id clusterId member status locks maps append health on stop then constructor'.split(' ');
 
 const fits = (pattern: RegExp, text: unknown): boolean => typeof text === 'string' && pattern.test(text);
@@ -82,7 +82,10 @@ function checkMetric(name: string, metric: RecipeMetric): void {
   );
 }
 
-/** Throws an `InvalidError` if a recipe shares a name with another one. Otherwise, the rights to one would cover both. */
+/**
+ * Throws an `InvalidError` if a recipe shares a lock prefix, a map or a metric with another one. Otherwise, permissions for one recipe would cover
+ * both.
+ */
 export function checkBeside(
   { name, locks, map, metrics = {} }: RecipeDefinition,
   others: readonly InstalledRecipe[],

@@ -6,7 +6,7 @@ import type { ClusterTime, MemberClocks } from './member-clocks.ts';
 /** The services of recipes have a slash in their names, so none can have this one. */
 const service = 'clusterTime';
 
-/** Lets a member and its clients ask for the time. Every client may. */
+/** Lets a member and its clients ask for the cluster's time. It needs no permission. */
 export function serveClusterTime(link: MemberLink, clocks: MemberClocks, clients: ClientServices | undefined): void {
   if (!link.serves(service)) link.serve(service, { answer: () => clocks.read(), authorize: async () => null }, clients);
 }
@@ -15,7 +15,7 @@ export async function askClusterTime(link: ClusterLink, options: SignalOptions =
   const how = { mode: 'stale', signal: checkedSignal('clusterTime', options) } as const;
   const { value } = await link.query<ClusterTime>(service, null, how).catch((error: unknown) => {
     if (!lacksService(error)) throw error;
-    // A member of an older release tells the same time, but only through its schedules.
+    // A member of an older release offers the same time only through the service of its schedules.
     return link.query<ClusterTime>('schedules/time', null, how);
   });
   return value.reached;

@@ -73,7 +73,7 @@ function install<Api extends object>(
   for (const [service, served] of Object.entries(definition.services?.(context) ?? {}))
     link.serve(`${name}/${service}`, served, clients);
   const api = definition.create(context);
-  // The function that is added last runs first.
+  // `beforeStop` functions run in reverse order, so `stopping` is aborted before those of the recipe run.
   host.beforeStop(() => stopping.abort());
   link.recipes.push({
     name,
@@ -104,7 +104,7 @@ function contextOf(
   const undeclared = (field: string): never => {
     throw new InvalidError(`${field} of the recipe ${name}`, undefined, 'declare it in defineRecipe()', 'is missing');
   };
-  // A client has all parts. Without this check, a recipe could work there and fail on a member.
+  // Throws on any use of an undeclared part. A client has all parts, so without this check a recipe could work on a client and fail on a member.
   const standIn = (field: string): never => new Proxy({}, { get: () => undeclared(field) }) as never;
   return {
     id,

@@ -71,11 +71,11 @@ class ClockPoll implements MemberClocks {
   isAlone = false;
   readonly #host: DecorationHost;
   readonly #channel: Channel;
-  /** The last answer of each voter, minus this node's monotonic clock. It breaks a tie while that voter is down. */
+  /** For each voter, its last reported time minus this node's monotonic clock. While that voter is down, this estimate of its clock breaks a tie. */
   readonly #offsets = new Map<NodeId, number>();
   readonly #wrong = new Set<NodeId>();
   #question: Question | undefined;
-  /** A node that has yet to be added waits for that. */
+  /** True once this node has been a member. Until then, a reading waits for the node to be added, instead of failing as exiled. */
   #hasBeenMember = false;
   #cancelRepeat: (() => void) | undefined;
 

@@ -82,7 +82,7 @@ export interface RecipeDefinition<Name extends string = string, Api extends obje
 export interface RecipeBase extends Pick<RecipeContext, 'link' | 'stopping' | 'beforeStop'> {
   readonly locks: Locks;
   readonly maps: object;
-  /** Builds the API for a recipe that has not loaded the code for that, as those of `paxakos` have not. */
+  /** Builds the API of a recipe that was defined without loading this package, as with the lazy `defineRecipe` of `paxakos`. */
   apiOf?(definition: RecipeDefinition): object;
 }
 

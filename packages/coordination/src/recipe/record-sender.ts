@@ -8,12 +8,12 @@ const spacingMs = 100;
 const retryMs = 10_000;
 /** After this many failures in a row, only a new record causes an attempt. */
 const failuresMax = 3;
-/** Further sums wait for the next batch. */
+/** The maximum number of sums in a batch. Further sums wait for the next one. */
 const batchLengthMax = 1_024;
-/** While no member takes the sums, records with further labels are dropped. A process can handle ever new kinds of jobs. */
+/** The maximum number of unsent sums. Beyond it, records with new labels are dropped, because labels such as job kinds are unbounded. */
 const sumsMax = 65_536;
 
-/** Rounds a duration up to two digits. No bucket of a histogram ends within such a bin, and there are at most 632 of them. */
+/** Rounds a duration up to two significant digits. No histogram bucket ends inside such a bin, and there are at most 632 bins. */
 function binOf(ms: number): number {
   const bounded = Math.min(Math.max(ms, 1), 1e7);
   const step = 10 ** (Math.floor(Math.log10(bounded)) - 1);
@@ -21,8 +21,8 @@ function binOf(ms: number): number {
 }
 
 /**
- * Takes what a client records to the metrics of its member. It keeps one sum for each label and bin, so neither its memory nor its traffic
- * grows with the number of records.
+ * Sends the metric records of a client to its member. It keeps one sum for each label and bin, so neither its memory nor its traffic grows with the
+ * number of records.
  */
 export class RecordSender {
   static readonly #senders = new WeakMap<ClusterLink, RecordSender>();

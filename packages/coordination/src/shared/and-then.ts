@@ -1,4 +1,4 @@
-/** `Promise.then` for a result that is usually at hand. */
+/** Like `Promise.then`, but stays synchronous if `make` returns a plain value. */
 export function andThen<Value, Result>(
   make: () => Value | Promise<Value>,
   use: (value: Value) => Result | Promise<Result>,

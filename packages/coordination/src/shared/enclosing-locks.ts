@@ -6,7 +6,10 @@ export interface EnclosingRun {
   /** The key under which the job is stored. */
   readonly id: string;
   readonly token: number;
-  /** `'over'` once the run itself has ended its job, by a `cancel` or a success. `'cancelled'` once it knows that others have. */
+  /**
+   * `'over'` once the run has ended its own job, by `cancel` or by succeeding. `'cancelled'` once the run knows that somebody else has ended the
+   * job.
+   */
   state: 'planned' | 'over' | 'cancelled';
   /** True once the run has planned its own key again. */
   hasReplanned?: boolean;
@@ -78,7 +81,7 @@ export async function runEnclosed<Result>(
   traced.add(lock);
   running += 1;
   try {
-    // `await` starts a lazy thenable, such as a query builder, so it belongs into the context.
+    // Await inside the context, because `await` is what starts a lazy thenable, such as a query builder.
     return await context.run([...enclosingLocks(), enclosing], async () => await fn(lock));
   } finally {
     enclosing.isRunning = false;

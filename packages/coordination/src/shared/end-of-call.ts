@@ -7,8 +7,8 @@ interface StopSignals {
 }
 
 /**
- * Returns the signal at which a stop ends a watch or another long call that begins now. Usually, that is `stopping`. But the call of a job
- * or of a lock's function lasts through its grace, and so does each call that begins during a grace.
+ * Returns the signal that ends a watch or another long call when the process stops. Usually, that is `stopping`. A call from a job or a lock's
+ * function, or one that begins during the stop, gets `closed` instead, and so works until the grace period ends.
  */
 export function endOfCall({ signal, closed = signal }: StopSignals, stopping: AbortSignal = signal): AbortSignal {
   return stopping.aborted || isEnclosed() ? closed : stopping;

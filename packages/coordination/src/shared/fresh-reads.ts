@@ -1,6 +1,6 @@
 /**
- * Returns a function whose calls share the calls of `read`, one at a time. A reading that is in progress may be older than the caller's
- * cause, so the caller gets the next one. It shares only a failure, because it would otherwise wait twice as long for an outage.
+ * Coalesces concurrent calls of `read`, which runs one at a time. A read in progress may have begun too early for a new caller, so that caller
+ * shares the next read. But if the read in progress fails, the caller gets that error, and does not wait for an outage twice.
  */
 export function freshReads<Value>(read: () => Promise<Value>): () => Promise<Value> {
   let current: Promise<Value> | undefined;

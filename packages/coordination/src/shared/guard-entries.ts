@@ -4,7 +4,7 @@ import type { ClientCaller, ClientsNeeds } from '@paxakos/link';
 import { CombinedState } from '../state/combined/combined-state.ts';
 import { restoreGateOf } from '../state/combined/restore-gate.ts';
 import { jobNames, meaningsOf, reservedNames } from '../state/entries/reserved-names.ts';
-/** Passes those entries of clients to `check` that the coordinated state applies and `isOwn` selects. `finish` returns the entry for the log. */
+/** Installs `check` for the clients' lock and map entries whose types `isOwn` selects. `finish` returns the entry to append. */
 export function guardEntries(
   host: DecorationHost<AnyLogEntry, ClientsNeeds>,
   isOwn: (type: string) => boolean,
@@ -26,7 +26,7 @@ export function guardEntries(
   );
 }
 
-/** In the log, an entry that the members cannot apply would stop all of them. */
+/** Returns the entry if it has version 1, and otherwise throws. An entry that the members cannot apply would stop all of them. */
 export function ofFirstVersion(entry: AnyLogEntry & { readonly version?: unknown }): AnyLogEntry {
   const { version = 1 } = entry;
   if (version !== 1) throw tooNew(version);

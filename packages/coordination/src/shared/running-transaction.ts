@@ -1,4 +1,5 @@
-// A transaction's function may run several times, or in vain. A call that bypasses its arguments takes effect each time.
+// A transaction's function may run several times, or without committing. A call that bypasses the function's arguments takes effect in every run,
+// so this file warns of such calls.
 import { InvalidError } from '@paxakos/core/contracts';
 import type { WarnOnce } from './warn-once.ts';
 

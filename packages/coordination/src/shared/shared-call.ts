@@ -19,7 +19,7 @@ export class SharedCall<Result> {
   #reject!: (error: unknown) => void;
   #unwatch: (() => void) | undefined;
 
-  /** With `watchesLater`, an abort has no effect before `watchSignal` is called. A call that ends at once then needs no listener. */
+  /** With `watchesLater`, the signal is ignored until `watchSignal` is called. A call that ends at once then needs no abort listener. */
   constructor(signal: AbortSignal | undefined, watchesLater = false) {
     this.signal = signal;
     this.result = new Promise((resolve, reject) => {
@@ -34,7 +34,7 @@ export class SharedCall<Result> {
     if (signal === undefined) return;
     const aborted = (): AbortedError => new AbortedError(this.effect, signal.reason);
     this.isOver = signal.aborted;
-    // A subclass may have no fields yet, so its `reject` must not run.
+    // Bypass the overridable `reject`, because this may run in the constructor, before a subclass has its fields.
     if (this.isOver) this.#reject(aborted());
     else this.#unwatch = whenAborted(signal, () => this.reject(aborted()));
   }
@@ -49,7 +49,9 @@ export class SharedCall<Result> {
     this.#reject(error);
   }
 
-  /** Leaves the signal to a request that this call has to itself. The error of that request also says what the call was waiting for. */
+  /**
+   * Stops listening to the signal, because a request for this call alone now handles the abort. Its error also says what the call was waiting for.
+   */
   leaveSignal(): void {
     this.#unwatch?.();
   }

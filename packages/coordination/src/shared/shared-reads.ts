@@ -1,16 +1,19 @@
 import { realTime } from '@paxakos/core/plugin-kit';
 import { requestFor, type SharedCall } from './shared-call.ts';
 
-/** What differs between two kinds of reads. */
+/** The limits and the send function of one kind of batched reads. */
 export interface ReadKind<Call> {
-  /** A request leaves at once if it has this many calls, or if their sizes add up to `sizeMax`. */
+  /** A request is sent at once if it has this many calls, or if their sizes add up to `sizeMax`. */
   readonly callsMax: number;
   readonly sizeMax: number;
   /** Sends the calls, usually with `readTogether`. */
   send(calls: readonly Call[]): void;
 }
 
-/** Gathers the reads of one turn. No call joins a request that has left, because that might miss a change which its caller has seen. */
+/**
+ * Batches the reads of one turn of the event loop. No call joins a request that was already sent, because the answer might miss a change that the
+ * caller has seen.
+ */
 export class SharedReads<Call> {
   readonly #kind: ReadKind<Call>;
   #calls: Call[] = [];
@@ -35,7 +38,7 @@ export class SharedReads<Call> {
   }
 }
 
-/** One way to ask for several calls. */
+/** Sends one request for several calls, and settles each call. */
 export interface ReadRequest<Call, Result> {
   /** Resolves to the results of the first calls, at least one. A long answer ends early. */
   ask(calls: readonly Call[], signal: AbortSignal | undefined): Promise<readonly Result[]>;
@@ -64,7 +67,7 @@ export async function readTogether<Call extends OpenCall, Result>(
   }
 }
 
-/** A caller may add to the error that it gets. */
+/** Copies an error, so that each caller can modify its own. */
 function copyOf(error: unknown): unknown {
   if (!(error instanceof Error)) return error;
   const copy = Object.setPrototypeOf(new Error(error.message), Object.getPrototypeOf(error)) as Error;

@@ -1,15 +1,16 @@
 import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
 import type { ForbiddenError } from '@paxakos/errors';
 
-/** What `authorize` has said about one part of a request. A part is late if the request no longer waits for it. */
+/** The decision of `authorize` on one part of a request. `'late'` means that the request has stopped waiting for it. */
 export type Verdict = 'allowed' | 'late' | ForbiddenError;
 
 /** Once `authorize` has decided on one read of a request, the member waits this many milliseconds for the others. */
 export const readVerdictsMs = 100;
 
 /**
- * Resolves to the verdict on each part, at most `waitMs` after the first one, or after the last of the first `awaited` parts. So a function
- * that hangs for one call does not hold up the calls that share its request. Rejects if `demand` fails with another error than a refusal.
+ * Authorizes the parts of a request in parallel, and resolves to the decision on each. It waits for the first `awaited` parts, or for any one part
+ * if that is 0, and then at most `waitMs` longer. So an `authorize` that hangs for one call does not block the others in its request. Rejects if
+ * `demand` fails with an error that is not a refusal.
  */
 export function verdictsOn<Part>(
   parts: readonly Part[],

@@ -1,10 +1,10 @@
 /** Passes a warning on, unless one with the same topic came before. */
 export type WarnOnce = (topic: string, reason: string) => void;
 
-/** Topics may stem from data, so further ones get no warning. */
+/** The maximum number of topics, which may come from data. Further topics cause no warning. */
 const topicsMax = 100;
 
-/** For a mistake in a program, which each of its calls repeats. */
+/** Returns a function that warns once per topic, for programming mistakes that every call would repeat. */
 export function warnOnce(warn: (reason: string) => void): WarnOnce {
   const topics = new Set<string>();
   return (topic, reason) => {

@@ -4,10 +4,10 @@ const generationBytesMax = 2 * 1024 * 1024;
 /** A larger value is not cached, because it would displace too many others. */
 const valueBytesMax = 256 * 1024;
 
-/** What a member has said about a key. */
+/** A key's value and version, as the member has sent them. */
 export interface CachedItem {
   readonly slot: number;
-  /** The number of invalidations that had arrived when the request was sent. */
+  /** The value of the cache's invalidation counter when the request for this item was sent. */
   readonly askedAt: number;
   readonly isLinearizable: boolean;
   readonly version: number;
@@ -16,13 +16,16 @@ export interface CachedItem {
 }
 
 /**
- * Items by the ids of their keys, in bounded memory. New items join the young generation. Once that is full, it replaces the old one. An old
- * item that is read becomes young again, so those that were used longest ago are dropped.
+ * A bounded cache of items by key id, which approximates LRU with two generations. New items join the young generation. Once that is full, it
+ * becomes the old one, and the previous old one is dropped. Reading an old item copies it back into the young generation.
  */
 export class CachedItems {
   #young = new Map<string, CachedItem>();
   #old = new Map<string, CachedItem>();
-  /** Holds the young values. A value must not keep its whole answer in memory, and a buffer for each one would be slow. */
+  /**
+   * One buffer for all values of the young generation. A view into the answer would keep the whole answer in memory, and a buffer per value would
+   * be slow.
+   */
   #buffer: Uint8Array | undefined;
   #bytes = 0;
 

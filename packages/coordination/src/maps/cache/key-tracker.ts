@@ -17,7 +17,7 @@ import {
   withTracking,
 } from '../wire/tracked-query.ts';
 
-/** Returns true only if all bytes are in the receive buffer of the replica when it returns. Must not throw. */
+/** Writes to the feed of a replica. Returns true only if all bytes are then in the replica's receive buffer. Must not throw. */
 type Send = (bytes: Uint8Array) => boolean;
 
 interface Reader {
@@ -29,7 +29,7 @@ interface Reader {
   due: number[];
 }
 
-/** The member's end of the feeds. */
+/** The member's end of the invalidation feeds, over which it tells replicas which cached keys have changed. */
 export interface FeedRegistry {
   /**
    * Set this only if the member has no bus. Linearizable reads are tracked only then, because any other node, even one that is no member,
@@ -59,7 +59,7 @@ export class KeyTracker implements ChangeObserver, FeedRegistry {
   isIsolated = false;
   readonly #host: DecorationHost;
   readonly #feeds = new Map<number, Send>();
-  /** The replicas that have made a tracked read. The others cost nothing. */
+  /** The replicas that have made a tracked read, by feed id. Other replicas add no work to a write. */
   readonly #readers = new Map<number, Reader>();
   #isDue = false;
 
@@ -68,7 +68,8 @@ export class KeyTracker implements ChangeObserver, FeedRegistry {
     trackers.set(host.node.members, this);
     for (const type of ['install', 'eject', 'outdated', 'failure'] as const)
       host.onEvent(type, () => this.#invalidateAll());
-    // An append resolves at its commit, and the state may lag. A decoration must not report its change while replicas have the old value.
+    // An append normally resolves at its commit, which can be before it is applied. Wait for `apply`, so that a decoration cannot report a change
+    // while replicas still serve the old value.
     const untilApplied = async (commit: Commit<unknown>): Promise<Commit<unknown>> => {
       if (this.#feeds.size > 0) await commit.applied().catch(() => {});
       return commit;
@@ -127,7 +128,8 @@ export class KeyTracker implements ChangeObserver, FeedRegistry {
     this.#readers.set(feedId, reader);
     table.observer = this;
     for (const slot of slots) reader.isTracked[slot] = 1;
-    // After a restart, only a linearizable read waits until the state has all that the previous host has acknowledged.
+    // Only a linearizable read may serve later linearizable hits. After a restart, a stale read can miss entries that the previous host has
+    // acknowledged.
     return isLinearizable ? 'linearizable' : 'stale';
   }
 

@@ -25,7 +25,10 @@ import { type CachedItem, CachedItems } from './cached-items.ts';
 const backlogMax = 32;
 const backlogBytesMax = 4_096;
 
-/** Hits wait for the next turn of the event loop after this many milliseconds. The count serves a test whose clock stands still. */
+/**
+ * After cache hits have run for this many milliseconds, further hits wait for the next turn of the event loop. The limit on look-ups has the same
+ * purpose, for tests whose clock is frozen.
+ */
 const turnMsMax = 1;
 const turnLookUpsMax = 1_024;
 
@@ -38,7 +41,7 @@ export interface KeyQuery<Answer> {
   readonly request: Uint8Array;
   readonly keys: readonly KeyAddress[];
   readonly options: QueryOptions;
-  /** `results` has those of the first keys. */
+  /** Decodes the answer. `results` is in the order of `keys`, and may end early. */
   decode(this: void, bytes: unknown): Answer & { readonly results: readonly (KeyResult | ViewResult)[] };
 }
 
@@ -48,7 +51,7 @@ export const fetchKeys = <Answer>(
   { service, request, options, decode }: KeyQuery<Answer>,
 ): Promise<Answer> => link.query(service, request, options).then(({ value }) => decode(value));
 
-/** Jobs and schedules change with almost every read, and the changes of jobs are not tracked. */
+/** The library's own maps are not cached: jobs and schedules change between almost any two reads, and the member does not track changes of jobs. */
 const isCacheable = ({ map }: KeyAddress): boolean => !isLibraryMap(map);
 
 /**
@@ -67,7 +70,7 @@ export class ReadCache {
   /** The value of `#count` after the last invalidation of each slot, and after the last one of all slots. */
   readonly #invalidatedAt = new Float64Array(slotCount);
   #clearedAt = 0;
-  /** Exists from the first hit in a turn of the event loop until the end of that turn. */
+  /** Counts the look-ups in the current turn of the event loop, and holds those that must wait for the next turn. */
   #turn: { readonly startedAt: number; lookUps: number; readonly waiting: (() => void)[] } | undefined;
 
   constructor(link: ClusterLink, currentFeed: () => InvalidationFeed | undefined) {
@@ -76,8 +79,8 @@ export class ReadCache {
   }
 
   /**
-   * Passes what the keys have at one moment to `use`, or `undefined` if none is cached. Does so at once, unless hits have held the event loop
-   * up. Otherwise, a loop that awaits only hits would never let a timer run.
+   * Calls `use` with the cached result of each key, all from one moment, or with `undefined` if no key is cached. The call is synchronous, unless
+   * hits have already blocked the event loop for too long. Without that limit, a loop that awaits only hits would starve timers.
    */
   lookUp(keys: readonly KeyAddress[], isLinearizable: boolean, use: (found?: readonly Cached[]) => void): void {
     if (this.#follow() === undefined) return use();
@@ -95,7 +98,7 @@ export class ReadCache {
     check();
   }
 
-  /** Resolves to `undefined` unless all keys are cached. The others would be of a later moment. */
+  /** Resolves to the cached keys, or to `undefined` if any key is a miss. Fetching only the misses would mix values from two moments. */
   async allOf(keys: readonly KeyAddress[], isLinearizable: boolean): Promise<ItemSource | undefined> {
     const found = await new Promise<readonly Cached[] | undefined>((use) => this.lookUp(keys, isLinearizable, use));
     if (found === undefined || found.includes('miss')) return undefined;
@@ -116,7 +119,7 @@ export class ReadCache {
     try {
       bytes = (await this.#link.query<Uint8Array>(trackedServices[service], tracked, options)).value;
     } catch (error) {
-      // Another host has taken over, which is older or has `authorize`.
+      // The member lacks the tracked service: a host has taken over that is older, or that uses `authorize`.
       if (!lacksService(error)) throw error;
       return fetchKeys(this.#link, query);
     }
@@ -142,7 +145,7 @@ export class ReadCache {
     return answer;
   }
 
-  /** Returns the current feed. No item outlives the feed under which it was fetched. */
+  /** Returns the current feed. If the feed has changed, drops all items, because only the former feed could invalidate them. */
   #follow(): InvalidationFeed | undefined {
     const feed = this.#link.closed?.aborted ? undefined : this.#currentFeed();
     if (feed === this.#feed) return feed;
@@ -173,7 +176,10 @@ export class ReadCache {
     this.#clearedAt = this.#count;
   }
 
-  /** All waiting look-ups share one callback, and so the time of the next turn. */
+  /**
+   * Starts counting the look-ups of this turn of the event loop. All deferred look-ups run in one callback, so they share the time budget of the
+   * next turn.
+   */
   #beginTurn(): void {
     const waiting: (() => void)[] = [];
     this.#turn = { startedAt: realTime.now(), lookUps: 1, waiting };

@@ -1,6 +1,9 @@
 import type { CallCondition, CallOperation, MapCall } from '../../state/entries/map-entry.ts';
 
-/** The condition of a call that has read the change of an earlier call, which had not committed yet. */
+/**
+ * A condition on a key that an earlier call changes, but has not committed yet. `change` is that call's operation. A call with such a condition is
+ * a "follower".
+ */
 export interface PendingCondition extends CallCondition {
   readonly change?: CallOperation;
 }
@@ -9,8 +12,8 @@ export const isFollower = ({ conditions }: MapCall): boolean =>
   conditions.some(({ change }: PendingCondition) => change !== undefined);
 
 /**
- * Returns the calls of one batch, with each pending condition linked to the call that has its change. If the batch lacks that call, the
- * follower cannot commit, and `undefined` takes its place.
+ * Returns the calls of one batch, with each pending condition replaced by a reference to the call that makes its change. A follower cannot commit
+ * if that call is not in the batch, and is returned as `undefined`.
  */
 export function linked(calls: readonly MapCall[]): readonly (MapCall | undefined)[] {
   const indexes = new Map<CallOperation, number>();

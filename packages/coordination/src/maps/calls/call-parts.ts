@@ -4,14 +4,14 @@ import type { Increment, LimitsChange, PrefixDeletion } from '../../state/entrie
 import type { MapStore } from '../map-store.ts';
 import type { CallResult, ChangeWriter } from './change-writer.ts';
 
-/** What a call needs that is no transaction. */
+/** The dependencies of the map calls other than transactions. */
 export interface CallParts {
   readonly store: MapStore;
   readonly writer: ChangeWriter;
   readonly pauses: WorkPauses;
 }
 
-/** Resolves to `undefined` if a member is too old for the step, which then has had no effect. */
+/** Commits an increment, a prefix deletion or a change of limits. Resolves to `undefined`, without any effect, if a member is too old for it. */
 export async function commitStep(
   { writer }: { readonly writer: Pick<ChangeWriter, 'commit'> },
   step: Increment | PrefixDeletion | LimitsChange,

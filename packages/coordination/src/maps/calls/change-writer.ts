@@ -17,29 +17,29 @@ import { errorOf, excessiveChanges, tooNew } from './outcome-errors.ts';
 
 /** A batch has at most this many bytes, unless it consists of one call. Larger entries would gain nothing. */
 export const batchBytesMax: number = 256 * 1024;
-/** Each key in the range of a condition counts with this many bytes, because the members look at it. */
+/** Each key in the range of a condition adds this many bytes to the size of a batch, because every member must check that key. */
 export const rangeKeyBytes = 16;
 /** The limits on waiting calls: how many may wait, and for how many milliseconds. */
 const waitingMax = 65_536;
 const waitMsMax = 30_000;
 /**
- * Members that have just started do not know each other's formats yet. So the first call that needs a recent one asks again, at this
- * interval and for this long, in milliseconds.
+ * Members that have just started do not know each other's format versions yet. So the first call that needs a recent version polls for it, at this
+ * interval and for at most this long, in milliseconds.
  */
 const formatAskMs = 100;
 const formatWaitMsMax = 2_000;
 
-/** The codes with which the members refuse the type of a batch, and those that one call can cause for its whole batch. */
+/** The error codes that mean that a member is too old for a batch, and those with which one bad call can fail its whole batch. */
 const tooNewCodes: readonly string[] = ['PAXAKOS_UPGRADE', 'PAXAKOS_UNKNOWN_ENTRY'];
 const contentCodes: readonly string[] = ['PAXAKOS_INVALID', 'PAXAKOS_UNACCEPTABLE'];
 
-/** The outcome of a call that has committed, or of a transaction with a turn that has met a conflict. */
+/** The outcome of a call that has committed. A call with a `step`, such as a transaction, can also resolve with a conflict. */
 export type CallResult = Extract<CallOutcome, { readonly version: number }>;
 
 class ChangeCall extends SharedCall<CallResult> {
   /** `undefined` while a schema checks the value. */
   transaction: MapCall | undefined;
-  /** Returns true while the check waits for a read, which has a time limit and an error of its own. */
+  /** Returns true while the schema check waits for the stored value. That read has its own timeout and error. */
   isReading: (() => boolean) | undefined;
   since = 0;
   onEnd: ((call: ChangeCall) => void) | undefined;
@@ -51,22 +51,31 @@ class ChangeCall extends SharedCall<CallResult> {
 }
 
 /**
- * Appends the changes of one process. The calls of one turn share an entry, and so do all calls that arrive while an entry is in flight.
- * Only one such entry is in flight at a time, so the changes take effect in the order of the calls, even if appends fail.
+ * Batches the map changes of one process into log entries, and keeps their order.
+ *
+ * `commit` queues a call, and a microtask starts `#drain`. That loop asks which format version all members read, takes the next calls that fit into
+ * one batch, appends the batch, and settles each call with its own outcome. Calls that arrive meanwhile form the next batch. If a batch fails
+ * without effect, `#onFailure` resends it in an older format, or in two halves to isolate a bad call. Otherwise it rejects the calls.
+ *
+ * Invariant: only one batch is in flight at a time, and no call overtakes an earlier one, not even one whose schema is still validating. So the
+ * changes take effect in the order of the calls, even if appends fail. For members without batches, each call of a batch is its own entry.
  */
 export class ChangeWriter {
   readonly #store: MapStore;
-  /** The calls without a result, in their order. Those in flight come first. */
+  /** The unsettled calls, in call order. Those in flight come first. */
   readonly #calls = new Set<ChangeCall>();
   #isDraining = false;
-  /** The highest version of the format that a call has needed. */
+  /** The highest format version that any call has needed. */
   #wanted = batchVersion;
-  /** The same, but with the version that followers need. They can do without it, so no call waits for that one. */
+  /**
+   * Like `#wanted`, but includes the version that lets a follower share a batch with the call that it follows. That is only an optimisation, so no
+   * call waits for it.
+   */
   #useful = batchVersion;
   #asksUntil: number | undefined;
   readonly #pauses: WorkPauses;
   readonly #waits: QueueClock;
-  /** The error of the last entry if it found no majority. */
+  /** The error of the last append, if that append found no majority. */
   #outage: NoQuorumError | undefined;
   #cancelTimer: (() => void) | undefined;
 
@@ -82,8 +91,8 @@ export class ChangeWriter {
   }
 
   /**
-   * Carries out a call, and rejects if nothing has changed. If a member is too old for the call, a turn is left out, and any other call rejects
-   * with `PAXAKOS_UPGRADE`. Later calls wait for a transaction that is still a promise.
+   * Queues a call, and resolves to its outcome. Rejects if the state refuses the call, or if the append fails. If a member is too old for the call,
+   * it rejects with `PAXAKOS_UPGRADE`; only a `turn` step is dropped instead. If `transaction` is a promise, later calls wait for it.
    */
   commit(
     transaction: MapCall | Promise<MapCall>,
@@ -104,7 +113,7 @@ export class ChangeWriter {
     if (this.#calls.size >= waitingMax + entryChangesMax) call.reject(overloaded());
     if (call.isOver) return call.result;
     call.since = this.#waits.now();
-    // A lone call waits for nothing, and needs no timer.
+    // Start the clock for the queue's timeout only if the call has to wait behind another call or for its schema.
     const mustWait = this.#calls.size > 0 || call.transaction === undefined;
     if (mustWait && !this.#store.signal.aborted) this.#waits.enter();
     call.onEnd = this.#onEnd;
@@ -146,7 +155,7 @@ export class ChangeWriter {
         const wanted = this.#wanted;
         let format = await this.#store.formatUpTo(this.#useful);
         if (format < wanted && wanted >= limitsVersion) format = await this.#askAgain(format, wanted);
-        // A call with a step may have arrived meanwhile.
+        // If a call that needs a newer format has arrived meanwhile, ask for the format again before sending.
         if (wanted === this.#wanted) await this.#send(this.#take(format >= batchVersion), format);
       } catch (error) {
         for (const call of this.#calls) call.reject(error);
@@ -160,7 +169,7 @@ export class ChangeWriter {
     const { clock, signal } = this.#store;
     this.#asksUntil ??= clock.now() + formatWaitMsMax;
     const first = this.#first?.transaction;
-    // A client's knowledge may be seconds old, and the last older process may have gone since.
+    // A client's cached format version may be seconds old, and the last older process may have left since. So refresh it before refusing a call.
     const isRefused = first !== undefined && !isReadable(first, known);
     let format = isRefused ? await this.#store.formatUpTo(wanted, true) : known;
     while (format < wanted && clock.now() < this.#asksUntil && !signal.aborted) {
@@ -214,7 +223,10 @@ export class ChangeWriter {
     }
   }
 
-  /** Returns the content of the calls that go on. A follower ends with a conflict unless it shares its entry with those that it follows. */
+  /**
+   * Returns the calls to send, with followers linked to the calls that they follow. A follower that cannot be linked in this batch resolves with a
+   * conflict.
+   */
   #link(all: readonly ChangeCall[], format: number): readonly MapCall[] {
     const calls = all.filter(({ isOver }) => !isOver);
     const given = calls.map(({ transaction }) => transaction as MapCall);
@@ -243,14 +255,14 @@ export class ChangeWriter {
       return this.#send(calls.slice(calls.length >>> 1), format);
     }
     if (isPaxakosError(error, 'PAXAKOS_NO_QUORUM')) this.#outage = error;
-    // The calls that wait were meant for the former cluster, too.
+    // If the cluster was replaced, reject the queued calls too, because they were also meant for the former cluster.
     for (const call of isPaxakosError(error, 'PAXAKOS_CLUSTER_REPLACED') ? this.#calls : calls)
       if (code === 'PAXAKOS_FORBIDDEN' && calls.length > 1) settle(call, { type: 'refused' });
       else call.reject(error);
     this.#watchTime();
   }
 
-  /** Ends the first call at its time limit, if a schema or an outage delays it. Otherwise, no timer is needed. */
+  /** Arms the timeout of the oldest call, if a slow schema or an outage delays it. No other case needs a timer. */
   #watchTime(): void {
     this.#cancelTimer?.();
     const first = this.#first;
@@ -283,7 +295,7 @@ function settle(call: ChangeCall, outcome: CallOutcome): void {
   else call.reject(errorOf(transaction, outcome));
 }
 
-/** Every format can express a plain transaction, and a turn can be left out. */
+/** Returns true if this format version can express the call. Every version has plain transactions, and a `turn` step can be dropped. */
 function isReadable({ conditions, operations, step }: MapCall, format: number): boolean {
   const needed = versionOf({ conditions, operations, ...(step !== undefined && step.kind !== 'turn' && { step }) });
   return needed <= Math.max(format, batchVersion);

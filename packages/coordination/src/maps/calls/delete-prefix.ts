@@ -15,7 +15,7 @@ export async function deletePrefix(
   let deleted = 0;
   let upTo = 0;
   let after = '';
-  /** For members that are too old to find the keys themselves. */
+  /** The fallback for members that are too old for a prefix deletion: list the keys, and delete them by name. */
   const deleteListed = async (): Promise<number> => {
     const options = { consistency: 'linearizable', ...(signal !== undefined && { signal }) } as const;
     const items = await parts.store.range({ map, prefix: key, after, limit: entryChangesMax }, options);

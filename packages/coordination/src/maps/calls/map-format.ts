@@ -51,7 +51,7 @@ export class MapFormat<Value> {
     return this.#schema !== undefined;
   }
 
-  /** True if the state can add to a value by itself. It knows neither the schema nor the codec. */
+  /** True if the state machine can apply an increment itself. That needs a map without a schema, and a codec that writes numbers as JSON does. */
   get isCountedInState(): boolean {
     this.#isCountedInState ??= this.#schema === undefined && writesJsonNumbers(this.#codec);
     return this.#isCountedInState;
@@ -73,7 +73,7 @@ export class MapFormat<Value> {
       const reading = readStored();
       const trial = (stored: unknown): Attempt | Promise<Attempt> => {
         const outcome = schema.attemptStored(() => plainCopyOf(stored));
-        // A transaction reads at once, and cannot wait.
+        // Inside a transaction, the read is synchronous, so an asynchronous schema cannot be awaited.
         return outcome instanceof Promise && !(reading instanceof Promise) ? undefined : outcome;
       };
       return andThen(
@@ -93,7 +93,7 @@ export class MapFormat<Value> {
     try {
       bytes = encodeWithin(this.#codec, value, valueBytesMax);
     } catch (error) {
-      // An optional field may be `undefined`. Only a value that the codec refuses pays for the copy.
+      // The codec may have refused an optional field that is `undefined`. Retry with a copy without such fields; other values are never copied.
       const copy = andThen(
         () => plainCopyOf(value),
         (plain) => plain,
@@ -132,7 +132,7 @@ export class MapFormat<Value> {
     throw new InvalidError(`key of map ${this.name}`, key, `pass a string of 1 to ${keyLengthMax} characters`);
   }
 
-  /** Returns a format whose values are functions that decode them. */
+  /** Returns a view of this format that decodes lazily: each value is a function that returns the decoded value. */
   deferred(): MapFormat<() => Value> {
     const format = new MapFormat<() => Value>(this.name, this.#codec, undefined, this.#host);
     format.decoded = (change) => {
@@ -142,7 +142,7 @@ export class MapFormat<Value> {
     return format;
   }
 
-  /** Returns a change or an item with its value as it is stored. */
+  /** Decodes a change or an item, without adding the defaults of the schema. */
   decoded({ key, value, version }: MapChange): KeyChange<Value> {
     return { key, value: value && this.#decode(value), version };
   }

@@ -27,7 +27,7 @@ export interface MapLimitCalls {
    */
   getLimits(options?: MapLimitsOptions): Promise<MapUsage>;
   /**
-   * Sets the limits for the whole cluster, and resolves to them. They are part of the state, so they outlast restarts and are in backups. A
+   * Sets the limits for the whole cluster, and resolves to them. They are part of the state, so they survive restarts and are in backups. A
    * limit that you leave out stays. A limit below the present use deletes nothing, but the maps cannot grow.
    *
    * With `map`, they apply to that map alone, beside the limits of all maps. They can then be as low as 1, and `Infinity` removes one. If
@@ -44,7 +44,7 @@ export interface MapLimitCalls {
   setLimits(limits: Partial<MapLimits> & { readonly map?: string }, options?: MapLimitsOptions): Promise<MapUsage>;
 }
 
-/** `authorize` sees the limits as this key, which a client reads or sets. */
+/** The pseudo key under which `authorize` sees a client read or set the limits. */
 export const limitsKey: KeyAddress = { map: 'paxakos/limits', key: 'maps' };
 
 const highestLimits: MapLimits = { keysMax: 4_000_000, bytesMax: 2 * 1024 ** 3 };
@@ -57,7 +57,7 @@ function signalOf(call: string, options: MapLimitsOptions): AbortSignal | undefi
   return checkedSignal(call, options.signal);
 }
 
-/** With `names`, which are the maps of this process, a limit of an unknown map gets a warning. */
+/** Returns `getLimits` and `setLimits`. If `names` lists the maps of this process, `setLimits` warns about a map that is unlisted and empty. */
 export function limitCalls(parts: CallParts, names?: readonly string[]): MapLimitCalls {
   const { store } = parts;
   return {
@@ -66,7 +66,8 @@ export function limitCalls(parts: CallParts, names?: readonly string[]): MapLimi
       const signal = signalOf('setLimits', options);
       const change = checkedLimits(limits);
       const { map, keysMax, bytesMax } = change;
-      // The state forgets a map without limits, and `setDefaultLimits` would take it for a new one. Both changes share an entry.
+      // The state forgets a map once its limits are removed, so `setDefaultLimits` would set them again. A `lifted` note in the same entry prevents
+      // that.
       const isLifted = map !== undefined && [keysMax, bytesMax].includes(unlimited);
       await Promise.all([
         commitLimits(parts, change, signal),
@@ -115,7 +116,7 @@ const commit = ({ writer }: CallParts, change: Change, signal: AbortSignal | und
 const lacksPlace = (error: unknown): boolean =>
   isPaxakosError(error, 'PAXAKOS_INVALID') && error.option === 'setLimits.map';
 
-/** If no further map can have limits, a note gives up its place. */
+/** Commits a change of limits. Notes share the table of per-map limits, so if that table is full, this deletes a note and retries. */
 async function commitLimits(parts: CallParts, change: Change, signal: AbortSignal | undefined): Promise<unknown> {
   for (;;) {
     try {
@@ -128,7 +129,7 @@ async function commitLimits(parts: CallParts, change: Change, signal: AbortSigna
   }
 }
 
-/** A note for which the state has no place is left out. */
+/** Sets or removes a note (see `noteOf`). Does nothing if the table of per-map limits is full. */
 async function setNote(parts: CallParts, note: string, isSet: boolean, signal: AbortSignal | undefined): Promise<void> {
   await commit(parts, { map: note, keysMax: isSet ? 1 : unlimited, bytesMax: unlimited }, signal).catch(
     (error: unknown) => {
@@ -142,7 +143,7 @@ function withoutNotes({ maps = {}, ...usage }: MapUsage): MapUsage {
   return limited.length === 0 ? usage : { ...usage, maps: Object.fromEntries(limited) };
 }
 
-/** Other processes may have further maps, so a name with keys is no mistake. */
+/** Warns of a probable typo if the map is empty. A map with keys is no typo, because other processes may use maps that this one does not list. */
 async function warnIfUnused({ store }: CallParts, map: string, signal: AbortSignal | undefined): Promise<void> {
   const first = await store
     .range({ map, prefix: '', after: '', limit: 1 }, { consistency: 'linearizable', ...(signal && { signal }) })
@@ -158,7 +159,7 @@ function checkedLimits(limits: Partial<MapLimits> & { readonly map?: string }): 
     throw new InvalidError('setLimits', limits, 'pass keysMax, bytesMax or both, such as { keysMax: 1_000_000 }');
   checkNames('setLimits', limits, ['map', 'keysMax', 'bytesMax']);
   const { map = '' } = limits;
-  // A name that is `undefined` by mistake must not change the limits of all maps.
+  // `{ map: undefined }` is probably a mistake, and must not change the limits of all maps. So test for the property, and not for its value.
   const isOwn = 'map' in limits;
   if (isOwn && !(typeof map === 'string' && /^.{1,255}$/s.test(map) && !isLibraryMap(map) && map !== '__proto__'))
     throw new InvalidError('setLimits.map', limits.map, 'pass the name of one of your maps, or leave the option out');

@@ -7,8 +7,8 @@ const units = { keysMax: 'keys', bytesMax: 'bytes' } as const;
 const namedMax = 3;
 
 /**
- * Returns a warning for each limit that `change` has touched, and with which one map can take all the space that the maps share. `usage` is
- * that after the change. Applications do not need this function.
+ * Returns a warning for each limit in `change` that lets one map use up the whole shared quota. `usage` is the usage after the change. Applications
+ * do not need this function.
  */
 export function oversizedLimits(
   change: Partial<MapLimits> & { readonly map?: string },
@@ -17,7 +17,7 @@ export function oversizedLimits(
   return (['keysMax', 'bytesMax'] as const).flatMap((name) => {
     const [given, shared] = [change[name], usage[name]];
     if (given === undefined || given === Number.POSITIVE_INFINITY) return [];
-    // A map without a limit of this kind shows the shared one, so only a limit that the change itself sets may equal it.
+    // `usage` reports the shared limit for a map that has none of its own. So an equal limit is only suspicious if `change` itself sets it.
     const oversized: (readonly [map: string, limit: number])[] =
       change.map === undefined
         ? Object.entries(usage.maps ?? {}).flatMap(([map, use]) => (use[name] > shared ? [[map, use[name]]] : []))

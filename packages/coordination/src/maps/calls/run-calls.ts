@@ -24,7 +24,7 @@ export class RunCalls {
     return count === undefined ? undefined : { token: count, version };
   }
 
-  /** Lets no further run of a kind begin, or ends that. */
+  /** Pauses or resumes a kind of jobs. While it is paused, no new run of that kind starts. */
   async pause(name: string, isPaused: boolean, signal: AbortSignal | undefined): Promise<void> {
     await this.#writer.commit({ conditions: [], operations: [], step: { kind: 'pause', name, isPaused } }, signal);
   }

@@ -160,7 +160,7 @@ export interface VersionedMap<Value = unknown, Input = Value> {
    * meanwhile.
    *
    * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if the `if` condition is not met.
-   * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if there is no room for the value.
+   * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if the value exceeds a limit of the maps.
    * @example
    * ```ts
    * await replica.maps.config.set('limit', 10, { if: 'absent', ttlMs: 60_000 }); // { version: 1 }
@@ -207,7 +207,7 @@ export interface MapListCalls<Value = unknown> {
   getMany(keys: readonly string[], options?: MapReadOptions): Promise<(KeyValue<Value> | undefined)[]>;
   /**
    * Yields what `entries` would return, and again after each commit that changes it. A list never has half a transaction, and a slow reader
-   * gets only the latest one. The watch outlasts an outage, and ends when the process stops.
+   * gets only the latest one. The watch survives an outage, and ends when the process stops.
    *
    * @example
    * ```ts
@@ -247,7 +247,7 @@ export interface DefaultLimits extends Partial<MapLimits> {
 /** The calls of a map for a library that manages its size, such as a store. A fake may leave them out. */
 export interface MapRoomCalls<Value = unknown> {
   /**
-   * Limits this map, unless `setLimits` has set or removed a limit of it. It serves a library, such as a store.
+   * Limits this map, unless `setLimits` has set or removed a limit of it. It is meant for a library, such as a store.
    *
    * @example
    * ```ts
@@ -295,7 +295,7 @@ export interface MapExpiryCalls {
   getExpiry(key: string, options?: MapReadOptions): Promise<KeyExpiry | undefined>;
 }
 
-/** A map of a node or a client. It adds counters and ranges to `VersionedMap`, so that a stand-in for that interface needs neither. */
+/** A map of a node or a client. Counters and ranges are declared here and not in `VersionedMap`, so that a fake of that interface needs neither. */
 export interface ClusterMap<Value = unknown, Input = Value>
   extends VersionedMap<Value, Input>,
     Omissible<MapListCalls<Value>>,
@@ -318,7 +318,7 @@ export interface ClusterMap<Value = unknown, Input = Value>
    *
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if the value is not a number, if the sum is beyond ±`Number.MAX_SAFE_INTEGER`, or if the
    * schema refuses the sum. Nothing has changed.
-   * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if there is no room for the key.
+   * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if the key exceeds a limit of the maps.
    * @example
    * ```ts
    * await replica.maps.visits.increment('/docs'); // 1

@@ -9,7 +9,7 @@ import { VersionTimes } from './version-times.ts';
 /** One `take` reads at most this many pages, so that it stays short if many of them turn out to have no expired key. */
 const takenPagesMax = 1_024;
 
-/** No key of the page has earlier deadlines than these: on this node's majority clock, and on the clock of the log. */
+/** The earliest deadlines of the keys on a page: `here` on this node's majority clock, and `inLog` on the clock that the log records. */
 interface PageDue {
   readonly page: KeyPage;
   readonly here: number;
@@ -18,19 +18,22 @@ interface PageDue {
 
 /** Finds the keys of a table whose time to live has elapsed. It queues pages and not keys, so that a key costs no memory here. */
 export class DueKeys {
-  /** No key has a shorter time to live, nor this node a shorter life, than the time since this moment suggests. */
+  /**
+   * The latest value of `now - ttlMs` among the keys seen so far, and at least 0. So `now - calmSince` is a lower bound for every time to live, and
+   * grows while no short-lived key arrives.
+   */
   calmSince = 0;
   /** True if the last `take` has ended at one of its limits. */
   hasMore = false;
   #table: MapTable | undefined;
-  /** The times outlast a table, because an installed snapshot has the same versions. */
+  /** When this node first saw each version. It is kept if a snapshot replaces the table, because the versions stay the same. */
   readonly #seen = new VersionTimes();
   readonly #dues = new WeakMap<KeyPage, PageDue>();
   readonly #isCurrent = (due: PageDue): boolean => due.page.count > 0 && this.#dues.get(due.page) === due;
   readonly #dueHere = new DueQueue(this.#isCurrent);
   readonly #dueInLog = new DueQueue(this.#isCurrent);
 
-  /** Notes the changes since the last call. Returns true if the table is another one. */
+  /** Records the changes since the last call. Returns true if the table was replaced, for example by a snapshot. */
   observe(table: MapTable, now: number): boolean {
     const isOther = table !== this.#table;
     this.#table = table;
@@ -44,8 +47,8 @@ export class DueKeys {
   }
 
   /**
-   * Returns up to `countMax` keys that had expired by one of the two times. Each has the version with which its time has begun. Call it
-   * directly after `observe`. Keys that stay in the table are due again after the next `observe`.
+   * Returns up to `countMax` keys that have expired by either clock, each with the version at which its time to live began. Call it directly after
+   * `observe`. A key that is not deleted is due again after the next `observe`.
    */
   take(here: number, inLog: number, countMax: number): readonly MapCondition[] {
     const keys: MapCondition[] = [];
@@ -64,12 +67,15 @@ export class DueKeys {
     return keys.sort((one, other) => one.version - other.version);
   }
 
-  /** Returns the time that a key has left by the earlier of its two deadlines. A key that is too new for both has all its time. */
+  /** Returns the remaining time of a key by the earlier of its two deadlines. A key that has neither deadline yet has its full `ttlMs`. */
   leftMs({ since, ttlMs, deadline = Number.POSITIVE_INFINITY }: Lifetime, here: number, inLog: number): number {
     return Math.min(ttlMs, deadline - inLog, this.#seen.timeOf(since) + ttlMs - here);
   }
 
-  /** A key that is deleted or renewed leaves its page due too early. That costs one reading of the page, but none for each change. */
+  /**
+   * Moves the deadlines of a page forward in the queues. Deleting or renewing a key does not postpone them, so a page may be due too early. That
+   * costs one scan of the page, instead of one for each change.
+   */
   #note(page: KeyPage, news: PageNews, seenBefore: number, now: number): void {
     if (news === 'all') return this.#read(page, seenBefore, now);
     const { here = Number.POSITIVE_INFINITY, inLog = Number.POSITIVE_INFINITY } = this.#dues.get(page) ?? {};
@@ -87,7 +93,7 @@ export class DueKeys {
       const { since, ttlMs, deadline = inLog } = lifetime;
       inLog = Math.min(inLog, deadline);
       if (since > seenBefore) this.calmSince = Math.max(this.calmSince, now - ttlMs);
-      // A time that begins later and is no shorter cannot end earlier. This saves most searches.
+      // A key that was set later, with no shorter time to live, cannot expire earlier. Skipping it saves most look-ups.
       if (since >= earliest.since && ttlMs >= earliest.ttlMs) continue;
       const dueAt = this.#seen.timeOf(since) + ttlMs;
       if (dueAt < here) [here, earliest] = [dueAt, lifetime];

@@ -14,8 +14,8 @@ const checkMs = 200;
 /** The interval while more expired keys remain. The pause lets watches read the changes before the history overflows. */
 const busyCheckMs = 20;
 /**
- * The leader normally appends the entries. If it has deleted no keys for this long, the first of the other members takes over, and each
- * further member waits one more such interval. This is also the retry delay.
+ * The leader normally deletes expired keys. If it has deleted none for this many milliseconds, the first member takes over, and each further member
+ * waits one more such interval. This is also the retry delay.
  */
 const staggerMs = 2_000;
 /** The interval between ticks is this share of the shortest time to live, within the limits below. A restart loses at most one interval. */
@@ -29,10 +29,11 @@ interface ExpirerStore {
 }
 
 /**
- * Deletes keys whose time to live has elapsed. A key whose time begins anew before its deletion is committed is kept.
+ * Deletes keys whose time to live has elapsed. A key is kept if it is renewed before its deletion commits.
  *
- * Two measurements never exceed the time for which a key has lived with a majority, and a key expires as soon as one of them says so. The
- * time since this node first saw the key is precise. The time that ticks have recorded in the log survives restarts and snapshots.
+ * The age of a key is measured in two ways, and the key expires as soon as either reaches its time to live. The local measurement starts when this
+ * node first sees the key, and is precise. The other one sums the `map/tick` entries in the log, and so survives restarts and snapshots. Invariant:
+ * neither exceeds the time for which the key has existed while a majority was running.
  */
 export class KeyExpirer {
   readonly #host: DecorationHost;
@@ -52,7 +53,7 @@ export class KeyExpirer {
     this.#clock = new MajorityClock(host, checkMs);
     host.onEvent('apply', ({ entry }) => {
       if (entry?.type === 'map/expire') this.#deletedAt = this.#clock.now();
-      // The time until the next check would be lost with each tick.
+      // Observe a tick at once. Otherwise, each tick would lose the time until the next check.
       else if (entry?.type === 'map/tick') this.#observe();
     });
     host.poll(() => this.#check());

@@ -1,7 +1,7 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
 import { fakeTime } from '@paxakos/core/plugin-kit';
 
-/** The time by which a confirmation may be late, and the most that slow round trips add to it, in milliseconds. */
+/** In milliseconds: how late a confirmation may be before the clock stops, and the most that slow round trips add to that tolerance. */
 const toleranceMs = 100;
 const tripsMsMax = 2_000;
 
@@ -23,7 +23,7 @@ export class MajorityClock {
     this.#intervalMs = intervalMs;
   }
 
-  /** Keys also age while a test lets its fake time leap. */
+  /** Includes the jumps of a test's fake time, so that keys expire during such jumps. */
   now(): number {
     return this.#reading() + fakeTime.leapedMs();
   }
@@ -42,7 +42,7 @@ export class MajorityClock {
       const tripMs = clock.now() - askedAt;
       this.#readingMs = this.#reading();
       this.#confirmedAt = clock.now();
-      // One long trip may span an outage, and says nothing about the network.
+      // Use the shorter of the last two round trips, because a single long one may have spanned an outage.
       this.#runsForMs = this.#intervalMs + toleranceMs + Math.min(2 * Math.min(tripMs, this.#lastTripMs), tripsMsMax);
       this.#lastTripMs = tripMs;
     };

@@ -1,16 +1,16 @@
 import { countWhile } from '../../state/items/count-while.ts';
 
-/** The list is thinned once it has this many notes, and then whenever it has doubled. */
+/** The list is thinned out once it has this many samples, and then whenever it has doubled. */
 const countMin = 16_384;
 /** Thinning delays the time of a version by at most this share of its age. */
 const delayShareMax = 1 / 8_192;
 
 /**
- * The times at which a node first saw the versions of its table. A time is never too early. One note for each look at the table needs far
- * less memory than one for each key.
+ * Remembers when this node first saw each version of its map table. A recorded time may be late, but is never early. It stores one sample per check
+ * of the table, which needs far less memory than a timestamp per key.
  */
 export class VersionTimes {
-  /** Both lists rise. The table had reached each version by the time with the same index. */
+  /** Two ascending lists. The table had reached `#versions[i]` by `#times[i]`. */
   #versions: number[] = [];
   #times: number[] = [];
   #countMax = countMin;
@@ -31,7 +31,7 @@ export class VersionTimes {
     return this.#times[countWhile(this.#versions, (each) => each < version)] ?? Number.POSITIVE_INFINITY;
   }
 
-  /** The versions of a note that is left out get the time of the next one that stays. */
+  /** Drops samples that are close together. The versions of a dropped sample get the time of the next remaining one. */
   #thin(now: number): void {
     const times = this.#times;
     let keptAt = Number.NEGATIVE_INFINITY;

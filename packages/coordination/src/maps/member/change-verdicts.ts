@@ -5,17 +5,23 @@ import type { MapCall } from '../../state/entries/map-entry.ts';
 import { limitsKey } from '../calls/map-limits.ts';
 
 /**
- * A call is late if `authorize` has not decided on its key for this many milliseconds. After a second, a client also sends its batch to another
- * member, and a refusal would leave it in doubt.
+ * A call is late if `authorize` has not decided on its key within this many milliseconds. The limit is below a second, because a client then also
+ * sends its batch to another member, and a refusal would no longer prove that the batch had no effect.
  */
 const hangMs = 700;
-/** The halves of a batch are judged one after the other. So if more keys are late, `authorize` is slow, and a split would multiply that. */
+/**
+ * If more keys than this are late, `authorize` is slow in general, so wait for all. A client would retry the halves of its batch in sequence, which
+ * multiplies the delay.
+ */
 const hungKeysMax = 8;
 const keysMax = 4_096;
 
 const firstKeyOf = ({ operations, step }: MapCall): string => idOf(operations[0] ?? { ...limitsKey, ...step });
 
-/** Waits for the verdicts on the calls of a batch. The copies and the halves of a batch share the wait for a key. */
+/**
+ * Waits for `authorize` to decide on each call of a batch. It remembers since when a key is slow, so that resent copies and halves of the batch do
+ * not restart the wait.
+ */
 export class ChangeVerdicts {
   readonly #clock: Clock;
   readonly #slowSince = new Map<string, number>();
@@ -28,7 +34,7 @@ export class ChangeVerdicts {
     const slow = this.#slowSince;
     const demands = calls.map(async (call) => {
       const error: unknown = await demand(call).catch((thrown: unknown) => thrown);
-      // A request that the client has withdrawn says nothing about its key.
+      // Forget that the key was slow, unless the client has aborted the request before `authorize` decided.
       if (slow.size > 0 && !isPaxakosError(error, 'PAXAKOS_ABORTED')) slow.delete(firstKeyOf(call));
       if (error !== undefined) throw error;
     });

@@ -1,4 +1,6 @@
-/** Each map is a series of a metric, and a client chooses the names. So the evictions of further maps count under the name `other`. */
+/**
+ * The maximum number of maps with their own counter. Clients choose the names, and each becomes a metric series, so further maps count as `other`.
+ */
 const mapsMax = 256;
 
 /** Counts the evictions that a member, its replicas and its clients have reported since the member has started. */

@@ -3,7 +3,7 @@ import type { MapItem } from '../../state/entries/map-entry.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
 import { type ItemPage, pageBytes, type SelectionRequest } from '../wire/map-pages.ts';
 
-/** So many items always exceed the size of a page. */
+/** No page has more items than this, because even empty ones would exceed its size. */
 const pageItemsMax = Math.ceil(pageBytes / bytesOf({ map: '', key: '' }));
 
 /** Returns the next selected items, in the order of their versions. */

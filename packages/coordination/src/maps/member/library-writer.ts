@@ -4,9 +4,9 @@ import { commitStep } from '../calls/call-parts.ts';
 import { type CallResult, ChangeWriter } from '../calls/change-writer.ts';
 
 /**
- * Appends the changes to a map of the library. These maps have room of their own only from format 4 on, and finished dates leave that room
- * only in format 6. Each format closes the way back to older releases. So the writer asks for it only when the maps are full, with a step
- * that changes no limit.
+ * The writer for the library's own maps. These maps get a separate quota in format 4, and jobs and finished dates get a third one in format 6.
+ * Using a newer format prevents a rollback to older releases. So the writer raises the format only after `PAXAKOS_MAP_FULL`, with a step that
+ * changes no limit, and then retries.
  */
 export class LibraryWriter extends ChangeWriter {
   override async commit(call: MapCall | Promise<MapCall>, signal: AbortSignal | undefined): Promise<CallResult> {

@@ -32,7 +32,7 @@ import { pageOf } from './item-page.ts';
 const repeatMs = 100;
 const repeatMsMax = 30_000;
 
-/** The codes of the errors that end a watch before it has begun. It waits for a state, a founding or a majority. */
+/** The error codes that fail a watch while it starts. After any other error, such as a missing state or majority, the watch retries. */
 const watchEndCodes: readonly string[] = [
   'PAXAKOS_MAP_COMPACTED',
   'PAXAKOS_OUTDATED',
@@ -122,7 +122,7 @@ export class LocalMapStore implements MapStore {
     }
   }
 
-  /** Resolves to `undefined` after a pause if a watch outlasts the error of this read. */
+  /** Resolves to the result of a read for a watch. After an error that the watch retries, pauses and resolves to `undefined`. */
   #patiently<Result>(read: Promise<Result>): Promise<Result | undefined> {
     return read.catch(async (error: unknown) => {
       if (!isPaxakosError(error) || watchEndCodes.includes(error.code)) throw error;
@@ -148,7 +148,7 @@ export class LocalMapStore implements MapStore {
       if (isOver) return;
       if (after > table.version) {
         if (isLatest) throw new MapCompactedError(selection.map, after, 'unreached');
-        // This node may only lag.
+        // This node may just be behind, so retry with a linearizable read.
         isLatest = true;
         return;
       }
@@ -168,9 +168,9 @@ export class LocalMapStore implements MapStore {
     };
   }
 
-  /** Returns the highest version, up to `wanted`, that every member reads, or must read already to apply the log. */
+  /** Returns the highest format version, up to `wanted`, that every member supports, or that the log already uses. */
   allowedUpTo(wanted: number, isFresh = false): number {
-    // A refusal prompts the members whose formats are not known to answer.
+    // As a side effect, `refusalOf` asks the members whose formats are unknown.
     if (isFresh) this.format.refusalOf(wanted, 'a change');
     if (this.#appliedFormat < wanted)
       this.#appliedFormat = Math.max(this.#appliedFormat, currentState(this.#host)?.maps.format ?? 1);
@@ -184,7 +184,7 @@ export class LocalMapStore implements MapStore {
 
   formatUpTo(wanted: number, isFresh = false): number | Promise<number> {
     if (isFresh) return this.allowedUpTo(wanted, true);
-    // A new session needs a majority, and the node learns the formats of the members meanwhile.
+    // Wait for a session first. Opening one needs a majority, and the node learns the formats of the members meanwhile.
     return this.allowedUpTo(wanted) === wanted ? wanted : this.#tickets.run(async () => this.allowedUpTo(wanted));
   }
 

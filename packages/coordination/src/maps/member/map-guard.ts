@@ -20,10 +20,10 @@ import type { LocalMapStore } from './local-map-store.ts';
 import { runsSchedules } from './room-watch.ts';
 import { accessTo, hasHiddenBound, hiddenInRange } from './screen-maps.ts';
 
-/** Each member walks through the keys of each range. */
+/** The maximum number of keys in all range conditions of a batch, because every member must scan them. */
 const rangeKeysMax = batchBytesMax / rangeKeyBytes;
 
-/** Checks every entry of maps that a client sends. */
+/** Validates and authorizes every map entry that a client sends. */
 export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store: LocalMapStore): void {
   const patience = new ChangeVerdicts(store.clock);
   const check = async (entry: MapEntry | BatchEntry, caller: ClientCaller): Promise<AnyLogEntry> => {
@@ -76,7 +76,7 @@ async function demandCall(caller: ClientCaller, call: MapCall): Promise<void> {
     await caller.demand((['set', 'read'] as const).map((operation) => ({ operation, name: jobsMap, key })));
     return demandChange(caller, call);
   }
-  // A step that changes no limit only gives the library's maps their room, which a client with schedules may need.
+  // A step that changes no limit needs no permission. It only gives the library's maps their own quota, which a client with schedules may need.
   if (step.kind === 'limits' && step.keysMax === 0 && step.bytesMax === 0) return;
   const { map: name, key } = step.kind === 'limits' ? limitsKey : step;
   if (step.kind === 'limits') return caller.demand([{ operation: 'set', name, key }]);
@@ -95,7 +95,7 @@ async function allowedCalls(
   patience: ChangeVerdicts,
 ): Promise<readonly BatchCall[]> {
   const verdicts = await patience.on(calls, (call) => demandCall(caller, call));
-  // After this error, a client of any release sends the halves of its batch in their order. So only the slow call can run out of time.
+  // This error makes a client of any release resend its batch in two halves, in order. So only the slow call can time out in the end.
   if (verdicts.includes('late'))
     throw new InvalidError('entry', undefined, 'send its calls apart', 'has a call for which authorize is slow');
   if (!verdicts.includes('allowed')) throw verdicts[0];
@@ -111,7 +111,7 @@ async function checkedBatch(
   const version = batchVersionOf(entry.bytes) ?? 0;
   if (version < batchVersion || version > mapsVersion) throw tooNew(version);
   if (store.allowedUpTo(version) < version) {
-    // Another member has told the client that all members read batches. The log may prove it.
+    // Another member has told the client that all members support this version. Catch up with the log, which may prove that.
     await store.lookUp(() => {}, { consistency: 'linearizable', signal: caller.signal });
     const refusal = store.allowedUpTo(version) < version ? store.format.refusalOf(version, 'a batch') : undefined;
     if (refusal !== undefined) throw refusal;
@@ -133,7 +133,10 @@ async function checkedBatch(
 const rangeKeysOf = (calls: readonly MapCall[]): number =>
   calls.reduce((sum, { conditions }) => conditions.reduce((all, { range }) => all + (range?.count ?? 0), sum), 0);
 
-/** A place in the queue delays other writers. A process needs only one, and only for a transaction that changes something. */
+/**
+ * Lets only one call of a batch ask for a place in the `TransactionQueue`, and only a call that changes something. Each place delays other writers,
+ * and a process needs just one.
+ */
 export function withOneWish(calls: readonly BatchCall[]): readonly BatchCall[] {
   let isGranted = false;
   return calls.map((call) => {

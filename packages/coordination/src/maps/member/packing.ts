@@ -3,16 +3,22 @@ import { runsVersion } from '../../state/entries/map-entry.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 
-/** Smaller maps start fast enough in any format, and so keep the way back to an older release open. */
+/** The size from which maps move to the paged format. Smaller maps load fast enough in any format, so they keep a rollback possible. */
 const bytesMin = 16 * 1024 * 1024;
 
 const noWayBack = (format: number): string =>
   `maps and jobs already have format ${format}, which paxakos ${format === runsVersion ? '0.5' : '0.6'} cannot open, whatever formatVersionMax says now. Keep this release in each process, or restore a backup from before the upgrade`;
 
-/** Returns a check that lets large maps enter the format in which snapshots have their pages as bytes. It also warns if an older release can no longer read them. */
+/**
+ * Returns a periodic check that moves large maps to the format whose snapshots store pages as bytes. The check also warns if `formatVersionMax`
+ * promises a rollback that the maps no longer allow.
+ */
 export function packingOf(host: DecorationHost, store: LocalMapStore): (table: MapTable) => void {
   let isAppending = false;
-  /** The number of checks in a row at which this member was limited to an older format. A process may be slow to name its formats. */
+  /**
+   * The number of consecutive checks at which this member supported only an older format. One check is not enough, because a process may announce
+   * its formats late.
+   */
   let limited = 0;
   return (table) => {
     limited = table.format >= runsVersion && store.format.readBy(host.node.id) < table.format ? limited + 1 : 0;
@@ -22,7 +28,7 @@ export function packingOf(host: DecorationHost, store: LocalMapStore): (table: M
     if (bytes + (jobs?.bytes ?? 0) + (schedules?.bytes ?? 0) < bytesMin) return;
     if (store.allowedUpTo(runsVersion, true) < runsVersion) return;
     isAppending = true;
-    // A batch without calls. After a failure, the next check tries again.
+    // An empty batch only raises the format. After a failure, the next check tries again.
     void store
       .append({ type: 'map/batch', bytes: Uint8Array.of(runsVersion) }, undefined)
       .catch(() => {})

@@ -10,7 +10,7 @@ import type { LocalMapStore } from './local-map-store.ts';
 import { packingOf } from './packing.ts';
 
 const checkMs = 500;
-/** The shares of a limit at which a member warns. It warns of one again only after the use has fallen by `calmShare`. */
+/** The fractions of a limit at which a member warns. It repeats a warning only after the usage has fallen by `calmShare` in between. */
 const warnedShares = [0.8, 0.99];
 const calmShare = 0.1;
 const namedMax = 3;
@@ -26,7 +26,7 @@ const remedyOf = ({ room, map }: Tightest): string =>
     ? `${ways[room]}, or raise the limits with maps.setLimits() or "paxakos map limits"`
     : 'delete keys, or raise the limit with maps.setLimits({ map }) or "paxakos map limits --map"';
 
-/** The limit of which the greatest share is in use. */
+/** One limit of a quota or of a single map, and how much of it is in use. */
 interface Tightest extends LimitUse {
   readonly unit: 'keys' | 'bytes';
   readonly room: RoomName;
@@ -34,10 +34,10 @@ interface Tightest extends LimitUse {
   readonly map?: string;
 }
 
-/** By `members`, which is the same object in all layers of a node. */
+/** The check of each node, keyed by `node.members`, which is the same object in all layers of a node. */
 const furtherChecks = new WeakMap<object, (maps: MapContent) => void>();
 
-/** Calls `check` twice a second while a member with maps has a state. So schedules need no timer while they are unused. */
+/** Calls `check` twice a second, on the timer of the maps, while the member has a state. So unused schedules need no timer of their own. */
 export function checkWithMaps({ node }: DecorationHost, check: (maps: MapContent) => void): void {
   furtherChecks.set(node.members, check);
 }
@@ -47,18 +47,21 @@ export const runsSchedules = ({ node }: DecorationHost): boolean => furtherCheck
 /** Warns when the maps become nearly full, and adds that problem to the health of the member and of its clients. */
 export function watchRoom(host: DecorationHost, store: LocalMapStore): void {
   const pack = packingOf(host, store);
-  /** By the name of a map with limits of its own, because one full map must not hide the warning of another. */
+  /**
+   * The last warning level, for each map with its own limits; `undefined` stands for the shared quotas. One full map must not hide the warning of
+   * another.
+   */
   const warned = new Map<string | undefined, number>();
   host.problems?.add((): DecorationProblem | undefined => {
     const table = currentState(host)?.maps;
     const use = table && usesOf(table).find((each) => levelOf(shareOf(each)) > 0);
     if (use === undefined) return undefined;
-    // Every client can read this text, so only the warning names maps.
+    // Every client can read this problem, so it names no map. The local warning does.
     return { code: 'mapsNearlyFull', message: textOf(use), remedy: remedyOf(use), isTolerated: true };
   });
   host.problems?.add((): DecorationProblem | undefined => {
     const state = runsSchedules(host) ? undefined : currentState(host);
-    // `watchHandlerJobs` reports those of a handler.
+    // Jobs that a handler has planned are reported by `watchHandlerJobs` instead.
     if (!state?.maps.sizeOf(jobsMap) || state.handlerJobs.first !== undefined) return undefined;
     const remedy = 'start all members with schedules: true, and leave the flag schedules on';
     return {
@@ -89,7 +92,7 @@ const levelOf = (share: number): number => warnedShares.filter((each) => share >
 
 const tighter = (one: Tightest, other: Tightest): Tightest => (shareOf(other) > shareOf(one) ? other : one);
 
-/** Returns the tightest limit of all rooms, and then that of each map which has its own. */
+/** Returns the fullest limit among the shared quotas, followed by the fullest limit of each map that has its own. */
 function usesOf({ room, ownLimits }: MapTable): readonly Tightest[] {
   const shared = room.names.flatMap((name) =>
     (['keys', 'bytes'] as const).map((unit): Tightest => ({ ...room.useOf(name)[unit], unit, room: name })),

@@ -1,5 +1,5 @@
-// Removes the keys that `authorize` denies from the answers for a prefix. A client continues after the last item that it gets, so an empty
-// page would hold it up for ever. The member therefore skips such a page itself.
+// Removes the keys that `authorize` denies from the answers to prefix reads. A client continues after the last item that it receives, so it would
+// ask for an empty page forever. The member therefore skips such pages itself.
 import { ForbiddenError } from '@paxakos/errors';
 import type { AnswerScreen, ClientAccess } from '@paxakos/link';
 import type { KeyAddress, KeySelection } from '../../state/entries/key-selection.ts';
@@ -31,8 +31,8 @@ export const hiddenInRange = (map: string): ForbiddenError =>
   new ForbiddenError(`read all keys of a range of map ${map} in a transaction`);
 
 /**
- * The fate of a transaction tells whether its range has a denied key. With bounds among such keys, a client could find their names by
- * halving, so these bounds are refused whatever the range has.
+ * Returns true if a bound of the range is a key that the client may not read. Such a range is always refused. Otherwise, a client could find hidden
+ * keys by binary search, because a transaction fails if its range contains one.
  */
 export async function hasHiddenBound(
   { map, key: prefix }: KeyAddress,

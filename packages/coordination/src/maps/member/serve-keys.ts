@@ -32,7 +32,7 @@ import {
 } from '../wire/view-query.ts';
 import { accessTo, hasHiddenBound, hiddenInRange } from './screen-maps.ts';
 
-/** Takes the place of a key that is not allowed so far. No map has this name. */
+/** A placeholder for a key that `authorize` has refused, or has not decided on yet. No map has this name. */
 const withheldKey: KeyAddress = { map: '', key: '' };
 
 /** Lets clients read single keys: for `get`, and for their transactions. */
@@ -53,7 +53,7 @@ const getService = (clock: Clock): ClientService => ({
   async authorize(request, caller): Promise<Uint8Array> {
     const keys = checkedKeyBytes(request);
     const verdicts = await verdictsOn(keys, (key) => caller.demand([accessTo(key)]), clock, readVerdictsMs);
-    // The error has the reason, for which the answer has no room.
+    // For a single key, throw the error itself, because the binary answer cannot carry the reason for a refusal.
     if (keys.length === 1 && verdicts[0] !== 'allowed') throw verdicts[0];
     return encodeKeys(keys.map((key, at) => (verdicts[at] === 'allowed' ? key : withheldKey)));
   },
@@ -68,7 +68,7 @@ const getService = (clock: Clock): ClientService => ({
   },
 });
 
-/** A request after `authorize`. Bytes cannot stand for it, so no client can forge it. */
+/** A request together with the decisions of `authorize`. Clients send only bytes, so they cannot forge this object. */
 interface JudgedView extends ViewRequest {
   readonly withheld?: readonly (Refusal | 'late' | undefined)[];
 }
@@ -99,7 +99,7 @@ const requestIn = (given: unknown): JudgedView =>
   given instanceof Uint8Array ? checkedView(given) : (given as JudgedView);
 const accessOf = ({ map, key, range }: Read): ClientAccess => accessTo({ map, key, isPrefix: range !== undefined });
 
-/** Refuses each range that has a denied key. Without that key, a function would decide on a wrong count. */
+/** Refuses each range that contains a denied key. Just omitting the key would let a transaction decide on a wrong count. */
 async function screenView(bytes: Uint8Array, { keys }: ViewRequest, screen: AnswerScreen): Promise<Uint8Array> {
   if (!keys.some(({ range }) => range)) return bytes;
   const answer = decodeViewAnswer(bytes) as ViewAnswer;
@@ -113,7 +113,7 @@ async function screenView(bytes: Uint8Array, { keys }: ViewRequest, screen: Answ
   return encodeViewAnswer({ ...answer, results: await Promise.all(results) });
 }
 
-/** Ends after the item that exceeds a limit, so that a run which reads this range fails, whatever else it reads. */
+/** Reads a range, up to and including the first item that exceeds a read limit. The client then sees the excess, and fails the transaction. */
 function rangeOf(table: MapTable, range: KeyRange, since: number): RangeResult {
   const items: MapItem[] = [];
   let bytes = 0;
@@ -126,7 +126,7 @@ function rangeOf(table: MapTable, range: KeyRange, since: number): RangeResult {
   return { items, isSteady: changes?.some(({ map, key }) => map === range.map && isInSpan(key, span)) === false };
 }
 
-/** Ends after the key that exceeds the limit, so that the client can tell which run reads too much. */
+/** Reads the keys, up to and including the first one that exceeds the byte limit, so that the client can tell which run reads too much. */
 function viewOf(table: MapTable, { keys, since, withheld }: JudgedView): readonly ViewResult[] {
   const results: ViewResult[] = [];
   let bytes = 0;
@@ -157,7 +157,10 @@ function aheadOf(table: MapTable, { keys, aheadBytes }: ViewRequest): readonly M
   return items;
 }
 
-/** Refuses all keys if it refuses one, and tells the reason. The transactions of releases up to 0.5 use only this service. */
+/**
+ * The service `maps/keys`. If one key is denied, it refuses the whole request and gives the reason. Transactions of releases up to 0.5 use only
+ * this service.
+ */
 const keysService: ClientService = {
   isAffectedBy: () => false,
   authorize: async (request, caller) =>

@@ -19,7 +19,7 @@ import { pageOf } from './item-page.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 import { accessTo, screenChanges, screenPage, screenRange } from './screen-maps.ts';
 
-/** A page of more items would hold the member up, and a busy map could outrun its history before the next one. */
+/** The maximum number of items in a page. A longer page would block the member, and a busy map could overflow its history before the next page. */
 const rangeItemsMax = 4_096;
 
 /** Lets clients read and watch maps. */

@@ -8,8 +8,8 @@ interface OpenRequest {
 }
 
 /**
- * Asks for the changes of a client's watches. Watches of the same keys begin at different versions, because other keys change meanwhile. So
- * a watch repeats an open request with an earlier version, which the link then shares, and skips the changes that it has.
+ * Polls for the changes of a client's watches, and lets watches of the same keys share a request. Such watches are usually at different versions,
+ * because other keys change meanwhile. So a watch joins an open request for an earlier version, and skips the changes that it already has.
  */
 export class ChangeRequests {
   readonly #link: ClusterLink;
@@ -34,7 +34,7 @@ export class ChangeRequests {
       if (isOver && requests.delete(request) && requests.size === 0) this.#open.delete(key);
     });
     if (request.after === after) return batch;
-    // The member may have forgotten only the earlier version.
+    // The shared request's earlier version may have left the member's history, while this watch's version has not. Ask again alone.
     if (batch.changes === null) return ask(after);
     return { version: Math.max(after, batch.version), changes: batch.changes.filter(({ version }) => version > after) };
   }

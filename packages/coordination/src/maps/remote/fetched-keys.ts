@@ -7,26 +7,31 @@ import { KeySlots, type Moment, type Slot } from './key-slots.ts';
 import { TrialRun } from './trial-run.ts';
 import type { ViewFetcher } from './view-fetcher.ts';
 
-/** Each key whose name depends on the previous value needs a run. The other half is for changes that lead to other keys meanwhile. */
+/**
+ * The maximum number of runs of a function. A chain of keys, in which each value names the next key, needs one run per key. The factor 2 allows for
+ * concurrent changes that lead to other keys.
+ */
 const runsMax = 2 * readKeysMax;
 /** A run with more reads than this first fetches only its new keys. Otherwise, a chain of n keys would fetch n² of them. */
 const refetchedMax = 32;
 /**
- * After as many runs, each also fetches the neighbours of its new key: this many bytes for each key that it knows, up to a total. A function that
- * throws for each absent product would otherwise run once for each, even if its cart has most of the map.
+ * After `refetchedMax` runs, each fetch also prefetches the keys that follow its new key: this many bytes for each key already known, up to a
+ * total. Otherwise, a function that throws at the first absent key would need one run per key, even if it reads most of the map.
  */
 const aheadBytesPerKey = 1_024;
 const aheadBytesMax = 16 * 1024 * 1024;
 
 /**
- * Lets a synchronous function read keys on a client. A run takes each key that is not fetched yet as absent. It counts only if the member
- * confirms that all its reads were true at one moment. Otherwise, the function runs again with what the member has sent (H117).
+ * Lets a synchronous function read keys on a client, although fetching them is asynchronous.
+ *
+ * `lookUp` runs the function, and treats each key that is not fetched yet as absent. It then fetches the keys that the run has read, and repeats
+ * the run with them. Invariant: a run counts only if the member confirms that all its reads were true at one moment (H117).
  */
 export class FetchedKeys {
   readonly #fetcher: ViewFetcher;
   readonly #isShared: boolean;
   readonly #slots = new KeySlots();
-  /** True once a change by another process has been the only flaw of a run. */
+  /** True once a run was repeated only because another process changed a key meanwhile. */
   #wasOvertaken = false;
   #runs = 0;
   #awaited = 0;
@@ -65,9 +70,10 @@ export class FetchedKeys {
     const now = await this.#fetch(slots, run.realCount, run.moment);
     const flaw = slots.findIndex((slot, at) => slot.moment !== now || !run.agreesAt(at));
     if (flaw < 0) return true;
-    // Only a key to which real data leads can be refused: the data of this moment, or that of the run.
+    // Report a refusal only for a key that the function reached through real data, either current or of the run's moment, and not through an
+    // assumed absence.
     const withheld = slots[flaw]?.withheld ?? (run.moment && assumed[0]?.withheld);
-    // After this error, transactions that share their reads go on alone. So only one of them waits or fails.
+    // If the reads are shared, the error below makes each transaction retry alone, so that only the one with the slow key waits or fails.
     if (withheld === 'late' && !this.#isShared) {
       this.#awaited = readKeysMax;
       return false;
@@ -77,7 +83,8 @@ export class FetchedKeys {
     const wasAsAssumed = (slot: Slot): boolean =>
       slot.moment === now && slot.isSteady && (slot.range === undefined || run.agreesAt(slots.indexOf(slot)));
     if (run.moment === undefined || !assumed.every(wasAsAssumed)) return false;
-    // The run was true at its own moment. A run on the present data is better, but if each run has a new key, a busy key overtakes them all.
+    // The run was consistent at its own, earlier moment. Retry once on current data, and then accept it: if each run reads a new key, a busy key
+    // would outdate them all.
     if (this.#wasOvertaken) return true;
     this.#wasOvertaken = true;
     return false;
@@ -85,7 +92,8 @@ export class FetchedKeys {
 
   async #fetch(keys: readonly Slot[], sure: number, earlier?: Moment, wanted = 0): Promise<Moment> {
     const aheadBytes = this.#runs > refetchedMax ? Math.min(wanted, this.#aheadBytesLeft) : 0;
-    // A key to which only an assumption leads must not hold the transaction up, unless a slow `authorize` has already cost it a run.
+    // Wait for `authorize` only on keys that the function certainly needs, unless a slow `authorize` has already cost a run. A key that was reached
+    // through an assumed absence must not delay the transaction.
     const awaited = this.#isShared ? 0 : Math.max(sure, this.#awaited);
     const request = { keys, since: earlier?.version ?? 0, awaited, aheadBytes };
     const { version, results, ahead } = await this.#fetcher.fetch(request, sure);

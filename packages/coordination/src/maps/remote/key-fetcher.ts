@@ -31,7 +31,7 @@ const decode = (bytes: unknown): { readonly results: readonly KeyResult[] } => (
   results: checked(decodeResults(bytes) ?? []),
 });
 
-/** Reads single keys for a client. The calls of one turn share a look-up in the cache, and a request, and so a linearizable read. */
+/** Reads single keys for a client. The calls of one turn of the event loop share one cache look-up and one request, and so one linearizable read. */
 export class KeyFetcher {
   readonly #link: ClusterLink;
   readonly #mode: QueryOptions['mode'];

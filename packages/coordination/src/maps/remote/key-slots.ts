@@ -5,7 +5,7 @@ import type { MapItem } from '../../state/entries/map-entry.ts';
 import type { Read } from '../map-store.ts';
 import type { Refusal, ViewResult } from '../wire/view-query.ts';
 
-/** These limits leave room for what a run may read, and for all that is fetched ahead. */
+/** The limits of the fetched keys. They are high enough for all that one run may read, plus all prefetched keys. */
 const slotsMax = 131_072;
 const slotBytesMax = 48 * 1024 * 1024;
 
@@ -21,15 +21,15 @@ export interface Slot extends Read {
   /** `undefined` until the member has sent the key. */
   moment: Moment | undefined;
   item: MapItem | undefined;
-  /** The items of a range. Until the member has sent them, they are a guess. */
+  /** The items of a range. Until the member has sent them, they are guessed from an earlier range with the same prefix. */
   items: readonly MapItem[];
-  /** True if the key has been absent, or the range unchanged, since the moment that the request has named. */
+  /** True if the key has stayed absent, or the range unchanged, since the version `since` of the request. */
   isSteady: boolean;
   /** The reason why the last answer lacks the key. */
   withheld: Refusal | 'late' | undefined;
-  /** True if the member has refused the key, even if the function does not need it. */
+  /** True if the member has refused the key, even if the function only peeks at it. */
   isRefused: boolean;
-  /** False if the last run has only peeked at the key. */
+  /** False if the last run has only peeked at the key (see `DraftView.peek`). */
   isNeeded: boolean;
   /** The last run that has read the key. */
   reader: object | undefined;
@@ -37,7 +37,7 @@ export interface Slot extends Read {
 
 /** The keys that the runs of one function have asked for. */
 export class KeySlots {
-  /** By map and key. Thousands of runs may look a key up, and a joint id would have to be built and hashed each time. */
+  /** Slots by map and then by key. A combined id would have to be built and hashed for each look-up, and there may be thousands of runs. */
   #maps = new Map<string, Map<string, Slot>>();
   #ranges = new Map<string, Slot>();
   /** The items that the member has sent last for a prefix. */
@@ -49,7 +49,10 @@ export class KeySlots {
     return this.#maps.get(map)?.get(key) ?? this.#add(newSlot(map, key, undefined, none));
   }
 
-  /** A bound may differ in each run, as the time does. So a new range begins with the items that the last one of its prefix had. */
+  /**
+   * Returns the slot of a range. A bound may differ in each run, for example if it is the current time. So a new range starts with the items last
+   * fetched for its prefix.
+   */
   ofRange(range: KeyRange): Slot {
     const { map, prefix: key } = range;
     const known = this.#ranges.get(idOfRange(range));
@@ -63,7 +66,7 @@ export class KeySlots {
     slot.withheld = undefined;
     if (result === undefined) return;
     slot.isRefused = typeof result === 'object' && 'refusal' in result;
-    // A function works without a key at which it only peeks, as if that were absent.
+    // A refused key that the function only peeks at counts as absent.
     const isWithheld = result === 'late' || (slot.isRefused && slot.isNeeded);
     if (isWithheld) slot.withheld = result as Refusal | 'late';
     slot.moment = isWithheld ? undefined : moment;
@@ -75,7 +78,7 @@ export class KeySlots {
     this.#bytes += bytesIn(slot);
   }
 
-  /** Forgets all other keys, once the slots are full. */
+  /** If the limits are exceeded, forgets all keys except `kept`. */
   trimTo(kept: readonly Slot[]): void {
     if (this.#count <= slotsMax && this.#bytes <= slotBytesMax) return;
     this.#maps = new Map();
@@ -94,7 +97,7 @@ export class KeySlots {
   }
 }
 
-/** With spread fields, each item would get a shape of its own, and every read of it would be slow. */
+/** Lists the fields explicitly. With a spread, V8 would give each item its own hidden class, and reading the items would be slow. */
 function itemOf({ map, key }: KeyAddress, { version, value, ttlMs }: Omit<MapItem, keyof KeyAddress>): MapItem {
   return ttlMs === undefined ? { map, key, version, value } : { map, key, version, value, ttlMs };
 }

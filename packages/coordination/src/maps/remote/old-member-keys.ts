@@ -1,4 +1,4 @@
-// The service `maps/keys`, which every member has. It stands in for `maps/get` and `maps/view` of later releases.
+// Reads keys through the service `maps/keys`, which every release has. It is the fallback for members without `maps/get` and `maps/view`.
 import { isPaxakosError } from '@paxakos/core/contracts';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
 import type { KeyAddress } from '../../state/entries/key-selection.ts';
@@ -13,7 +13,7 @@ export interface WantedKey extends Read {
 
 const isForbidden = (error: unknown): boolean => isPaxakosError(error, 'PAXAKOS_FORBIDDEN');
 
-/** Reads keys from a member that answers only for a whole request. */
+/** Reads keys from an older member, which allows or refuses a request only as a whole. */
 export class OldMemberKeys {
   readonly #link: ClusterLink;
   readonly #options: QueryOptions;
@@ -30,7 +30,10 @@ export class OldMemberKeys {
     return value.map((item) => item ?? 'absent');
   }
 
-  /** Such a member does not say which key is forbidden, or makes the answer too long. So this halves the request. */
+  /**
+   * Emulates `maps/view`. An older member does not say which key is forbidden or makes the answer too long, so after such an error this retries
+   * with the first half of the keys.
+   */
   async view(keys: readonly WantedKey[], sure: number): Promise<readonly ViewResult[]> {
     if (keys.some(({ range }) => range)) throw tooNew();
     try {

@@ -1,4 +1,5 @@
-// The service `maps/page`, which every member has. It reads a single key for a watch, and stands in for the ranges of later releases.
+// Reads keys through the service `maps/page`, which every release has. Watches use it for a single key, and it is the fallback for members without
+// range services.
 import { MapCompactedError } from '@paxakos/errors';
 import type { ClusterLink, QueryOptions } from '@paxakos/link';
 import type { MapItem } from '../../state/entries/map-entry.ts';

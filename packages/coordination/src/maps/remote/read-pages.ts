@@ -8,7 +8,7 @@ import type { MapItem } from '../../state/entries/map-entry.ts';
 import { type RangePage, rangeServices, sliceServices } from '../wire/map-pages.ts';
 import { byVersion, type Content, type Link, pagesMax, type Selection } from './old-member-pages.ts';
 
-/** Resolves to the items of a range, in its order. An older member reads all keys with its prefix. */
+/** Resolves to the items of a range, in its order. From an older member, it fetches all keys with the prefix, and filters them here. */
 export async function readRange(link: Link, range: KeyRange, options: QueryOptions, isWatch = false): Promise<Content> {
   const { map, prefix } = range;
   const isPlain = range.before === undefined && !range.reverse;
@@ -29,7 +29,7 @@ export async function readSelection(link: Link, selection: Selection, options: Q
   return content ?? byVersion(link, selection, options);
 }
 
-/** An older member lacks the service. */
+/** Ignores the error of an older member that lacks the service. */
 function ignoreOlderMember(error: unknown): undefined {
   if (!lacksService(error)) throw error;
 }

@@ -99,7 +99,7 @@ export class RemoteMapStore implements MapStore {
   }
 
   watchedRange(range: KeyRange, _since: number | undefined, signal: AbortSignal): Promise<RangeContent> {
-    // Another member may answer, which lags.
+    // Always read linearizably, because the request may reach another member that is behind.
     return readRange(this.#link, range, { mode: 'waiting', isLinearizable: true, isShared: true, signal }, true);
   }
 
@@ -143,7 +143,7 @@ export class RemoteMapStore implements MapStore {
       receiver.begin(items);
       return version;
     }
-    // An empty page tells the version of the table. The member may only lag, so a linearizable read decides.
+    // Ask for an empty page to learn the version of the table. If that is too low, the member may just be behind, so ask again linearizably.
     const request = { ...selection, after: Number.MAX_SAFE_INTEGER, since: Number.MAX_SAFE_INTEGER };
     for (const isLinearizable of [false, true]) {
       const { value } = await this.#link.query<ItemPage>('maps/page', request, { ...options, isLinearizable });
@@ -175,7 +175,7 @@ export class RemoteMapStore implements MapStore {
       const commit = await this.#append({ id: randomId(this.#link.random), ...content }, signal);
       return await commit.applied().catch(throwCommitted);
     } catch (error) {
-      // The cause may be an older member, or another cluster.
+      // Forget the cached format version, because the cause may be an older member or a replaced cluster.
       if (this.#format > 1) this.#formatDueAt = Number.NEGATIVE_INFINITY;
       this.#format = 1;
       throw error;
@@ -183,14 +183,17 @@ export class RemoteMapStore implements MapStore {
   }
 }
 
-/** A client holds no master leases. A linearizable read has the same guarantee. */
+/** Maps the lease consistencies to `'linearizable'`, which gives the same guarantee. A client holds no master lease. */
 function modeOf(consistency: Consistency): 'stale' | 'linearizable' {
   if (consistency === 'stale' || consistency === 'linearizable') return consistency;
   if (consistency === 'lease' || consistency === 'laxLease') return 'linearizable';
   throw new InvalidError('consistency', consistency, "pass 'stale' or 'linearizable'");
 }
 
-/** An `InvalidError` would say that the entry has had no effect, and the writer would send its calls again (H110). */
+/**
+ * Rethrows an error that came after the commit. An `InvalidError` is replaced, because the writer would take it to mean "no effect" and resend its
+ * calls (H110).
+ */
 function throwCommitted(error: unknown): never {
   if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
   const text = 'the entry of this change is committed, but its outcome is lost: read the keys';

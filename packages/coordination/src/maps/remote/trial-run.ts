@@ -10,7 +10,7 @@ import { bytesIn, type KeySlots, type Moment, type Slot } from './key-slots.ts';
 export class TrialRun<Result> implements ItemSource {
   /** The keys and ranges that the function has read, in their order. */
   readonly slots: Slot[] = [];
-  /** Those of the keys that were not fetched. */
+  /** The slots that were not fetched yet, and that the run has assumed to be absent. */
   readonly assumed: Slot[] = [];
   readonly #all: KeySlots;
   readonly #call: string;
@@ -18,7 +18,7 @@ export class TrialRun<Result> implements ItemSource {
   readonly #seen: (number | readonly MapItem[])[] = [];
   readonly #moments = new Set<Moment>();
   readonly #outcome: { readonly result: Result } | { readonly error: unknown };
-  /** A key counts once, however many ranges have it. */
+  /** The ids of the keys in all ranges, so that a key counts once towards the limit even if ranges overlap. */
   readonly #rangeKeys = new Set<string>();
   #keys = 0;
   #bytes = 0;
@@ -36,7 +36,7 @@ export class TrialRun<Result> implements ItemSource {
     this.#isOver = true;
   }
 
-  /** The moment of the fetched keys that the run has read, if they have the same one. */
+  /** The moment at which the run's keys were fetched; `undefined` unless all were fetched at the same one. */
   get moment(): Moment | undefined {
     return this.#moments.size === 1 ? this.#moments.values().next().value : undefined;
   }
@@ -45,7 +45,7 @@ export class TrialRun<Result> implements ItemSource {
     return this.assumed.length === 0 && this.#moments.size <= 1;
   }
 
-  /** The number of the first reads to which no assumption has led. */
+  /** The number of leading reads that do not depend on an assumed absence. It includes the first assumed key itself. */
   get realCount(): number {
     return this.assumed.length === 0 ? this.slots.length : this.slots.indexOf(this.assumed[0] as Slot) + 1;
   }
@@ -54,7 +54,7 @@ export class TrialRun<Result> implements ItemSource {
     return this.assumed.length > 0;
   }
 
-  /** Returns true if the slot at this place still has what the function has seen. */
+  /** Returns true if the slot at this index still has what the function has seen. */
   agreesAt(at: number): boolean {
     const [{ item, items }, seen = 0] = [this.slots[at] as Slot, this.#seen[at]];
     if (typeof seen === 'number') return seen === (item?.version ?? 0);
@@ -82,7 +82,7 @@ export class TrialRun<Result> implements ItemSource {
     return slot;
   }
 
-  /** Returns or throws as the function has. It cannot catch its way past a limit. */
+  /** Returns or throws as the function did. If a read limit was exceeded, throws even if the function has caught that error. */
   end(): Result {
     if (this.#excess !== undefined) throw this.#excess;
     if ('error' in this.#outcome) throw this.#outcome.error;
@@ -90,7 +90,7 @@ export class TrialRun<Result> implements ItemSource {
   }
 
   #add(slot: Slot): void {
-    // The error also ends a loop that searches for a key, and that would never find one among the unknown keys.
+    // The limit also ends a loop that searches for an existing key, which would run forever because unfetched keys look absent.
     const known = this.#rangeKeys.size;
     for (const item of slot.items) this.#rangeKeys.add(idOf(item));
     this.#keys += Math.max(1, this.#rangeKeys.size - known);

@@ -18,7 +18,10 @@ export class ViewFetcher {
     this.#options = options;
   }
 
-  /** Resolves to the results of the first keys. An older member may refuse the whole request, but only because of its first `sure` keys. */
+  /**
+   * Resolves to the results in the order of the keys, possibly ending early. With an older member, it rejects only if one of the first `sure` keys
+   * is refused.
+   */
   async fetch(request: ViewRequest & { readonly keys: readonly WantedKey[] }, sure: number): Promise<ViewAnswer> {
     const fromOlder = async (): Promise<ViewAnswer> => ({
       version: 0,

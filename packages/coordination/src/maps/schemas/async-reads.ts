@@ -1,10 +1,11 @@
-// An asynchronous schema usually asks another service. A read only needs its defaults, so it calls the schema as seldom as it can.
+// An asynchronous schema usually calls another service. A read needs only the schema's defaults, so this file runs the schema as rarely as
+// possible.
 import type { Clock } from '@paxakos/core/contracts';
 import { endWithin } from '@paxakos/core/plugin-kit';
 import { contentOf, isRecord, plainCopyOf } from '../../shared/plain-values.ts';
 import { missingFields } from './missing-fields.ts';
 
-/** What a schema makes of a stored value. `'failed'`: it has thrown or rejected. */
+/** The result of running a schema on a stored value. `'refused'`: it has returned issues. `'failed'`: it has thrown or rejected. */
 export type Verdict = { readonly value: unknown } | 'refused' | 'failed';
 
 export interface AsyncReadsParts {
@@ -18,11 +19,11 @@ export interface AsyncReadsParts {
   onSkipped(): void;
 }
 
-/** What is known of the values that have the same fields. */
+/** What is known about a kind of values: those that have the same fields. */
 interface Kind {
-  /** `undefined` until the schema has accepted one of them. */
+  /** True if the schema adds a default to a value of this kind; `undefined` until it has accepted one such value. */
   lacksDefaults?: boolean;
-  /** The call that the other reads of this kind wait for. */
+  /** A running call of the schema, whose result the other reads of this kind wait for. */
   trial?: Promise<unknown> | undefined;
   failures: number;
   failedAt: number;
@@ -36,13 +37,16 @@ interface Run {
 
 /** A read waits this many milliseconds for the schema. */
 export const defaultsMsMax = 5_000;
-/** After this many failures in a row, the reads of a kind go without the schema for `restMs`. One failure may be due to its value. */
+/** After this many consecutive failures, reads of this kind skip the schema for `restMs`. A single failure may be caused by one bad value. */
 const failuresMax = 3;
 const restMs = 5_000;
-/** All is forgotten after this time, because the service may answer differently, or once it has this many characters. */
+/**
+ * All remembered results are dropped after this many milliseconds, because the service may answer differently by then, or once they have this many
+ * characters.
+ */
 const memoryMs = 600_000;
 const memoryLengthMax = 4 * 1024 * 1024;
-/** The first values of a field tell kinds apart, because they may select the variant of a union. Further ones do not. */
+/** The first this many distinct values of a field each make a separate kind, because the field may select the variant of a union. */
 const variantsMax = 8;
 const depthMax = 500;
 
@@ -51,7 +55,10 @@ export class AsyncReads {
   readonly #parts: AsyncReadsParts;
   readonly #kinds = new Map<string, Kind>();
   readonly #variants = new Map<string, Set<unknown>>();
-  /** By content. Values that lack a default pass the schema one by one, because a default may follow from other fields. */
+  /**
+   * The calls of the schema, by the content of the value. Each value that needs defaults gets its own call, because a default may depend on other
+   * fields.
+   */
   readonly #runs = new Map<string, Run>();
   #length = 0;
   #forgetAt = Number.NEGATIVE_INFINITY;
@@ -70,7 +77,8 @@ export class AsyncReads {
     const content = contentOf(stored) ?? '';
     let run = this.#runs.get(content);
     if (kind.lacksDefaults === false) {
-      // Only a call for each value could tell a further variant from a further name, so this result is a guess.
+      // Assume that this value needs no default either. That is a guess: only running the schema could show whether the value is another variant of
+      // a union.
       if (run === undefined) this.#parts.onSkipped();
       return stored;
     }

@@ -10,24 +10,30 @@ type Fields = Record<string, unknown>;
 /** Runs the schema on a copy of this value. */
 type Trial = (value: unknown) => Attempt | Promise<Attempt>;
 
-/** A dropped field, and the object of the stored value that has it with the same content. */
+/** A field that the schema has dropped, and the object in the stored value that has the same field with the same content. */
 interface Match {
   readonly field: MissingField;
   readonly holder: Fields;
 }
 
-/** A write runs the schema for at most this many names of fields. It keeps the further ones. */
+/** A write tests at most this many field names one by one against the schema. Further dropped fields are kept untested. */
 const namesMax = 16;
 
-/** A schema that passes this field on drops no unknown one, so it has removed the others on purpose. */
+/**
+ * A probe field that no schema knows. If a schema lets it through, the schema keeps unknown fields, so any field that it drops is dropped on
+ * purpose.
+ */
 const strangeKey = 'paxakos/unknown';
 
-/** The places themselves can be countless, because the keys of a record are data. */
+/** Identifies a field by its depth and name. Full paths could be countless, because the keys of a record are data. */
 const nameOf = ({ field }: Match): string => `${field.place.length} ${field.key}`;
 
 /**
- * The fields that a schema drops from a value. During a reload, an old process reads a value with a field of the next release, and writes
- * it back. Such a field must stay. A field that a caller makes up must not get in, and one that the schema knows and removes must go (H118).
+ * Decides which of the fields that a schema drops from a written value must be stored anyway (H118).
+ *
+ * During a rolling reload, an old process may read a value with a field of the next release, and write it back. That field must survive. But a
+ * field that the caller has made up must not be stored, and neither must one that the schema knows and removes. So `keptFrom` keeps a field only if
+ * the stored value has it with the same content, and the schema ignores it there.
  */
 export class DroppedValues {
   readonly #output: unknown;
@@ -49,7 +55,10 @@ export class DroppedValues {
       }));
   }
 
-  /** Returns the output with each field that the schema does not know, and that is stored with the same content; `undefined` without one. */
+  /**
+   * Returns the schema's output plus each dropped field that the schema does not know and that `stored` has with the same content; `undefined` if
+   * there is no such field.
+   */
   keptFrom(stored: unknown, trial: Trial): unknown {
     const matches = this.#matchesIn(stored);
     if (matches.length === 0) return undefined;
@@ -65,7 +74,7 @@ export class DroppedValues {
   #matchesIn(stored: unknown): readonly Match[] {
     const items = new Set(this.#fields.map(({ item }) => item).filter((item) => item !== this.#output));
     const known = new Map(Array.from(items, (item) => [item, marksOf(item)]));
-    // The dropped fields help to recognise an item that the caller has moved and changed.
+    // Put the dropped fields back for now, because they help to recognise an array item that the caller has moved and changed.
     for (const { owner, key, value } of this.#fields) owner[key] = value;
     const paired = new Set<string>();
     const predecessors = new Map<unknown, unknown>([[this.#output, stored]]);
@@ -97,7 +106,8 @@ function unknownOf(
     (result) => {
       const dropped =
         result === undefined || result.issues !== undefined ? matches : droppedOf(matches, stored, result.value);
-      // A transform removes a field that the schema has checked before, so only a wrong content shows the difference.
+      // A schema drops both unknown fields and known ones that a transform removes. Only a known field is validated, so an invalid value tells them
+      // apart.
       const areIgnored = (some: readonly Match[]): boolean | Promise<boolean> =>
         andThen(
           () => withWrongContent(some, () => trial(stored)),
@@ -112,9 +122,12 @@ function unknownOf(
   );
 }
 
-/** The schema may have refused one of these fields before, so the number of issues does not suffice. */
+/**
+ * Returns true if the schema has ignored the invalid values in `changed`. It also checks the paths of the issues, because the schema may have
+ * refused such a field before, which leaves their number unchanged.
+ */
 function isUnmoved(before: Attempt, after: Attempt, changed: readonly Match[]): boolean {
-  // A failure of another service must not cost a field.
+  // If the schema has thrown, for example because a service is down, keep the field.
   if (before === undefined || after === undefined) return true;
   if (after.issues === undefined && contentOf(after.value)?.includes(`"${strangeKey}":`)) return false;
   const names = new Set(changed.map(nameOf));
@@ -144,7 +157,7 @@ function ignoredOf(
     : ignored(answers);
 }
 
-/** Runs `work` while these stored fields have a value of another type, and an unknown neighbour. */
+/** Runs `work` while these stored fields temporarily have a value of the wrong type, and their objects have the probe field. */
 function withWrongContent<Result>(matches: readonly Match[], work: () => Result): Result {
   const former = matches.map(({ field, holder }) => holder[field.key]);
   for (const { field, holder } of matches) holder[field.key] = Array.isArray(holder[field.key]) ? false : [[{}]];

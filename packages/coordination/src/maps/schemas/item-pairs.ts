@@ -1,12 +1,12 @@
 import { contentOf } from '../../shared/plain-values.ts';
 import { marksOf } from './missing-fields.ts';
 
-/** A value that more items share does not identify one of them. This bounds the work for each item. */
+/** A field value that more items than this share is not used to identify an item. This bounds the work for each item. */
 const sharersMax = 16;
 
 /**
- * Returns for each item the stored item of which it is the next version, if any. No stored item occurs twice. `known` has the marks of an
- * item without its dropped fields, which count less, because a caller may have made them up.
+ * Matches the items of a written array with those of the stored array. Returns for each item its stored predecessor, if any; no stored item is used
+ * twice. `known` has the marks of each item without its dropped fields. Those fields weigh less, because a caller may have made them up.
  */
 export function predecessorsOf(
   items: readonly unknown[],
@@ -35,7 +35,7 @@ export function predecessorsOf(
     return Array.from(scores, ([place, score]) => ({ at, place, score: score + (place === at ? 1e-6 : 0) }));
   });
   for (const { at, place } of likenesses.sort((one, other) => other.score - one.score)) pair(at, place);
-  // The others have changed beyond recognition, so their order decides.
+  // Pair the remaining items by their order, because they have nothing in common.
   const rest = [...free];
   for (const [next, at] of open().entries()) pair(at, rest[next] ?? -1);
   return items.map((_, at) => stored[pairs.get(at) ?? -1]);

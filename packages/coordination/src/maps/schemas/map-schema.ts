@@ -17,15 +17,18 @@ export interface SchemaParts {
   decode(this: void, bytes: Uint8Array): unknown;
 }
 
-/** The first writes, and then one in this many, show whether the schema changes its own output. The price 0 does not show it. */
+/**
+ * The first this many writes, and then one write in this many, check whether the schema changes its own output. One check is not enough: a schema
+ * that multiplies a price leaves 0 unchanged.
+ */
 const trialWrites = 100;
 
 const hooks = /* @__PURE__ */ loadAsyncHooks();
-/** Marks the reads that an asynchronous schema makes for a read. If those ran a schema in turn, they might never end. */
+/** Marks map reads that an asynchronous schema makes while it completes a read. They skip their own schema, which could otherwise recurse forever. */
 const withinSchema: AsyncContext<true> | undefined = hooks && new hooks.AsyncLocalStorage();
 let openReads = 0;
 
-/** `undefined` if the schema has thrown or rejected. */
+/** The result of running a schema; `undefined` if it has thrown or rejected. */
 export type Attempt = SchemaResult<unknown> | undefined;
 
 const attempted = (validate: () => Attempt | Promise<Attempt>): Attempt | Promise<Attempt> =>
@@ -38,19 +41,31 @@ const attempted = (validate: () => Attempt | Promise<Attempt>): Attempt | Promis
 const outputIn = (result: Attempt): unknown =>
   result !== undefined && result.issues === undefined ? result.value : undefined;
 
-/** The schema of one map, which checks what is written, and completes what is read. */
+/**
+ * Applies the Standard Schema of one map. A schema is a black box: it does not list its fields, and may be asynchronous.
+ *
+ * A write calls `validate`, stores the output, and then calls `noteWrite`, which samples whether the schema is idempotent. A read calls `read`, or
+ * `readAtOnce` inside a transaction. It runs the schema on the stored value only to learn the defaults of absent fields. Once the schema has
+ * returned a promise, reads use a synchronous copy without refinements if one can be made (Zod), and otherwise `AsyncReads`.
+ *
+ * Invariant: a read only adds defaults to the stored value. If the schema refuses the value, throws or is too slow, the read warns and returns the
+ * value as it is stored.
+ */
 export class MapSchema<Value> {
   readonly #schema: ValueSchema<Value>;
   readonly #parts: SchemaParts;
   readonly #defaults: ValueDefaults;
   readonly #asyncReads: AsyncReads;
   #writes = 0;
-  /** Takes the place of an asynchronous schema in reads, while it is synchronous itself. */
+  /** A synchronous copy of an asynchronous schema, without its refinements, for reads. Absent if no such copy can be made. */
   #unchecked: ValueSchema | undefined;
-  /** `undefined` before the first result. */
+  /** True once `validate` has seen a promise; `undefined` before the first call. */
   #hasReturnedPromise: boolean | undefined;
   #openPromises = 0;
-  /** A synchronous schema that throws may return a promise too. Only one that fulfils proves that a schema is asynchronous. */
+  /**
+   * True once a promise of the schema has fulfilled. A rejected one proves nothing, because a synchronous schema that throws may also return a
+   * promise.
+   */
   #isAsync = false;
 
   constructor(schema: ValueSchema<Value>, parts: SchemaParts) {
@@ -93,11 +108,14 @@ export class MapSchema<Value> {
       });
   }
 
-  /** Runs the schema on a stored value, without its refinements if that spares a wait. It may change each copy that `copy` returns. */
+  /**
+   * Runs the schema on a stored value, without its refinements if that avoids waiting. `copy` must return a fresh copy each time, because the
+   * schema may mutate it.
+   */
   attemptStored(copy: () => unknown): Attempt | Promise<Attempt> {
     const validate = (): Attempt | Promise<Attempt> => this.validate(copy(), !this.#hasReturnedPromise);
     const whole = this.#unchecked === undefined ? attempted(validate) : undefined;
-    // That call may have shown that the schema is asynchronous.
+    // Read the field again: the call above sets it if the schema turns out to be asynchronous.
     const unchecked = this.#unchecked;
     if (unchecked === undefined) return whole;
     const result = attempted(() => runSchema(unchecked, copy(), false));
@@ -135,7 +153,7 @@ export class MapSchema<Value> {
     return completed instanceof Promise ? this.#readLater(bytes, () => completed) : completed;
   }
 
-  /** For a transaction, which cannot wait for an asynchronous schema. */
+  /** Like `read`, but always synchronous, for transactions. If the schema would have to be awaited, returns the value without defaults. */
   readAtOnce(bytes: Uint8Array): unknown {
     const stored = this.#parts.decode(bytes);
     if (typeof stored !== 'object' || stored === null) return stored;

@@ -21,7 +21,7 @@ export interface MissingField {
 
 /** The default codec refuses a deeper value. */
 const depthMax = 500;
-/** If more items of an array differ, the schema changes each of them. It has not moved them, so they need no search. */
+/** If more array items than this differ, assume that the schema has changed them in place, and do not search for moved items. */
 const movedMax = 1_000;
 
 /** Returns a text such as `items[].gift`. */
@@ -53,7 +53,7 @@ export function missingFields(whole: unknown, part: unknown): readonly MissingFi
   return found;
 }
 
-/** Returns the values that a value has at a place. */
+/** Returns all values at a path. There can be several if the path leads through an array. */
 export function valuesAt(value: unknown, place: Place): readonly unknown[] {
   let found = [value];
   for (const step of place)
@@ -64,7 +64,7 @@ export function valuesAt(value: unknown, place: Place): readonly unknown[] {
   return found;
 }
 
-/** Returns for each item of `full` the item of `other` that stems from the same one. A schema may sort or filter an array. */
+/** Returns for each item of `full` the corresponding item of `other`. The indexes can differ, because a schema may sort or filter an array. */
 function partnersOf(full: readonly unknown[], other: readonly unknown[]): readonly unknown[] {
   if (full.length === other.length && full.every((item, at) => isLike(item, other[at]))) return other;
   const isInPlace = (at: number): boolean => full.length === other.length && isLike(full[at], other[at]);
@@ -86,7 +86,10 @@ function partnersOf(full: readonly unknown[], other: readonly unknown[]): readon
   });
 }
 
-/** Returns the simple values of an item with their paths, in a form that the usual conversions keep. */
+/**
+ * Returns the "marks" of an item: each primitive value with its path. They are trimmed and in lower case, so that common schema transforms keep
+ * them.
+ */
 export function marksOf(item: unknown, path = '', marks: Set<string> = new Set()): ReadonlySet<string> {
   if (typeof item !== 'object' || item === null) marks.add(`${path}=${String(item).trim().toLowerCase()}`);
   else if (path.length < depthMax && !ArrayBuffer.isView(item))
@@ -94,7 +97,7 @@ export function marksOf(item: unknown, path = '', marks: Set<string> = new Set()
   return marks;
 }
 
-/** Returns the place of the item that shares the most marks. Among equals, that is `at`. */
+/** Returns the index of the item that shares the most marks. In a tie, prefers `at`. */
 function nearestOf(own: ReadonlySet<string>, others: ReadonlyMap<number, ReadonlySet<string>>, at: number): number {
   let [nearest, most] = [at, -1];
   for (const [place, marks] of others) {
@@ -105,7 +108,7 @@ function nearestOf(own: ReadonlySet<string>, others: ReadonlyMap<number, Readonl
   return nearest;
 }
 
-/** Returns false if two values differ in a simple value that both have. */
+/** Returns false if two values have different primitives at the same path. Fields that only one of them has are ignored. */
 function isLike(one: unknown, other: unknown, depth = 0): boolean {
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return one === other;
   if (one === other || depth >= depthMax || ArrayBuffer.isView(one)) return true;

@@ -7,11 +7,11 @@ export interface DefaultsParts {
   decode(bytes: Uint8Array): unknown;
   /** Returns the schema's output for a stored value; `undefined` if the schema refuses it. */
   outputOf(bytes: Uint8Array): unknown;
-  /** Gets each place whose default differs on each call. */
+  /** Called with each path whose default differs from call to call. */
   onUnsteady(place: string): void;
 }
 
-/** The missing fields of a value, by their place. */
+/** The missing fields of a value, by their path. */
 type Defaults = ReadonlyMap<string, readonly MissingField[]>;
 
 /** A stored value, and the default that the schema has given it. */
@@ -20,10 +20,10 @@ interface Sample {
   readonly content: string;
 }
 
-/** `undefined` if the schema has given no default, which proves nothing. */
+/** Whether the schema has repeated a default; `undefined` if it has given none this time, which proves nothing. */
 type Answer = boolean | undefined | Promise<boolean | undefined>;
 
-/** The keys of a record can be data, so only this many places are remembered. Each further one is tried in each read. */
+/** Only this many paths are remembered, because the keys of a record can be data. Further paths are tested again in each read. */
 const placesMax = 64;
 
 const contentAt = (defaults: Defaults, place: string): string =>
@@ -43,10 +43,12 @@ function defaultsIn(output: unknown, stored: unknown): Defaults {
 const firstAnswerOf = ([first, ...others]: readonly (() => Answer)[]): Answer =>
   first && andThen(first, (answer) => answer ?? firstAnswerOf(others));
 
-/** More than a year, and another day, hour, minute and second. */
+/** An offset that changes the year, day, hour, minute and second of a date. */
 const earlierMs = 400 * 86_400_000 + 3_661_001;
 
-/** Runs synchronous work at another time. Otherwise, two calls in a row would make a default such as today's date look steady. */
+/**
+ * Runs synchronous work with `Date` shifted into the past. Otherwise, a default such as today's date would look constant in two consecutive calls.
+ */
 function muchEarlier<Result>(work: () => Result): Result {
   const real = globalThis.Date;
   const now = (): number => real.now() - earlierMs;
@@ -88,7 +90,10 @@ export class ValueDefaults {
     return Promise.all(steady.map(async (each) => each)).then((all) => add(all.flat()));
   }
 
-  /** A default may follow from other fields. So another content proves nothing, until the same value gets another one too. */
+  /**
+   * Returns the default fields at a path, or none if the default varies between calls. Different values may get different defaults, because a
+   * default can depend on other fields. So a default counts as varying only if the same value gets two different ones.
+   */
   #steadyAt(
     place: string,
     defaults: Defaults,
@@ -99,7 +104,8 @@ export class ValueDefaults {
     const [fields = [], content] = [defaults.get(place), contentAt(defaults, place)];
     if (known?.content === content) return fields;
     const sample = { bytes: bytes.slice(), content };
-    // A rule such as `at <= Date.now()` refuses a value at the earlier time, and another rule may refuse the known sample by now.
+    // Use the first trial that gives an answer. A rule such as `at <= Date.now()` refuses a value at the shifted time, and another rule may refuse
+    // the old sample by now.
     const trials = [
       () => known && this.#repeats(known, place),
       () => muchEarlier(() => this.#repeats(sample, place)),
@@ -110,7 +116,7 @@ export class ValueDefaults {
       (repeats) => {
         // Another read may have ended its trial meanwhile.
         const isSteady = repeats !== false && this.#samples.get(place) !== 'unsteady';
-        // The next trial takes this value, because its variant may have another default than that of the known sample.
+        // Keep this value as the next sample, because its variant may have a different default than the old sample.
         if (this.#samples.has(place) || this.#samples.size < placesMax)
           this.#samples.set(place, isSteady ? sample : 'unsteady');
         if (!isSteady) this.#parts.onUnsteady(place);

@@ -39,7 +39,7 @@ const simpleTypes: ReadonlySet<string> = new Set([
   'enum',
 ]);
 
-/** A union without a discriminator takes the first variant whose checks pass. */
+/** Returns true if refinements may decide which variant of a union applies: a union without a discriminator takes the first variant that passes. */
 function mayChooseByChecks(schema: ValueSchema): boolean {
   const { isWhole, parts } = zodPartsOf(schema, true);
   const isCompound = (option: unknown): boolean => !simpleTypes.has(Object(option)._zod?.def.type);

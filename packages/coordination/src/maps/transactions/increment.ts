@@ -16,7 +16,8 @@ export async function increment(
 ): Promise<number> {
   const outcome = format.isCountedInState ? await commitStep(parts, step, signal) : undefined;
   if (outcome !== undefined) return outcome.count as number;
-  // An increment must not fail with a conflict. Each conflict is the progress of another process, and an outage ends the attempts.
+  // Retry without a limit, because an increment must not fail with a conflict. Each conflict means that another process has made progress, and an
+  // outage ends the attempts.
   const attemptsMax = Number.POSITIVE_INFINITY;
   return parts.transactions.carryOut({ draft: (table) => draftOf(format, step, table), attemptsMax, signal });
 }
@@ -24,7 +25,7 @@ export async function increment(
 function draftOf(format: MapFormat<unknown>, step: Increment, table: DraftView): Draft<number> {
   const { map, key, by, ttlMs } = step;
   const seen = table.get(map, key);
-  // A pending change with `keepTtl` does not tell the time to live that this one would renew.
+  // An uncommitted change with `keepTtl` does not show the time to live that this increment must renew, so wait for its commit.
   const item = seen?.keepTtl && !step.keepTtl && ttlMs === undefined ? table.committed(map, key) : seen;
   const sum = sumOf(item === undefined ? 0 : format.decoded(item).value, by);
   if (typeof sum === 'string') throw uncountable(step, sum);
@@ -41,7 +42,7 @@ function draftOf(format: MapFormat<unknown>, step: Increment, table: DraftView):
   const operation = format.set(key, sum, { ...step, ttlMs: ttlMs ?? item?.ttlMs });
   if (!(operation instanceof Promise)) return { transaction: transactionOf(operation), result: sum };
   const transaction = operation.then(transactionOf);
-  // A client discards its first draft.
+  // A client may discard this draft and run again, so the promise must not cause an unhandled rejection.
   transaction.catch(() => {});
   return { transaction, result: sum };
 }

@@ -88,7 +88,7 @@ export class MapTransaction {
   readonly #warn: WarnOnce;
   readonly #onLateChange: (error: Error) => void;
   #bytes = 0;
-  /** The function may catch this error, but must not commit the changes before it. */
+  /** Set once the changes exceed the limits of an entry. The transaction then fails, even if the function catches the error. */
   #excess: Error | undefined;
   #hasReturned = false;
 
@@ -196,7 +196,7 @@ export class MapTransaction {
       this.#warn('late read', `${map}.${call}() ${lateProblem}, so it is no part of it: ${lateRemedy}`);
   }
 
-  /** Returns the items of a range with the own changes, and notes what they depend on. */
+  /** Returns the items of a range, including this transaction's own changes, and records the span that was read as a condition. */
   #range(range: KeyRange): readonly MapOperation[] {
     const whole = spanOf(range);
     const own = this.operations.filter(({ map, key }) => map === range.map && isInSpan(key, whole));
@@ -238,7 +238,7 @@ export class MapTransaction {
     }
     const id = idOf(operation);
     const earlier = this.#operations.get(id);
-    // The last plan of a key decides its place in its group.
+    // Move the job to the end, because its last plan determines its order within its group.
     if (storesGroupedJob(operation)) this.#operations.delete(id);
     this.#operations.set(id, merged(earlier, operation));
     this.#bytes += bytesOf(operation) - (earlier === undefined ? 0 : bytesOf(earlier));
@@ -250,15 +250,18 @@ export class MapTransaction {
 }
 
 /**
- * Each own deletion may make room for a further key. A client fetches each different range, so a loop that takes and deletes the first
- * key must not ask for a new limit each time.
+ * Returns how many stored keys to read for a range: `limit`, plus one for each key that the transaction has deleted. The extra is rounded up to a
+ * power of two, because a client fetches each distinct range, and a loop that deletes the first key would fetch one per step.
  */
 function widened(limit: number, deletions: number): number {
   const needed = Math.min(limit + deletions, Number.MAX_SAFE_INTEGER);
   return Math.max(needed, Math.min(limit + 2 ** Math.ceil(Math.log2(deletions)), readKeysMax));
 }
 
-/** The state sees only one change for each key. So `keepTtl` must keep the lifetime that the earlier change would have left. */
+/**
+ * Combines two changes of one key, because an entry has only one per key. If the later change has `keepTtl`, it keeps the time to live of the
+ * earlier one.
+ */
 function merged(earlier: CallOperation | undefined, later: CallOperation): CallOperation {
   const { keepTtl, value, ...rest } = later;
   return earlier !== undefined && keepTtl && value !== undefined ? { ...rest, ...earlier, value } : later;

@@ -3,24 +3,29 @@ import type { Turn } from '../../state/entries/map-entry.ts';
 import type { CallResult, ChangeWriter } from '../calls/change-writer.ts';
 import type { MapStore } from '../map-store.ts';
 
-/** A process that has been first in the queue for this many milliseconds may be gone, and loses its place. */
+/** A process that stays first in the queue for this many milliseconds may be dead, so the others skip it. */
 const patienceMs = 1_000;
 /** The pause between attempts is this share of the time for which one process has been first, within the limits below. */
 const pauseShare = 1 / 4;
 const pauseMsMin = 1;
 const pauseMsMax = 50;
-/** A transaction that begins within this many milliseconds after another one belongs to a loop, and inherits its place. */
+/** A transaction that begins within this many milliseconds after another one is assumed to be part of a loop, and inherits its place in the queue. */
 export const lingerMs = 1;
 
-/** The place of one process in the `TransactionQueue`. One transaction at a time uses it. */
+/**
+ * The client side of the `TransactionQueue`: tracks the place of this process in that queue. One transaction at a time uses it.
+ *
+ * Before each attempt, `turn` returns the step to send, and `note` then records the outcome. After the last transaction, `linger` keeps the place
+ * briefly so that the next one can `inherit` it; otherwise `leave` gives it up.
+ */
 export class QueuePlace {
   readonly #store: MapStore;
   readonly #writer: ChangeWriter;
   #place = 0;
-  /** The place for which this one waits, and the time at which this wait began. */
+  /** The number of the place ahead of this one, and the time at which this process began to wait for it. */
   #ahead = 0;
   #aheadSince = 0;
-  /** Halves with each place in a row that was gone, so that any number of unused places costs at most twice `patienceMs`. */
+  /** Halves with each consecutive place that is skipped, so that any number of abandoned places delays this process by at most twice `patienceMs`. */
   #patienceMs = patienceMs;
   #isSkipping = false;
   #cancelLeave: (() => void) | undefined;
@@ -46,7 +51,9 @@ export class QueuePlace {
     return { kind: 'turn', place: this.#place, skip: this.#isSkipping ? this.#ahead : 0, wish };
   }
 
-  /** Notes the outcome of a turn. Returns the pause before the next attempt if this one has only waited in the queue. */
+  /**
+   * Records the outcome of an attempt. If the attempt was refused only because an earlier place goes first, returns the pause before the next one.
+   */
   note({ place = 0, ahead = 0 }: CallResult): number | undefined {
     const now = this.#store.clock.now();
     const isWaiting = ahead > 0 && place === this.#place;
@@ -70,7 +77,7 @@ export class QueuePlace {
   leave(): void {
     this.inherit();
     if (this.#place === 0) return;
-    // If this fails, the others skip the place.
+    // If this commit fails, the other processes skip the place after a timeout.
     this.#writer.commit({ conditions: [], operations: [], step: this.turn('none') }, undefined).catch(() => {});
     this.#place = 0;
     this.#ahead = 0;

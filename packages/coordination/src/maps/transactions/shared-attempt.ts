@@ -13,10 +13,10 @@ import type { TransactionCall } from './transaction-call.ts';
 export const sharersMax = 256;
 /** A client runs the functions again after each fetch of keys. After this many runs, each transaction goes on alone. */
 const passesMax = 8;
-/** A turn takes no further transaction after this many milliseconds, so that slow functions do not cost the process its place. */
+/** A queued attempt runs no further transaction after this many milliseconds, so that slow functions do not make other processes skip this one. */
 const turnMsMax = 50;
 
-/** A read that takes this many milliseconds loses its turn, because `authorize` may hang for one of its keys. */
+/** If a read takes this many milliseconds, its transactions leave the queue, because `authorize` may hang for one of their keys. */
 const stallMs = 1_000;
 
 /** The codes of the errors that the keys or the values of one transaction can cause. */
@@ -31,7 +31,9 @@ const isOfContent = (error: unknown): boolean =>
 
 const needsDraft = ({ isOver, isWriting }: TransactionCall): boolean => !isOver && !isWriting;
 
-/** For each call its attempt, or `undefined` if it has to wait. As a whole `undefined` if the calls must go on alone. */
+/**
+ * The attempt of each call, or `undefined` for a call that must wait for earlier ones. The whole list is `undefined` if each call must retry alone.
+ */
 type Attempts = readonly (Attempt | undefined)[] | undefined;
 
 const noTurn: Turn = { kind: 'turn', place: 0, skip: 0, wish: 'none' };
@@ -40,16 +42,16 @@ export interface AttemptParts {
   readonly store: MapStore;
   readonly writer: ChangeWriter;
   onCommit(): void;
-  /** Gets each transaction that needs another attempt. */
+  /** Called with each transaction that needs another attempt. */
   onSetback(call: TransactionCall): void;
 }
 
-/** The turn of the process in the queue. The first transaction with changes takes it. */
+/** This process's turn in the `TransactionQueue`. The first transaction that has changes uses it. */
 export interface OfferedTurn {
   take(call: TransactionCall): Turn;
-  /** Returns true if the transaction has only waited for other processes. */
+  /** Records the outcome. Returns true if the transaction was refused only because other processes are ahead in the queue. */
   note(outcome: CallResult): boolean;
-  /** Gets each transaction whose read has lost the turn. It goes on as a first attempt. */
+  /** Called with each transaction whose read was too slow. It continues outside the queue, like a first attempt. */
   onStall(call: TransactionCall): void;
 }
 
@@ -62,13 +64,13 @@ export class SharedAttempt {
   readonly #turn: OfferedTurn | undefined;
   readonly #earlyWrites: Promise<void>[] = [];
 
-  /** A first attempt has no turn. */
+  /** `turn` is absent for a first attempt, which does not queue. */
   constructor(parts: AttemptParts, turn?: OfferedTurn) {
     this.#parts = parts;
     this.#turn = turn;
   }
 
-  /** Resolves when each call has ended, or has had a setback. Never rejects. */
+  /** Resolves when each call has either ended or been passed to `onSetback`. Never rejects. */
   async run(all: readonly TransactionCall[]): Promise<void> {
     await this.#run(all, true);
     for (const write of this.#earlyWrites) await write;
@@ -128,7 +130,10 @@ export class SharedAttempt {
     );
   }
 
-  /** Writes the transactions that read nothing. If they waited for the keys of their neighbours, later changes would overtake them. */
+  /**
+   * Writes the transactions that read nothing, without waiting for the keys that the other transactions fetch. Otherwise, later changes would
+   * overtake them.
+   */
   #writeEarly(calls: readonly TransactionCall[], attempts: readonly (Attempt | undefined)[]): void {
     for (const [at, call] of calls.entries()) {
       const attempt = attempts[at];
@@ -152,12 +157,13 @@ export class SharedAttempt {
         this.#parts.onCommit();
         return call.resolve(result);
       }
-      // A follower may have lost through its neighbour, and a repetition without the turn through the queue.
+      // Count only a real conflict as a failure. A follower may have failed because of the call that it follows, and a queued retry because another
+      // process is ahead.
       if (!follows && (this.#turn === undefined || hasWaited === false)) call.failures += 1;
       if (call.failures >= call.plan.attemptsMax) throw errorOf(await change, outcome);
     } catch (error) {
       call.isWriting = false;
-      // What was refused may stem from a change that never commits (H110).
+      // Retry a refused follower, because its content may be based on an earlier change that never commits (H110).
       if (!(follows && isOfContent(error))) return call.reject(error);
     }
     call.checkSignal();

@@ -8,13 +8,17 @@ import type { ItemSource, Read } from '../map-store.ts';
 
 /** What one attempt at a transaction reads. */
 export interface DraftView {
-  /** May return the pending change of an earlier transaction. Its version serves only for a condition. */
+  /**
+   * May return the uncommitted change of an earlier transaction in the same attempt. Its version is then a placeholder, only good for a condition.
+   */
   get(map: string, key: string): (MapItem & CallOperation) | undefined;
-  /** For an attempt that needs what only a commit decides, such as a version. If the key has a pending change, the attempt waits for it. */
+  /**
+   * Returns the committed item, for a caller that needs its real version. If the key has an uncommitted change, the attempt waits for that change.
+   */
   committed(map: string, key: string): MapItem | undefined;
   /** If a key of the range has a pending change, the attempt waits for it: a condition can name only versions that exist. */
   range(range: KeyRange): readonly MapItem[];
-  /** Returns a value on which the attempt does not depend. It needs no right to read the key. */
+  /** Returns a value without adding a condition on it. It needs no permission to read the key. */
   peek(map: string, key: string): Uint8Array | undefined;
 }
 
@@ -39,7 +43,7 @@ export class SharedView implements DraftView {
   readonly #pending = new Map<string, CallOperation>();
   #changes = 0;
   #bytes = 0;
-  /** These describe the present attempt. */
+  /** The reads and flags of the transaction that is running now. */
   #reads: Read[] = [];
   #hasSeenPending = false;
   #mustWait = false;
@@ -48,13 +52,13 @@ export class SharedView implements DraftView {
     this.#table = table;
   }
 
-  /** True if one entry has no room for further changes. */
+  /** True if the pending changes fill one entry. */
   get isFull(): boolean {
     return this.#changes >= entryChangesMax || this.#bytes >= batchBytesMax;
   }
 
   get(map: string, key: string): (MapItem & CallOperation) | undefined {
-    // Also for a pending key, so that `authorize` sees the read.
+    // Read the table even if the key has a pending change, so that `authorize` sees the read.
     const item = this.#read(map, key);
     const change = this.#pendingAt({ map, key });
     if (change === undefined) return item;
@@ -89,7 +93,8 @@ export class SharedView implements DraftView {
     if (transaction !== undefined && !(transaction instanceof Promise) && !this.#mustWait)
       return { transaction: this.#add(transaction), result: attempt.result };
     if (!this.#hasSeenPending) return attempt;
-    // No commit would check what this attempt has seen (H110). But it may count as the first of all, if it changes nothing there.
+    // This attempt has read uncommitted changes, and has no commit that would validate them (H110). Run it again on the committed state: if it
+    // changes nothing there, it can count as having run before all the others.
     const get = (map: string, key: string): MapItem | undefined => this.#read(map, key);
     const first = drafter.draft({
       get,

@@ -9,7 +9,10 @@ export interface Plan<Result> {
   draft(this: void, view: DraftView): Draft<Result>;
   readonly attemptsMax: number;
   readonly signal: AbortSignal | undefined;
-  /** Set if a draft has turned out to be incomplete. The call then fails, unless its changes are on their way. */
+  /**
+   * Set if the function has tried a change after it returned, so that its draft is incomplete. The call then fails, unless its changes were already
+   * sent.
+   */
   fault?: Error;
 }
 
@@ -20,11 +23,11 @@ export class TransactionCall extends SharedCall<unknown> {
   readonly plan: Plan<unknown>;
   /** True if it has begun right after the commit of another one. */
   readonly isInLoop: boolean;
-  /** The attempts that count towards its limit. */
+  /** The number of failed attempts that count towards `attemptsMax`. */
   failures = 0;
   reads: readonly Read[] = [];
   onEnd: ((call: TransactionCall) => void) | undefined;
-  /** While the writer has its changes, only the writer knows the effect of an abort. */
+  /** True while the `ChangeWriter` has the changes. An abort is then left to the writer, because only it knows whether they may take effect. */
   isWriting = false;
   #isReadingAlone = false;
   readonly #scope: AsyncScope | undefined = hooks && new hooks.AsyncResource('paxakos.transaction');
@@ -35,7 +38,7 @@ export class TransactionCall extends SharedCall<unknown> {
     this.isInLoop = isInLoop;
   }
 
-  /** Runs `fn` in the async context of the caller, and not in that of a neighbour. */
+  /** Runs `fn` in the async context of this transaction's caller, and not in that of another transaction in the same batch. */
   within<Result>(fn: () => Result): Result {
     return this.#scope === undefined ? fn() : this.#scope.runInAsyncScope(fn);
   }
@@ -48,7 +51,7 @@ export class TransactionCall extends SharedCall<unknown> {
     }
   }
 
-  /** Leaves an abort to a read that this call has to itself. The error of that read also says what it was waiting for. */
+  /** Runs a read that no other call shares, and lets that read handle an abort. Its error also says what it was waiting for. */
   async readAlone<Result>(read: () => Promise<Result>): Promise<Result> {
     this.#isReadingAlone = true;
     try {
@@ -58,7 +61,7 @@ export class TransactionCall extends SharedCall<unknown> {
     }
   }
 
-  /** Makes up for an abort that came during a write without effect. */
+  /** Rejects the call if its signal was aborted during a write that had no effect. */
   checkSignal(): void {
     if (this.signal?.aborted && !this.isOver) this.reject(new AbortedError('none', this.signal.reason));
   }

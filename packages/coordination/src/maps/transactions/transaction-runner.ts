@@ -15,7 +15,7 @@ import { type Plan, TransactionCall } from './transaction-call.ts';
 import { WaitingTransactions } from './waiting-transactions.ts';
 import type { TransactionBody } from './with-jobs.ts';
 
-/** The number of attempts after which a transaction fails if other changes interfere each time. A wait for its turn does not count. */
+/** A transaction fails after this many attempts that each met a conflict. Attempts that only waited in the queue do not count. */
 const attemptsMax = 100;
 
 /** The body of a transaction. It receives the maps, keyed by name. */
@@ -28,7 +28,7 @@ export type TransactionFunction<Values, Result, Inputs = object> = (
 /** The body of a transaction that can also plan and cancel jobs. They are stored with its other changes, or not at all. */
 export type PlanningFunction<Values, Result, Inputs = object> = (
   maps: Parameters<TransactionFunction<Values, Result, Inputs>>[0],
-  // Always one. As a rest parameter, it lets a fake of `transaction` still pass only the maps.
+  // Always exactly one planner. It is a rest parameter so that a fake of `transaction` may pass only the maps.
   ...jobs: JobPlanner[]
 ) => Result;
 
@@ -38,7 +38,10 @@ export interface TransactionOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Runs the transactions of one node or client. Those that begin together share their first attempt, which waits for no earlier one. */
+/**
+ * Runs the transactions of one node or client. Transactions that begin together share their first attempt, which starts without waiting for earlier
+ * transactions. After a conflict, they retry through `WaitingTransactions`.
+ */
 export class TransactionRunner {
   readonly #store: MapStore;
   readonly #formats: ReadonlyMap<string, MapFormat<unknown>>;
@@ -65,7 +68,7 @@ export class TransactionRunner {
     const signal = checkedSignal('transaction', options.signal);
     let latest: MapTransaction | undefined;
     const draft = (table: DraftView): Draft<Result> => {
-      // Only the run that counts can fail the transaction.
+      // Only a late change by the latest run fails the transaction. Earlier runs were discarded.
       const recorded: MapTransaction = new MapTransaction(table, this.#warn, (error) => {
         if (recorded === latest) plan.fault ??= error;
       });

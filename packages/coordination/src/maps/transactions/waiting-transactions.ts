@@ -3,19 +3,25 @@ import { QueuePlace } from './queue-place.ts';
 import { type AttemptParts, type OfferedTurn, SharedAttempt, sharersMax } from './shared-attempt.ts';
 import type { TransactionCall } from './transaction-call.ts';
 
-/** A transaction that loses more often than this loses to changes that take no turns, such as `set`. */
+/** More conflicts than this are probably caused by changes that bypass the queue, such as `set`. */
 const usualFailuresMax = 4;
-/** The pause of several transactions at the end of the queue, in milliseconds. Their attempt would only delay the turns of others. */
+/**
+ * If several transactions have just moved to the end of the queue, they pause this many milliseconds. An attempt now would only delay other
+ * processes.
+ */
 const restMs = 2;
 
-/** The transactions of a process that need a turn. They share one place, and one attempt at a time, so that they do not conflict again. */
+/**
+ * The transactions of one process that must retry after a conflict. They share one place in the `TransactionQueue`, and make one shared attempt at
+ * a time, so that they do not conflict with each other again.
+ */
 export class WaitingTransactions {
   readonly #parts: AttemptParts;
   readonly #pauses: WorkPauses;
   readonly #place: QueuePlace;
   readonly #calls = new Set<TransactionCall>();
   #isDraining = false;
-  /** True if the last turn has sent this process to the end of the queue. */
+  /** True if the last commit has moved this process to the end of the queue. */
   #isLast = false;
 
   constructor(parts: AttemptParts, pauses: WorkPauses) {
@@ -24,7 +30,7 @@ export class WaitingTransactions {
     this.#place = new QueuePlace(parts.store, parts.writer);
   }
 
-  /** True if the last transaction has left a place behind, which the next ones can use. */
+  /** True if this process still has the queue place of its last transaction, which the next ones can use. */
   get hasFreePlace(): boolean {
     return this.#place.isLingering;
   }
@@ -64,7 +70,8 @@ export class WaitingTransactions {
     const turn: OfferedTurn = {
       take: (call) => {
         taker = call;
-        // A process that has more to do keeps a place. Otherwise, nearer processes would commit freely until it has lost again.
+        // A process with more work stays in the queue. Otherwise, processes nearer to the leader would commit freely until this one has met another
+        // conflict.
         return this.#place.turn(call.isInLoop || this.#calls.size > 1 ? 'stay' : 'wait');
       },
       note: (outcome) => {
@@ -82,7 +89,10 @@ export class WaitingTransactions {
   }
 }
 
-/** Fewer transactions share the next attempt if sharing is in vain, as with an older member. Otherwise, n of them would cost n² runs. */
+/**
+ * Returns how many transactions share the next attempt. The number halves if few of them succeed together, as with an older member. Otherwise, n
+ * transactions would cost n² runs.
+ */
 function nextCount(calls: readonly TransactionCall[], count: number): number {
   const ended = calls.filter(({ isOver }) => isOver).length;
   if (2 * ended > calls.length) return Math.min(2 * count, sharersMax);

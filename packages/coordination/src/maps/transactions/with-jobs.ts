@@ -22,10 +22,10 @@ export function runWithJobs<Result>(
   { hasSchedules, warn, clock }: { readonly hasSchedules: boolean; readonly warn: WarnOnce; readonly clock: Clock },
   transact: (body: TransactionBody<Result>) => Promise<Result>,
 ): Promise<Result> {
-  // The runner refuses it.
+  // Pass an invalid `fn` on, so that the runner throws the error.
   if (typeof fn !== 'function') return transact(fn);
   const runOf = enclosingRuns();
-  /** The runs that have ended their own jobs in the last draft, which is the one that commits. */
+  /** The runs that have cancelled their own jobs in the latest attempt, which is the attempt that commits. */
   let ended: EnclosingRun[] = [];
   const body: TransactionBody<Result> = (maps, write) => {
     ended = [];
@@ -46,7 +46,7 @@ export function runWithJobs<Result>(
   });
 }
 
-/** Nothing would run the job. */
+/** Throws for a process without schedules, where nothing would run the job. */
 function refuseJob(): never {
   const remedy = 'to plan or cancel a job, start this process with schedules: true, and leave the flag schedules on';
   throw new InvalidError('schedules', false, remedy);

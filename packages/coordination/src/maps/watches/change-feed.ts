@@ -53,7 +53,7 @@ export class ChangeFeed {
     this.#node
       .read((state) => this.#advance(combinedState(state).maps), { consistency: 'stale' })
       .catch((error: unknown) => {
-        // Without a state, there is nothing to see until a snapshot is installed.
+        // The node has no state. Unless it is outdated, the watches wait until a snapshot is installed.
         if (this.#node.status === 'outdated') for (const { receiver } of this.#all) receiver.fail(error);
       });
   }

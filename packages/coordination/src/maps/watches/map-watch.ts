@@ -51,7 +51,7 @@ export class MapWatch<Value> implements WatchReceiver {
     if (this.#failure !== undefined) return;
     this.#unread.push(change);
     this.#unreadBytes += bytesOf(change);
-    // A reader that waits is not slow, however many changes arrive before its turn.
+    // Skip the buffer limit while the reader is waiting. It is not slow, however many changes arrive before it wakes up.
     if (this.#wake !== undefined) return this.#wake();
     if (this.#unread.length <= changesMax && this.#unreadBytes <= changeBytesMax) return;
     const [{ version }] = this.#take() as [MapChange];
@@ -61,7 +61,7 @@ export class MapWatch<Value> implements WatchReceiver {
   fail(error: unknown): void {
     this.#failure ??= { error };
     this.#unfollow?.();
-    // A watch that nobody reads must not stay in memory until the process stops.
+    // Remove the listener for the stop signal, which would keep a failed, unread watch in memory until the process stops.
     if (this.#onReset === undefined) this.#unwatchers[1]?.();
     this.#wake?.();
   }

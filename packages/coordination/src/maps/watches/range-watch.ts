@@ -40,8 +40,8 @@ class ListChanges implements WatchReceiver {
 }
 
 /**
- * Yields the list of a range, and again whenever it has changed. A change only causes a new read. That read sees one moment, so the list
- * never has half a transaction, and one that waits for a slow reader has the latest items.
+ * Yields the items of a range, and again whenever they change. A change only triggers a new read of the whole range. So a list never contains half
+ * a transaction, and a slow reader gets the latest items.
  */
 export function watchRange<List>(
   store: MapStore,
@@ -68,7 +68,7 @@ export function watchRange<List>(
   return interruptible(lists(), () => ending.abort());
 }
 
-/** Ends if the member no longer knows the changes since the list. */
+/** Yields the range and its updates. Returns if the member's history no longer reaches back to the last list, and the caller then starts over. */
 async function* follow(
   store: MapStore,
   range: KeyRange,
@@ -78,7 +78,7 @@ async function* follow(
   let { version, items } = await store.watchedRange(range, undefined, signal);
   const changes = new ListChanges(spanOf(range));
   const unfollow = store.follow({ map: range.map, key: range.prefix, isPrefix: true }, version, changes);
-  // The reader may never ask again.
+  // Unsubscribe on abort, because the reader may never resume this generator.
   const unwatch = whenAborted(signal, () => {
     unfollow();
     changes.wake?.();

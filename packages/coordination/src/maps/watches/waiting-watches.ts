@@ -6,10 +6,10 @@ import type { MapChange } from '../../state/entries/map-entry.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
 import type { ChangeFeed } from './change-feed.ts';
 
-/** A watch is due for an empty answer after this many changes to other keys, or this many bytes. */
+/** A waiting watch gets an empty answer, which advances its version, after this many changes to other keys, or this many bytes of them. */
 const skippedChangesMax = 128;
 const skippedBytesMax = 256 * 1024;
-/** A member sends at most one empty answer for each change, and one in this many milliseconds, apart from a burst. */
+/** The rate limit of empty answers: at most one per change, and one per this many milliseconds, with bursts of up to `burstMax`. */
 const emptyAnswerMs = 4;
 const burstMax = 128;
 
@@ -29,10 +29,10 @@ interface Waiting {
 }
 
 /**
- * The queries with which clients wait for changes. Only a selected change wakes a query.
+ * The long polls with which clients wait for changes. Only a change that a poll selects wakes it.
  *
- * The client of a quiet watch keeps an old version, for which another member may be unable to vouch. So the queries that have waited
- * longest get an empty answer now and then, at a rate that does not depend on their number.
+ * So the version of a quiet watch gets old, and after a failover the next member's history may not reach back that far. To prevent that, the oldest
+ * polls get an empty answer with the current version now and then, at a rate that does not depend on the number of polls.
  */
 export class WaitingWatches {
   readonly #feed: ChangeFeed;
@@ -40,7 +40,7 @@ export class WaitingWatches {
   /** The query that has waited longest comes first. */
   readonly #waiting = new Set<Waiting>();
   #bytes = 0;
-  /** The time up to which the rate of empty answers is used up. */
+  /** The state of the rate limit: the allowance of empty answers is used up until this time. */
   #usedUntil = Number.NEGATIVE_INFINITY;
 
   constructor(feed: ChangeFeed, clock: Clock) {

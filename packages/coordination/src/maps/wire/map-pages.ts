@@ -5,7 +5,10 @@ import type { MapChange, MapItem } from '../../state/entries/map-entry.ts';
 /** A page ends once it has reached this size, in bytes. */
 export const pageBytes: number = 1024 * 1024;
 
-/** The services that answer a `RangeRequest`. In the first ones, a member of 0.5 would ignore `before` and `reverse`. */
+/**
+ * The services that answer a `RangeRequest`. `before` and `reverse` need `sliceServices`, because a member of 0.5 would ignore them in
+ * `rangeServices`.
+ */
 export const rangeServices = { read: 'maps/range', watch: 'maps/watchedRange' } as const;
 export const sliceServices = { read: 'maps/slice', watch: 'maps/watchedSlice' } as const;
 

@@ -4,12 +4,12 @@ import { type ByteReader, ByteWriter, MalformedError, readCodeUnits, writeCodeUn
 import { readItems } from '../../state/entries/map-batch.ts';
 import { argumentBytesMax, type QueryAnswer, type QueryMessage } from '../query-messages.ts';
 
-/** Another form of the messages needs another name. */
+/** The name of the service. If the format of the messages changes, the name must change too. */
 export const batchService = 'paxakos/query-batches';
 /** The maximum number of queries in one request. */
 export const batchQueriesMax = 64;
 
-/** `'alone'`: the caller must send this query by itself, to get the verdict of `authorize`. */
+/** `'alone'` means that the caller must resend this query outside a batch, to get the decision of `authorize`. */
 export type BatchAnswer = QueryAnswer | 'alone';
 
 /** Each tag is encoded as its index. */
@@ -49,7 +49,7 @@ export function decodeAnswers(bytes: unknown): readonly BatchAnswer[] {
 function readAnswer(reader: ByteReader): BatchAnswer {
   const tag = tags[reader.u8()];
   if (tag === 'nothing') return { type: 'result' };
-  // A codec may decode to views, whose buffer must not hold the results of other callers.
+  // Copy the value, because a codec may return views of its input, which would expose the results of other callers.
   if (tag === 'value') return { type: 'result', value: new Uint8Array(reader.block()) };
   if (tag === 'other') return JSON.parse(new TextDecoder().decode(reader.block())) as BatchAnswer;
   throw new MalformedError('an unknown tag');

@@ -16,7 +16,7 @@ class QueryCall extends SharedCall<QueryAnswer> {
   }
 }
 
-/** Sends the queries of the application. The calls of one turn share a request, and so a linearizable read. */
+/** Sends the queries of the application. The calls of one turn of the event loop share one request, and so one linearizable read. */
 export class QueryFetcher {
   readonly #link: ClusterLink;
   readonly #mode: QueryOptions['mode'];
@@ -26,7 +26,7 @@ export class QueryFetcher {
     send: (calls) => void readTogether(calls, this.#batch),
   });
   #aloneUntil: number | undefined;
-  /** True on a member without an open query. It has no message to share, so a batch would only slow a lone query down. */
+  /** True on a member while no direct query is running. A member sends no network message, so batching would only slow a single query down. */
   #isDirect: boolean;
 
   constructor(link: ClusterLink, mode: QueryOptions['mode'], isMember: boolean) {

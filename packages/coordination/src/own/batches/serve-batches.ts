@@ -7,10 +7,10 @@ import { isSameBytes } from '../../state/combined/same-bytes.ts';
 import { type QueryAnswer, type QueryMessage, resultBytesMax } from '../query-messages.ts';
 import { type BatchAnswer, decodeQueries, encodeQueries, writeAnswer } from './batch-messages.ts';
 
-/** An answer ends once it has taken this many milliseconds, or has this many bytes. The caller asks for the rest, after the other callers. */
+/** An answer ends early after this many milliseconds or bytes. The caller then asks for the rest, so that other callers are served in between. */
 const answerMs = 4;
 const answerBytes = resultBytesMax / 2;
-/** Takes the place of a query that is not allowed so far. No call has this name. */
+/** A placeholder for a query that `authorize` has refused, or has not decided on yet. No query has this name. */
 const withheld: QueryMessage = { name: '' };
 
 /** What a member does for each query, whether it comes alone or in a batch. */
@@ -30,7 +30,7 @@ export function batchesOf(steps: QuerySteps, clock: Clock): ClientService {
     async authorize(request, caller): Promise<unknown> {
       const queries = checked(request);
       if (queries.length === 1) return steps.demand(queries[0] as QueryMessage, caller).then(() => request);
-      // A query may also fail for a malformed argument. It gets its error when it comes again, alone.
+      // Treat any error as a refusal, such as a malformed argument. The caller resends that query alone, and then gets the real error.
       const demand = (query: QueryMessage): Promise<void> =>
         steps.demand(query, caller).catch(() => Promise.reject(new ForbiddenError(query.name)));
       const verdicts = await verdictsOn(queries, demand, clock, readVerdictsMs);
@@ -57,7 +57,8 @@ function answersTo(
 ): Uint8Array {
   const writer = new ByteWriter();
   const endsAt = clock.now() + answerMs;
-  // A codec of the application encodes a result in full, however large it is. So equal queries share the refusal of their result.
+  // Remember the last query whose result was refused, and reuse that answer for equal queries. A custom codec encodes a result in full, however
+  // large it is.
   let refused: { readonly query: QueryMessage; readonly answer: QueryAnswer } | undefined;
   for (const query of queries) {
     if (refused?.query.name === query.name && isSameBytes(refused.query.argument, query.argument)) {

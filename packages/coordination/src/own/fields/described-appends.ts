@@ -7,7 +7,7 @@ import { warnInTransaction } from '../../shared/running-transaction.ts';
 import type { MemberVersion } from '../member-version.ts';
 import { droppedBy, tooNewFor } from './dropped-fields.ts';
 
-/** The link refuses a larger entry, so that needs no copy. */
+/** The link refuses a larger entry, so such an entry is not copied. */
 const entryBytesMax = 16 * 1024 * 1024;
 
 /**
@@ -36,7 +36,8 @@ export function describedAppends(
       (dropped = []) => {
         const description = { version: newest.version, droppedFields: dropped };
         if (oldest === newest) return description;
-        // A member that reads no descriptions has never switched. It may take over during the call.
+        // Prepare the refusal for a member that is too old to read descriptions, which may take over during the call. Such a member has never
+        // switched, so it runs the oldest version.
         const compare = (theirs: readonly string[] = []): EntryDescription => {
           const field = theirs.find((path) => !dropped.includes(path));
           if (field === undefined) return description;
@@ -63,7 +64,7 @@ export function describedAppends(
         return append(entry, options as AppendOptions, description);
       },
     });
-    // While the entry waits, the caller may fill its object for the next append.
+    // Copy an entry that has to wait, because the caller may reuse its object for the next append.
     if (!isPassed) entry = copyOf(link, given);
     return await appending;
   };
@@ -75,7 +76,7 @@ function copyOf({ codec }: ClusterLink, entry: AnyLogEntry): AnyLogEntry {
     const bytes = encodeWithin(codec, rest, entryBytesMax);
     return bytes === undefined ? entry : { ...(codec.decode(bytes) as AnyLogEntry), id };
   } catch {
-    // The append fails in the same way.
+    // The append will fail with the same error, and report it.
     return entry;
   }
 }

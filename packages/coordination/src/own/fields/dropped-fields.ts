@@ -54,7 +54,7 @@ export function droppedBy(
   );
 }
 
-/** The error for an entry that only a newer definition than that of `member` takes as it is. */
+/** Returns the error for an entry, or one of its fields, that the definition in force on `member` does not know. */
 export function tooNewFor(member: NodeId, version: number, type: string, field?: string): UpgradeError {
   const error = new UpgradeError(type, version, new Map([[member, version]]));
   const what = field === undefined ? 'this entry' : `the field ${showText(field)}`;

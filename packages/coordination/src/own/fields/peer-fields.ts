@@ -12,7 +12,10 @@ interface FieldsAnswer {
 
 const greetMs = 200;
 
-/** Lets the schemas of the other members try each entry that has a new field. A handler that ignored the field would diverge. */
+/**
+ * Before an entry with a new field is appended, asks the other members whether their schemas know that field. A member with older code would ignore
+ * the field, and its state would diverge.
+ */
 export class PeerFields {
   readonly #host: DecorationHost;
   readonly #versions: readonly MemberVersion[];
@@ -21,7 +24,10 @@ export class PeerFields {
   #known = new Map<unknown, FieldTree>();
   /** The members that have not answered. An outage must not delay each new field, so entries no longer wait for them. */
   readonly #silent = new Set<NodeId>();
-  /** The fields of each type that a member has last dropped. While it is down, they count, because it may return with the same code. */
+  /**
+   * For each member and type, the fields that its schema last dropped. They still block entries while the member is down, because it may return
+   * with the same code.
+   */
   readonly #older = new Map<NodeId, Map<unknown, readonly string[]>>();
   #asking: Promise<unknown> = Promise.resolve();
 
@@ -86,14 +92,15 @@ export class PeerFields {
         const theirs = (answers.get(member) ?? { dropped: remembered }).dropped;
         const field = theirs?.find((path) => !dropped.includes(path));
         if (theirs !== undefined && field === undefined) continue;
-        // The codec may have changed the entry, such as a date into a text, so that the same schema objects.
+        // Ignore an objection that this member's schema shares after encoding. The codec has then changed the entry, for example a date into a
+        // string.
         if (JSON.stringify((await this.#answer(question)).dropped) === JSON.stringify(theirs)) continue;
         this.#older.set(member, former.set(key, theirs ?? []));
         throw tooNewFor(member, version, given.type, field);
       }
       fields.add(given);
     });
-    // A burst of entries with the same fields needs one question.
+    // Ask one question at a time, so that a burst of entries with the same fields needs only one.
     this.#asking = admitting.catch(() => {});
     return admitting;
   }

@@ -3,9 +3,9 @@ import { type MigrationDigests, migrationDigestsOf } from '../../state/combined/
 import type { VersionedState } from '../../state/combined/versioned-state.ts';
 import { WorkTimes } from '../work-times.ts';
 
-/** A failed migration is tried again after this many milliseconds, because an entry may have mended the state. */
+/** A failed migration is tried again after this many milliseconds, because a later entry may have repaired the state. */
 const retryMs = 5_000;
-/** After a trial, the member works this many times as long before the next one. */
+/** After a failed trial, wait at least this many times its duration before the next one. */
 const restFactor = 20;
 
 /** Tries the next migration on a copy of the state, and logs its failure. */
@@ -21,7 +21,7 @@ export class MigrationTrial {
     this.#host = host;
   }
 
-  /** Returns the last verdict, without a trial. */
+  /** Returns true if the last trial for the version in force has failed. Runs no trial. */
   hasFailed({ inForce }: VersionedState): boolean {
     return this.#last?.from === inForce.version && this.#last.failure !== undefined;
   }

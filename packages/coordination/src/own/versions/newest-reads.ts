@@ -5,7 +5,10 @@ import { replacing } from '../../state/combined/restore-gate.ts';
 import { type VersionedState, versionedIn } from '../../state/combined/versioned-state.ts';
 import { WorkTimes } from '../work-times.ts';
 
-/** After a copy that has taken a millisecond or more, reads wait this many times as long. So the member has time for its other work. */
+/**
+ * After a migration of a copy that took a millisecond or more, reads pause for this many times its duration, so that the member has time for other
+ * work.
+ */
 const restFactor = 4;
 
 /** The functions of `node.read` are written for the newest version. Until that is in force, they get a migrated copy of the state. */
@@ -34,7 +37,8 @@ export function newestReads({ clock, node, signal }: DecorationHost, next: ReadF
     const versioned = versionedIn(state);
     if (!versioned?.pending.length) return state;
     if (!(state instanceof CombinedState)) return copyOf(versioned);
-    // The census reads the other parts four times in a second, and must neither wait for `migrate` nor fail with it.
+    // Migrate only when `own` is accessed. The census reads the other parts four times a second, and must neither wait for `migrate` nor fail with
+    // it.
     return new Proxy(replacing(state, 'own', undefined), {
       get: (parts, name): unknown => (name === 'own' ? copyOf(versioned) : Reflect.get(parts, name)),
     });

@@ -11,15 +11,18 @@ import type { VersionedState } from '../../state/combined/versioned-state.ts';
 export function overtaken(type: string, version: number): UpgradeError {
   const error = new UpgradeError(type, version, new Map());
   error.message = `version ${version} of the member has come into force since this entry was checked: append it again`;
-  // Another attempt would have the same bytes.
+  // Not retryable, because a retry would send the same bytes without validating them again.
   return Object.defineProperty(error, 'isRetryable', { value: false });
 }
 
-/** The lowest route of a member. It keeps the log still for a switch, and then refuses the entries that the state would skip. */
+/**
+ * The lowest route of a member. It holds back all appends while a version switch is proposed, and afterwards refuses entries that the state would
+ * skip.
+ */
 export class SwitchRoute implements Route {
   readonly #next: Route;
   readonly #state: () => VersionedState | undefined;
-  /** Each function begins a waiting attempt. The layers above limit their number. */
+  /** Exists while appends are held back. Each function starts one waiting attempt. The layers above limit their number. */
   #held: Set<() => void> | undefined;
 
   constructor(next: Route, state: () => VersionedState | undefined) {
@@ -42,7 +45,7 @@ export class SwitchRoute implements Route {
   begin(append: RoutedAppend, listener: AttemptListener): Attempt {
     if (this.#held !== undefined) return this.#hold(this.#held, append, listener);
     const state = this.#state();
-    // An earlier copy may have taken effect before the switch. Only the log can tell.
+    // An append that is in doubt must go on, because an earlier copy may have taken effect before the switch. Only the log can tell.
     if (append.value !== undefined && !append.isInDoubt && state?.skips(append.value))
       throw overtaken(append.value.type, state.inForce.version);
     return this.#next.begin(append, listener);

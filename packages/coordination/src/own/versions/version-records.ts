@@ -5,7 +5,10 @@ import { markOf, marksMap } from '../../state/combined/version-marks.ts';
 import type { VersionedState } from '../../state/combined/versioned-state.ts';
 import { usedTypesIn, usedTypesMap } from '../used-by.ts';
 
-/** Returns a function that marks an unswitched state, and forgets the types of entries that only former versions handle. */
+/**
+ * Returns a function that updates the maps which describe the state. It stores the version mark of a state that has never switched, and removes the
+ * records of entry types that only former versions handle.
+ */
 export function versionRecords(host: DecorationHost, maps: object): (state: VersionedState) => Promise<void> {
   const [marks, usedTypes] = [pluginMap(maps, marksMap).map, pluginMap(maps, usedTypesMap).map];
   const refusal = coordinationRefusal(host, 'a record of versions');
@@ -16,12 +19,12 @@ export function versionRecords(host: DecorationHost, maps: object): (state: Vers
   let isFull = false;
   return async (state) => {
     if (missingMark(state) !== undefined && !isFull && refusal()?.isRetryable !== false) {
-      // A member that has just joined has a fresh state, whatever the cluster has.
+      // Read linearizably, because a member that has just joined has an empty state, whatever the cluster has.
       const mark = await host.node.read(() => missingMark(state), { consistency: 'linearizable' });
       try {
         if (mark !== undefined) await marks.set(mark, true);
       } catch (error) {
-        // Full maps must not prevent the switch, which protects the state better.
+        // Ignore full maps. They must not block the switch, which protects the state better than the mark does.
         isFull = isPaxakosError(error, 'PAXAKOS_MAP_FULL');
         if (!isFull) throw error;
       }

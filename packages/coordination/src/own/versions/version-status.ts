@@ -33,13 +33,13 @@ export interface VersionReport {
   readonly isLeading: boolean;
 }
 
-/** Returns true if two members have made different states of the same one. */
+/** Returns true if two members got different results from migrating the same state. */
 export function migratesDifferently(report: VersionReport | undefined, own: VersionReport): boolean {
   const isSameStep = report?.next === own.next && report?.digests?.argument === own.digests?.argument;
   return isSameStep && report?.digests?.result !== own.digests?.result;
 }
 
-/** Returns why a member that the gate of formats lets pass is not ready for the same switch as this one. */
+/** Returns why another member is not ready for the same switch as this one; `undefined` if it is ready. The caller checks its formats. */
 export function objectionOf(report: VersionReport | undefined, own: VersionReport): string | undefined {
   if (report === undefined) return 'does not answer';
   if (report.inForce !== own.inForce) return `has version ${report.inForce} in force`;

@@ -15,15 +15,21 @@ import { MigrationTrial } from './migration-trial.ts';
 import { SwitchRoute } from './switch-route.ts';
 import { migratesDifferently, objectionOf, type VersionReport, type VersionStatus } from './version-status.ts';
 
-/** The pauses between two steps, in milliseconds: until the first verdict, and later. */
+/** The pauses between two steps, in milliseconds: during the startup wait (see `startupWait`), and later. */
 const hurriedMs = 20;
 const calmMs = 250;
-/** Calls wait for the first verdict for at most this many milliseconds. */
+/** After a start, calls wait at most this many milliseconds to learn whether the switch happens. */
 const verdictMsMax = 5_000;
-/** The log stands still for at most this many milliseconds, plus the time of the last trials. */
+/** A switch holds back appends for at most this many milliseconds in each of its two waits, plus the time of the last trial migrations. */
 const holdMsMax = 5_000;
 
-/** Puts the next version in force once all members are ready for it, and then stores a snapshot (H109). */
+/**
+ * Switches the cluster to the next version of the member definition, once all members are ready for it (H109).
+ *
+ * Each member polls `#step`: it tries the migration on a copy, and collects the reports of the others. If nobody objects, the leader holds back all
+ * appends, lets the members try the migration on the same round, and proposes the switch for the very next round. Afterwards, each member stores a
+ * snapshot. Invariant: the log contains a switch only if the leader has migrated exactly the state to which it applies.
+ */
 export class VersionSwitch {
   readonly #host: DecorationHost;
   readonly #format: Format;
@@ -34,7 +40,9 @@ export class VersionSwitch {
   #stored: number | undefined;
   /** The members whose trial of the migration from this version has failed, and those with another result than this one. */
   #trials: { readonly from: number; readonly failed: NodeId[]; readonly differing: NodeId[] } | undefined;
-  /** The round for which a leader has last asked for a trial. It repeats its question while a slow one runs. */
+  /**
+   * The last round for which a leader has requested a trial. The leader repeats its request during a slow trial, which must not start another one.
+   */
   #triedRound = 0;
   #isSettled = false;
   #verdict: Promise<void> | undefined;
@@ -72,8 +80,9 @@ export class VersionSwitch {
   }
 
   /**
-   * Returns what the first calls after a start wait for: the switch, or the news that it is held back. Otherwise, the first call of a sole
-   * process would still get the former version. The first entry of a fresh state also waits for the mark of its version.
+   * Returns a promise for the first calls after a start, which resolves once the switch has happened or is known to be blocked. Otherwise, the
+   * first call of a single process would still get the former version. The first entry of a fresh state also waits until its version mark is
+   * stored.
    */
   verdict(isForEntry = false): Promise<void> | undefined {
     if (this.#isSettled || !(this.state?.pending.length || (isForEntry && this.state?.isFresh))) return undefined;
@@ -103,7 +112,7 @@ export class VersionSwitch {
     return { inForce: state.inForce.version, newest, heldBackBy: this.#objections(state, reports), previous };
   }
 
-  /** A question with a round asks for a trial on the state of that round. */
+  /** Returns this member's report. If the question names a round, first tries the migration on the state of that round. */
   async #answer(question: Uint8Array): Promise<VersionReport | undefined> {
     const minRound = question.length === 0 ? 0 : new ByteReader(question).varint();
     const tryAgain = (): void => {
@@ -136,7 +145,9 @@ export class VersionSwitch {
     return reports.set(id, this.state && this.#report(this.state));
   }
 
-  /** Returns the members that run, and have a process below `version`. What the gate remembers of a silent member may be out of date. */
+  /**
+   * Returns the running members that have a process below `version`. Silent members are omitted, because their recorded version may be out of date.
+   */
   #olderThan(version: number): ReadonlyMap<NodeId, number | undefined> {
     const heard = this.#host.node.versions.members;
     const older = [...(this.#format.refusalOf(version, 'the switch')?.members ?? [])];
@@ -192,7 +203,7 @@ export class VersionSwitch {
     if (problem) this.#host.reportTrouble({ type: 'warning', reason: `${problem.message}: ${problem.remedy}` });
     if (failed.length > 0 || differing.length > 0 || all.includes(undefined)) this.#settle();
     if (this.#objections(state, reports).length > 0) return;
-    // Without `ensureLeadership`, an idle cluster has no leader.
+    // Without `ensureLeadership`, an idle cluster has no leader. So the first voter appends a no-op to become the leader.
     const first = node.members.all.find(({ id, votes }) => votes !== false && reports.has(id));
     if (first?.id === node.id && !all.some((report) => report?.isLeading))
       await this.#host.appendNoop({ retry: never });
@@ -215,7 +226,7 @@ export class VersionSwitch {
     const question = new ByteWriter();
     question.varint(node.round);
     const reports = await this.#survey(question.copy());
-    // A member that has answered a moment ago is silent while it migrates a large state.
+    // Ignore members that are silent now. They answered a moment ago, and may be busy migrating a large state.
     const answers = new Map([...reports].filter(([, report]) => report !== undefined));
     if (!isReady() || this.#objections(state, answers).length > 0) return;
     const dropped = (from.types ?? []).filter((type) => to.types?.includes(type) === false);

@@ -3,7 +3,7 @@ export function digestOf(value: Uint8Array | undefined): string {
   if (value === undefined) return '';
   let low = 0x243f6a88;
   let high = 0x13198a2e;
-  // An iterator takes several times as long.
+  // An indexed loop is several times faster than an iterator.
   for (let at = 0, end = value.length; at < end; at += 1) {
     const byte = value[at] as number;
     low = Math.imul(low ^ byte, 0x9e3779b1);

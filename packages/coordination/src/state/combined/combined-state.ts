@@ -19,7 +19,7 @@ export type { OwnState };
 /** The highest version of the format `coordination`. Version 2 adds `RaiseEntry`. */
 export const coordinationVersion = 2;
 
-/** A restore raises tokens and versions by at least this much, and to at most `raisedMax`, which leaves as many safe integers. */
+/** A restore raises tokens and versions by at least `raiseMin`, and to at most `raisedMax`, which leaves half of the safe integers unused. */
 const raiseMin = 2 ** 32;
 const raisedMax = 2 ** 52;
 
@@ -78,12 +78,12 @@ export class CombinedState {
     checkMarks(this.#own, this.maps);
   }
 
-  /** The own state as its factory has made it: with all versions, while `own` is the one in force. */
+  /** The application's state as its factory created it. With versions, this is the wrapper of all versions, while `own` is the state in force. */
   get wholeOwn(): OwnState | undefined {
     return this.#own;
   }
 
-  /** Puts an equal state in the place of `own`. */
+  /** Replaces `own` with an equal state. */
   replace(own: OwnState): void {
     this.own = own;
     if (this.#own instanceof VersionedState) this.#own.replace(own);

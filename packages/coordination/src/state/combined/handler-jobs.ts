@@ -17,16 +17,22 @@ import type { OwnState } from './own-state.ts';
  */
 export interface HandlerContext<Change = unknown> extends ApplyContext<Change>, JobPlanner {}
 
-/** No process handles this kind, so a retry cannot run a job with a wrong key, date or data. */
+/**
+ * The kind of the failed job that records an invalid `plan` or `cancel`. No process handles it, so a retry cannot run a job with a wrong key, date
+ * or data.
+ */
 export const invalidKind = 'paxakos/invalid';
 
 type JobCall = readonly [name: 'plan' | 'cancel', kind: string, key: string, options?: object];
 
 /** Gives the handlers of the application `plan` and `cancel` (H112). Their jobs are a part of the state, and so is the end of each job. */
 export class HandlerJobs {
-  /** The calls of the last entry, for the edit guard. */
+  /** The `plan` and `cancel` calls of the last entry, for the check that detects edited handlers. */
   calls: JobCall[] = [];
-  /** The first round in which a handler of this very object has needed this `version` of the maps for a job, and whether that has raised their format. */
+  /**
+   * The first round in which a handler's job needed this `version` of the maps format, since this object was created, and whether that raised the
+   * format.
+   */
   first: { readonly round: RoundNum; readonly version: number; readonly raisesFormat: boolean } | undefined;
   onFirst: (() => void) | undefined;
   onInvalid: ((error: Error) => void) | undefined;
@@ -74,7 +80,7 @@ export class HandlerJobs {
       this.#planner[name](kind, key, options);
     } catch (error) {
       if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
-      // All members must store the same bytes, but the message of an error depends on the release.
+      // Store a fixed text and not the error's message, which depends on the release. All members must store the same bytes.
       const text = `a handler has called ${name}(${shown(kind)}, ${shown(key)}) with an invalid argument`;
       this.#operations.push(failedPlan(invalidKind, `${this.#context.round}.${this.calls.length}`, text));
       this.onInvalid?.(error);

@@ -11,7 +11,7 @@ export interface StoredKey {
 
 /** The maps in the state of a member. The object follows each entry, until a snapshot replaces the state. */
 export interface MapContent {
-  /** Called amid an entry, so it must not throw. A pause or its end comes as the deletion of the kind's empty key. */
+  /** Called while an entry is applied, so it must not throw. Pausing or resuming a kind is reported as the deletion of that kind's empty key. */
   onJobChange: ((change: StoredKey) => void) | undefined;
   readonly room: {
     readonly isFullOfJobs: boolean;

@@ -12,14 +12,14 @@ export interface StateVersion {
   readonly types: readonly string[] | undefined;
   /** Converts the frozen state of the previous version. */
   readonly migrate?: ((frozen: never) => unknown) | undefined;
-  /** Returns the places in an encoded state whose values `thaw` ignores. */
+  /** Returns the paths in an encoded state whose values `thaw` ignores. */
   readonly lostByThaw?: (frozen: Uint8Array) => readonly string[];
 }
 
 /** Returns the state of the version `to`. `migrate` and `thaw` get copies, so `state` stays as it is, even if they throw. */
 export type Migration = (state: OwnState, from: StateVersion, to: StateVersion, isTrial: boolean) => OwnState;
 
-/** The digests of what `migrate` has got, and of what it has returned. */
+/** The digests of the argument and of the result of `migrate`. */
 export interface MigrationDigests {
   readonly argument: string;
   readonly result: string;
@@ -32,7 +32,7 @@ export const migrationDigestsOf = (state: OwnState): MigrationDigests | undefine
 
 export function migrationOf(versions: readonly StateVersion[], codec: Codec): Migration {
   const encoded = (value: unknown): Uint8Array => new Uint8Array(codec.encode(value));
-  // These states are created first, because a program may keep the last one that its factory has returned.
+  // Create these initial states now, before the real one, because a program may keep a reference to the last state that its factory returned.
   const initial = new Map(
     versions.length > 1
       ? versions.map((each) => [
@@ -50,10 +50,10 @@ export function migrationOf(versions: readonly StateVersion[], codec: Codec): Mi
     const lost = (isTrial && to.lostByThaw?.(given)) || [];
     const next = syncResult('thaw', to.state.thaw(codec.decode(given.slice()) as never));
     if (migrate !== undefined) digests.set(next, { argument: digestOf(former), result: digestOf(given) });
-    // These checks guess, so they must not refuse a switch that the log has already.
+    // The checks below are heuristics, so they run only in trials. They must not refuse a switch that is already in the log.
     if (!isTrial) return next;
     const kept = encoded(next.freeze());
-    // A `thaw` with default values accepts any form, and a switch cannot be undone.
+    // Detect a `thaw` that fell back to its defaults. It would accept any input and lose the data, and a switch cannot be undone.
     if (isInitial(kept, to) && !isSameBytes(kept, given) && !isInitial(former, from))
       throw new Error(
         'thaw has ignored its argument, and made an initial state: let migrate return the new frozen form',

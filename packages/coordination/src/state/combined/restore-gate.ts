@@ -20,8 +20,8 @@ const calmMs = 2_000;
 /** The time for which a change waits, in milliseconds. */
 const waitMsMax = 30_000;
 /**
- * After this many milliseconds beside a majority, the raise no longer waits for a silent member. If that member is too old, it stops when it
- * returns, which does less harm than a repeated token.
+ * Once a majority has been reachable for this many milliseconds, tokens are raised without waiting for a silent member. If that member is too old,
+ * it stops when it returns, which does less harm than a repeated token.
  */
 const silenceMsMax = 10_000;
 
@@ -42,7 +42,7 @@ export function gatedHost<Host extends DecorationHost>(
 ): Host {
   const gate = restoreGateOf(host);
   const append = (entry: AnyLogEntry, options?: AppendOptions): Promise<unknown> =>
-    // A renewal issues no token, and a lock would be lost while it waits.
+    // Renewals bypass the gate: they issue no token, and a lock would expire while its renewal waits.
     gate.isOpen || entry.type === 'lease/extend'
       ? host.node.append(finish(entry), options)
       : gate.opened(options?.signal).then(() => host.node.append(finish(entry), options));
@@ -59,7 +59,10 @@ export function replacing<Target extends object>(target: Target, replaced: strin
   });
 }
 
-/** Raises the tokens and versions of a cluster that was restored from a backup, and makes changes to locks and maps wait for that. */
+/**
+ * A cluster that was restored from a backup could repeat fencing tokens and versions that the lost cluster has issued. This gate appends an entry
+ * that raises both, and holds back changes to locks and maps until that entry is applied. In any other cluster, it is open.
+ */
 export class RestoreGate {
   readonly #host: DecorationHost;
   readonly #format: Format;
@@ -79,7 +82,7 @@ export class RestoreGate {
   get isOpen(): boolean {
     if (this.#isOpen) return true;
     const { clusterId, round } = this.#host.node;
-    // Only a founder with a backup has a round before it has a cluster.
+    // Before the founding, only a node that starts from a backup has a round above 0.
     if (clusterId === undefined) return round === 0;
     this.#isOpen = this.#waiting.size === 0 && this.#isDone;
     return this.#isOpen;
@@ -147,7 +150,7 @@ export class RestoreGate {
     this.#majoritySince ??= clock.now();
     const isSilence = refusal?.isRetryable === true;
     if (refusal === undefined || (isSilence && clock.now() >= this.#majoritySince + silenceMsMax)) {
-      // With the time, a second restore from the same backup exceeds the first one.
+      // Base the new numbers on the wall clock, so that a second restore from the same backup exceeds the first one.
       const atLeast = Math.floor(clock.wallNow?.() ?? 0) * 1_000;
       const entry: RaiseEntry = { id: randomId(random), type: 'coordination/raise', version: 2, cluster, atLeast };
       return void (await (await node.append(entry as AnyLogEntry)).applied());

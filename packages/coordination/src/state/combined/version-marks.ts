@@ -1,21 +1,22 @@
-// Before its first switch, a frozen state names no version, because older code must read it. An ordinary map says what is known about it.
+// Before its first switch, a frozen state contains no version, because older code must be able to read it. Marks in this ordinary map record what
+// is known about its version.
 import { InvalidError } from '@paxakos/core/contracts';
 import type { MapTable } from '../table/map-table.ts';
 import type { VersionedState } from './versioned-state.ts';
 
 export const marksMap = 'paxakos/versions';
 
-/** Returns the key that protects an unswitched state: it waits for a version, or it has begun with one. */
+/** Returns the mark for a state that has never switched: `before N` if it waits for version N, or `since N` if it was created with version N. */
 export function markOf({ inForce, isFresh, last, pending: [next] }: VersionedState): string | undefined {
   if (last !== undefined) return undefined;
   if (next !== undefined) return `before ${next.version}`;
   return isFresh ? `since ${inForce.version}` : undefined;
 }
 
-/** The number of marks that each state has passed. */
+/** For each state, the number of marks that were already checked. */
 const passed = new WeakMap<VersionedState, number>();
 
-/** Throws if the definition has taken an unswitched state for one of another version. */
+/** Throws if the marks show that a state which has never switched belongs to a different version than the definition assumes. */
 export function checkMarks(state: VersionedState, maps: MapTable): void {
   if (state.last !== undefined || state.isFresh || maps.sizeOf(marksMap) === (passed.get(state) ?? 0)) return;
   passed.set(state, maps.sizeOf(marksMap));
@@ -23,7 +24,7 @@ export function checkMarks(state: VersionedState, maps: MapTable): void {
   const all = (kind: string): number[] =>
     marks.filter(({ key }) => key.startsWith(kind)).map(({ key }) => Number(key.slice(kind.length)));
   const [since, before] = [all('since '), all('before ')];
-  // A version that both marks name has found the state fresh twice, so neither says which definition has written it.
+  // Ignore a version that has both marks. Two definitions have each found the state empty, so the marks do not say which of them wrote the data.
   const awaited = before.find((version) => version <= state.inForce.version && !since.includes(version));
   if (awaited !== undefined) {
     const remedy = 'put previous back, and keep it until paxakos status says that it can be deleted';

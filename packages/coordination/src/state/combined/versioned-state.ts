@@ -29,7 +29,7 @@ export type SwitchEntry = LogEntry<
 interface Switch {
   readonly version: number;
   readonly round: RoundNum;
-  /** For each type whose schema a switch has replaced, the lowest version whose check counts. */
+  /** For each entry type whose schema a switch has replaced, the lowest version that may have validated such an entry. */
   readonly checks: readonly (readonly [type: string, version: number])[];
 }
 
@@ -83,7 +83,7 @@ export class VersionedState implements OwnState {
   last: Switch | undefined;
   #checks: ReadonlyMap<string, number>;
   #isFresh: boolean;
-  /** The states that the later versions make of the current one, as far as they were needed since the last entry. */
+  /** A cache of the current state as migrated to each later version. It is filled on demand, and cleared by each entry. */
   #successors: OwnState[] | undefined;
 
   constructor(
@@ -111,7 +111,7 @@ export class VersionedState implements OwnState {
     return this.#isFresh;
   }
 
-  /** A node asks once for each state, so this list has the types of all versions. */
+  /** Lists the entry types of all versions, because a node reads this list only once for each state. */
   get entryTypes(): readonly string[] {
     const lists = this.versions.map((each) => (each === this.inForce ? typesOf(this.current) : each.types));
     return (lists.includes(undefined) ? undefined : [...new Set(lists.flat()), versionKey]) as readonly string[];
@@ -160,7 +160,10 @@ export class VersionedState implements OwnState {
     return made[steps - 1] ?? this.current;
   }
 
-  /** The leader has migrated this very state. A member that cannot follow throws, because it must not go on with the former version. */
+  /**
+   * Applies a switch. The leader has migrated exactly this state before. A member that cannot migrate throws, because it must not continue with the
+   * former version.
+   */
   #switch({ from, to, isFresh, checkedTypes }: SwitchEntry, round: RoundNum): string | undefined {
     if (this.versions.every(({ version }) => version < to)) throw new UnknownEntryError(versionKey);
     const next = find(this.versions, to);
@@ -168,7 +171,7 @@ export class VersionedState implements OwnState {
       const problem = `has version ${this.inForce.version} in force, but the log switches from ${from} to ${to}`;
       throw new InvalidError('member', undefined, 'give all members the same chain of previous', problem);
     }
-    // A snapshot hides that a state is fresh, so the entry decides.
+    // Trust the entry's `isFresh`, because a state from a snapshot does not know whether it is fresh.
     if (this.#isFresh !== isFresh) this.#successors = undefined;
     this.#isFresh = isFresh;
     this.current = isFresh ? next.state.create() : this.successor(1, false);
@@ -180,7 +183,7 @@ export class VersionedState implements OwnState {
     return migrationDigestsOf(this.current)?.result;
   }
 
-  /** Puts an equal state in the place of `current`. */
+  /** Replaces `current` with an equal state. */
   replace(current: OwnState): void {
     this.current = current;
     owners.set(current, this);

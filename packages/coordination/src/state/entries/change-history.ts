@@ -24,7 +24,7 @@ export function excessAt(changes: number, bytes: number): string | undefined {
   return bytes > entryBytesMax ? `changes ${bytes} bytes` : undefined;
 }
 
-/** Learns of each change to a key that is no job. Its methods are called amid an entry, so they must not throw. */
+/** Is told of each change to a key, except jobs. Its methods are called while an entry is applied, so they must not throw. */
 export interface ChangeObserver {
   onChange(address: KeyAddress): void;
   onEntryEnd(): void;
@@ -32,7 +32,7 @@ export interface ChangeObserver {
 
 /** The latest changes of a table, in the order of their versions. */
 export class ChangeHistory {
-  /** The changes before the index `#first` are dropped. They leave the array together, because `shift` would move all others each time. */
+  /** The changes before the index `#first` are dropped. They are removed from the array in bulk, because each `shift` would move all others. */
   readonly #changes: (MapChange | undefined)[];
   #first = 0;
   /** The version of the last change of each key in the history. */
@@ -69,7 +69,7 @@ export class ChangeHistory {
     this.#first = 0;
   }
 
-  /** Returns false also if the history does not reach back to that version. */
+  /** Returns true if the key has not changed after `version`. Returns false if the history does not reach back that far. */
   isUnchangedSince(address: KeyAddress, version: number): boolean {
     return version >= this.base && (this.#lastVersions.get(idOf(address)) ?? 0) <= version;
   }

@@ -1,4 +1,4 @@
-// The state has no codec. So it can only count in values that are numbers as JSON writes them.
+// The state machine has no codec, so it can only increment values that are numbers in JSON notation.
 import type { Codec } from '@paxakos/core/contracts';
 
 /** No number has a longer text. */

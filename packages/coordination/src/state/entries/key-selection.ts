@@ -60,7 +60,7 @@ export class SelectionIndex<Item> {
       if (!items.delete(item) || items.size > 0) return;
       count(-1);
       if (index.used === 0) this.#maps.delete(map);
-      // Empty sets stay for a while. Deleting and adding the same key of a `Map` takes longer the larger the `Map` is.
+      // Remove empty sets only in bulk. In V8, repeatedly deleting and adding the same key gets slower as a `Map` grows.
       else if (index.byKey.size + index.byPrefix.size > 2 * index.used)
         for (const all of [index.byKey, index.byPrefix])
           for (const [each, { size }] of all) if (size === 0) all.delete(each);

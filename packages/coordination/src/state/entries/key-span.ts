@@ -21,13 +21,13 @@ export function within(prefix: string, { from, to }: KeySpan): KeySpan {
   return { from: from < prefix ? prefix : from, to: to === undefined || (end !== undefined && end < to) ? end : to };
 }
 
-/** No text lies between a key and the same key with a zero. */
+/** Returns the span of a range. `after` is exclusive, and the least key above it is `after` followed by a zero character. */
 export const spanOf = ({ prefix, after, before }: KeyRange): KeySpan =>
   within(prefix, { from: `${after}\0`, to: before });
 
 export const isInSpan = (key: string, { from, to }: KeySpan): boolean => key >= from && (to === undefined || key < to);
 
-/** Returns the keys on which a result of a range depends. Under its limit, the range ends with its last key. */
+/** Returns the span of keys on which the result of a range depends. If the result has reached its limit, the span ends with its last key. */
 export function spanRead(range: KeyRange, items: readonly { readonly key: string }[]): KeySpan {
   const span = spanOf(range);
   const last = items[range.limit - 1]?.key;
@@ -46,7 +46,7 @@ export function selectRange<Item extends { readonly key: string }>(items: Iterab
 export const beyond = <Range extends KeyRange>(range: Range, key: string): Range =>
   range.reverse ? { ...range, before: key } : { ...range, after: key };
 
-/** Returns spans with the same keys that do not overlap, in ascending order. */
+/** Merges overlapping spans, and returns them in ascending order. */
 export function joined(spans: readonly KeySpan[]): readonly KeySpan[] {
   const all: KeySpan[] = [];
   for (const span of [...spans].sort((one, other) => Number(one.from > other.from) - Number(one.from < other.from))) {

@@ -25,9 +25,9 @@ const conditionStep = 0;
 const deleteStep = 1;
 const setStep = 2;
 const timedSetStep = 3;
-/** Has no key. A member puts it in the place of a call that a client is not allowed to make. */
+/** Has no key. A member substitutes it for a call that the client is not allowed to make. */
 const refusedStep = 4;
-/** These kinds exist from version 3 on. A turn has no key. */
+/** These kinds exist from version 3 on. `turnStep` has no key. */
 const incrementStep = 5;
 const prefixStep = 6;
 const turnStep = 7;
@@ -37,7 +37,7 @@ const keptIncrementStep = 9;
 const limitsStep = 10;
 /** A condition with `follows`. It exists from version 5 on. */
 const followStep = 11;
-/** A change of the limits with `addsJobRoom`. It exists from version 6 on. */
+/** A change of the limits with `addsJobQuota`. It exists from version 6 on. */
 const jobRoomStep = 12;
 /** These kinds exist from version 8 on. Their keys belong to the map of jobs. */
 const startStep = 13;
@@ -45,7 +45,7 @@ const endStep = 14;
 /** These kinds exist from version 8 on too. */
 const rangeStep = 15;
 const mapLimitsStep = 16;
-/** These kinds exist from version 9 on. The first is a start that further steps follow. */
+/** These kinds exist from version 9 on. `boundStartStep` starts a run together with the conditions and operations that follow it. */
 const boundStartStep = 17;
 const pauseStep = 18;
 /** The kinds that are the first step of their call. */
@@ -72,7 +72,7 @@ const lastSteps: Readonly<Record<number, number>> = {
   9: pauseStep,
 };
 
-/** Each type and each wish is encoded as its index. `count` and `turn` precede the outcome whose fields they hold. */
+/** Outcome types and wishes are encoded as their indexes. `count` and `turn` are prefixes that carry extra fields of the outcome after them. */
 const outcomeTypes = [
   'committed',
   'conflict',
@@ -329,7 +329,7 @@ export function encodeOutcomes(outcomes: readonly CallOutcome[]): Uint8Array {
       writer.u8(outcomeTypes.indexOf('count'));
       writeCodeUnits(writer, String(outcome.count));
     } else if ((outcome.place ?? outcome.limited) !== undefined) {
-      // A client of 0.5 skips these fields if the maps are full, but would not know another type.
+      // `limited` reuses the `turn` prefix. A client of 0.5 ignores these fields if the maps are full, but would not understand a new type.
       writer.u8(outcomeTypes.indexOf('turn'));
       writer.varint(outcome.place ?? 0);
       writer.varint(outcome.limited ?? outcome.ahead ?? 0);

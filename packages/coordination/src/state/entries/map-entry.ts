@@ -29,7 +29,7 @@ export type MapOutcome =
   | { readonly type: 'committed'; readonly version: number }
   /** Nothing changed, because a condition is not met. `condition` is its index, and `version` the version of the key. */
   | { readonly type: 'conflict'; readonly condition: number; readonly version: number }
-  /** Nothing changed, because the table has no room for the new values. */
+  /** Nothing changed, because the new values would exceed a limit. */
   | { readonly type: 'full' }
   /** Nothing changed, because the entry is malformed. */
   | { readonly type: 'void' };
@@ -73,15 +73,15 @@ export type Transaction = Pick<TransactEntry, 'conditions' | 'operations'>;
 export const batchVersion = 2;
 /** Version 3 adds the `step` of a call. */
 export const stepVersion = 3;
-/** Version 4 adds `keepTtl` and `LimitsChange`, and gives the library's maps room of their own. */
+/** Version 4 adds `keepTtl` and `LimitsChange`, and gives the library's maps their own quota. */
 export const limitsVersion = 4;
 /** Version 5 adds `follows`. */
 export const chainVersion = 5;
-/** Version 6 adds `jobsMap`, and gives jobs and finished dates room of their own. */
+/** Version 6 adds `jobsMap`, and gives jobs and finished dates their own quota. */
 export const jobsVersion = 6;
 /**
- * Version 8 adds `RunStart`, `RunEnd`, conditions on ranges and the limits of single maps, and stores pages as bytes. There is no version 7, because `formatVersionMax: 7` keeps the way
- * back to 0.5 open in all formats.
+ * Version 8 adds `RunStart`, `RunEnd`, conditions on ranges and the limits of single maps, and stores pages as bytes. There is no version 7,
+ * because `formatVersionMax: 7` must allow a rollback to 0.5 in all formats.
  */
 export const runsVersion = 8;
 /** Version 9 adds `KindPause` and the groups of jobs, and lets a `RunStart` come with conditions and operations. */
@@ -94,7 +94,10 @@ export const jobsMap = 'paxakos/jobs';
 
 /** A condition of a batch. */
 export interface CallCondition extends MapCondition {
-  /** The key must be as the call so many places earlier has left it. `version` is then 1 if that call sets it, and 0 if it deletes it. */
+  /**
+   * Refers to the call this many positions earlier in the batch: the key must still be as that call left it. `version` is then 1 if that call sets
+   * the key, and 0 if it deletes it.
+   */
   readonly follows?: number;
   /** This span of the keys with the prefix `key` must have `count` keys, none with a greater version than `version`. */
   readonly range?: KeySpan & { readonly count: number };
@@ -120,7 +123,7 @@ export interface LimitsChange {
   readonly kind: 'limits';
   readonly keysMax: number;
   readonly bytesMax: number;
-  /** Also gives jobs and finished dates their room. */
+  /** Also gives jobs and finished dates their own quota. */
   readonly addsJobRoom?: boolean;
   /** Sets the limits of this map alone. */
   readonly map?: string;
@@ -134,13 +137,16 @@ export interface PrefixDeletion {
   readonly upTo: number;
 }
 
-/** Makes a transaction respect the `TransactionQueue`. The number 0 stands for no place. */
+/** The step that makes a transaction take part in the `TransactionQueue`. `place` is the number of its process in that queue, or 0 for none. */
 export interface Turn {
   readonly kind: 'turn';
   readonly place: number;
-  /** The place of a process that seems to be gone. */
+  /** The place to remove from the queue, because its process seems to be dead; 0 for none. */
   readonly skip: number;
-  /** `'wait'` asks for a place if the transaction does not commit. `'stay'` also asks for the last place if it does. */
+  /**
+   * `'wait'` asks for a place in the queue if the transaction meets a conflict. `'stay'` also asks for a place at the end of the queue if it
+   * commits.
+   */
   readonly wish: 'none' | 'wait' | 'stay';
 }
 
@@ -151,7 +157,7 @@ export interface RunOwner {
   readonly holder: number;
 }
 
-/** Begins a run if the job has `version`, and no other run. The job gets the value `head`, the digits of the run's token, and `tail`. */
+/** Begins a run if the job has `version` and no other run. The job's new value is `head`, then the digits of the run's token, then `tail`. */
 export interface RunStart extends RunOwner {
   readonly kind: 'start';
   readonly version: number;
@@ -172,7 +178,7 @@ export interface KindPause {
   readonly isPaused: boolean;
 }
 
-/** One call of a batch. Only a turn, and the start and the end of a run, come with conditions and operations. */
+/** One call of a batch. Only the steps `turn`, `start` and `end` can be combined with conditions and operations. */
 export interface MapCall extends Transaction {
   readonly conditions: readonly CallCondition[];
   readonly operations: readonly CallOperation[];
@@ -182,9 +188,9 @@ export interface MapCall extends Transaction {
 export type CallOutcome = (MapOutcome | { readonly type: 'refused' | 'noNumber' | 'overflow' }) & {
   /** The sum of an increment, the number of keys that a prefix deletion has deleted, or the token of a run. */
   readonly count?: number;
-  /** The place that a transaction holds now. */
+  /** The place in the `TransactionQueue` that the transaction holds now. */
   readonly place?: number;
-  /** The place for which a transaction must wait. Its conflict then only names the first condition. */
+  /** The earlier place in the queue that the transaction must wait for. The conflict is then artificial, and always names the first condition. */
   readonly ahead?: number;
   /** The number, from 1, of an operation whose map has reached a limit of its own. */
   readonly limited?: number;

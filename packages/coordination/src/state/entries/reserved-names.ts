@@ -23,7 +23,7 @@ export interface RecipeNames extends Pick<AccessMeanings, 'verbs'> {
 }
 
 const groupPrefix = 'paxakos/presence/';
-/** Whoever may list the schedules may read the record and the locks of each one, unless `authorize` singles it out. */
+/** Permission to list the schedules also allows reading the record and the locks of each schedule, unless `authorize` denies that one by name. */
 const listed = (name: string): ClientAccess => ({ operation: 'listSchedules', name, ...(name && { within: '' }) });
 
 /** The names of the built-in recipes. A member protects them even if it lacks these recipes. */
@@ -116,7 +116,10 @@ export function groupOf(lock: string): string | undefined {
   return lock.startsWith(groupPrefix) ? lock.slice(groupPrefix.length) : undefined;
 }
 
-/** Returns true for a claim that could keep others from joining, because it limits the holders of a group or waits in its line. */
+/**
+ * Returns true for a claim that could keep others from joining a presence group, because it limits the holders, or can wait in the group's queue
+ * for another lock.
+ */
 export function blocksGroup({ names, limit }: ClaimRequest): boolean {
   return names.some((name) => name.startsWith(groupPrefix)) && (names.length > 1 || limit !== Number.MAX_SAFE_INTEGER);
 }

@@ -15,8 +15,8 @@ export interface FrozenForgotten {
 }
 
 /**
- * The keys of changes that are neither in the history nor visible in an item, each with the version of its last such change. So a watch
- * that is behind the history can continue if none of these changes concerns it.
+ * Remembers which keys had changes that have left the history and that no current item shows, each with the version of its last such change. A
+ * watch that has fallen behind the history can continue if it selects none of these keys.
  */
 export class ForgottenKeys {
   /** The list is complete for all versions after this one. */

@@ -1,22 +1,25 @@
 import type { KeyPage } from './key-page.ts';
 
-/** Beyond this many new keys on a page, reading all its records is as cheap as searching each. */
+/** If more keys than this on a page need a deadline, scanning the whole page is as cheap as searching for each key. */
 const listedMax = 16;
 
-/** The shortest time to live that has begun on a page, and the earliest deadline that it has got; `'all'` if any of its keys may be new. */
+/**
+ * What has changed on a page since the expirer last looked: the shortest new time to live, and the earliest new deadline. `'all'` means that the
+ * whole page must be scanned.
+ */
 export type PageNews = { ttlMs: number; deadline: number } | 'all';
 
 /**
- * The time that the log has recorded for the keys with a time to live. That time survives restarts and snapshots.
+ * The clock that the log keeps for keys with a time to live. `map/tick` entries advance it, so it survives restarts and snapshots.
  *
- * A key gets its deadline at the first tick after its change, because it has not lived through all the time that this tick adds.
+ * A key gets its deadline at the first tick after it was set. The time of that tick does not count, because the key existed for only a part of it.
  */
 export class KeyLifetimes {
   /** The sum of all ticks, in milliseconds. Between any two ticks, a majority has been running for at least their difference. */
   elapsedMs: number;
   /** The number of keys with a time to live. */
   size = 0;
-  /** What has happened to each page since the expirer of this node last emptied this map. */
+  /** The changes to each page since this node's expirer last read and cleared this map. */
   readonly news: Map<KeyPage, PageNews> = new Map();
   /** Contains each key that has no deadline, by its page. */
   readonly #withoutDeadline = new Map<KeyPage, string[] | 'all'>();
@@ -25,13 +28,13 @@ export class KeyLifetimes {
     this.elapsedMs = elapsedMs;
   }
 
-  /** Notes that a page is new, or has got the keys of another one. */
+  /** Notes that a page is new, or has received keys from another page. */
   touch(page: KeyPage): void {
     this.news.set(page, 'all');
     this.#withoutDeadline.set(page, 'all');
   }
 
-  /** Notes that the time of a key has begun. */
+  /** Notes that the time to live of a key has started. */
   begin(page: KeyPage, key: string, ttlMs: number): void {
     const keys = this.#withoutDeadline.get(page);
     if (keys === undefined) this.#withoutDeadline.set(page, [key]);
@@ -44,7 +47,9 @@ export class KeyLifetimes {
     this.#withoutDeadline.delete(page);
   }
 
-  /** Adds time that a node has measured since the tick that led to `from`. After any other tick, that time has been counted already. */
+  /**
+   * Advances the clock from `from` to `to`. Ignores the tick if the clock is no longer at `from`, because another tick has then counted that time.
+   */
   tick(from: number, to: number): void {
     if (from !== this.elapsedMs || !Number.isSafeInteger(to) || to <= from) return;
     this.elapsedMs = to;

@@ -11,7 +11,7 @@ const noBytes = new Uint8Array(0);
  */
 export class KeyPage {
   readonly map: string;
-  /** An empty page keeps its last value, so that its list can still find it. */
+  /** An empty page keeps its former first key, so that the sorted list of pages can still find and remove it. */
   firstKey: string;
   previous: KeyPage | undefined;
   next: KeyPage | undefined;
@@ -22,9 +22,9 @@ export class KeyPage {
   #bytes: Uint8Array;
   /** The offset of each record. */
   readonly #starts: number[] = [];
-  /** True if a frozen table may have the bytes, so that they must be copied before a change. */
+  /** True if a snapshot may reference the bytes, so that they must be copied before a change (copy on write). */
   #isShared = true;
-  /** The memory in which the page has come from a snapshot, together with its neighbours. */
+  /** The buffer that this page shares with its neighbours, if they were loaded from one snapshot. */
   #block: ArrayBufferLike | undefined;
 
   /** Creates a page from one or more records. It never changes the bytes. For a page from a snapshot, `onRecord` gets each record and the length of its key. */
@@ -46,7 +46,7 @@ export class KeyPage {
     return this.#starts.length;
   }
 
-  /** Returns the place of a key, or the negative number `~place` for the place at which an absent key belongs. */
+  /** Returns the position of a key. If the key is absent, returns the negative number `~position` of the position at which it belongs. */
   search(key: string): number {
     return searchKey(this.#bytes, this.#starts, key);
   }
@@ -69,14 +69,14 @@ export class KeyPage {
   itemAt(place: number, key: string = this.keyAt(place), record: KeyRecord = this.recordAt(place)): MapItem {
     const { map } = this;
     const { version, lifetime, valueBytes, end } = record;
-    // A view would keep the whole page in memory, which matters little for a large value, or for a snapshot.
+    // Shared bytes never change, so a view is safe. It keeps the whole page in memory, which matters little for a large value or a snapshot.
     const value = this.#isShared
       ? this.#bytes.subarray(end - valueBytes, end)
       : this.#bytes.slice(end - valueBytes, end);
     return lifetime === undefined ? { map, key, version, value } : { map, key, version, value, ttlMs: lifetime.ttlMs };
   }
 
-  /** Replaces `count` records from `place` on with the bytes of other records. */
+  /** Replaces `count` records, starting at `position`, with the bytes of other records. */
   splice(place: number, count: number, records: Uint8Array = noBytes): void {
     if (this.#block !== undefined) this.#leaveBlock();
     const starts = this.#starts;
@@ -107,7 +107,7 @@ export class KeyPage {
     const firstHalf = countWhile(this.#starts, (at) => at < this.length / 2);
     const place = Math.min(firstHalf, this.count - 1);
     const page = new KeyPage(this.map, this.#bytes.subarray(this.#startOf(place), this.length));
-    // The new page gets bytes of its own.
+    // An empty splice makes the new page copy its bytes.
     page.splice(page.count, 0);
     this.splice(place, this.count - place);
     return page;
@@ -134,7 +134,7 @@ export class KeyPage {
     return this.#bytes;
   }
 
-  /** All pages of a block leave it together, because the last one would keep it in memory. */
+  /** Makes all neighbours in the same snapshot buffer copy their bytes. Otherwise, a single unchanged page would keep the whole buffer in memory. */
   #leaveBlock(): void {
     const block = this.#block;
     this.#block = undefined;
@@ -145,7 +145,7 @@ export class KeyPage {
       }
   }
 
-  /** Notes the version of a new record. */
+  /** Parses a new record, and updates `versionMax`. */
   #note(bytes: Uint8Array, at: number): KeyRecord {
     const record = recordAt(bytes, at);
     if (record.version > this.versionMax) this.versionMax = record.version;

@@ -7,7 +7,7 @@ import { ByteReader, ByteWriter, readCodeUnits, writeCodeUnits } from '@paxakos/
 /** The time to live of a key. */
 export interface Lifetime {
   readonly ttlMs: number;
-  /** The version of the change with which the time has begun. Later changes have kept it, with `keepTtl`. */
+  /** The version of the change that started the time to live. Later changes with `keepTtl` do not alter it. */
   readonly since: number;
   /** The end of the time on the scale of `KeyLifetimes.elapsedMs`; `undefined` until the next tick. */
   readonly deadline: number | undefined;
@@ -69,12 +69,13 @@ export function keyLengthAt(bytes: Uint8Array, at: number): number {
 }
 
 /**
- * Searches the records that begin at these offsets. Returns the place of the key. If the key is absent, returns `~place` for the place at
- * which it belongs. Each change spends much of its time here, so the search calls no reader for the usual key of a few ASCII characters.
+ * A binary search over the records that begin at these offsets. Returns the position of the key, or `~position` of the position at which an absent
+ * key belongs. This is the hot path of every change, so short ASCII keys are compared in place, without a reader.
  */
 export function searchKey(bytes: Uint8Array, starts: readonly number[], key: string): number {
   let low = 0;
-  // The keys between two others share the beginning that both of them share with `key`. These counts include only ASCII characters.
+  // The lengths of the ASCII prefixes that `key` shares with the lower and the upper bound. All keys in between share the shorter one, so
+  // comparisons skip it.
   let sharedBelow = 0;
   let sharedAbove = 0;
   for (let high = starts.length; low < high; ) {

@@ -14,7 +14,7 @@ import { SortedKeys } from './sorted-keys.ts';
 const pageBytesMax = 4_096;
 const mergedBytesMax = pageBytesMax / 2;
 
-/** The records of a page from the place `from` up to, but not including, `to`. */
+/** The records of a page from the position `from` up to, but not including, `to`. */
 type Span = readonly [page: KeyPage, from: number, to: number];
 
 /** The page on which a key belongs, and the result of `KeyPage.search`. */
@@ -36,7 +36,7 @@ export class MapItems {
   readonly #pages = new SortedKeys(firstKeyOf);
   /** The number of keys with a time to live. */
   #timed = 0;
-  /** The last search, until a record moves. A condition or an increment looks its key up several times. */
+  /** Caches the last search until a record moves, because a condition or an increment looks its key up several times. */
   #found: Found | undefined;
 
   /** Creates an empty map, or restores one from the result of `freeze`. */
@@ -72,7 +72,7 @@ export class MapItems {
     if (former !== undefined) this.#count(key.length, former, -1);
     this.#count(key.length, { lifetime, valueBytes: value.length }, 1);
     const record = encodeRecord(key, version, lifetime, value);
-    // A new key must not cost a copy of a large value beside it.
+    // Next to a large value, give a new key its own page, so that the large value is not copied.
     if (page === undefined || (former === undefined && page.length > pageBytesMax)) {
       page = new KeyPage(this.#map, record.slice());
       this.#add(page);
@@ -107,7 +107,7 @@ export class MapItems {
     }
   }
 
-  /** Yields the places of the keys in a span, in their order or in its reverse. The map must not change meanwhile. */
+  /** Yields the page and position of each key in a span, in key order or in reverse. The map must not change meanwhile. */
   *places({ from, to }: KeySpan, reverse = false): IterableIterator<readonly [page: KeyPage, place: number]> {
     const start = reverse ? to : from;
     let page = start === undefined ? this.#pages.last : this.#pageOf(start);

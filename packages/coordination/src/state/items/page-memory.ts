@@ -1,16 +1,16 @@
-// Pages grow and shrink all the time. If each change left an array behind, V8 would answer with full collections, whose cost grows with the
-// number of pages. So the array that one page has outgrown serves the next.
+// A pool of byte arrays for pages, which grow and shrink all the time. If each change left an array as garbage, V8 would run full collections,
+// whose cost grows with the number of pages.
 
 /** The memory of a page grows and shrinks in steps of this many bytes. */
 export const stepBytes = 256;
-/** The spare arrays have up to this many steps, and this many bytes for each size. */
+/** The pool keeps arrays of up to this many steps, and up to this many bytes for each size. */
 const stepsMax = 40;
 const spareBytesMax = 65_536;
 
-/** By the number of steps. */
+/** The free arrays, indexed by their size in steps. */
 const spares = Array.from({ length: stepsMax + 1 }, (): Uint8Array[] => []);
 
-/** Returns an array with room for `length` bytes. It may have any content. */
+/** Returns an array of at least `length` bytes. It is not zeroed. */
 export function allocate(length: number): Uint8Array {
   const steps = Math.ceil(length / stepBytes);
   return spares[steps]?.pop() ?? new Uint8Array(steps * stepBytes);

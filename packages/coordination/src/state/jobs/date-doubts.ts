@@ -1,6 +1,6 @@
-// A number does not say whether it is a date or a duration, or whether it counts seconds. These functions name both readings.
+// Detects a date that was passed as a duration, and seconds that were passed as milliseconds. Each warning names both interpretations.
 
-/** Passes a warning on. The topic tells repetitions. */
+/** Reports a warning. Warnings with the same topic count as repetitions. */
 export type Warn = (topic: string, reason: string) => void;
 
 const dayMs = 86_400_000;
@@ -10,7 +10,7 @@ const yearMs = 365 * dayMs;
 const isLikeSeconds = (value: number): boolean => value > 1.7e9 && value < 2 ** 31;
 const isoOf = (ms: number): string => new Date(ms).toISOString();
 
-/** Returns both readings of a duration that looks like a date. A whole number of days or years is no date. */
+/** If a duration looks like a date, returns a text with both interpretations. A whole number of days or years is assumed to be a duration. */
 export function doubtAboutMs(ms: unknown): string | undefined {
   if (typeof ms !== 'number') return undefined;
   if (isLikeSeconds(ms) && ms % dayMs !== 0)
@@ -27,7 +27,7 @@ export function warnOfDate(warn: Warn, option: string, ms: unknown, place = ''):
   warn(option.replace(/.*\./, ''), `${option} is ${String(ms)}${place}, which ${doubt}: for that date, ${remedy}`);
 }
 
-/** Returns both readings of a date that seems to be made from Unix seconds. */
+/** If a date seems to be made from Unix seconds, returns a text with both interpretations. */
 export function doubtAboutDate(ms: number | undefined): string | undefined {
   if (ms === undefined || !isLikeSeconds(ms)) return undefined;
   return `is ${isoOf(ms)}, and not ${isoOf(ms * 1_000)}: a Date takes milliseconds, so multiply Unix seconds by 1000`;

@@ -13,8 +13,8 @@ const fieldsOf = (value: Uint8Array | undefined): { readonly group?: unknown; re
 export type FrozenHold = readonly [key: string, group: string];
 
 /**
- * The jobs that hold their groups (H121). A job does so from its first start until it succeeds, is cancelled or is replaced. So no offer,
- * however old, lets another job overtake a retry.
+ * Records which job holds each group (H121). A job holds its group from its first start until it succeeds, is cancelled or is replaced. So no other
+ * job of the group can overtake a retry, even if a worker fetched that job long ago.
  */
 export class GroupHolds {
   /** The id of each held group, by the stored key of its job. */

@@ -2,7 +2,7 @@ import { jobsMap, type KindPause, type MapOperation } from '../entries/map-entry
 import { recipeCodec } from '../entries/recipe-codec.ts';
 import { type FrozenHold, GroupHolds } from './job-groups.ts';
 
-/** A further pause is refused. */
+/** The maximum number of paused kinds. A further pause is refused. */
 const pausedMax = 1_000;
 
 export interface FrozenKinds {
@@ -10,7 +10,7 @@ export interface FrozenKinds {
   readonly holds: readonly FrozenHold[];
 }
 
-/** What the log knows about the kinds of jobs. A pause is no key, so that it also succeeds while the jobs fill their room. */
+/** The paused kinds of jobs, and the held groups. A pause is not stored as a key, so that it also succeeds while the quota of jobs is full. */
 export class JobKinds {
   readonly paused: Set<string>;
   readonly holds: GroupHolds;
@@ -27,7 +27,10 @@ export class JobKinds {
     return this.paused.has(name) === isPaused;
   }
 
-  /** Returns true for a change that would begin a run of a paused kind. A handler of 0.5 does that with a plain change, so the value decides. */
+  /**
+   * Returns true for a change that would start a run of a paused kind. It inspects the value, because a worker of release 0.5 starts a run with a
+   * plain change.
+   */
   refuses({ map, key, value }: MapOperation): boolean {
     if (this.paused.size === 0 || map !== jobsMap || value === undefined) return false;
     return this.paused.has(key.slice(0, key.indexOf('\n'))) && hasRun(value);

@@ -48,7 +48,7 @@ export interface JobPlan {
   /** A job with a group has format 2, which older releases neither run nor retry. It must be the first field. */
   readonly format: 1 | 2;
   readonly group?: string | undefined;
-  /** The time of a plan with a group, if its process has a clock. It places the jobs with a later date among the others. */
+  /** When a job with a group was planned, if its process has a clock. It orders the job relative to the delayed jobs of its group. */
   readonly plannedAt?: number | undefined;
   /** In milliseconds since 1970. Without it, the job is due at once. */
   readonly at?: number | undefined;
@@ -85,7 +85,7 @@ export function checkedJobName(what: string, name: unknown): string {
 /** Where a plan comes from. */
 export interface PlanOrigin {
   readonly warn: Warn;
-  /** The handler of a member module has none. */
+  /** Absent in the handler of a member module, which must be deterministic. */
   readonly clock?: Clock;
   /** Returns the token of a job's run if the plan comes from that run. */
   tokenOf?(id: string): number | undefined;
@@ -128,7 +128,7 @@ export function checkedPlan(
   others: readonly string[] = [],
   clock?: Clock,
 ): JobPlan {
-  // A date has no properties, so the job would run at once.
+  // A `Date` would pass as empty options, and the job would run at once.
   if (isDate(options)) throw new InvalidError('plan: the options', options, 'pass { at: date }', 'are a Date');
   checkNames('plan', options, ['at', 'data', 'group', ...others]);
   const { at, data, group } = options;

@@ -2,9 +2,9 @@ import type { LeaseTable } from '@paxakos/leaser';
 import type { RunEnd, RunOwner } from '../entries/map-entry.ts';
 import { jobLockOf } from '../entries/reserved-names.ts';
 
-/** A further run is refused. */
+/** The maximum number of runs. A further start is refused. */
 const runsMax = 262_144;
-/** Each start looks at this many runs, and forgets them if their processes are gone. */
+/** Each start checks this many of the recorded runs, and removes those whose processes are gone. */
 const sweptMax = 2;
 
 /** Only format 9 has the id of a group. */
@@ -39,7 +39,10 @@ export class JobRuns {
     return run !== undefined && this.#leases.holderOf(run[1])?.token === run[2] ? run[3] : undefined;
   }
 
-  /** Returns a token from the counter of the locks, so that the tokens of a job also rise beside processes that take a lock for each run. */
+  /**
+   * Returns a token from the counter of the locks. So the tokens of a job keep rising even if older processes, which take a lock for each run, also
+   * run it.
+   */
   nextToken(): number {
     return this.#leases.nextToken();
   }
@@ -50,7 +53,7 @@ export class JobRuns {
     return this.tokenOf(key) === undefined && this.#leases.holderOf(jobLockOf(key)) === undefined;
   }
 
-  /** Returns false if there is no room for a further run. */
+  /** Removes a few dead runs. Returns false if the limit of runs is still reached. */
   makeRoom(): boolean {
     for (let left = Math.min(sweptMax, this.#runs.size); left > 0; left -= 1) {
       const [key, run] = this.#runs.entries().next().value as [string, FrozenRun];

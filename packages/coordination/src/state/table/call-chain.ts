@@ -15,7 +15,9 @@ interface Table {
  */
 export function applyChain(calls: readonly (MapCall | 'refused')[], table: Table): readonly CallOutcome[] {
   const outcomes: CallOutcome[] = [];
-  /** The place of the queue in whose turn each call has run. A call shares the turns of those that it follows. */
+  /**
+   * For each call, the place in the `TransactionQueue` with which it has run. A follower inherits the earliest place of the calls that it follows.
+   */
   const ranks: number[] = [];
   const apply = (call: MapCall, at: number): CallOutcome => {
     let rank = Number.POSITIVE_INFINITY;

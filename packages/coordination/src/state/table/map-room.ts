@@ -17,9 +17,9 @@ export interface RoomUsage extends MapLimits {
 
 /** The limits of the application's maps, and how much of them is in use. */
 export interface MapUsage extends RoomUsage {
-  /** Exists if schedules use room of their own. Until they need it, they count with the application's maps. */
+  /** Exists if schedules have their own quota. Until they need one, they count with the application's maps. */
   readonly schedules?: RoomUsage;
-  /** Exists if jobs and finished dates use room of their own. */
+  /** Exists if jobs and finished dates have their own quota. */
   readonly jobs?: RoomUsage;
   /** The maps that have limits of their own, by name. Exists if there is one. */
   readonly maps?: Readonly<Record<string, RoomUsage>>;
@@ -30,7 +30,7 @@ export const defaultLimits: MapLimits = { keysMax: 65_536, bytesMax: 64 * 1024 *
 
 /** The limits of jobs, unless those of the maps are higher. */
 const jobLimits: MapLimits = { keysMax: 262_144, bytesMax: 256 * 1024 * 1024 };
-/** The start or the end of a run adds at most this many bytes to that room. */
+/** The start or the end of a run adds at most this many bytes to the quota of jobs. */
 const runBytesMax = 8 * 1024;
 
 /** A number of keys, and their size in bytes. */
@@ -45,22 +45,22 @@ export const isLibraryMap = (map: string): boolean => map.startsWith('paxakos/')
 export type RoomName = 'application' | 'library' | 'jobs';
 const roomNames: readonly RoomName[] = ['application', 'library', 'jobs'];
 
-/** Returns the room of a key. Among schedules, only the record of a finished date has a time to live. */
+/** Returns the quota that a key counts against. In the map of schedules, only the record of a finished date has a time to live. */
 export function roomOf(map: string, hasTtl: boolean): RoomName {
   if (!isLibraryMap(map)) return 'application';
   return map === jobsMap || (hasTtl && map === schedulesMap) ? 'jobs' : 'library';
 }
 
-/** What a change adds to a room, or takes from it. */
+/** How much a change adds to the usage of a quota. The numbers are negative if it frees space. */
 export interface Growth extends MapSize {
   readonly room: RoomName;
-  /** True if no room had the key before. */
+  /** True if the key did not exist before. */
   readonly isNew: boolean;
 }
 
 /**
- * Counts what the maps contain, and decides whether more fits. At first, all maps share the default limits. From format 4 on, the limits
- * apply twice: to the maps of the application, and to those of the library. Format 6 adds a third room, for jobs and finished dates.
+ * Tracks the size of the maps, and decides whether a change fits their quotas. At first, all maps share one quota with the default limits. From
+ * format 4 on, the application's maps and the library's maps each have a quota. Format 6 adds a third one, for jobs and finished dates.
  */
 export class MapRoom {
   /** Exists from the first entry of format 4 on. */
@@ -77,7 +77,7 @@ export class MapRoom {
     this.hasJobRoom = hasJobRoom;
   }
 
-  /** The rooms that have limits of their own. */
+  /** The quotas that exist separately in the present format. */
   get names(): readonly RoomName[] {
     return roomNames.filter((name) => this.countedIn(name) === name);
   }
@@ -96,7 +96,7 @@ export class MapRoom {
     return keyCount >= keysMax || bytes >= bytesMax;
   }
 
-  /** Returns the room whose limits apply to the keys of `room` in the present format. */
+  /** Returns the quota against which the keys of `quota` count in the present format. */
   countedIn(room: RoomName): RoomName {
     if (this.limits === undefined) return 'application';
     return room === 'jobs' && !this.hasJobRoom ? 'library' : room;
@@ -114,13 +114,13 @@ export class MapRoom {
       const used = this.#usageOf(name);
       const own = growths.filter(({ room }) => this.countedIn(room) === name);
       const { keys, bytes } = sumOf(own);
-      // Work that was accepted must be able to start and to end, also if the room is full or its limits were lowered.
+      // A job that was accepted must be able to start and end, even if the quota is full or its limits were lowered.
       if (name === 'jobs' && !own.some(({ isNew }) => isNew) && bytes <= runBytesMax) return true;
       return (keys <= 0 || used.keyCount + keys <= used.keysMax) && (bytes <= 0 || used.bytes + bytes <= used.bytesMax);
     });
   }
 
-  /** Returns true if the maps may grow by this size, whichever of them grow. */
+  /** A quick, conservative test. Returns true if this growth fits, whichever quota it counts against. */
   surelyFits(keys: number, bytes: number): boolean {
     const { keysMax, bytesMax } = this.limits ?? defaultLimits;
     const { application, library, jobs } = this.#sizes;

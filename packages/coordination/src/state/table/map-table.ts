@@ -81,7 +81,7 @@ export interface FrozenMaps {
   readonly kinds?: FrozenKinds;
 }
 
-/** The rounds after this one would give jobs versions that are no safe integers. */
+/** Later rounds count as this one, because they would give jobs versions beyond the safe integers. */
 const jobRoundMax = 2 ** 40;
 
 const nothing: FrozenMaps = { format: 1, version: 0, items: [], history: [] };
@@ -89,17 +89,17 @@ const nothing: FrozenMaps = { format: 1, version: 0, items: [], history: [] };
 /**
  * The maps of a cluster, as a part of its state. A map exists as long as it contains a key.
  *
- * The table is deterministic and has no clock. Malformed entries have no effect. The table refuses changes for which `MapRoom` has
- * no room. It remembers the last 4,096 changes, up to 4 MiB.
+ * The table is deterministic and has no clock. Malformed entries have no effect. The table refuses changes that exceed `MapQuotas`. It remembers
+ * the last 4,096 changes, up to 4 MiB.
  *
- * Jobs have versions of their own, and no history (H112). An edited handler may plan other jobs in a replay. If that shifted the versions of
- * other keys, the conditions of committed transactions would fail.
+ * Jobs have a separate version counter, and no history (H112). An edited handler may plan different jobs in a replay. If that shifted the versions
+ * of other keys, the conditions of committed transactions would fail.
  */
 export class MapTable {
   readonly lifetimes: KeyLifetimes;
   readonly room: MapRoom;
   readonly ownLimits: OwnLimits;
-  /** Called amid an entry, so it must not throw. */
+  /** Called while an entry is applied, so it must not throw. */
   onJobChange: ((change: MapChange) => void) | undefined;
   observer: ChangeObserver | undefined;
   /** Exists from the first entry of format 8 on. */
@@ -116,7 +116,10 @@ export class MapTable {
   #gaps: readonly VersionGap[];
   /** Exists from the first entry of format 3 on. */
   #queue: TransactionQueue | undefined;
-  /** Format 5 stores nothing new. But a release without it cannot apply the log, and `format` must tell that. */
+  /**
+   * True once an entry of format 5 was applied. That format stores nothing new, but `format` must report it, because older releases cannot apply
+   * such a log.
+   */
   #hasChains: boolean;
 
   /** Creates an empty table, or restores one from the result of `freeze`. */
@@ -316,14 +319,17 @@ export class MapTable {
     this.#forgotten ??= new ForgottenKeys({ floor: this.#history.base, keys: [] });
   }
 
-  /** Plans and cancels jobs for an entry of the application. That entry has committed, so a lack of room cannot refuse them. */
+  /** Plans and cancels jobs for an entry of the application. That entry has already committed, so the quota cannot refuse these jobs. */
   changeJobs(operations: readonly MapOperation[], round: number, version: number): void {
     this.#enter(version);
     this.#beginJobsOf(round);
     for (const operation of operations) this.#changeJob(operation);
   }
 
-  /** The versions of jobs follow from the round and the last restore. So one more job in a replay does not revive the later, finished ones. */
+  /**
+   * Derives the next job version from the round and the last restore. So an extra job in a replay does not shift the versions of later jobs, which
+   * would revive finished ones.
+   */
   #beginJobsOf(round = 0): void {
     const floor = (this.#gaps.at(-1)?.[1] ?? 0) + Math.min(round, jobRoundMax) * entryChangesMax;
     this.#lastJobVersion = Math.max(this.#lastJobVersion, floor);
@@ -334,7 +340,7 @@ export class MapTable {
   }
 
   #changeJob({ map, key, value }: MapOperation): void {
-    // Also if nothing changes, so that the version of a job does not depend on the existence of another.
+    // Consume a version even if nothing changes, so that the version of one job does not depend on whether another job exists.
     const version = ++this.#lastJobVersion;
     if (value === undefined && this.#recordOf({ map, key }) === undefined) return;
     const items = this.#itemsOf(map);
@@ -405,7 +411,8 @@ export class MapTable {
   }
 
   #startRun(call: MapCall, start: RunStart, runs: JobRuns): CallOutcome {
-    // Also if the run does not begin. An edited handler may plan other jobs in a replay, which must not shift the tokens of locks (H112).
+    // Consume a token even if the run does not start. An edited handler may plan different jobs in a replay, which must not shift the tokens of
+    // locks (H112).
     const token = runs.nextToken();
     const { key, version, head, tail } = start;
     const digits = bytesOfNumber(token);
@@ -414,7 +421,8 @@ export class MapTable {
     value.set(digits, head.length);
     value.set(tail, head.length + digits.length);
     const holds = this.kinds?.holds;
-    // In that replay, the stored job may also have another group. A refusal would then revive the job after it has finished.
+    // Take the group from the new value, because in such a replay the stored job may have a different group. Refusing the start would then revive a
+    // finished job.
     const group = holds && groupIdOf(key, value);
     const isInTurn = group === undefined || (holds?.admits(key, group) && !runs.hasRunIn(group));
     if (!runs.admits(start) || version === 0 || !isInTurn) return { type: 'conflict', condition: 0, version };
@@ -436,7 +444,7 @@ export class MapTable {
 
   #endRun(call: MapCall, end: RunEnd): CallOutcome {
     const outcome = this.#transact(call);
-    // Otherwise, the job would seem interrupted before its end is recorded.
+    // If the outcome could not be stored, keep the run. Otherwise, the job would look interrupted before its end is recorded.
     if (outcome.type === 'committed' || outcome.type === 'conflict') this.runs?.end(end);
     return outcome;
   }
@@ -480,7 +488,7 @@ export class MapTable {
       if (isRange ? !isRangeAsRead(this.#maps.get(each.map), each) : version !== each.version)
         return { type: 'conflict', condition, version };
     }
-    // Each claim of a job has a condition, so its process takes this for a race that it has lost.
+    // Refuse to start a job of a paused kind. A worker always claims a job with a condition, so it treats this conflict as a lost race.
     if (conditions.length > 0 && operations.some((each) => this.kinds?.refuses(each)))
       return { type: 'conflict', condition: 0, version: conditions[0]?.version ?? 0 };
     const limited = this.ownLimits.firstExcess(operations);

@@ -4,7 +4,7 @@ import type { MapOperation } from '../entries/map-entry.ts';
 import type { MapItems } from '../items/map-items.ts';
 import { isLibraryMap, type MapLimits, type RoomUsage } from './map-room.ts';
 
-/** The number of maps that can have limits of their own. */
+/** The maximum number of maps with limits of their own. */
 const limitedMapsMax = 1_024;
 /** Stands for no limit, because neither a batch nor JSON has an infinity. */
 export const unlimited: number = Number.MAX_SAFE_INTEGER;
@@ -12,8 +12,8 @@ export const unlimited: number = Number.MAX_SAFE_INTEGER;
 export type FrozenOwnLimit = readonly [map: string, keysMax: number, bytesMax: number];
 
 /**
- * A note about a map is stored as a limit of a map that nobody uses, so each release with format 8 keeps it. `lifted`: the application has
- * removed a limit. `evicts`: the writers make room, so the map is meant to be full.
+ * Returns the pseudo map name under which a note about `map` is stored as a limit, so that every release with format 8 keeps the note. `lifted`:
+ * the application has removed a limit. `evicts`: the writers delete old keys, so the map is meant to be full.
  */
 export const noteOf = (note: 'lifted' | 'evicts', map: string): string => `\0${note} ${map}`;
 export const isNote = (name: string): boolean => /^\0(lifted|evicts) /.test(name);
@@ -63,7 +63,7 @@ export class OwnLimits {
     return undefined;
   }
 
-  /** Returns the use of a map that has limits. A limit that it lacks is that of all maps. */
+  /** Returns the limits and usage of a map that has its own limits. If it has only one of the two, the other is the shared limit. */
   usageOf(map: string, all: MapLimits): RoomUsage | undefined {
     const own = this.#limits.get(map);
     if (own === undefined) return undefined;
@@ -78,7 +78,7 @@ export class OwnLimits {
     return Object.fromEntries(Array.from(this.#limits.keys(), (map) => [map, this.usageOf(map, all) as RoomUsage]));
   }
 
-  /** Returns the use of each map that would refuse changes at its limits. */
+  /** Returns the usage of each map that has its own limits, except for maps whose writers evict keys. */
   refusingWithin(all: MapLimits): readonly (readonly [map: string, use: RoomUsage])[] {
     return Object.entries(this.usageWithin(all) ?? {}).filter(
       ([map]) => !isNote(map) && !this.#limits.has(noteOf('evicts', map)),
@@ -91,7 +91,7 @@ export class OwnLimits {
     return [...this.#limits.keys()].filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
   }
 
-  /** Returns the fullest of these maps, for metrics. */
+  /** Returns the highest usage of keys and of bytes among the maps of `refusingWithin`, for metrics. */
   fullestWithin(all: MapLimits): Readonly<Record<string, LimitUse>> {
     const uses = this.refusingWithin(all).map(([, use]) => use);
     if (uses.length === 0) return {};

@@ -40,7 +40,7 @@ export class ReadSpans {
 export function isRangeAsRead(items: MapItems | undefined, { key: prefix, range, version }: CallCondition): boolean {
   const { count, ...span } = range as NonNullable<typeof range>;
   let found = 0;
-  // `authorize` has seen only the prefix.
+  // Restrict the span to the prefix, because `authorize` has checked only the prefix.
   for (const [page, place] of items?.places(within(prefix, span)) ?? [])
     if (++found > count || (page.versionMax > version && page.recordAt(place).version > version)) return false;
   return found === count;

@@ -1,7 +1,7 @@
 import { idOf } from '../entries/key-selection.ts';
 import type { CallOutcome, MapCall, MapCondition, MapOutcome, Transaction, Turn } from '../entries/map-entry.ts';
 
-/** The number of places, beyond which the oldest one is removed, and the number of keys for which one place waits. */
+/** The maximum number of places in the queue, beyond which the oldest is removed, and the maximum number of keys that one place waits for. */
 const placesMax = 1_024;
 const placeKeysMax = 16;
 
@@ -18,10 +18,12 @@ interface Table {
 }
 
 /**
- * The places of the processes whose transactions have lost a conflict. Without them, the process nearest to the leader would always win.
+ * A fair queue for the processes whose transactions have met a conflict. Without it, the process nearest to the leader would always win.
  *
- * A transaction must not change a key for which an earlier place waits. The first place waits for nobody, so there is no deadlock. The queue
- * only ever refuses transactions, so their safety does not depend on it.
+ * After a conflict, a process gets a numbered place, which lists the keys that it waits for. The queue then refuses any transaction that reads
+ * something and changes a key for which an earlier place waits. A place is removed when its transaction commits, or when another process skips it
+ * after a timeout. The first place waits for nobody, so there is no deadlock. The queue only ever refuses transactions, so their safety does not
+ * depend on it.
  */
 export class TransactionQueue {
   readonly #table: Table;
@@ -36,18 +38,22 @@ export class TransactionQueue {
     for (const [place, keys] of places) this.#put(place, keys);
   }
 
-  /** Returns the place that a transaction claims if it still exists, and otherwise the next new one. */
+  /** Returns `claimed` if that place still exists, and otherwise the number of the next new place. */
   placeOf(claimed: number): number {
     return this.#places.has(claimed) ? claimed : this.#last + 1;
   }
 
-  /** A transaction that follows another one has the `rank` of that one, so that both commit in one turn. Else it is infinite. */
+  /**
+   * Applies a transaction, unless an earlier place waits for its keys. For a follower, `rank` is the place of the call that it follows, so that
+   * both commit together. Otherwise, `rank` is infinite.
+   */
   apply(transaction: Omit<MapCall, 'step'>, { place: claimed, skip, wish }: Turn, rank: number): CallOutcome {
     if (this.#places.size === 0 && wish === 'none') return this.#table.transact(transaction);
     this.#remove(skip);
     const place = this.placeOf(claimed);
     const read = transaction.conditions.map(idOf);
-    // The transactions that read one prefix conflict although they change different keys, so they take turns at that prefix.
+    // Treat a range's prefix as a written key. Transactions that read the same prefix conflict even if they change different keys, so they must
+    // queue too.
     const written = [...transaction.operations, ...transaction.conditions.filter(({ range }) => range)].map(idOf);
     const awaited = read.length === 0 ? [] : written.filter((key) => this.#firstOf(key) < Math.min(place, rank));
     const outcome = awaited.length === 0 ? this.#table.transact(transaction) : this.#refusal(transaction);
