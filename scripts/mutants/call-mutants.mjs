@@ -16,11 +16,11 @@ export const callMutants = [
   ...at(
     'coordination/src/own/batches/serve-batches',
     shared,
-    ['H114 a batch runs a query that authorize refuses', "verdicts[at] === 'allowed'", "verdicts[at] !== 'late'"],
+    ['H114 a batch runs a query that authorize refuses', "decisions[at] === 'allowed'", "decisions[at] !== 'late'"],
     [
       'H114 a batch runs a query without a verdict',
       "=== 'allowed' ? query",
-      "=== 'allowed' || verdicts[at] === 'late' ? query",
+      "=== 'allowed' || decisions[at] === 'late' ? query",
     ],
     ['H114 a batch of slow queries blocks its member', 'const answerMs = 4;', 'const answerMs = 1e9;'],
     ['H114 the answer to a batch has any size', 'resultBytesMax / 2', 'resultBytesMax * 99'],

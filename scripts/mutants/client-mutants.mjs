@@ -224,7 +224,7 @@ const ofAccess = [
   ...mutantsOf(
     'packages/coordination/src/maps/member/map-guard.ts',
     [
-      ['P14 a refused call of a batch takes effect', "verdicts[at] === 'allowed' ? call : 'refused'", 'call'],
+      ['P14 a refused call of a batch takes effect', "decisions[at] === 'allowed' ? call : 'refused'", 'call'],
       ['P14 a client appends the entries of members', 'throw onlyMembers(entry);', 'return entry;'],
     ],
     ['coordination', 'access'],
@@ -245,7 +245,7 @@ const ofAccess = [
   ),
   ...mutantsOf(
     'packages/coordination/src/maps/member/serve-keys.ts',
-    [['P14 a client reads a key that is refused', "verdicts[at] === 'allowed' ? key : withheldKey", 'key']],
+    [['P14 a client reads a key that is refused', "decisions[at] === 'allowed' ? key : withheldKey", 'key']],
     access,
   ),
   ...mutantsOf(

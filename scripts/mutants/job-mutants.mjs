@@ -66,7 +66,7 @@ export const jobMutants = [
     'false',
   ]),
   ...mutantsOf(
-    'packages/coordination/src/state/table/map-room.ts',
+    'packages/coordination/src/state/table/map-quotas.ts',
     [
       ['H111 finished dates crowd out schedules', 'hasTtl && map === schedulesMap', 'false'],
       ['H111 a job cannot start in a full room', 'bytes <= runBytesMax', 'false'],

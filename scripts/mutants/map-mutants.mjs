@@ -35,7 +35,7 @@ const ofChanges = [
         'const version = this.#version + 1;',
         'const version = this.#version + Number(value !== undefined);',
       ],
-      ['P16 maps hold any number of keys', "if (!this.#hasRoomFor(operations)) return { type: 'full' };", ''],
+      ['P16 maps hold any number of keys', "if (!this.#fitsQuotas(operations)) return { type: 'full' };", ''],
       [
         'P12 an expiry deletes a key that was set again',
         'if ((record?.lifetime?.since ?? record?.version) === version) this.#change({ map, key });',
@@ -265,7 +265,7 @@ const ofLargeMaps = [
     [
       ['H89 the pages of format 4 depend on when a member has restored a snapshot', 'items.repack();', 'void items;'],
       ['H89 an entry of format 1 keeps a deadline, unlike on older members', 'isBatch && operation', 'operation'],
-      ['H89 a snapshot loses the limits of the maps', 'new MapRoom(frozen.limits', 'new MapRoom(undefined'],
+      ['H89 a snapshot loses the limits of the maps', 'new MapQuotas(frozen.limits', 'new MapQuotas(undefined'],
     ],
     ['coordination', 'campaigns/map-pages'],
   ),
@@ -275,7 +275,7 @@ const ofLargeMaps = [
     ['coordination', 'campaigns/map-pages'],
   ),
   ...mutantsOf(
-    `${state}/table/map-room.ts`,
+    `${state}/table/map-quotas.ts`,
     [['P16 the application crowds out schedules', 'if (this.limits === undefined) return', 'if (true) return']],
     ['coordination', 'campaigns/map-pages'],
   ),

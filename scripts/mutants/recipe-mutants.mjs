@@ -28,7 +28,7 @@ export const recipeMutants = [
       'clients?.interpret?.(meaningsOf(definition));',
       '',
     ],
-    ['P14 two recipes share their locks or their map', 'checkBeside(definition, link.recipes);', ''],
+    ['P14 two recipes share their locks or their map', 'checkNameConflicts(definition, link.recipes);', ''],
   ),
   ...of('coordination/src/shared/guard-entries', 'recipes', [
     'P14 a member without a built-in recipe does not protect its names',

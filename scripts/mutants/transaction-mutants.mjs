@@ -51,7 +51,7 @@ export const transactionMutants = [
     'map-schemas',
     'maps/schemas/value-defaults',
     ['H118 a read adds a default that differs on each call', 'return isSteady ? fields : [];', 'return fields;'],
-    ['H118 a refusal at an earlier time proves a default steady', '      () => this.#repeats(sample, place),\n', ''],
+    ['H118 a refusal at an earlier time proves a default steady', '      () => this.#repeats(sample, path),\n', ''],
     [
       'H118 the first variant vouches for the defaults of all',
       "isSteady ? sample : 'unsteady'",

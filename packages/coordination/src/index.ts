@@ -109,4 +109,4 @@ export type {
   TransactEntry,
 } from './state/entries/map-entry.ts';
 export type { JobPlanner, PlanOptions } from './state/jobs/job-plans.ts';
-export type { MapLimits, MapUsage, RoomUsage } from './state/table/map-room.ts';
+export type { MapLimits, MapUsage, RoomUsage } from './state/table/map-quotas.ts';

@@ -3,7 +3,7 @@
 export { LeaseLostError, RetryAfterError, UnrecoverableError } from '@paxakos/errors';
 export { claimDetails } from '@paxakos/leaser';
 export type { RunCalls, RunRecord } from './maps/calls/run-calls.ts';
-export { checkWithMaps } from './maps/member/room-watch.ts';
+export { checkWithMaps } from './maps/member/quota-watch.ts';
 export { jobsBeside } from './maps/plugin-map.ts';
 export { enclosingRuns } from './maps/transactions/with-jobs.ts';
 export { RecordSender } from './recipe/record-sender.ts';

@@ -83,8 +83,8 @@ export function serveSessions(clients: ClientServices, feeds: SessionFeeds): voi
       return (state) => {
         const { leases } = combinedState(state);
         const report = sessionReport(leases, checked);
-        const lines = report === undefined && checked.withPlaces ? linesOf(leases, session) : [];
-        wait.forKeys([`session/${session}`, ...lines]);
+        const queueKeys = report === undefined && checked.withPlaces ? queueKeysOf(leases, session) : [];
+        wait.forKeys([`session/${session}`, ...queueKeys]);
         return report;
       };
     },
@@ -141,7 +141,7 @@ function listService(clock: Clock): ClientService {
 }
 
 /** Returns the wake-up key of each lock queue in which a claim of the session waits. */
-function linesOf(table: LeaseTable, session: string): readonly string[] {
+function queueKeysOf(table: LeaseTable, session: string): readonly string[] {
   const waiting = Array.from(table.claimsOf(session), (claim) => table.find(claim)).filter(
     (claim) => claim?.token === undefined,
   );

@@ -1,7 +1,7 @@
 import type { Clock, Consistency } from '@paxakos/core/contracts';
 import type { KeyAddress, KeyRange, KeySelection } from '../state/entries/key-selection.ts';
 import type { BatchEntry, MapChange, MapItem, TransactEntry } from '../state/entries/map-entry.ts';
-import type { MapUsage } from '../state/table/map-room.ts';
+import type { MapUsage } from '../state/table/map-quotas.ts';
 
 /** The keys of all maps at one moment. */
 export interface ItemSource {

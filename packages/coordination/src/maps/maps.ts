@@ -14,7 +14,7 @@ import { warnInTransaction } from '../shared/running-transaction.ts';
 import { warnOnce } from '../shared/warn-once.ts';
 import { type CoordinatedState, combinedState, currentState } from '../state/combined/coordinated.ts';
 import { jobsMap, type MapEntry } from '../state/entries/map-entry.ts';
-import { isLibraryMap } from '../state/table/map-room.ts';
+import { isLibraryMap } from '../state/table/map-quotas.ts';
 import { ChangeWriter } from './calls/change-writer.ts';
 import { MapFormat } from './calls/map-format.ts';
 import { limitCalls, type MapLimitCalls } from './calls/map-limits.ts';
@@ -27,7 +27,7 @@ import { EvictionCounts } from './member/eviction-counts.ts';
 import { LibraryWriter } from './member/library-writer.ts';
 import { LocalMapStore } from './member/local-map-store.ts';
 import { guardMaps } from './member/map-guard.ts';
-import { watchRoom } from './member/room-watch.ts';
+import { watchQuotas } from './member/quota-watch.ts';
 import { serveKeys } from './member/serve-keys.ts';
 import { serveMaps } from './member/serve-maps.ts';
 import { ReplicatedMap } from './replicated-map.ts';
@@ -65,8 +65,8 @@ export type MapTransactions<Values, Inputs = object> = {
    * take turns. With `schedules: true`, the second argument of `fn` can `plan` and `cancel` jobs, which count as changed keys.
    *
    * @returns The result of `fn`.
-   * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if other changes interfere 100 times, `MapFullError` (`PAXAKOS_MAP_FULL`) if there
-   * is no room for the values, `InvalidError` (`PAXAKOS_INVALID`) if `fn` changes more than 1,024 keys or 2 MiB, and any error that `fn`
+   * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if other changes interfere 100 times, `MapFullError` (`PAXAKOS_MAP_FULL`) if the
+   * values exceed a limit, `InvalidError` (`PAXAKOS_INVALID`) if `fn` changes more than 1,024 keys or 2 MiB, and any error that `fn`
    * throws. In these cases, nothing has changed.
    * @example
    * ```ts
@@ -105,7 +105,7 @@ export function maps<Values extends object, Inputs = object>(
         if (isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
       });
       const store = new LocalMapStore(host);
-      watchRoom(host, store);
+      watchQuotas(host, store);
       if (host.uses.clients !== undefined) serveMaps(host.uses.clients, store);
       if (host.uses.clients !== undefined) serveKeys(host.uses.clients, host);
       guardMaps(host, store);

@@ -4,7 +4,7 @@ import { warnInTransaction } from '../shared/running-transaction.ts';
 import { checkedSignal } from '../shared/shared-call.ts';
 import { isCountable } from '../state/entries/counter-bytes.ts';
 import type { MapItem, MapOperation, Transaction } from '../state/entries/map-entry.ts';
-import { isLibraryMap, type MapLimits, type RoomUsage } from '../state/table/map-room.ts';
+import { isLibraryMap, type MapLimits, type RoomUsage } from '../state/table/map-quotas.ts';
 import { deletePrefix } from './calls/delete-prefix.ts';
 import type { MapFormat } from './calls/map-format.ts';
 import { limitCalls, type MapLimitsOptions, setDefaultLimits } from './calls/map-limits.ts';

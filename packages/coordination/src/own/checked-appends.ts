@@ -89,7 +89,7 @@ export class CheckedAppends {
     };
     return this.#queue.run({
       options,
-      value: andThen(() => this.#switch?.verdict(true), check),
+      value: andThen(() => this.#switch?.startupWait(true), check),
       awaited: () => `the schema of type ${showText(entry.type)}`,
       pass: (kept) => {
         if (this.#switch === undefined) return next(kept, options);

@@ -44,7 +44,7 @@ export function watchHandlerJobs(host: DecorationHost, hasSchedules: boolean): v
     jobs.onFirst = () => void Promise.resolve().then(onFirst);
     jobs.onInvalid = ({ message }) =>
       void Promise.resolve(`a handler's job is invalid, see "paxakos jobs list ${invalidKind}": ${message}`).then(warn);
-    jobs.onDoubt = doubt;
+    jobs.onDateWarning = doubt;
     jobs.onFirst();
   };
   for (const type of ['init', 'install'] as const) host.onEvent(type, follow);

@@ -42,7 +42,7 @@ export function ownQueries<S extends OwnState, Q extends QueryFunctions<S>>(
 
 type Queried = Pick<MemberVersion, 'state' | 'queries'>;
 type Queries = ReadonlyMap<string, OwnQuery>;
-type Verdict = () => Promise<void> | undefined;
+type StartupWait = () => Promise<void> | undefined;
 
 /**
  * Like `ownQueries`, but uses the queries of the version in force. Queries wait while `startupWait` returns a promise. `mayCopy` allows mutation
@@ -51,7 +51,7 @@ type Verdict = () => Promise<void> | undefined;
 export function versionedQueries<Q>(
   versions: readonly Queried[],
   mayCopy: boolean,
-  verdict: Verdict,
+  startupWait: StartupWait,
 ): Decoration<'ownQueries', QueryCalls<Q>, ClientsNeeds> {
   return defineDecoration()({
     name: 'ownQueries',
@@ -72,7 +72,7 @@ export function versionedQueries<Q>(
       const queriesOf = (state: unknown): Queries =>
         byVersion.get(versionedIn(state)?.inForce ?? versions[0]) as Queries;
       const link = MemberLink.of(host);
-      const steps = stepsOf(host, queriesOf, verdict);
+      const steps = stepsOf(host, queriesOf, startupWait);
       link.serve(queryService, serviceOf(steps, new WatchSweeper(host)), host.uses.clients);
       link.serve(batchService, batchesOf(steps, clock), host.uses.clients);
       return queryCalls(link, Object.keys(versions.at(-1)?.queries ?? {}), true) as QueryCalls<Q>;
@@ -83,7 +83,7 @@ export function versionedQueries<Q>(
 const forgottenText = (query: string): string =>
   `freeze or thaw forgets a part of the state: the query ${showText(query)} has another result after a restart. Let freeze return all that the handlers change, and let thaw restore it`;
 
-function stepsOf(host: DecorationHost, queriesOf: (state: unknown) => Queries, verdict: Verdict): QuerySteps {
+function stepsOf(host: DecorationHost, queriesOf: (state: unknown) => Queries, startupWait: StartupWait): QuerySteps {
   // Maps a mutated state to its restored replacement. The queries of a batch share one read, so the later ones still receive the old object.
   const successors = new WeakMap<object, OwnState>();
   const ownOf = (state: unknown): OwnState =>
@@ -99,7 +99,7 @@ function stepsOf(host: DecorationHost, queriesOf: (state: unknown) => Queries, v
       const decoded = argument && { argument: host.codec.decode(argument.slice()) };
       await caller.demand([{ operation: 'query', name, ...decoded }]);
     },
-    isReady: (wait) => wait === undefined || verdict()?.then(() => wait.wake()) === undefined,
+    isReady: (wait) => wait === undefined || startupWait()?.then(() => wait.wake()) === undefined,
     run: ({ name, argument }, state) =>
       queriesOf(state)
         .get(name)

@@ -77,10 +77,10 @@ export function versionLayers(versions: readonly MemberVersion[], mayCopy = true
   return {
     lowest: isVersioned ? [lowest] : [],
     below: hasSchemas ? [checks, schemas] : [checks],
-    above: [above, versionedQueries(versions, mayCopy, () => versionSwitch?.verdict())],
+    above: [above, versionedQueries(versions, mayCopy, () => versionSwitch?.startupWait())],
     highest: versions.length > 1 ? [highest] : [],
     async inForce<Result>(use: (version: number | undefined, state: unknown) => Result): Promise<Awaited<Result>> {
-      await versionSwitch?.verdict();
+      await versionSwitch?.startupWait();
       return await use(versionSwitch?.state?.inForce.version, versionSwitch?.state?.current);
     },
   };

@@ -86,7 +86,7 @@ function checkMetric(name: string, metric: RecipeMetric): void {
  * Throws an `InvalidError` if a recipe shares a lock prefix, a map or a metric with another one. Otherwise, permissions for one recipe would cover
  * both.
  */
-export function checkBeside(
+export function checkNameConflicts(
   { name, locks, map, metrics = {} }: RecipeDefinition,
   others: readonly InstalledRecipe[],
 ): void {

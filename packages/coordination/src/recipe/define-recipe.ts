@@ -11,7 +11,7 @@ import type { ManagedLocks } from '../locks/locks-api.ts';
 import { serveLockReads } from '../locks/serve-locks.ts';
 import { pluginMap } from '../maps/plugin-map.ts';
 import { meaningsOf, type RecipeLocks, type RecipeMapName } from '../state/entries/reserved-names.ts';
-import { checkBeside } from './check-definition.ts';
+import { checkNameConflicts } from './check-definition.ts';
 import { askClusterTime, serveClusterTime } from './cluster-time.ts';
 import { memberClocksOf } from './member-clocks.ts';
 import type { Recipe, RecipeBase, RecipeContext, RecipeDefinition, RecipeNeeds, WithClusterTime } from './recipe.ts';
@@ -60,7 +60,7 @@ function install<Api extends object>(
   const { name, metrics = {} } = definition;
   const { clients, locks, maps } = host.uses;
   const link = MemberLink.of(host);
-  checkBeside(definition, link.recipes);
+  checkNameConflicts(definition, link.recipes);
   // The member can still read the locks of others if its own are switched off.
   if (definition.locks !== undefined) serveLockReads(link, undefined);
   clients?.interpret?.(meaningsOf(definition));

@@ -149,7 +149,7 @@ test('golden: the formats of version 6', (t) => {
   const { plan, cancel } = jobPlanner((operation) => operations.push(operation));
   plan('mail', 'a', { at: new Date(5), data: [1] });
   cancel('mail', 'b');
-  const step = { kind: 'limits', keysMax: 0, bytesMax: 0, addsJobRoom: true } as const;
+  const step = { kind: 'limits', keysMax: 0, bytesMax: 0, addsJobQuota: true } as const;
   const bytes = encodeBatch([
     { conditions: [], operations },
     { conditions: [], operations: [], step },

@@ -2,7 +2,7 @@ import { realTime } from '@paxakos/core/plugin-kit';
 import { type ClusterLink, type InvalidationFeed, lacksService, type QueryOptions } from '@paxakos/link';
 import { idOf, type KeyAddress } from '../../state/entries/key-selection.ts';
 import type { MapItem } from '../../state/entries/map-entry.ts';
-import { isLibraryMap } from '../../state/table/map-room.ts';
+import { isLibraryMap } from '../../state/table/map-quotas.ts';
 import type { ItemSource } from '../map-store.ts';
 import type { KeyResult } from '../wire/key-query.ts';
 import {

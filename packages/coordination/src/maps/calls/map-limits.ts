@@ -3,7 +3,7 @@ import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
 import { warnInTransaction } from '../../shared/running-transaction.ts';
 import { checkedSignal } from '../../shared/shared-call.ts';
 import type { KeyAddress } from '../../state/entries/key-selection.ts';
-import { defaultLimits, isLibraryMap, type MapLimits, type MapUsage } from '../../state/table/map-room.ts';
+import { defaultLimits, isLibraryMap, type MapLimits, type MapUsage } from '../../state/table/map-quotas.ts';
 import { isNote, noteOf, unlimited } from '../../state/table/own-limits.ts';
 import type { CallParts } from './call-parts.ts';
 import { oversizedLimits } from './oversized-limits.ts';
@@ -113,7 +113,7 @@ function warnIfOversized({ store }: CallParts, change: Partial<Change>, usage: M
 const commit = ({ writer }: CallParts, change: Change, signal: AbortSignal | undefined): Promise<unknown> =>
   writer.commit({ conditions: [], operations: [], step: { kind: 'limits', ...change } }, signal);
 
-const lacksPlace = (error: unknown): boolean =>
+const isLimitTableFull = (error: unknown): boolean =>
   isPaxakosError(error, 'PAXAKOS_INVALID') && error.option === 'setLimits.map';
 
 /** Commits a change of limits. Notes share the table of per-map limits, so if that table is full, this deletes a note and retries. */
@@ -122,7 +122,8 @@ async function commitLimits(parts: CallParts, change: Change, signal: AbortSigna
     try {
       return await commit(parts, change, signal);
     } catch (error) {
-      const note = lacksPlace(error) && Object.keys((await parts.store.usage(signal)).maps ?? {}).findLast(isNote);
+      const note =
+        isLimitTableFull(error) && Object.keys((await parts.store.usage(signal)).maps ?? {}).findLast(isNote);
       if (!note) throw error;
       await setNote(parts, note, false, signal);
     }
@@ -133,7 +134,7 @@ async function commitLimits(parts: CallParts, change: Change, signal: AbortSigna
 async function setNote(parts: CallParts, note: string, isSet: boolean, signal: AbortSignal | undefined): Promise<void> {
   await commit(parts, { map: note, keysMax: isSet ? 1 : unlimited, bytesMax: unlimited }, signal).catch(
     (error: unknown) => {
-      if (!lacksPlace(error)) throw error;
+      if (!isLimitTableFull(error)) throw error;
     },
   );
 }

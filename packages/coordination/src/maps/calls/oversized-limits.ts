@@ -1,5 +1,5 @@
 import { showText } from '@paxakos/core/contracts';
-import type { MapLimits, MapUsage } from '../../state/table/map-room.ts';
+import type { MapLimits, MapUsage } from '../../state/table/map-quotas.ts';
 import { amountOf } from './amount-text.ts';
 
 const units = { keysMax: 'keys', bytesMax: 'bytes' } as const;

@@ -1,5 +1,5 @@
 import type { Consistency } from '@paxakos/core/contracts';
-import type { MapLimits, RoomUsage } from '../../state/table/map-room.ts';
+import type { MapLimits, RoomUsage } from '../../state/table/map-quotas.ts';
 import type { Omissible } from './omissible.ts';
 
 /** A key-value pair in a map. */

@@ -1,6 +1,6 @@
 import { DueQueue } from '@paxakos/core/plugin-kit';
 import type { MapCondition } from '../../state/entries/map-entry.ts';
-import type { PageNews } from '../../state/items/key-lifetimes.ts';
+import type { PageUpdate } from '../../state/items/key-lifetimes.ts';
 import type { KeyPage } from '../../state/items/key-page.ts';
 import type { Lifetime } from '../../state/items/key-record.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
@@ -19,8 +19,8 @@ interface PageDue {
 /** Finds the keys of a table whose time to live has elapsed. It queues pages and not keys, so that a key costs no memory here. */
 export class DueKeys {
   /**
-   * The latest value of `now - ttlMs` among the keys seen so far, and at least 0. So `now - calmSince` is a lower bound for every time to live, and
-   * grows while no short-lived key arrives.
+   * The greatest `now - ttlMs` at the moments when keys were first seen, and at least 0. The time since then is short after a short-lived key
+   * has arrived, and grows otherwise. `KeyExpirer` derives its tick interval from it.
    */
   calmSince = 0;
   /** True if the last `take` has ended at one of its limits. */
@@ -39,10 +39,10 @@ export class DueKeys {
     this.#table = table;
     if (isOther) for (const queue of [this.#dueHere, this.#dueInLog]) queue.clear();
     const seenBefore = this.#seen.last;
-    const { news, size } = table.lifetimes;
+    const { updates, size } = table.lifetimes;
     if (size > 0) this.#seen.note(table.version, now);
-    for (const [page, each] of news) this.#note(page, each, seenBefore, now);
-    news.clear();
+    for (const [page, each] of updates) this.#note(page, each, seenBefore, now);
+    updates.clear();
     return isOther;
   }
 
@@ -57,11 +57,11 @@ export class DueKeys {
       this.hasMore = page !== undefined;
       if (page === undefined) break;
       this.#dues.delete(page);
-      this.#table?.lifetimes.news.set(page, 'all');
-      for (let place = 0; place < page.count && keys.length < countMax; place += 1) {
-        const { lifetime } = page.recordAt(place);
+      this.#table?.lifetimes.updates.set(page, 'all');
+      for (let position = 0; position < page.count && keys.length < countMax; position += 1) {
+        const { lifetime } = page.recordAt(position);
         if (lifetime !== undefined && this.leftMs(lifetime, here, inLog) <= 0)
-          keys.push({ map: page.map, key: page.keyAt(place), version: lifetime.since });
+          keys.push({ map: page.map, key: page.keyAt(position), version: lifetime.since });
       }
     }
     return keys.sort((one, other) => one.version - other.version);
@@ -73,22 +73,22 @@ export class DueKeys {
   }
 
   /**
-   * Moves the deadlines of a page forward in the queues. Deleting or renewing a key does not postpone them, so a page may be due too early. That
+   * Lowers the queued deadlines of a page if necessary. Deleting or renewing a key does not postpone them, so a page may be due too early. That
    * costs one scan of the page, instead of one for each change.
    */
-  #note(page: KeyPage, news: PageNews, seenBefore: number, now: number): void {
-    if (news === 'all') return this.#read(page, seenBefore, now);
+  #note(page: KeyPage, update: PageUpdate, seenBefore: number, now: number): void {
+    if (update === 'all') return this.#read(page, seenBefore, now);
     const { here = Number.POSITIVE_INFINITY, inLog = Number.POSITIVE_INFINITY } = this.#dues.get(page) ?? {};
-    this.calmSince = Math.max(this.calmSince, now - news.ttlMs);
-    this.#queue(page, Math.min(here, now + news.ttlMs), Math.min(inLog, news.deadline));
+    this.calmSince = Math.max(this.calmSince, now - update.ttlMs);
+    this.#queue(page, Math.min(here, now + update.ttlMs), Math.min(inLog, update.deadline));
   }
 
   #read(page: KeyPage, seenBefore: number, now: number): void {
     let here = Number.POSITIVE_INFINITY;
     let inLog = Number.POSITIVE_INFINITY;
     let earliest = { since: Number.POSITIVE_INFINITY, ttlMs: Number.POSITIVE_INFINITY };
-    for (let place = 0; place < page.count; place += 1) {
-      const { lifetime } = page.recordAt(place);
+    for (let position = 0; position < page.count; position += 1) {
+      const { lifetime } = page.recordAt(position);
       if (lifetime === undefined) continue;
       const { since, ttlMs, deadline = inLog } = lifetime;
       inLog = Math.min(inLog, deadline);

@@ -126,7 +126,7 @@ export class KeyExpirer {
   #delayMs(): number {
     const { id, members, status } = this.#host.node;
     if (status === 'leading') return 0;
-    const place = members.all.findIndex((member) => member.id === id);
-    return place < 0 || status === 'lagging' ? Number.POSITIVE_INFINITY : staggerMs * (place + 1);
+    const rank = members.all.findIndex((member) => member.id === id);
+    return rank < 0 || status === 'lagging' ? Number.POSITIVE_INFINITY : staggerMs * (rank + 1);
   }
 }

@@ -11,13 +11,14 @@ import { type CallResult, ChangeWriter } from '../calls/change-writer.ts';
 export class LibraryWriter extends ChangeWriter {
   override async commit(call: MapCall | Promise<MapCall>, signal: AbortSignal | undefined): Promise<CallResult> {
     const writer = { commit: super.commit.bind(this) };
-    for (const addsJobRoom of [false, true])
+    for (const addsJobQuota of [false, true])
       try {
         return await writer.commit(call, signal);
       } catch (error) {
         if (!isPaxakosError(error, 'PAXAKOS_MAP_FULL')) throw error;
         if (
-          (await commitStep({ writer }, { kind: 'limits', keysMax: 0, bytesMax: 0, addsJobRoom }, signal)) === undefined
+          (await commitStep({ writer }, { kind: 'limits', keysMax: 0, bytesMax: 0, addsJobQuota }, signal)) ===
+          undefined
         )
           throw error;
       }

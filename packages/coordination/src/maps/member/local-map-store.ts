@@ -13,7 +13,7 @@ import { combinedState, currentState } from '../../state/combined/coordinated.ts
 import { type RestoreGate, restoreGateOf } from '../../state/combined/restore-gate.ts';
 import type { KeyAddress, KeyRange, KeySelection } from '../../state/entries/key-selection.ts';
 import { batchVersion, type MapItem, mapsVersion } from '../../state/entries/map-entry.ts';
-import type { MapUsage } from '../../state/table/map-room.ts';
+import type { MapUsage } from '../../state/table/map-quotas.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
 import { KeyExpirer } from '../expiry/key-expirer.ts';
 import type {

@@ -15,9 +15,9 @@ import {
 } from '../../state/entries/map-entry.ts';
 import { batchBytesMax, rangeKeyBytes } from '../calls/change-writer.ts';
 import { limitsKey } from '../calls/map-limits.ts';
-import { ChangeVerdicts } from './change-verdicts.ts';
+import { ChangeDecisions } from './change-decisions.ts';
 import type { LocalMapStore } from './local-map-store.ts';
-import { runsSchedules } from './room-watch.ts';
+import { runsSchedules } from './quota-watch.ts';
 import { accessTo, hasHiddenBound, hiddenInRange } from './screen-maps.ts';
 
 /** The maximum number of keys in all range conditions of a batch, because every member must scan them. */
@@ -25,7 +25,7 @@ const rangeKeysMax = batchBytesMax / rangeKeyBytes;
 
 /** Validates and authorizes every map entry that a client sends. */
 export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store: LocalMapStore): void {
-  const patience = new ChangeVerdicts(store.clock);
+  const decider = new ChangeDecisions(store.clock);
   const check = async (entry: MapEntry | BatchEntry, caller: ClientCaller): Promise<AnyLogEntry> => {
     if (entry.type === 'map/batch' && !runsSchedules(host) && changesJobs(entry))
       throw new InvalidError(
@@ -33,7 +33,7 @@ export function guardMaps(host: DecorationHost<AnyLogEntry, ClientsNeeds>, store
         false,
         'for jobs, start all members with schedules: true, and leave the flag schedules on',
       );
-    if (entry.type === 'map/batch') return checkedBatch(store, entry, caller, patience);
+    if (entry.type === 'map/batch') return checkedBatch(store, entry, caller, decider);
     if (entry.type !== 'map/transact') throw onlyMembers(entry);
     checkRequest(entry, isTransaction(entry));
     if (caller.isRestricted) await demandChange(caller, entry, false);
@@ -92,21 +92,21 @@ async function demandCall(caller: ClientCaller, call: MapCall): Promise<void> {
 async function allowedCalls(
   calls: readonly MapCall[],
   caller: ClientCaller,
-  patience: ChangeVerdicts,
+  decider: ChangeDecisions,
 ): Promise<readonly BatchCall[]> {
-  const verdicts = await patience.on(calls, (call) => demandCall(caller, call));
+  const decisions = await decider.on(calls, (call) => demandCall(caller, call));
   // This error makes a client of any release resend its batch in two halves, in order. So only the slow call can time out in the end.
-  if (verdicts.includes('late'))
+  if (decisions.includes('late'))
     throw new InvalidError('entry', undefined, 'send its calls apart', 'has a call for which authorize is slow');
-  if (!verdicts.includes('allowed')) throw verdicts[0];
-  return calls.map((call, at): BatchCall => (verdicts[at] === 'allowed' ? call : 'refused'));
+  if (!decisions.includes('allowed')) throw decisions[0];
+  return calls.map((call, at): BatchCall => (decisions[at] === 'allowed' ? call : 'refused'));
 }
 
 async function checkedBatch(
   store: LocalMapStore,
   entry: BatchEntry,
   caller: ClientCaller,
-  patience: ChangeVerdicts,
+  decider: ChangeDecisions,
 ): Promise<AnyLogEntry> {
   const version = batchVersionOf(entry.bytes) ?? 0;
   if (version < batchVersion || version > mapsVersion) throw tooNew(version);
@@ -124,7 +124,7 @@ async function checkedBatch(
     throw new InvalidError('transaction', undefined, remedy, `has ranges with ${rangeKeys} keys in all`);
   }
   const checked = withOneWish(
-    caller.isRestricted ? await allowedCalls(calls as readonly MapCall[], caller, patience) : calls,
+    caller.isRestricted ? await allowedCalls(calls as readonly MapCall[], caller, decider) : calls,
   );
   if (checked.every((call, at) => call === calls[at])) return entry;
   return { ...entry, bytes: encodeBatch(checked) } as BatchEntry;

@@ -1,5 +1,5 @@
 import { combinedState } from '../../state/combined/coordinated.ts';
-import type { RoomUsage } from '../../state/table/map-room.ts';
+import type { RoomUsage } from '../../state/table/map-quotas.ts';
 
 /** The size of a map, and its first keys in their order. */
 export interface MapOutline {

@@ -6,7 +6,7 @@ import {
   type ClientServices,
   checkRequest,
 } from '@paxakos/link';
-import { readVerdictsMs, verdictsOn } from '../../shared/verdicts.ts';
+import { decisionsOn, readDecisionsMs } from '../../shared/access-decisions.ts';
 import { combinedState } from '../../state/combined/coordinated.ts';
 import { bytesOf } from '../../state/entries/change-history.ts';
 import type { KeyAddress, KeyRange } from '../../state/entries/key-selection.ts';
@@ -52,10 +52,10 @@ const getService = (clock: Clock): ClientService => ({
   isAffectedBy: () => false,
   async authorize(request, caller): Promise<Uint8Array> {
     const keys = checkedKeyBytes(request);
-    const verdicts = await verdictsOn(keys, (key) => caller.demand([accessTo(key)]), clock, readVerdictsMs);
+    const decisions = await decisionsOn(keys, (key) => caller.demand([accessTo(key)]), clock, readDecisionsMs);
     // For a single key, throw the error itself, because the binary answer cannot carry the reason for a refusal.
-    if (keys.length === 1 && verdicts[0] !== 'allowed') throw verdicts[0];
-    return encodeKeys(keys.map((key, at) => (verdicts[at] === 'allowed' ? key : withheldKey)));
+    if (keys.length === 1 && decisions[0] !== 'allowed') throw decisions[0];
+    return encodeKeys(keys.map((key, at) => (decisions[at] === 'allowed' ? key : withheldKey)));
   },
   prepare(request) {
     const keys = checkedKeyBytes(request);
@@ -79,8 +79,8 @@ const viewService = (clock: Clock): ClientService => ({
   async authorize(bytes, caller): Promise<JudgedView> {
     const request = checkedView(bytes);
     const demand = (read: Read): Promise<void> => caller.demand([accessOf(read)]);
-    const verdicts = await verdictsOn(request.keys, demand, clock, readVerdictsMs, request.awaited);
-    const withheld = verdicts.map((each) =>
+    const decisions = await decisionsOn(request.keys, demand, clock, readDecisionsMs, request.awaited);
+    const withheld = decisions.map((each) =>
       each === 'allowed' ? undefined : each === 'late' ? each : { refusal: each.message },
     );
     return { ...request, withheld, aheadBytes: 0 };

@@ -5,7 +5,7 @@ import type { ClusterLink, QueryOptions } from '@paxakos/link';
 import { lacksService } from '@paxakos/link';
 import type { KeyAddress, KeyRange, KeySelection } from '../../state/entries/key-selection.ts';
 import type { MapItem } from '../../state/entries/map-entry.ts';
-import type { MapUsage } from '../../state/table/map-room.ts';
+import type { MapUsage } from '../../state/table/map-quotas.ts';
 import type { ReadCache } from '../cache/read-cache.ts';
 import type {
   ChangeContent,

@@ -58,7 +58,7 @@ export class TrialRun<Result> implements ItemSource {
   agreesAt(at: number): boolean {
     const [{ item, items }, seen = 0] = [this.slots[at] as Slot, this.#seen[at]];
     if (typeof seen === 'number') return seen === (item?.version ?? 0);
-    return seen.length === items.length && seen.every(({ version }, place) => version === items[place]?.version);
+    return seen.length === items.length && seen.every(({ version }, position) => version === items[position]?.version);
   }
 
   get(map: string, key: string, isPeek = false): MapItem | undefined {

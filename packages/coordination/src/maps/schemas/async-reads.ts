@@ -6,13 +6,13 @@ import { contentOf, isRecord, plainCopyOf } from '../../shared/plain-values.ts';
 import { missingFields } from './missing-fields.ts';
 
 /** The result of running a schema on a stored value. `'refused'`: it has returned issues. `'failed'`: it has thrown or rejected. */
-export type Verdict = { readonly value: unknown } | 'refused' | 'failed';
+export type SchemaOutcome = { readonly value: unknown } | 'refused' | 'failed';
 
 export interface AsyncReadsParts {
   readonly clock: Clock;
   decode(bytes: Uint8Array): unknown;
   /** Runs the schema for a read. Never rejects. */
-  verdictOf(bytes: Uint8Array): Verdict | Promise<Verdict>;
+  outcomeOf(bytes: Uint8Array): SchemaOutcome | Promise<SchemaOutcome>;
   /** Returns the stored value with the defaults that are in this output. */
   complete(bytes: Uint8Array, output: unknown): unknown;
   /** Is called if a read skips the schema, because other values with the same fields have needed no default. */
@@ -98,12 +98,12 @@ export class AsyncReads {
       kind.failures += 1;
       kind.failedAt = run.failedAt = clock.now();
     };
-    const completed = Promise.resolve(this.#parts.verdictOf(bytes)).then((verdict) => {
-      if (verdict === 'failed') return fail();
+    const completed = Promise.resolve(this.#parts.outcomeOf(bytes)).then((outcome) => {
+      if (outcome === 'failed') return fail();
       kind.failures = 0;
-      if (verdict === 'refused') return undefined;
-      kind.lacksDefaults ||= missingFields(verdict.value, this.#parts.decode(bytes)).length > 0;
-      return this.#parts.complete(bytes, verdict.value);
+      if (outcome === 'refused') return undefined;
+      kind.lacksDefaults ||= missingFields(outcome.value, this.#parts.decode(bytes)).length > 0;
+      return this.#parts.complete(bytes, outcome.value);
     });
     const run: Run = { completed, failedAt: Number.POSITIVE_INFINITY };
     const isTrial = kind.lacksDefaults === undefined || kind.failures > 0;

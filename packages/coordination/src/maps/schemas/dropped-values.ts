@@ -26,7 +26,7 @@ const namesMax = 16;
 const strangeKey = 'paxakos/unknown';
 
 /** Identifies a field by its depth and name. Full paths could be countless, because the keys of a record are data. */
-const nameOf = ({ field }: Match): string => `${field.place.length} ${field.key}`;
+const nameOf = ({ field }: Match): string => `${field.path.length} ${field.key}`;
 
 /**
  * Decides which of the fields that a schema drops from a written value must be stored anyway (H118).
@@ -79,14 +79,14 @@ export class DroppedValues {
     const paired = new Set<string>();
     const predecessors = new Map<unknown, unknown>([[this.#output, stored]]);
     const matches = this.#fields.flatMap((field) => {
-      const { place, item, key, value } = field;
-      const ofItems = place.slice(0, place.lastIndexOf(null) + 1);
+      const { path, item, key, value } = field;
+      const ofItems = path.slice(0, path.lastIndexOf(null) + 1);
       if (ofItems.length > 0 && paired.size < paired.add(JSON.stringify(ofItems)).size) {
         const all = valuesAt(this.#output, ofItems);
         for (const [at, each] of predecessorsOf(all, valuesAt(stored, ofItems), known).entries())
           predecessors.set(all[at], each);
       }
-      const [holder] = valuesAt(predecessors.get(item), place.slice(ofItems.length, -1));
+      const [holder] = valuesAt(predecessors.get(item), path.slice(ofItems.length, -1));
       const isSame = valuesAt(holder, [key]).some((former) => contentOf(former) === contentOf(value));
       return isSame ? [{ field, holder: holder as Fields }] : [];
     });

@@ -15,39 +15,42 @@ export function predecessorsOf(
 ): readonly unknown[] {
   const pairs = new Map<number, number>();
   const free = new Set(stored.keys());
-  const pair = (at: number, place: number): void => {
-    if (!pairs.has(at) && free.delete(place)) pairs.set(at, place);
+  const pair = (at: number, position: number): void => {
+    if (!pairs.has(at) && free.delete(position)) pairs.set(at, position);
   };
   const open = (): readonly number[] => [...items.keys()].filter((at) => !pairs.has(at));
   const [contents, storedContents] = [items.map(contentOf), stored.map(contentOf)];
   for (const at of items.keys()) if (contents[at] === storedContents[at]) pair(at, at);
-  const equals = placesBy([...free].reverse(), (place) => [storedContents[place]]);
+  const equals = positionsBy([...free].reverse(), (position) => [storedContents[position]]);
   for (const at of open()) pair(at, equals.get(contents[at])?.pop() ?? -1);
-  const sharers = placesBy(free, (place) => marksOf(stored[place]));
+  const sharers = positionsBy(free, (position) => marksOf(stored[position]));
   const likenesses = open().flatMap((at) => {
     const scores = new Map<number, number>();
     for (const mark of marksOf(items[at])) {
-      const places = sharers.get(mark) ?? [];
+      const positions = sharers.get(mark) ?? [];
       const weight = known.get(items[at])?.has(mark) === false ? 0.1 : 1;
-      if (places.length <= sharersMax)
-        for (const place of places) scores.set(place, (scores.get(place) ?? 0) + weight / places.length);
+      if (positions.length <= sharersMax)
+        for (const position of positions) scores.set(position, (scores.get(position) ?? 0) + weight / positions.length);
     }
-    return Array.from(scores, ([place, score]) => ({ at, place, score: score + (place === at ? 1e-6 : 0) }));
+    return Array.from(scores, ([position, score]) => ({ at, position, score: score + (position === at ? 1e-6 : 0) }));
   });
-  for (const { at, place } of likenesses.sort((one, other) => other.score - one.score)) pair(at, place);
+  for (const { at, position } of likenesses.sort((one, other) => other.score - one.score)) pair(at, position);
   // Pair the remaining items by their order, because they have nothing in common.
   const rest = [...free];
   for (const [next, at] of open().entries()) pair(at, rest[next] ?? -1);
   return items.map((_, at) => stored[pairs.get(at) ?? -1]);
 }
 
-function placesBy<Key>(places: Iterable<number>, keysOf: (place: number) => Iterable<Key>): ReadonlyMap<Key, number[]> {
+function positionsBy<Key>(
+  positions: Iterable<number>,
+  keysOf: (position: number) => Iterable<Key>,
+): ReadonlyMap<Key, number[]> {
   const found = new Map<Key, number[]>();
-  for (const place of places)
-    for (const key of keysOf(place)) {
+  for (const position of positions)
+    for (const key of keysOf(position)) {
       const others = found.get(key);
-      if (others === undefined) found.set(key, [place]);
-      else others.push(place);
+      if (others === undefined) found.set(key, [position]);
+      else others.push(position);
     }
   return found;
 }

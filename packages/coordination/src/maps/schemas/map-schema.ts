@@ -4,7 +4,7 @@ import { andThen } from '../../shared/and-then.ts';
 import { type AsyncContext, loadAsyncHooks } from '../../shared/async-hooks.ts';
 import { contentOf } from '../../shared/plain-values.ts';
 import type { WarnOnce } from '../../shared/warn-once.ts';
-import { AsyncReads, defaultsMsMax, type Verdict } from './async-reads.ts';
+import { AsyncReads, defaultsMsMax, type SchemaOutcome } from './async-reads.ts';
 import { ValueDefaults } from './value-defaults.ts';
 import type { SchemaResult, ValueSchema } from './value-schema.ts';
 import { withoutChecks } from './without-checks.ts';
@@ -74,15 +74,15 @@ export class MapSchema<Value> {
     this.#defaults = new ValueDefaults({
       decode: parts.decode,
       outputOf: (bytes) => andThen(() => this.attemptStored(() => this.#parts.decode(bytes)), outputIn),
-      onUnsteady: (place) =>
+      onUnsteady: (path) =>
         this.#warn(
-          `gives the field ${JSON.stringify(place)} another default on each call, so a read leaves it out of the values that lack it: set each of these values again`,
+          `gives the field ${JSON.stringify(path)} another default on each call, so a read leaves it out of the values that lack it: set each of these values again`,
         ),
     });
     this.#asyncReads = new AsyncReads({
       clock: parts.clock,
       decode: parts.decode,
-      verdictOf: (bytes) => this.#verdictForRead(bytes),
+      outcomeOf: (bytes) => this.#outcomeForRead(bytes),
       complete: (bytes, output) => this.#defaults.complete(parts.decode(bytes), bytes, output),
       onSkipped: () =>
         this.#warn(
@@ -170,8 +170,8 @@ export class MapSchema<Value> {
 
   #completed(stored: unknown, bytes: Uint8Array): unknown {
     return andThen(
-      () => this.#verdictForRead(bytes),
-      (verdict) => (typeof verdict === 'string' ? stored : this.#defaults.complete(stored, bytes, verdict.value)),
+      () => this.#outcomeForRead(bytes),
+      (outcome) => (typeof outcome === 'string' ? stored : this.#defaults.complete(stored, bytes, outcome.value)),
     );
   }
 
@@ -187,8 +187,8 @@ export class MapSchema<Value> {
     return this.#parts.decode(bytes);
   }
 
-  #verdictForRead(bytes: Uint8Array): Verdict | Promise<Verdict> {
-    return andThen<Attempt, Verdict>(
+  #outcomeForRead(bytes: Uint8Array): SchemaOutcome | Promise<SchemaOutcome> {
+    return andThen<Attempt, SchemaOutcome>(
       () => this.attemptStored(() => this.#parts.decode(bytes)),
       (result) => {
         if (result !== undefined && result.issues === undefined) return result;

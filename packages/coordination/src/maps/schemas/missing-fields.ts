@@ -4,11 +4,11 @@ import { isRecord } from '../../shared/plain-values.ts';
 type Fields = Readonly<Record<string, unknown>>;
 
 /** The keys that lead to a field. `null` stands for any item of an array. */
-export type Place = readonly (string | null)[];
+export type FieldPath = readonly (string | null)[];
 
 /** A field that one value has, and another one lacks. */
 export interface MissingField {
-  readonly place: Place;
+  readonly path: FieldPath;
   readonly key: string;
   readonly value: unknown;
   /** The object that lacks the field. */
@@ -25,18 +25,18 @@ const depthMax = 500;
 const movedMax = 1_000;
 
 /** Returns a text such as `items[].gift`. */
-export const textOf = (place: Place): string =>
-  place.map((step, at) => (step === null ? '[]' : at === 0 ? step : `.${step}`)).join('');
+export const textOf = (path: FieldPath): string =>
+  path.map((step, at) => (step === null ? '[]' : at === 0 ? step : `.${step}`)).join('');
 
 /** Returns the fields, at any depth, that `whole` has and `part` lacks. */
 export function missingFields(whole: unknown, part: unknown): readonly MissingField[] {
   const found: MissingField[] = [];
-  const place: (string | null)[] = [];
+  const path: (string | null)[] = [];
   const enter = (step: string | null, full: unknown, lacking: unknown, item: unknown): void => {
-    if (typeof full !== 'object' || full === lacking || place.length >= depthMax) return;
-    place.push(step);
+    if (typeof full !== 'object' || full === lacking || path.length >= depthMax) return;
+    path.push(step);
     compare(full, lacking, item);
-    place.pop();
+    path.pop();
   };
   const compare = (full: unknown, lacking: unknown, item: unknown): void => {
     if (Array.isArray(full) && Array.isArray(lacking))
@@ -46,7 +46,7 @@ export function missingFields(whole: unknown, part: unknown): readonly MissingFi
         const [value, other] = [full[key], Object.hasOwn(lacking, key) ? lacking[key] : undefined];
         if (other !== undefined) enter(key, value, other, item);
         else if (value !== undefined && key !== '__proto__')
-          found.push({ place: [...place, key], key, value, owner: lacking, holder: full, item });
+          found.push({ path: [...path, key], key, value, owner: lacking, holder: full, item });
       }
   };
   compare(whole, part, part);
@@ -54,9 +54,9 @@ export function missingFields(whole: unknown, part: unknown): readonly MissingFi
 }
 
 /** Returns all values at a path. There can be several if the path leads through an array. */
-export function valuesAt(value: unknown, place: Place): readonly unknown[] {
+export function valuesAt(value: unknown, path: FieldPath): readonly unknown[] {
   let found = [value];
-  for (const step of place)
+  for (const step of path)
     found = found.flatMap((each): readonly unknown[] => {
       if (step === null) return Array.isArray(each) ? each : [];
       return isRecord(each) && Object.hasOwn(each, step) ? [each[step]] : [];
@@ -67,19 +67,21 @@ export function valuesAt(value: unknown, place: Place): readonly unknown[] {
 /** Returns for each item of `full` the corresponding item of `other`. The indexes can differ, because a schema may sort or filter an array. */
 function partnersOf(full: readonly unknown[], other: readonly unknown[]): readonly unknown[] {
   if (full.length === other.length && full.every((item, at) => isLike(item, other[at]))) return other;
-  const isInPlace = (at: number): boolean => full.length === other.length && isLike(full[at], other[at]);
-  const free = new Set([...other.keys()].filter((at) => !isInPlace(at)));
+  const isUnmoved = (at: number): boolean => full.length === other.length && isLike(full[at], other[at]);
+  const free = new Set([...other.keys()].filter((at) => !isUnmoved(at)));
   const isSearched = free.size <= movedMax;
-  const places = full.map((item, at) => {
-    if (isInPlace(at)) return at;
-    if (isSearched) for (const place of free) if (isLike(item, other[place]) && free.delete(place)) return place;
+  const positions = full.map((item, at) => {
+    if (isUnmoved(at)) return at;
+    if (isSearched)
+      for (const position of free) if (isLike(item, other[position]) && free.delete(position)) return position;
     return undefined;
   });
-  if (full.length !== other.length) return places.map((place) => (place === undefined ? undefined : other[place]));
+  if (full.length !== other.length)
+    return positions.map((position) => (position === undefined ? undefined : other[position]));
   // The schema has changed the remaining items, and may have moved them too.
-  const marks = new Map(isSearched ? Array.from(free, (place) => [place, marksOf(other[place])]) : []);
-  return places.map((place, at) => {
-    if (place !== undefined) return other[place];
+  const marks = new Map(isSearched ? Array.from(free, (position) => [position, marksOf(other[position])]) : []);
+  return positions.map((position, at) => {
+    if (position !== undefined) return other[position];
     const nearest = isSearched ? nearestOf(marksOf(full[at]), marks, at) : at;
     marks.delete(nearest);
     return other[nearest];
@@ -100,10 +102,10 @@ export function marksOf(item: unknown, path = '', marks: Set<string> = new Set()
 /** Returns the index of the item that shares the most marks. In a tie, prefers `at`. */
 function nearestOf(own: ReadonlySet<string>, others: ReadonlyMap<number, ReadonlySet<string>>, at: number): number {
   let [nearest, most] = [at, -1];
-  for (const [place, marks] of others) {
-    let shared = place === at ? 0.5 : 0;
+  for (const [position, marks] of others) {
+    let shared = position === at ? 0.5 : 0;
     for (const mark of own) if (marks.has(mark)) shared += 1;
-    if (shared > most) [nearest, most] = [place, shared];
+    if (shared > most) [nearest, most] = [position, shared];
   }
   return nearest;
 }

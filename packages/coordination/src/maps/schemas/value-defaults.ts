@@ -8,7 +8,7 @@ export interface DefaultsParts {
   /** Returns the schema's output for a stored value; `undefined` if the schema refuses it. */
   outputOf(bytes: Uint8Array): unknown;
   /** Called with each path whose default differs from call to call. */
-  onUnsteady(place: string): void;
+  onUnsteady(path: string): void;
 }
 
 /** The missing fields of a value, by their path. */
@@ -24,17 +24,17 @@ interface Sample {
 type Answer = boolean | undefined | Promise<boolean | undefined>;
 
 /** Only this many paths are remembered, because the keys of a record can be data. Further paths are tested again in each read. */
-const placesMax = 64;
+const pathsMax = 64;
 
-const contentAt = (defaults: Defaults, place: string): string =>
-  contentOf(defaults.get(place)?.map(({ value }) => value)) ?? '';
+const contentAt = (defaults: Defaults, path: string): string =>
+  contentOf(defaults.get(path)?.map(({ value }) => value)) ?? '';
 
 function defaultsIn(output: unknown, stored: unknown): Defaults {
   const defaults = new Map<string, MissingField[]>();
   for (const field of missingFields(output, stored)) {
-    const place = textOf(field.place);
-    const fields = defaults.get(place);
-    if (fields === undefined) defaults.set(place, [field]);
+    const path = textOf(field.path);
+    const fields = defaults.get(path);
+    if (fields === undefined) defaults.set(path, [field]);
     else fields.push(field);
   }
   return defaults;
@@ -85,7 +85,7 @@ export class ValueDefaults {
     };
     const defaults = defaultsIn(output, stored);
     if (defaults.size === 0) return stored;
-    const steady = Array.from(defaults.keys(), (place) => this.#steadyAt(place, defaults, bytes));
+    const steady = Array.from(defaults.keys(), (path) => this.#steadyAt(path, defaults, bytes));
     if (!steady.some((each) => each instanceof Promise)) return add((steady as MissingField[][]).flat());
     return Promise.all(steady.map(async (each) => each)).then((all) => add(all.flat()));
   }
@@ -95,43 +95,43 @@ export class ValueDefaults {
    * default can depend on other fields. So a default counts as varying only if the same value gets two different ones.
    */
   #steadyAt(
-    place: string,
+    path: string,
     defaults: Defaults,
     bytes: Uint8Array,
   ): readonly MissingField[] | Promise<readonly MissingField[]> {
-    const known = this.#samples.get(place);
+    const known = this.#samples.get(path);
     if (known === 'unsteady') return [];
-    const [fields = [], content] = [defaults.get(place), contentAt(defaults, place)];
+    const [fields = [], content] = [defaults.get(path), contentAt(defaults, path)];
     if (known?.content === content) return fields;
     const sample = { bytes: bytes.slice(), content };
     // Use the first trial that gives an answer. A rule such as `at <= Date.now()` refuses a value at the shifted time, and another rule may refuse
     // the old sample by now.
     const trials = [
-      () => known && this.#repeats(known, place),
-      () => muchEarlier(() => this.#repeats(sample, place)),
-      () => this.#repeats(sample, place),
+      () => known && this.#repeats(known, path),
+      () => muchEarlier(() => this.#repeats(sample, path)),
+      () => this.#repeats(sample, path),
     ];
     return andThen(
       () => firstAnswerOf(trials),
       (repeats) => {
         // Another read may have ended its trial meanwhile.
-        const isSteady = repeats !== false && this.#samples.get(place) !== 'unsteady';
+        const isSteady = repeats !== false && this.#samples.get(path) !== 'unsteady';
         // Keep this value as the next sample, because its variant may have a different default than the old sample.
-        if (this.#samples.has(place) || this.#samples.size < placesMax)
-          this.#samples.set(place, isSteady ? sample : 'unsteady');
-        if (!isSteady) this.#parts.onUnsteady(place);
+        if (this.#samples.has(path) || this.#samples.size < pathsMax)
+          this.#samples.set(path, isSteady ? sample : 'unsteady');
+        if (!isSteady) this.#parts.onUnsteady(path);
         return isSteady ? fields : [];
       },
     );
   }
 
   /** Returns whether the schema gives the sample the same default again. */
-  #repeats({ bytes, content }: Sample, place: string): Answer {
+  #repeats({ bytes, content }: Sample, path: string): Answer {
     return andThen(
       () => this.#parts.outputOf(bytes),
       (output) => {
         const again = defaultsIn(output, this.#parts.decode(bytes));
-        return again.has(place) ? contentAt(again, place) === content : undefined;
+        return again.has(path) ? contentAt(again, path) === content : undefined;
       },
     );
   }

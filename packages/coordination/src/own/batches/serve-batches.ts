@@ -2,7 +2,7 @@ import type { Clock } from '@paxakos/core/contracts';
 import { ByteWriter } from '@paxakos/core/plugin-kit';
 import { ForbiddenError } from '@paxakos/errors';
 import { type ClientCaller, type ClientService, checkRequest, type QueryWait } from '@paxakos/link';
-import { readVerdictsMs, verdictsOn } from '../../shared/verdicts.ts';
+import { decisionsOn, readDecisionsMs } from '../../shared/access-decisions.ts';
 import { isSameBytes } from '../../state/combined/same-bytes.ts';
 import { type QueryAnswer, type QueryMessage, resultBytesMax } from '../query-messages.ts';
 import { type BatchAnswer, decodeQueries, encodeQueries, writeAnswer } from './batch-messages.ts';
@@ -33,8 +33,8 @@ export function batchesOf(steps: QuerySteps, clock: Clock): ClientService {
       // Treat any error as a refusal, such as a malformed argument. The caller resends that query alone, and then gets the real error.
       const demand = (query: QueryMessage): Promise<void> =>
         steps.demand(query, caller).catch(() => Promise.reject(new ForbiddenError(query.name)));
-      const verdicts = await verdictsOn(queries, demand, clock, readVerdictsMs);
-      return encodeQueries(queries.map((query, at) => (verdicts[at] === 'allowed' ? query : withheld)));
+      const decisions = await decisionsOn(queries, demand, clock, readDecisionsMs);
+      return encodeQueries(queries.map((query, at) => (decisions[at] === 'allowed' ? query : withheld)));
     },
     prepare(request, wait) {
       const queries = checked(request);

@@ -19,7 +19,7 @@ import { migratesDifferently, objectionOf, type VersionReport, type VersionStatu
 const hurriedMs = 20;
 const calmMs = 250;
 /** After a start, calls wait at most this many milliseconds to learn whether the switch happens. */
-const verdictMsMax = 5_000;
+const startupWaitMsMax = 5_000;
 /** A switch holds back appends for at most this many milliseconds in each of its two waits, plus the time of the last trial migrations. */
 const holdMsMax = 5_000;
 
@@ -45,7 +45,7 @@ export class VersionSwitch {
    */
   #triedRound = 0;
   #isSettled = false;
-  #verdict: Promise<void> | undefined;
+  #startupWait: Promise<void> | undefined;
   #endWait = (): void => {};
   /** Updates the maps that describe the state, if the member has maps. */
   keepRecords = async (_state: VersionedState): Promise<void> => {};
@@ -65,7 +65,7 @@ export class VersionSwitch {
       });
     whenAborted(host.signal, () => this.#settle());
     host.problems?.add(() => this.#problem());
-    const calmAt = host.clock.now() + verdictMsMax;
+    const calmAt = host.clock.now() + startupWaitMsMax;
     host.poll(async () => {
       const isDone = await this.#step().catch((error: unknown) => {
         if (!isPaxakosError(error)) throw error;
@@ -84,21 +84,21 @@ export class VersionSwitch {
    * first call of a single process would still get the former version. The first entry of a fresh state also waits until its version mark is
    * stored.
    */
-  verdict(isForEntry = false): Promise<void> | undefined {
+  startupWait(isForEntry = false): Promise<void> | undefined {
     if (this.#isSettled || !(this.state?.pending.length || (isForEntry && this.state?.isFresh))) return undefined;
-    this.#verdict ??= endWithin(
+    this.#startupWait ??= endWithin(
       this.#host.clock,
-      verdictMsMax,
+      startupWaitMsMax,
       new Promise<void>((resolve) => {
         this.#endWait = resolve;
       }),
     ).then(() => this.#settle());
-    return this.#verdict;
+    return this.#startupWait;
   }
 
   #settle(): void {
     this.#isSettled = true;
-    this.#verdict = undefined;
+    this.#startupWait = undefined;
     this.#endWait();
   }
 

@@ -36,10 +36,10 @@ export class HandlerJobs {
   first: { readonly round: RoundNum; readonly version: number; readonly raisesFormat: boolean } | undefined;
   onFirst: (() => void) | undefined;
   onInvalid: ((error: Error) => void) | undefined;
-  onDoubt: ((topic: string, reason: string) => void) | undefined;
+  onDateWarning: ((topic: string, reason: string) => void) | undefined;
   readonly #maps: MapTable;
   readonly #planner = jobPlanner((operation) => this.#operations.push(operation), {
-    warn: (topic, reason) => this.onDoubt?.(topic, reason),
+    warn: (topic, reason) => this.onDateWarning?.(topic, reason),
   });
   #operations: MapOperation[] = [];
   #isApplying = false;

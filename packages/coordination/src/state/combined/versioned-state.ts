@@ -152,9 +152,9 @@ export class VersionedState implements OwnState {
   successor(steps: number, isTrial = true): OwnState {
     this.#successors ??= [];
     const made = this.#successors;
-    const line = [this.inForce, ...this.pending];
+    const chain = [this.inForce, ...this.pending];
     while (made.length < steps) {
-      const [from, to] = line.slice(made.length) as [StateVersion, StateVersion];
+      const [from, to] = chain.slice(made.length) as [StateVersion, StateVersion];
       made.push(this.#isFresh ? to.state.create() : this.#migrated(made.at(-1) ?? this.current, from, to, isTrial));
     }
     return made[steps - 1] ?? this.current;

@@ -38,7 +38,7 @@ const limitsStep = 10;
 /** A condition with `follows`. It exists from version 5 on. */
 const followStep = 11;
 /** A change of the limits with `addsJobQuota`. It exists from version 6 on. */
-const jobRoomStep = 12;
+const jobQuotaStep = 12;
 /** These kinds exist from version 8 on. Their keys belong to the map of jobs. */
 const startStep = 13;
 const endStep = 14;
@@ -56,7 +56,7 @@ const soleSteps: readonly number[] = [
   prefixStep,
   keptIncrementStep,
   limitsStep,
-  jobRoomStep,
+  jobQuotaStep,
   startStep,
   mapLimitsStep,
   pauseStep,
@@ -67,7 +67,7 @@ const lastSteps: Readonly<Record<number, number>> = {
   3: turnStep,
   4: limitsStep,
   5: followStep,
-  6: jobRoomStep,
+  6: jobQuotaStep,
   8: mapLimitsStep,
   9: pauseStep,
 };
@@ -151,7 +151,7 @@ export function versionOf(call: BatchCall): number {
   if (step?.kind === 'pause' || isBoundStart(call) || operations.some(storesGroupedJob)) return kindsVersion;
   if (step?.kind === 'start' || step?.kind === 'end') return runsVersion;
   if (step?.kind === 'limits' ? step.map !== undefined : call.conditions.some(({ range }) => range)) return runsVersion;
-  if (step?.kind === 'limits' ? step.addsJobRoom : operations.some(({ map }) => map === jobsMap)) return jobsVersion;
+  if (step?.kind === 'limits' ? step.addsJobQuota : operations.some(({ map }) => map === jobsMap)) return jobsVersion;
   if (call.conditions.some(({ follows }) => follows !== undefined)) return chainVersion;
   const keepsTtl = step?.kind === 'increment' ? step.keepTtl : operations.some(({ keepTtl }) => keepTtl);
   return keepsTtl === true || step?.kind === 'limits' ? limitsVersion : step === undefined ? batchVersion : stepVersion;
@@ -229,7 +229,7 @@ function writeStep(writer: KeyWriter, step: NonNullable<MapCall['step']>, isBoun
     return writer.block(step.tail);
   }
   if (step.kind === 'limits') {
-    writer.u8(step.map !== undefined ? mapLimitsStep : step.addsJobRoom ? jobRoomStep : limitsStep);
+    writer.u8(step.map !== undefined ? mapLimitsStep : step.addsJobQuota ? jobQuotaStep : limitsStep);
     if (step.map !== undefined) writeCodeUnits(writer, step.map);
     writer.varint(step.keysMax);
     return writer.varint(step.bytesMax);
@@ -251,8 +251,8 @@ function readStep(reader: KeyReader, kind: number): NonNullable<MapCall['step']>
     const [lock, version] = [readCodeUnits(reader), reader.varint()];
     return { kind: 'start', key, holder, lock, version, head: reader.block(), tail: reader.block() };
   }
-  if (kind === jobRoomStep)
-    return { kind: 'limits', keysMax: reader.varint(), bytesMax: reader.varint(), addsJobRoom: true };
+  if (kind === jobQuotaStep)
+    return { kind: 'limits', keysMax: reader.varint(), bytesMax: reader.varint(), addsJobQuota: true };
   if (kind === mapLimitsStep)
     return { kind: 'limits', map: readCodeUnits(reader), keysMax: reader.varint(), bytesMax: reader.varint() };
   if (kind === limitsStep) return { kind: 'limits', keysMax: reader.varint(), bytesMax: reader.varint() };

@@ -124,7 +124,7 @@ export interface LimitsChange {
   readonly keysMax: number;
   readonly bytesMax: number;
   /** Also gives jobs and finished dates their own quota. */
-  readonly addsJobRoom?: boolean;
+  readonly addsJobQuota?: boolean;
   /** Sets the limits of this map alone. */
   readonly map?: string;
 }

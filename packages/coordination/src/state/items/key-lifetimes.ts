@@ -7,7 +7,7 @@ const listedMax = 16;
  * What has changed on a page since the expirer last looked: the shortest new time to live, and the earliest new deadline. `'all'` means that the
  * whole page must be scanned.
  */
-export type PageNews = { ttlMs: number; deadline: number } | 'all';
+export type PageUpdate = { ttlMs: number; deadline: number } | 'all';
 
 /**
  * The clock that the log keeps for keys with a time to live. `map/tick` entries advance it, so it survives restarts and snapshots.
@@ -20,7 +20,7 @@ export class KeyLifetimes {
   /** The number of keys with a time to live. */
   size = 0;
   /** The changes to each page since this node's expirer last read and cleared this map. */
-  readonly news: Map<KeyPage, PageNews> = new Map();
+  readonly updates: Map<KeyPage, PageUpdate> = new Map();
   /** Contains each key that has no deadline, by its page. */
   readonly #withoutDeadline = new Map<KeyPage, string[] | 'all'>();
 
@@ -30,7 +30,7 @@ export class KeyLifetimes {
 
   /** Notes that a page is new, or has received keys from another page. */
   touch(page: KeyPage): void {
-    this.news.set(page, 'all');
+    this.updates.set(page, 'all');
     this.#withoutDeadline.set(page, 'all');
   }
 
@@ -43,7 +43,7 @@ export class KeyLifetimes {
   }
 
   forget(page: KeyPage): void {
-    this.news.delete(page);
+    this.updates.delete(page);
     this.#withoutDeadline.delete(page);
   }
 
@@ -58,9 +58,9 @@ export class KeyLifetimes {
   }
 
   #lower(page: KeyPage, field: 'ttlMs' | 'deadline', ms: number): void {
-    const news = this.news.get(page) ?? { ttlMs: Number.POSITIVE_INFINITY, deadline: Number.POSITIVE_INFINITY };
-    if (news === 'all') return;
-    news[field] = Math.min(news[field], ms);
-    this.news.set(page, news);
+    const update = this.updates.get(page) ?? { ttlMs: Number.POSITIVE_INFINITY, deadline: Number.POSITIVE_INFINITY };
+    if (update === 'all') return;
+    update[field] = Math.min(update[field], ms);
+    this.updates.set(page, update);
   }
 }

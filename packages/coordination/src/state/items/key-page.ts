@@ -53,20 +53,20 @@ export class KeyPage {
 
   /** Returns the number of keys that are less than this one. */
   countBefore(key: string): number {
-    const place = this.search(key);
-    return place < 0 ? ~place : place;
+    const position = this.search(key);
+    return position < 0 ? ~position : position;
   }
 
-  keyAt(place: number): string {
-    return keyAt(this.#bytes, this.#startOf(place));
+  keyAt(position: number): string {
+    return keyAt(this.#bytes, this.#startOf(position));
   }
 
-  recordAt(place: number): KeyRecord {
-    return recordAt(this.#bytes, this.#startOf(place));
+  recordAt(position: number): KeyRecord {
+    return recordAt(this.#bytes, this.#startOf(position));
   }
 
   /** Returns an item that does not change afterwards. */
-  itemAt(place: number, key: string = this.keyAt(place), record: KeyRecord = this.recordAt(place)): MapItem {
+  itemAt(position: number, key: string = this.keyAt(position), record: KeyRecord = this.recordAt(position)): MapItem {
     const { map } = this;
     const { version, lifetime, valueBytes, end } = record;
     // Shared bytes never change, so a view is safe. It keeps the whole page in memory, which matters little for a large value or a snapshot.
@@ -77,11 +77,11 @@ export class KeyPage {
   }
 
   /** Replaces `count` records, starting at `position`, with the bytes of other records. */
-  splice(place: number, count: number, records: Uint8Array = noBytes): void {
+  splice(position: number, count: number, records: Uint8Array = noBytes): void {
     if (this.#block !== undefined) this.#leaveBlock();
     const starts = this.#starts;
-    const from = this.#startOf(place);
-    const to = this.#startOf(place + count);
+    const from = this.#startOf(position);
+    const to = this.#startOf(position + count);
     const shift = records.length - (to - from);
     const source = this.#bytes;
     const spare = source.length - (this.length + shift);
@@ -95,33 +95,33 @@ export class KeyPage {
     this.#bytes.set(records, from);
     this.length += shift;
     if (shift !== 0)
-      for (let later = place + count; later < starts.length; later += 1) (starts[later] as number) += shift;
+      for (let later = position + count; later < starts.length; later += 1) (starts[later] as number) += shift;
     const added: number[] = [];
     for (let at = 0; at < records.length; at = this.#note(records, at).end) added.push(from + at);
-    if (count !== 1 || added.length !== 1) starts.splice(place, count, ...added);
-    if (place === 0 && starts.length > 0) this.firstKey = this.keyAt(0);
+    if (count !== 1 || added.length !== 1) starts.splice(position, count, ...added);
+    if (position === 0 && starts.length > 0) this.firstKey = this.keyAt(0);
   }
 
   /** Moves about half of the bytes to a new page. The page must have two records or more. */
   split(): KeyPage {
     const firstHalf = countWhile(this.#starts, (at) => at < this.length / 2);
-    const place = Math.min(firstHalf, this.count - 1);
-    const page = new KeyPage(this.map, this.#bytes.subarray(this.#startOf(place), this.length));
+    const position = Math.min(firstHalf, this.count - 1);
+    const page = new KeyPage(this.map, this.#bytes.subarray(this.#startOf(position), this.length));
     // An empty splice makes the new page copy its bytes.
     page.splice(page.count, 0);
-    this.splice(place, this.count - place);
+    this.splice(position, this.count - position);
     return page;
   }
 
   /** Gives each of these keys that lacks a deadline one that counts from `time`. Returns the earliest of these, or infinity. */
   setDeadlines(time: number, keys: readonly string[] | 'all'): number {
     let earliest = Number.POSITIVE_INFINITY;
-    const places = keys === 'all' ? this.#starts.keys() : keys.map((key) => this.search(key));
-    for (const place of places) {
-      const lifetime = place < 0 ? undefined : this.recordAt(place).lifetime;
+    const positions = keys === 'all' ? this.#starts.keys() : keys.map((key) => this.search(key));
+    for (const position of positions) {
+      const lifetime = position < 0 ? undefined : this.recordAt(position).lifetime;
       if (lifetime === undefined || lifetime.deadline !== undefined) continue;
       if (this.#isShared) this.splice(this.count, 0);
-      putDeadlineAt(this.#bytes, this.#startOf(place), time + lifetime.ttlMs);
+      putDeadlineAt(this.#bytes, this.#startOf(position), time + lifetime.ttlMs);
       earliest = Math.min(earliest, time + lifetime.ttlMs);
     }
     return earliest;
@@ -152,7 +152,7 @@ export class KeyPage {
     return record;
   }
 
-  #startOf(place: number): number {
-    return this.#starts[place] ?? this.length;
+  #startOf(position: number): number {
+    return this.#starts[position] ?? this.length;
   }
 }

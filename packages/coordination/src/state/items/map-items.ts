@@ -21,7 +21,7 @@ type Span = readonly [page: KeyPage, from: number, to: number];
 interface Found {
   readonly key: string;
   readonly page: KeyPage | undefined;
-  readonly place: number;
+  readonly position: number;
 }
 
 const firstKeyOf = (page: KeyPage): string => page.firstKey;
@@ -53,22 +53,22 @@ export class MapItems {
   }
 
   get(key: string): MapItem | undefined {
-    const { page, place } = this.#find(key);
-    return place < 0 ? undefined : page?.itemAt(place, key);
+    const { page, position } = this.#find(key);
+    return position < 0 ? undefined : page?.itemAt(position, key);
   }
 
   recordOf(key: string): KeyRecord | undefined {
-    const { page, place } = this.#find(key);
-    return place < 0 ? undefined : page?.recordAt(place);
+    const { page, position } = this.#find(key);
+    return position < 0 ? undefined : page?.recordAt(position);
   }
 
   /** Sets a key. Returns its former record. */
   set(key: string, version: number, lifetime: Lifetime | undefined, value: Uint8Array): KeyRecord | undefined {
     const found = this.#find(key);
-    const { place } = found;
+    const { position } = found;
     let { page } = found;
-    if (place < 0) this.#found = undefined;
-    const former = place < 0 ? undefined : page?.recordAt(place);
+    if (position < 0) this.#found = undefined;
+    const former = position < 0 ? undefined : page?.recordAt(position);
     if (former !== undefined) this.#count(key.length, former, -1);
     this.#count(key.length, { lifetime, valueBytes: value.length }, 1);
     const record = encodeRecord(key, version, lifetime, value);
@@ -76,8 +76,8 @@ export class MapItems {
     if (page === undefined || (former === undefined && page.length > pageBytesMax)) {
       page = new KeyPage(this.#map, record.slice());
       this.#add(page);
-    } else if (place < 0) page.splice(~place, 0, record);
-    else page.splice(place, 1, record);
+    } else if (position < 0) page.splice(~position, 0, record);
+    else page.splice(position, 1, record);
     if (lifetime?.since === version) this.#lifetimes.begin(page, key, lifetime.ttlMs);
     this.#balance(page);
     return former;
@@ -85,12 +85,12 @@ export class MapItems {
 
   /** Deletes a key. Returns its former record. */
   delete(key: string): KeyRecord | undefined {
-    const { page, place } = this.#find(key);
-    if (page === undefined || place < 0) return undefined;
-    const former = page.recordAt(place);
+    const { page, position } = this.#find(key);
+    if (page === undefined || position < 0) return undefined;
+    const former = page.recordAt(position);
     this.#count(key.length, former, -1);
     this.#found = undefined;
-    page.splice(place, 1);
+    page.splice(position, 1);
     if (page.count === 0) this.#drop(page);
     else this.#balance(page);
     return former;
@@ -108,7 +108,7 @@ export class MapItems {
   }
 
   /** Yields the page and position of each key in a span, in key order or in reverse. The map must not change meanwhile. */
-  *places({ from, to }: KeySpan, reverse = false): IterableIterator<readonly [page: KeyPage, place: number]> {
+  *positions({ from, to }: KeySpan, reverse = false): IterableIterator<readonly [page: KeyPage, position: number]> {
     const start = reverse ? to : from;
     let page = start === undefined ? this.#pages.last : this.#pageOf(start);
     for (; page !== undefined; page = reverse ? page.previous : page.next) {
@@ -122,19 +122,19 @@ export class MapItems {
 
   /** Yields the first `countMax` items with a prefix whose versions are greater than `after`, in the order of their versions. */
   *byVersion(prefix: string, after: number, countMax: number): IterableIterator<MapItem> {
-    const found: { readonly version: number; readonly page: KeyPage; readonly place: number }[] = [];
+    const found: { readonly version: number; readonly page: KeyPage; readonly position: number }[] = [];
     let last = Number.POSITIVE_INFINITY;
     const trim = (): void => {
       found.sort((one, other) => one.version - other.version).splice(countMax);
       last = found.at(-1)?.version ?? last;
     };
     for (const [page, from, to] of this.spans(prefix))
-      for (let place = from; place < to && page.versionMax > after; place += 1) {
-        const { version } = page.recordAt(place);
-        if (after < version && version < last && found.push({ version, page, place }) >= 2 * countMax) trim();
+      for (let position = from; position < to && page.versionMax > after; position += 1) {
+        const { version } = page.recordAt(position);
+        if (after < version && version < last && found.push({ version, page, position }) >= 2 * countMax) trim();
       }
     trim();
-    for (const { page, place } of found) yield page.itemAt(place);
+    for (const { page, position } of found) yield page.itemAt(position);
   }
 
   /** Returns the pages as bytes that never change. */
@@ -151,9 +151,9 @@ export class MapItems {
     for (let page = this.#pages.first; page !== undefined; page = page.next) {
       // The values of a frozen page need no copy.
       page.freeze();
-      for (let place = 0; place < page.count; place += 1) {
-        const record = page.recordAt(place);
-        byKey.push(page.itemAt(place, undefined, record));
+      for (let position = 0; position < page.count; position += 1) {
+        const record = page.recordAt(position);
+        byKey.push(page.itemAt(position, undefined, record));
         deadlinesByKey.push(record.lifetime?.deadline);
       }
     }
@@ -185,7 +185,7 @@ export class MapItems {
   #find(key: string): Found {
     if (this.#found?.key === key) return this.#found;
     const page = this.#pageOf(key);
-    this.#found = { key, page, place: page?.search(key) ?? ~0 };
+    this.#found = { key, page, position: page?.search(key) ?? ~0 };
     return this.#found;
   }
 

@@ -52,7 +52,7 @@ export class SortedKeys<Item = string> {
     for (let at = this.#blockOf(first); at < this.#blocks.length; at += 1) {
       const block = this.#blocks[at] as Item[];
       const from = countWhile(block, (item) => this.#keyOf(item) < first);
-      for (let place = from; place < block.length; place += 1) yield block[place] as Item;
+      for (let position = from; position < block.length; position += 1) yield block[position] as Item;
     }
   }
 

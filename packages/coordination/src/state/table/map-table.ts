@@ -46,7 +46,7 @@ import { type FrozenKinds, JobKinds } from '../jobs/job-kinds.ts';
 import { isJobKind } from '../jobs/job-plans.ts';
 import { type FrozenRun, JobRuns } from '../jobs/job-runs.ts';
 import { applyChain } from './call-chain.ts';
-import { defaultLimits, type Growth, type MapLimits, MapRoom, type MapUsage, roomOf } from './map-room.ts';
+import { defaultLimits, type Growth, type MapLimits, MapQuotas, type MapUsage, quotaOf } from './map-quotas.ts';
 import { type FrozenOwnLimit, OwnLimits } from './own-limits.ts';
 import { isRangeAsRead } from './range-condition.ts';
 import { type FrozenQueue, TransactionQueue } from './transaction-queue.ts';
@@ -97,7 +97,7 @@ const nothing: FrozenMaps = { format: 1, version: 0, items: [], history: [] };
  */
 export class MapTable {
   readonly lifetimes: KeyLifetimes;
-  readonly room: MapRoom;
+  readonly room: MapQuotas;
   readonly ownLimits: OwnLimits;
   /** Called while an entry is applied, so it must not throw. */
   onJobChange: ((change: MapChange) => void) | undefined;
@@ -143,7 +143,7 @@ export class MapTable {
     this.#history = new ChangeHistory(history, base, (change, isLast) => this.#onDrop(change, isLast));
     this.ownLimits = new OwnLimits((map) => this.#maps.get(map), frozen.ownLimits);
     this.lifetimes = new KeyLifetimes(elapsedMs);
-    this.room = new MapRoom(frozen.limits, frozen.format >= jobsVersion);
+    this.room = new MapQuotas(frozen.limits, frozen.format >= jobsVersion);
     for (const [map, pages] of frozen.pages ?? []) this.#maps.set(map, new MapItems(map, this.lifetimes, pages));
     const deadlines = new Map(frozen.deadlines);
     for (const { map, key, version: since, value, ttlMs } of frozen.items) {
@@ -151,9 +151,9 @@ export class MapTable {
       this.#itemsOf(map).set(key, since, lifetime, value);
     }
     for (const [map, { size, bytes }] of this.#maps)
-      if (map !== schedulesMap) this.room.add(roomOf(map, false), size, bytes);
+      if (map !== schedulesMap) this.room.add(quotaOf(map, false), size, bytes);
     for (const item of this.range({ map: schedulesMap, prefix: '', after: '', limit: Number.POSITIVE_INFINITY }))
-      this.room.add(roomOf(schedulesMap, item.ttlMs !== undefined), 1, bytesOf(item));
+      this.room.add(quotaOf(schedulesMap, item.ttlMs !== undefined), 1, bytesOf(item));
   }
 
   /** The handlers for map entries. */
@@ -181,7 +181,7 @@ export class MapTable {
   /** The highest version of the format `maps` that the table has applied. */
   get format(): FrozenMaps['format'] {
     if (this.runs !== undefined) return this.kinds === undefined ? runsVersion : kindsVersion;
-    if (this.room.limits !== undefined) return this.room.hasJobRoom ? 6 : this.#hasChains ? 5 : 4;
+    if (this.room.limits !== undefined) return this.room.hasJobQuota ? 6 : this.#hasChains ? 5 : 4;
     return this.#forgotten === undefined ? 1 : this.#queue === undefined ? 2 : 3;
   }
 
@@ -193,7 +193,7 @@ export class MapTable {
       map_bytes: own.bytes,
       ...this.ownLimits.fullestWithin(this.room.usage),
       ...separate,
-      ...(this.room.hasJobRoom && { jobs: jobs.keys, job_bytes: jobs.bytes }),
+      ...(this.room.hasJobQuota && { jobs: jobs.keys, job_bytes: jobs.bytes }),
     };
   }
 
@@ -239,9 +239,9 @@ export class MapTable {
   /** Yields the items of a range in its order. The table must not change meanwhile. */
   *range(range: KeyRange): IterableIterator<MapItem> {
     let left = range.limit;
-    for (const [page, place] of this.#maps.get(range.map)?.places(spanOf(range), range.reverse) ?? []) {
+    for (const [page, position] of this.#maps.get(range.map)?.positions(spanOf(range), range.reverse) ?? []) {
       if (left-- === 0) return;
-      yield page.itemAt(place);
+      yield page.itemAt(position);
     }
   }
 
@@ -307,7 +307,7 @@ export class MapTable {
     const later = {
       ...(this.#queue && { queue: this.#queue.freeze() }),
       ...(limits && pages && { limits, pages }),
-      ...(this.room.hasJobRoom && { lastJobVersion: this.#lastJobVersion }),
+      ...(this.room.hasJobQuota && { lastJobVersion: this.#lastJobVersion }),
       ...(this.runs && { runs: this.runs.freeze(), ownLimits: this.ownLimits.freeze() }),
       ...(this.kinds && { kinds: this.kinds.freeze() }),
     };
@@ -336,7 +336,7 @@ export class MapTable {
   }
 
   #isJob(map: string): boolean {
-    return map === jobsMap && this.room.hasJobRoom;
+    return map === jobsMap && this.room.hasJobQuota;
   }
 
   #changeJob({ map, key, value }: MapOperation): void {
@@ -362,7 +362,7 @@ export class MapTable {
       for (const items of this.#maps.values()) items.repack();
     }
     if (version === chainVersion) this.#hasChains = true;
-    if (version >= jobsVersion) this.room.hasJobRoom = true;
+    if (version >= jobsVersion) this.room.hasJobQuota = true;
     if (version >= runsVersion) this.runs ??= new JobRuns(this.#leases);
     if (version >= kindsVersion) this.kinds ??= new JobKinds();
   }
@@ -424,8 +424,8 @@ export class MapTable {
     // Take the group from the new value, because in such a replay the stored job may have a different group. Refusing the start would then revive a
     // finished job.
     const group = holds && groupIdOf(key, value);
-    const isInTurn = group === undefined || (holds?.admits(key, group) && !runs.hasRunIn(group));
-    if (!runs.admits(start) || version === 0 || !isInTurn) return { type: 'conflict', condition: 0, version };
+    const isGroupFree = group === undefined || (holds?.admits(key, group) && !runs.hasRunIn(group));
+    if (!runs.admits(start) || version === 0 || !isGroupFree) return { type: 'conflict', condition: 0, version };
     if (!runs.makeRoom()) return { type: 'full' };
     const conditions = [...call.conditions, { map: jobsMap, key, version }];
     const outcome = this.#transact({ conditions, operations: [...call.operations, { map: jobsMap, key, value }] });
@@ -493,7 +493,7 @@ export class MapTable {
       return { type: 'conflict', condition: 0, version: conditions[0]?.version ?? 0 };
     const limited = this.ownLimits.firstExcess(operations);
     if (limited !== undefined) return { type: 'full', limited };
-    if (!this.#hasRoomFor(operations)) return { type: 'full' };
+    if (!this.#fitsQuotas(operations)) return { type: 'full' };
     for (const operation of operations) this.#change(operation, isBatch && operation.keepTtl === true);
     const hasOnlyJobs = operations.length > 0 && operations.every(({ map }) => this.#isJob(map));
     return { type: 'committed', version: hasOnlyJobs ? this.#lastJobVersion : this.#version };
@@ -509,7 +509,7 @@ export class MapTable {
     return this.#version - before;
   }
 
-  #hasRoomFor(operations: readonly MapOperation[]): boolean {
+  #fitsQuotas(operations: readonly MapOperation[]): boolean {
     const bytesMax = operations.reduce((sum, operation) => sum + bytesOf(operation), 0);
     if (this.room.surelyFits(operations.length, bytesMax)) return true;
     const growths: Growth[] = [];
@@ -518,10 +518,10 @@ export class MapTable {
       const former = this.#recordOf(operation);
       const isNew = former === undefined;
       if (value !== undefined)
-        growths.push({ room: roomOf(map, ttlMs !== undefined), keys: 1, bytes: bytesOf(operation), isNew });
+        growths.push({ quota: quotaOf(map, ttlMs !== undefined), keys: 1, bytes: bytesOf(operation), isNew });
       if (isNew) continue;
       const bytes = -bytesOf({ map, key }) - former.valueBytes;
-      growths.push({ room: roomOf(map, former.lifetime !== undefined), keys: -1, bytes, isNew });
+      growths.push({ quota: quotaOf(map, former.lifetime !== undefined), keys: -1, bytes, isNew });
     }
     return this.room.fits(growths);
   }
@@ -542,8 +542,8 @@ export class MapTable {
     this.observer?.onChange(operation);
     const keyBytes = bytesOf({ map, key });
     if (former !== undefined)
-      this.room.add(roomOf(map, former.lifetime !== undefined), -1, -keyBytes - former.valueBytes);
-    if (value !== undefined) this.room.add(roomOf(map, lifetime !== undefined), 1, keyBytes + value.length);
+      this.room.add(quotaOf(map, former.lifetime !== undefined), -1, -keyBytes - former.valueBytes);
+    if (value !== undefined) this.room.add(quotaOf(map, lifetime !== undefined), 1, keyBytes + value.length);
     // A map whose only key is replaced moves to the end of the frozen table, as it does in older releases.
     if (former !== undefined && size === 1) this.#maps.delete(map);
     if (items.size === 1) this.#maps.set(map, items);

@@ -2,7 +2,7 @@ import type { LimitUse } from '@paxakos/link';
 import { bytesOf } from '../entries/change-history.ts';
 import type { MapOperation } from '../entries/map-entry.ts';
 import type { MapItems } from '../items/map-items.ts';
-import { isLibraryMap, type MapLimits, type RoomUsage } from './map-room.ts';
+import { isLibraryMap, type MapLimits, type RoomUsage } from './map-quotas.ts';
 
 /** The maximum number of maps with limits of their own. */
 const limitedMapsMax = 1_024;

@@ -41,7 +41,7 @@ export function isRangeAsRead(items: MapItems | undefined, { key: prefix, range,
   const { count, ...span } = range as NonNullable<typeof range>;
   let found = 0;
   // Restrict the span to the prefix, because `authorize` has checked only the prefix.
-  for (const [page, place] of items?.places(within(prefix, span)) ?? [])
-    if (++found > count || (page.versionMax > version && page.recordAt(place).version > version)) return false;
+  for (const [page, position] of items?.positions(within(prefix, span)) ?? [])
+    if (++found > count || (page.versionMax > version && page.recordAt(position).version > version)) return false;
   return found === count;
 }

@@ -3,7 +3,7 @@ import type { LimitUse } from '@paxakos/link';
 import { currentState } from '../../state/combined/coordinated.ts';
 import type { MapContent } from '../../state/combined/map-content.ts';
 import { jobsMap } from '../../state/entries/map-entry.ts';
-import { type RoomName, roomOf } from '../../state/table/map-room.ts';
+import { type QuotaName, quotaOf } from '../../state/table/map-quotas.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
 import { amountOf } from '../calls/amount-text.ts';
 import type { LocalMapStore } from './local-map-store.ts';
@@ -21,15 +21,15 @@ const ways = {
   library: 'remove schedules',
   jobs: 'handle or cancel jobs',
 };
-const remedyOf = ({ room, map }: Tightest): string =>
+const remedyOf = ({ quota, map }: QuotaUse): string =>
   map === undefined
-    ? `${ways[room]}, or raise the limits with maps.setLimits() or "paxakos map limits"`
+    ? `${ways[quota]}, or raise the limits with maps.setLimits() or "paxakos map limits"`
     : 'delete keys, or raise the limit with maps.setLimits({ map }) or "paxakos map limits --map"';
 
 /** One limit of a quota or of a single map, and how much of it is in use. */
-interface Tightest extends LimitUse {
+interface QuotaUse extends LimitUse {
   readonly unit: 'keys' | 'bytes';
-  readonly room: RoomName;
+  readonly quota: QuotaName;
   /** Exists if the limit is that of one map. */
   readonly map?: string;
 }
@@ -45,7 +45,7 @@ export function checkWithMaps({ node }: DecorationHost, check: (maps: MapContent
 export const runsSchedules = ({ node }: DecorationHost): boolean => furtherChecks.has(node.members);
 
 /** Warns when the maps become nearly full, and adds that problem to the health of the member and of its clients. */
-export function watchRoom(host: DecorationHost, store: LocalMapStore): void {
+export function watchQuotas(host: DecorationHost, store: LocalMapStore): void {
   const pack = packingOf(host, store);
   /**
    * The last warning level, for each map with its own limits; `undefined` stands for the shared quotas. One full map must not hide the warning of
@@ -90,40 +90,40 @@ export function watchRoom(host: DecorationHost, store: LocalMapStore): void {
 const shareOf = ({ used, max }: LimitUse): number => used / max;
 const levelOf = (share: number): number => warnedShares.filter((each) => share >= each).length;
 
-const tighter = (one: Tightest, other: Tightest): Tightest => (shareOf(other) > shareOf(one) ? other : one);
+const tighter = (one: QuotaUse, other: QuotaUse): QuotaUse => (shareOf(other) > shareOf(one) ? other : one);
 
 /** Returns the fullest limit among the shared quotas, followed by the fullest limit of each map that has its own. */
-function usesOf({ room, ownLimits }: MapTable): readonly Tightest[] {
+function usesOf({ room, ownLimits }: MapTable): readonly QuotaUse[] {
   const shared = room.names.flatMap((name) =>
-    (['keys', 'bytes'] as const).map((unit): Tightest => ({ ...room.useOf(name)[unit], unit, room: name })),
+    (['keys', 'bytes'] as const).map((unit): QuotaUse => ({ ...room.useOf(name)[unit], unit, quota: name })),
   );
   const own = ownLimits
     .refusingWithin(room.usage)
     .map(([map, use]) =>
       tighter(
-        { used: use.keyCount, max: use.keysMax, unit: 'keys', room: 'application', map },
-        { used: use.bytes, max: use.bytesMax, unit: 'bytes', room: 'application', map },
+        { used: use.keyCount, max: use.keysMax, unit: 'keys', quota: 'application', map },
+        { used: use.bytes, max: use.bytesMax, unit: 'bytes', quota: 'application', map },
       ),
     );
   return [shared.reduce(tighter), ...own];
 }
 
-function textOf(use: Tightest, name = 'a map'): string {
+function textOf(use: QuotaUse, name = 'a map'): string {
   const [share, limit] = [Math.floor(100 * shareOf(use)), amountOf(use.max, use.unit)];
   return use.map === undefined
-    ? `${subjects[use.room]} use ${share} % of their limit of ${limit}`
+    ? `${subjects[use.quota]} use ${share} % of their limit of ${limit}`
     : `${name} uses ${share} % of its own limit of ${limit}`;
 }
 
-function warningOf(table: MapTable, use: Tightest): string {
+function warningOf(table: MapTable, use: QuotaUse): string {
   return use.map === undefined
     ? `${textOf(use)}; the largest are ${largestOf(table, use)}: ${remedyOf(use)}`
     : `${textOf(use, `the map ${showText(use.map)}`)}: ${remedyOf(use)}`;
 }
 
-function largestOf(table: MapTable, { unit, room }: Tightest): string {
+function largestOf(table: MapTable, { unit, quota }: QuotaUse): string {
   return [...table.names()]
-    .filter((name) => [false, true].some((hasTtl) => table.room.countedIn(roomOf(name, hasTtl)) === room))
+    .filter((name) => [false, true].some((hasTtl) => table.room.countedIn(quotaOf(name, hasTtl)) === quota))
     .map((name) => ({ name, size: unit === 'keys' ? table.sizeOf(name) : table.bytesIn(name) }))
     .sort((one, other) => other.size - one.size)
     .slice(0, namedMax)

@@ -1,5 +1,5 @@
 import { type Clock, isPaxakosError } from '@paxakos/core/contracts';
-import { readVerdictsMs, type Verdict, verdictsOn } from '../../shared/verdicts.ts';
+import { type AccessDecision, decisionsOn, readDecisionsMs } from '../../shared/access-decisions.ts';
 import { idOf } from '../../state/entries/key-selection.ts';
 import type { MapCall } from '../../state/entries/map-entry.ts';
 import { limitsKey } from '../calls/map-limits.ts';
@@ -22,7 +22,7 @@ const firstKeyOf = ({ operations, step }: MapCall): string => idOf(operations[0]
  * Waits for `authorize` to decide on each call of a batch. It remembers since when a key is slow, so that resent copies and halves of the batch do
  * not restart the wait.
  */
-export class ChangeVerdicts {
+export class ChangeDecisions {
   readonly #clock: Clock;
   readonly #slowSince = new Map<string, number>();
 
@@ -30,7 +30,7 @@ export class ChangeVerdicts {
     this.#clock = clock;
   }
 
-  async on(calls: readonly MapCall[], demand: (call: MapCall) => Promise<void>): Promise<readonly Verdict[]> {
+  async on(calls: readonly MapCall[], demand: (call: MapCall) => Promise<void>): Promise<readonly AccessDecision[]> {
     const slow = this.#slowSince;
     const demands = calls.map(async (call) => {
       const error: unknown = await demand(call).catch((thrown: unknown) => thrown);
@@ -38,11 +38,11 @@ export class ChangeVerdicts {
       if (slow.size > 0 && !isPaxakosError(error, 'PAXAKOS_ABORTED')) slow.delete(firstKeyOf(call));
       if (error !== undefined) throw error;
     });
-    const lateKeysOf = (verdicts: readonly Verdict[]): ReadonlySet<string> =>
-      new Set(calls.filter((_, at) => verdicts[at] === 'late').map(firstKeyOf));
-    const within = (waitMs: number, awaited = 0): Promise<readonly Verdict[]> =>
-      verdictsOn(demands, (each) => each, this.#clock, waitMs, awaited);
-    const early = await within(readVerdictsMs);
+    const lateKeysOf = (decisions: readonly AccessDecision[]): ReadonlySet<string> =>
+      new Set(calls.filter((_, at) => decisions[at] === 'late').map(firstKeyOf));
+    const within = (waitMs: number, awaited = 0): Promise<readonly AccessDecision[]> =>
+      decisionsOn(demands, (each) => each, this.#clock, waitMs, awaited);
+    const early = await within(readDecisionsMs);
     if (!early.includes('late')) return early;
     const now = this.#clock.now();
     let first = now;
@@ -52,7 +52,7 @@ export class ChangeVerdicts {
       first = Math.min(first, since);
     }
     for (const oldest of slow.keys()) if (slow.size > keysMax) slow.delete(oldest);
-    const verdicts = first + hangMs > now ? await within(first + hangMs - now) : early;
-    return lateKeysOf(verdicts).size > hungKeysMax ? within(0, calls.length) : verdicts;
+    const decisions = first + hangMs > now ? await within(first + hangMs - now) : early;
+    return lateKeysOf(decisions).size > hungKeysMax ? within(0, calls.length) : decisions;
   }
 }

@@ -42,18 +42,18 @@ interface MapSize {
 /** Returns true for a map of the library, such as that of schedules. */
 export const isLibraryMap = (map: string): boolean => map.startsWith('paxakos/');
 
-export type RoomName = 'application' | 'library' | 'jobs';
-const roomNames: readonly RoomName[] = ['application', 'library', 'jobs'];
+export type QuotaName = 'application' | 'library' | 'jobs';
+const quotaNames: readonly QuotaName[] = ['application', 'library', 'jobs'];
 
 /** Returns the quota that a key counts against. In the map of schedules, only the record of a finished date has a time to live. */
-export function roomOf(map: string, hasTtl: boolean): RoomName {
+export function quotaOf(map: string, hasTtl: boolean): QuotaName {
   if (!isLibraryMap(map)) return 'application';
   return map === jobsMap || (hasTtl && map === schedulesMap) ? 'jobs' : 'library';
 }
 
 /** How much a change adds to the usage of a quota. The numbers are negative if it frees space. */
 export interface Growth extends MapSize {
-  readonly room: RoomName;
+  readonly quota: QuotaName;
   /** True if the key did not exist before. */
   readonly isNew: boolean;
 }
@@ -62,24 +62,24 @@ export interface Growth extends MapSize {
  * Tracks the size of the maps, and decides whether a change fits their quotas. At first, all maps share one quota with the default limits. From
  * format 4 on, the application's maps and the library's maps each have a quota. Format 6 adds a third one, for jobs and finished dates.
  */
-export class MapRoom {
+export class MapQuotas {
   /** Exists from the first entry of format 4 on. */
   limits: MapLimits | undefined;
-  hasJobRoom: boolean;
-  readonly #sizes: Readonly<Record<RoomName, MapSize>> = {
+  hasJobQuota: boolean;
+  readonly #sizes: Readonly<Record<QuotaName, MapSize>> = {
     application: { keys: 0, bytes: 0 },
     library: { keys: 0, bytes: 0 },
     jobs: { keys: 0, bytes: 0 },
   };
 
-  constructor(limits: MapLimits | undefined, hasJobRoom: boolean) {
+  constructor(limits: MapLimits | undefined, hasJobQuota: boolean) {
     this.limits = limits;
-    this.hasJobRoom = hasJobRoom;
+    this.hasJobQuota = hasJobQuota;
   }
 
   /** The quotas that exist separately in the present format. */
-  get names(): readonly RoomName[] {
-    return roomNames.filter((name) => this.countedIn(name) === name);
+  get names(): readonly QuotaName[] {
+    return quotaNames.filter((name) => this.countedIn(name) === name);
   }
 
   get usage(): MapUsage {
@@ -97,13 +97,13 @@ export class MapRoom {
   }
 
   /** Returns the quota against which the keys of `quota` count in the present format. */
-  countedIn(room: RoomName): RoomName {
+  countedIn(quota: QuotaName): QuotaName {
     if (this.limits === undefined) return 'application';
-    return room === 'jobs' && !this.hasJobRoom ? 'library' : room;
+    return quota === 'jobs' && !this.hasJobQuota ? 'library' : quota;
   }
 
-  add(room: RoomName, keys: number, bytes: number): void {
-    const size = this.#sizes[room];
+  add(quota: QuotaName, keys: number, bytes: number): void {
+    const size = this.#sizes[quota];
     size.keys += keys;
     size.bytes += bytes;
   }
@@ -112,7 +112,7 @@ export class MapRoom {
   fits(growths: readonly Growth[]): boolean {
     return this.names.every((name) => {
       const used = this.#usageOf(name);
-      const own = growths.filter(({ room }) => this.countedIn(room) === name);
+      const own = growths.filter(({ quota }) => this.countedIn(quota) === name);
       const { keys, bytes } = sumOf(own);
       // A job that was accepted must be able to start and end, even if the quota is full or its limits were lowered.
       if (name === 'jobs' && !own.some(({ isNew }) => isNew) && bytes <= runBytesMax) return true;
@@ -128,19 +128,19 @@ export class MapRoom {
     const bytesLeft = bytesMax - application.bytes - library.bytes - bytes;
     if (jobs.keys <= keysLeft && jobs.bytes <= bytesLeft) return true;
     const fitsJobs = jobs.keys + keys <= jobLimits.keysMax && jobs.bytes + bytes <= jobLimits.bytesMax;
-    return this.hasJobRoom && fitsJobs && keysLeft >= 0 && bytesLeft >= 0;
+    return this.hasJobQuota && fitsJobs && keysLeft >= 0 && bytesLeft >= 0;
   }
 
-  useOf(room: RoomName): { readonly keys: LimitUse; readonly bytes: LimitUse } {
-    const { keyCount, keysMax, bytes, bytesMax } = this.#usageOf(room);
+  useOf(quota: QuotaName): { readonly keys: LimitUse; readonly bytes: LimitUse } {
+    const { keyCount, keysMax, bytes, bytesMax } = this.#usageOf(quota);
     return { keys: { used: keyCount, max: keysMax }, bytes: { used: bytes, max: bytesMax } };
   }
 
-  #usageOf(room: RoomName): RoomUsage {
+  #usageOf(quota: QuotaName): RoomUsage {
     const { keysMax, bytesMax } = this.limits ?? defaultLimits;
-    const least = room === 'jobs' ? jobLimits : defaultLimits;
+    const least = quota === 'jobs' ? jobLimits : defaultLimits;
     const { keys, bytes } = sumOf(
-      roomNames.filter((name) => this.countedIn(name) === room).map((name) => this.#sizes[name]),
+      quotaNames.filter((name) => this.countedIn(name) === quota).map((name) => this.#sizes[name]),
     );
     return {
       keysMax: Math.max(keysMax, least.keysMax),
