@@ -34,6 +34,8 @@ interface Batch {
 interface BatchResult {
   readonly hasFreed: boolean;
   readonly bytesMax: number;
+  /** If the limits cannot be read, the bytes that one batch can free. A larger write may never fit, so it must not empty the map. */
+  readonly evictableBytes?: number;
 }
 
 /** A batch evicts up to this many keys, which fit into one log entry. */
@@ -75,8 +77,10 @@ export class Eviction {
     const [batch, bytes] = [this.#next, bytesOf(write.growth)];
     batch.writes.push({ ...write, bytes });
     batch.signal = signal;
-    const { hasFreed, bytesMax } = await batch.result;
-    return bytes > bytesMax ? 'never' : hasFreed ? 'some' : 'nothing';
+    const { hasFreed, bytesMax, evictableBytes = bytesMax } = await batch.result;
+    // The first refusal may be due to the limit of keys, for which one eviction is enough.
+    if (bytes > (write.isFirst ? bytesMax : evictableBytes)) return 'never';
+    return hasFreed ? 'some' : 'nothing';
   }
 
   async #run(batch: Batch): Promise<BatchResult> {
@@ -101,13 +105,13 @@ export class Eviction {
     const oldest = (await map.getOldest?.(count + Math.min(batchKeysMax, kept.size), { signal })) ?? [];
     const freed = await sweep.free(wanted, signal, scanMsMax, oldest);
     if (freed.keys >= wanted.keys && freed.bytes >= bytes) return { hasFreed: true, bytesMax };
-    const rest = { keys: Math.max(wanted.keys, keysMin) - freed.keys, bytes: bytes - freed.bytes };
-    const victims = firstItems(
-      oldest.filter((item) => !kept.has(item.key) && !isOver(item)),
-      rest,
-    );
+    const live = oldest.filter((item) => !kept.has(item.key) && !isOver(item));
+    const evictableBytes = use === undefined ? live.reduce((sum, item) => sum + bytesOf(item), freed.bytes) : bytesMax;
+    const tooLargeBytes = writes.reduce((sum, write) => sum + (write.bytes > evictableBytes ? write.bytes : 0), 0);
+    const rest = { keys: Math.max(wanted.keys, keysMin) - freed.keys, bytes: bytes - tooLargeBytes - freed.bytes };
+    const victims = firstItems(live, rest);
     await this.#evict(victims, signal);
-    return { hasFreed: freed.keys > 0 || victims.length > 0 || oldest.some(isOver), bytesMax };
+    return { hasFreed: freed.keys > 0 || victims.length > 0 || oldest.some(isOver), bytesMax, evictableBytes };
   }
 
   async #evict(victims: readonly Item[], signal: AbortSignal): Promise<void> {

@@ -131,3 +131,21 @@ test.serial('keyvStore: under Keyv 6, get, delete and clear reach the values of 
   await only(['clear'], () => store.clear());
   t.deepEqual([(await unrestricted.entries()).map(({ key }) => key), warnings], [['keyv "":\nm::a'], []]);
 });
+
+test.serial(
+  'keyvStore: without the right to read the limits, a value that never fits does not empty the map',
+  async (t) => {
+    const { unrestricted } = await startClient(t);
+    await unrestricted.setLimits({ bytesMax: 20_000 });
+    const getLimits = () => Promise.reject(Object.assign(new Error('forbidden'), { code: 'PAXAKOS_FORBIDDEN' }));
+    const map = new Proxy(unrestricted, {
+      get: (target, name) =>
+        name === 'getLimits' ? getLimits : (Reflect.get(target, name)?.bind?.(target) ?? Reflect.get(target, name)),
+    });
+    const store = keyvStore(map, { ...patient, whenFull: 'evict' });
+    for (let at = 0; at < 50; at += 1) await store.set(`${at}`, 'x'.repeat(100));
+    await t.throwsAsync(store.set('large', 'x'.repeat(30_000)), { code: 'PAXAKOS_MAP_FULL' });
+    t.is((await unrestricted.entries()).length, 48);
+    for (let at = 0; at < 10; at += 1) t.true(await store.set(`medium ${at}`, 'x'.repeat(3_000)));
+  },
+);
