@@ -232,6 +232,11 @@ export class JobView {
     }
   }
 
+  /** Returns the tokens of all runs that have started and not ended. */
+  runTokens(): ReadonlySet<number> {
+    return new Set((mapsIn(this.#state).runs?.freeze() ?? []).map(([, , , token]) => token));
+  }
+
   /** Returns the first kinds that have jobs or are paused, and in any case the `wanted` ones. */
   kinds(wanted: Iterable<string> = []): readonly JobKindStatus[] {
     const kinds: string[] = [];

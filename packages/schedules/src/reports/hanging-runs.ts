@@ -63,13 +63,12 @@ export class HangingRuns {
     const now = this.#context.clock.now();
     const [former, finishing] = [this.#sightings, this.#finishing];
     this.#sightings = new Map();
-    this.#finishing = new Set();
+    // A run that has enqueued its own key is not orphaned yet, but a later plan may replace that job.
+    const running = view.runTokens();
+    this.#finishing = new Set([...finishing].filter((token) => running.has(token)));
     const newlyHanging: OrphanedRun[] = [];
     for (const run of view.orphanedRuns()) {
-      if (!run.isCancelled && finishing.has(run.token)) {
-        this.#finishing.add(run.token);
-        continue;
-      }
+      if (!run.isCancelled && finishing.has(run.token)) continue;
       const { since = now, isHanging: wasHanging = false } = former.get(run.token) ?? {};
       const isHanging = now >= since + hangingAfterMs;
       this.#sightings.set(run.token, { run, since, isHanging });

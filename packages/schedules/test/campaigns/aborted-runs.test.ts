@@ -163,3 +163,15 @@ test('with authorize, the health of a member names no hanging or abandoned run',
   for (const code of ['jobsHanging', 'runsAbandoned'])
     t.notRegex((await problemOf(cluster, 'a', code)) as string, /created|mail|secret|ada/);
 });
+
+test('a long run that may finish is no problem if its own plan is replaced later', async (t) => {
+  const cluster = await new JobCluster('clients', 7, ['a']).begin();
+  const { schedules } = cluster.worker('y');
+  const poll = () => schedules.plan('poll', 'a').then(() => sleep(cluster, 30_000));
+  void schedules.handle('poll', poll, { replaced: 'finish' });
+  await cluster.clock.run(schedules.plan('poll', 'a'));
+  await cluster.passTo(8);
+  await cluster.clock.run(cluster.api.plan('poll', 'a'));
+  await cluster.passTo(20);
+  t.deepEqual([await problemOf(cluster, 'a', 'jobsHanging'), cluster.warnings], [undefined, []]);
+});
