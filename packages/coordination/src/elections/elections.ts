@@ -130,7 +130,7 @@ function lockOf(name: unknown): string {
   throw new InvalidError('name of the election', name, 'pass a string of 1 to 1,000 characters');
 }
 
-/** If a job has failed for lack of a majority, a majority must confirm its term within this many milliseconds. */
+/** If a job has failed for lack of a majority, `#isConfirmed` waits at most this many milliseconds for a majority to confirm the job's term. */
 const confirmMs = 2_000;
 
 /** The elections of a member or a client. */
@@ -152,8 +152,8 @@ class LockElections implements Elections {
     const { locks, stopping } = this.#parts;
     const lock = lockOf(name);
     const how = { ...others, graceMs, reentrant, ...(signal && { signal, endSignal: signal }) };
-    // If a lock's function or a job makes this call during a stop, it still gets one term within its grace period. After that period, the locks
-    // refuse the term.
+    // If this call comes from a job or from the function of `locks.using` while the process stops, the candidate may still get one term during the
+    // grace period of the stop. After that period, the locks refuse the term.
     let outlastsStop = isEnclosed();
     const isOver = (): boolean => (stopping.aborted && !outlastsStop) || signal?.aborted === true;
     if (!isOver()) this.#checkNesting(name, reentrant);
@@ -163,8 +163,9 @@ class LockElections implements Elections {
         result = isOver() ? 'again' : await this.#serve(name, term, job, reentrant);
       };
       try {
-        // `using` tracks the async context of its function, which slows the process down, and a job may run for months. So `take` is preferred. A
-        // long grace period needs the context, though, so that it also covers the locks that the job holds or awaits when the stop begins.
+        // Prefer `take`: `using` tracks the async context of its function, which slows the process down, and a job may run for months. But
+        // `reentrant` needs that context. So does a long `graceMs`, which must also cover the locks that the job holds or awaits when the stop
+        // begins.
         if (reentrant || graceMs > jobGraceMs) await locks.using(lock, serve, how);
         else {
           const term = await locks.take(lock, how);
@@ -243,7 +244,7 @@ class LockElections implements Elections {
   }
 }
 
-/** `'again'`: the process takes part again, unless it has withdrawn. */
+/** How one run of an election's job has ended. After `'again'`, the process takes part in the election again, unless it has withdrawn. */
 type JobResult = 'done' | 'again' | { readonly error: unknown };
 
 const interruptionCodes: readonly string[] = ['PAXAKOS_LEASE_LOST', 'PAXAKOS_STOPPED', 'PAXAKOS_SHUT_DOWN'];

@@ -30,7 +30,8 @@ function remoteTable(link: ClusterLink): RemoteTable {
     });
   let isServed = false;
   const appendServed = async (entry: AnyLogEntry, signal: AbortSignal): Promise<Commit<unknown>> => {
-    // A member with maps but without locks would apply a claim and never clear it. So first send a query that fails on such a member.
+    // A member that has maps but no locks would apply a request for a lock, and never remove it once it expires. So before the first append, send a
+    // query that fails on such a member.
     if (!isServed) await report({ session: '', withPlaces: false }, signal);
     isServed = true;
     // Strip the client's id from the entry's id, which could otherwise exceed the length limit.

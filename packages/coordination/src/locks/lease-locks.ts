@@ -57,7 +57,8 @@ export class LeaseLocks implements Locks {
       if (!isReleased(lock)) lock.check();
       return result;
     } catch (error) {
-      // If `fn` passes the signal on, it usually ends with an AbortError. The lock's own error is more informative.
+      // If `fn` passes `lock.signal` on to its calls, the loss of the lock usually ends `fn` with an AbortError. Throw the lock's own error
+      // instead, because it says why the lock has ended.
       if ((error as Error | undefined)?.name === 'AbortError' && !isReleased(lock)) lock.check();
       throw error;
     } finally {
@@ -78,7 +79,7 @@ export class LeaseLocks implements Locks {
   #observed<Result>(type: 'take' | 'using', name: Name, work: () => Promise<Result>): Promise<Result> {
     if (!this.#probe.isObserved) return work();
     const names = [name].flat().filter((each) => typeof each === 'string');
-    // Observers do not see the locks of the built-in recipes, because a candidate may wait for months.
+    // Hide the locks of the built-in recipes from observers such as metrics, because a candidate of an election may wait for its lock for months.
     return isReserved(names[0] ?? '') ? work() : this.#probe.observe({ type, names }, work);
   }
 
@@ -130,8 +131,8 @@ export class LeaseLocks implements Locks {
   }
 
   /**
-   * Reports a deadlock if a call waits for a lock that its own caller holds. If both calls allow further holders, the call may not have to wait, so
-   * the report is delayed until the call is queued.
+   * Reports a deadlock if a call waits for a lock that its own caller holds, and returns the options for that call. If both calls allow further
+   * holders, the inner call may not have to wait. The returned options then delay the report until that call is queued.
    */
   #warning(names: readonly string[], entered: readonly EnclosingLock[], options: TakeLeaseOptions): TakeLeaseOptions {
     const { limit = 1, onPlace } = options;

@@ -27,7 +27,7 @@ export function guardLocks(host: Host, format: LeaseFormat): void {
   );
 }
 
-/** States what a client may do with each type of entry. A type that has no case here is refused. */
+/** Resolves to the lock entry of a client if the client may append it, and rejects otherwise. A type that has no case here is refused. */
 async function checkedEntry(
   host: Host,
   format: LeaseFormat,
@@ -81,7 +81,7 @@ async function demandLeaseBatch(
   const batch = decodeLeaseBatch(bytes);
   checkRequest(bytes, batch !== undefined);
   await demandClaims(host, caller, batch as LeaseBatch);
-  // If batches are not allowed yet, this error makes the client fall back to entries of version 1.
+  // If the cluster cannot use batches of lock entries yet, refuse this batch. The error makes the client fall back to entries of version 1.
   const refusal = format.allowsBatches(currentState(host)?.leases) ? undefined : format.refusal();
   if (refusal !== undefined) throw refusal;
 }
@@ -112,10 +112,11 @@ async function checkedRevocation(
 }
 
 /**
- * Rejects unless all these sessions and claims belong to the caller.
+ * Rejects unless all these sessions and claims belong to the caller. A claim is one call's request to hold a lock.
  *
- * An id has the form `holder/life/number`, so it names its owner before it is in the table, and however far this member lags. The clients
- * of the first release leave the holder out. Such an id belongs to its holder in the table, and nobody else can guess it beforehand.
+ * An id has the form `holder/life/number`. So it names its owner even if the lease table does not contain it yet, or this member lags. Clients of
+ * the first release leave the holder out, so the owner of such an id is looked up in the table. Until the table contains such an id, no other
+ * client can guess it.
  */
 async function demandOwn(
   { node }: Host,

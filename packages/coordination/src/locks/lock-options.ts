@@ -41,7 +41,7 @@ export interface TakeLockOptions {
    * work, and to release the lock. With this option, `graceMs` may be an hour.
    */
   readonly onGraceEnd?: (lock: Lease) => void;
-  /** Ends the lock once it is held, as a stop of the node does. */
+  /** If this signal is aborted while the lock is held, the lock ends as it does when the node stops: see `graceMs`. */
   readonly endSignal?: AbortSignal;
   /**
    * Ends the lock once it has been held for this many milliseconds, as `endSignal` does. So a hung job keeps the lock for at most

@@ -20,14 +20,14 @@ export interface LockPage {
 
 /** A page ends once its locks have this many holders and waiters in total. */
 const claimsMax = 1_000;
-/** A name index is kept for at least this many changes after the last page was read. */
+/** The sorted index of lock names survives at least this many changes of names after a page of locks was last read from it. */
 const spareChanges = 1_024;
 
 interface NameIndex {
   readonly names: SortedKeys;
   /** The names of the locks that implement presence groups. Lists of locks omit them. */
   readonly groups: SortedKeys;
-  /** The number of changes since the last page. */
+  /** The number of times that a lock name was added or removed since this index was last read. */
   changes: number;
 }
 
@@ -52,7 +52,7 @@ export function lockPage(
   return { locks, hasMore: false };
 }
 
-/** Skips the names that begin with `except` in one step. */
+/** Yields the names from `first` on, in order. Skips all names that begin with `except` in one step. */
 function* namesFrom(names: SortedKeys, first: string, except: string | undefined): Iterable<string> {
   for (const name of names.from(first)) {
     if (except !== undefined && name.startsWith(except))
@@ -61,7 +61,7 @@ function* namesFrom(names: SortedKeys, first: string, except: string | undefined
   }
 }
 
-/** Yields the locks of the groups whose names come after `after`, in their order. */
+/** Yields the lock name of each presence group whose name comes after `after`, in the order of the names. */
 export function groupLocksAfter(table: LeaseTable, after: string): Iterable<string> {
   return indexOf(table).groups.from(`${reservedNames.presence.locks.prefix}${after}\0`);
 }
@@ -95,7 +95,10 @@ function newIndex(table: LeaseTable): NameIndex {
   return index;
 }
 
-/** Returns a page of the locks in a coordinated state, ordered by name. A page ends early once it has 1,000 holders and waiters. It lacks the locks whose names begin with `except`. */
+/**
+ * Returns a page of the locks in a coordinated state, ordered by name. A page ends early once it has 1,000 holders and waiters. It omits the locks
+ * whose names begin with `except`.
+ */
 export function locksIn(
   state: unknown,
   range: { readonly prefix: string; readonly after: string; readonly limit: number; readonly except?: string },

@@ -5,7 +5,10 @@ import type { LockClaim, LockStatus } from './locks-api.ts';
 /** A status lists at most this many waiters, because a watch rebuilds the status whenever a long queue advances. */
 const waitersMax = 1_000;
 
-/** Returns the status of a lock. It shares no object with the table, and has no `undefined`, so it reaches a client unchanged. */
+/**
+ * Returns the status of a lock. The result shares no object with the lease table, and no field is `undefined`, so encoding it for a client does not
+ * change it.
+ */
 export function lockStatus(table: LeaseTable, name: string, clock: Clock): LockStatus {
   const nowMs = wallMsOf(clock);
   const { length, first } = table.lineOf(name, waitersMax);

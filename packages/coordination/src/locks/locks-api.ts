@@ -106,7 +106,9 @@ export interface RevokeOptions extends SignalOptions {
   readonly token?: number;
 }
 
-/** The API of this decoration: `node.locks`. It is not part of `Locks`, so that a test double of that interface needs only its three calls. */
+/**
+ * The API of this decoration: `node.locks`. Its further calls are not declared in `Locks`, so that a test double of `Locks` needs only three calls.
+ */
 export interface ManagedLocks extends Locks {
   /**
    * Resolves to the locks that have a holder or a waiter, in the order of their names. The result reflects every earlier change. It is read

@@ -9,11 +9,11 @@ import { combinedState } from '../state/combined/coordinated.ts';
 /** Asks for the holders of a lock. With `seen`, the answer waits until the first holder has a different token, and lists only that holder. */
 export interface HoldersRequest {
   readonly name: string;
-  /** 0 stands for no holder. */
+  /** The token of the first holder that the caller has last seen; 0 if the lock had no holder. */
   readonly seen?: number;
 }
 
-/** Asks for the status of a lock. With `seen`, the answer waits until its `mark` differs. */
+/** Asks for the status of a lock. `seen` is the `mark` (fingerprint) of an earlier answer. With it, the member answers only once the mark differs. */
 export interface StatusRequest {
   readonly name: string;
   readonly seen?: string;
@@ -57,7 +57,7 @@ export function serveLockReads(link: MemberLink, clients: ClientServices | undef
   link.serve('locks/list', listService(link.clock), clients);
 }
 
-/** Lets clients read their claims. */
+/** Lets each client read its own claims: the locks that its calls hold or wait for. */
 export function serveSessions(clients: ClientServices, feeds: SessionFeeds): void {
   clients.serve('locks/session', {
     isAffectedBy,
@@ -79,7 +79,7 @@ export function serveSessions(clients: ClientServices, feeds: SessionFeeds): voi
         wait.onEnd(feeds.onChange(session, () => wait.wake()));
         return (state) => feeds.report(combinedState(state).leases, { ...checked, since });
       }
-      // A client of the first release gets all its claims.
+      // A client of the first release sends no `since`, so it gets all its claims instead of their changes.
       return (state) => {
         const { leases } = combinedState(state);
         const report = sessionReport(leases, checked);
@@ -132,8 +132,8 @@ function listService(clock: Clock): ClientService {
         const after = page.locks.at(-1)?.name;
         if (locks.length > 0 || !page.hasMore || after === undefined)
           return { locks: locks.slice(0, limit), hasMore: page.hasMore || locks.length > limit };
-        // Every lock of this page is hidden. The client continues after the last lock that it receives, so it would ask for this page forever. Skip
-        // ahead.
+        // `authorize` hides every lock of this page. The client continues after the last lock that it receives, so it would ask for this page
+        // forever. So read the next page here.
         page = (await ask({ prefix, after, limit: Math.max(limit, 256) })) as LockPage;
       }
     },

@@ -5,19 +5,19 @@ import type { MapUsage } from '../state/table/map-quotas.ts';
 
 /** The keys of all maps at one moment. */
 export interface ItemSource {
-  /** With `isPeek`, a key that the caller may not read counts as absent. */
+  /** Returns the item of a key, if it exists. With `isPeek`, a key that `authorize` denies to the caller counts as absent, and causes no error. */
   get(map: string, key: string, isPeek?: boolean): MapItem | undefined;
   range(range: KeyRange): Iterable<MapItem>;
   /** Returns true if `get` was called for a key that a client has yet to fetch. */
   isPartial?(): boolean;
 }
 
-/** A key, or a range whose prefix is `key`. */
+/** One read: of the single key `key`, or, if `range` is set, of that range, whose prefix is then `key`. */
 export interface Read extends KeyAddress {
   readonly range?: KeyRange | undefined;
 }
 
-/** The items of a range, and the version that the table had with them. */
+/** The items of a range, and the version of the map table at the moment when they were read. */
 export interface RangeContent {
   readonly version: number;
   readonly items: readonly MapItem[];
@@ -43,8 +43,8 @@ export interface LookUpHints {
   /** True if the function reads only the expected keys, and only their values and versions. A replica may then use its read cache. */
   readonly isCacheable?: boolean;
   /**
-   * True if the function runs for several callers. A key for which `authorize` is slow then causes `PAXAKOS_FORBIDDEN`, so that it does not delay
-   * them all.
+   * True if the function runs for several callers. A key for which `authorize` is slow then causes `PAXAKOS_FORBIDDEN`, so that this key does not
+   * delay all callers.
    */
   readonly isShared?: boolean;
 }
@@ -57,7 +57,7 @@ export type WatchStart = number | 'current' | 'latest';
 
 /** Receives the content of a watch. */
 export interface WatchReceiver {
-  /** Called first, with the items or with the changes up to now. */
+  /** Called once, before `add`. Receives the current items, or, if the watch starts from a version, the changes since that version. */
   begin(changes: readonly MapChange[]): void;
   add(change: MapChange): void;
   fail(error: unknown): void;

@@ -43,7 +43,7 @@ import { runWithJobs } from './transactions/with-jobs.ts';
 /** A node's maps, by name. Each has a schema that validates and types its values, or `true` to allow any value. */
 export type MapsOptions<Values> = { readonly [Name in keyof Values]: true | ValueSchema<Values[Name]> };
 
-/** The same option as `MapsOptions`, from which the compiler infers the types that the schemas accept. */
+/** A second type for the option `maps`. From it, the compiler infers the input types of the schemas, while `MapsOptions` gives their output types. */
 export type MapInputs<Inputs> = { readonly [Name in keyof Inputs]: true | InputSchema<Inputs[Name]> };
 
 /** The API of this decoration: `node.maps`. It has a property for each map. */
@@ -100,7 +100,7 @@ export function maps<Values extends object, Inputs = object>(
     needs: { clients: optional<ClientServices>() },
     inert: Object.fromEntries(schemas.map(([name]) => [name, inertMap])),
     install: async (host): Promise<object> => {
-      // A node that has no state yet cannot be checked.
+      // Fail the start if the node's state does not come from `coordinated()`. Ignore other errors: a node that has no state yet cannot be checked.
       await host.node.read(combinedState, { consistency: 'stale' }).catch((error: unknown) => {
         if (isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
       });
@@ -130,7 +130,7 @@ interface MapOpener {
   further(name: string): ClusterMap;
   /** Returns a `maps` API with only this map, and a writer of its own. */
   separate(name: string, codec: Codec): object;
-  /** Absent if an older copy of this package has created the API. */
+  /** The calls that begin, end and pause the runs of jobs. Absent if an older copy of this package has created the `maps` API. */
   readonly runs?: RunCalls;
   readonly evictionRecorders?: EvictionRecorder[];
 }
@@ -216,7 +216,7 @@ export function checkedSchemas(options: object): MapSchemas {
 
 const refuse = disabledCall('maps');
 
-/** The stand-in for a map while the decoration is off. */
+/** Replaces each map while the decoration is switched off. Its reads and changes fail with `PAXAKOS_DECORATION_DISABLED`. */
 const inertMap: ClusterMap<never> = {
   get: refuse,
   getMany: refuse,

@@ -8,7 +8,10 @@ import { pageBytes } from './wire/map-pages.ts';
 
 /** A key with its remaining time. */
 export interface StoredKey extends KeyExpiry {
-  /** Decodes the value as it is stored, so that a caller can spread that work. */
+  /**
+   * Decodes the stored value, without the defaults of a schema. It is a function, so that a caller can spread the decoding of many values over
+   * time.
+   */
   readonly value: () => unknown;
 }
 
@@ -37,7 +40,10 @@ type MemberStore = Required<Pick<MapStore, 'get' | 'timed'>>;
 
 const readOf = (options: MapReadOptions): StoreReadOptions => ({ consistency: 'linearizable', ...options });
 
-/** Reads values together with their deadlines, which only a member can, and tries changes. */
+/**
+ * Serves an operator's tools: reads values with their remaining time to live, which only a member knows, and checks a `set` without carrying it
+ * out.
+ */
 export class MapOperator implements OperatedMap {
   readonly #format: MapFormat<unknown>;
   readonly #store: MemberStore;

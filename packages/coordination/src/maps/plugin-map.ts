@@ -37,19 +37,22 @@ export function pluginMap(maps: object, name: string): RecipeData {
   return data;
 }
 
-/** Opens the jobs of the process to which `data` belongs, and lets its transactions plan. Applications do not need this function. */
+/**
+ * Returns the map of jobs of the member or client to which `data` belongs. From then on, the transactions of that process may plan jobs.
+ * Applications do not need this function.
+ */
 export function jobsBeside(data: RecipeData): RecipeData & { readonly runs: RunCalls } {
   const jobs = pluginMap(owners.get(data) as object, jobsMap);
   return { ...jobs, runs: runCalls.get(jobs) as RunCalls };
 }
 
 /**
- * Returns a function for a plugin that appends entries of locks and maps. Its result is `undefined` once every member is known to apply
- * them, and otherwise the error that names the other members. Call it while a decoration is installed.
+ * Returns a check for a plugin that appends lock or map entries. The check returns `undefined` once every member is known to apply such entries,
+ * and until then an error that names the remaining members. Call `coordinationRefusal` while a decoration is installed.
  */
 export function coordinationRefusal(host: DecorationHost, what: string): () => UpgradeError | undefined {
-  // Only a state from `coordinated` declares this format. The first release declares no formats, so for it the proof is that the log already has
-  // such entries.
+  // A member that declares the format `coordination` has a state from `coordinated()`, and so applies lock and map entries. The first release
+  // declares no formats. So a log that already contains such entries also counts as proof.
   const format = host.format('coordination');
   let isProven = false;
   return () => {

@@ -34,9 +34,9 @@ import { readKeysMax } from './wire/key-query.ts';
 const linearizable: StoreReadOptions = { consistency: 'linearizable' };
 const readNames = ['consistency', 'signal'];
 
-/** Returns a view of a map whose values are functions that decode them, so that a plugin can spread that work. */
+/** Returns a view of a map whose values are functions that decode them, so that a plugin can spread the decoding over time. */
 export function deferredMap(map: ClusterMap): Pick<ClusterMap<() => unknown>, 'get' | 'entries' | 'watch'> {
-  // A map that is switched off has no values.
+  // The stub of a map that is switched off lacks `deferred`. It never returns a value, so it can serve as its own view.
   return (map as Partial<ReplicatedMap<unknown>>).deferred?.() ?? (map as ClusterMap<() => unknown>);
 }
 
@@ -171,7 +171,10 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     }
   }
 
-  /** Warns if a transaction's function makes this call. For the library's own maps, the public call warns under its own name. */
+  /**
+   * Warns if a transaction's function makes this call. The library's own maps do not warn here, because the public API that uses them warns under
+   * its own name.
+   */
   #note(call: string): void {
     if (this.#owner !== undefined) warnInTransaction(this.#owner, call);
   }

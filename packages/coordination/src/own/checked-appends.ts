@@ -27,7 +27,10 @@ import type { VersionSwitch } from './versions/version-switch.ts';
  * the entry, and this class validates it with the new version and appends it again.
  */
 export class CheckedAppends {
-  /** The description that a client has sent with each entry. The key is the request's signal, because that object passes through all layers. */
+  /**
+   * For each entry of a client: the client's version, and the fields that its own schema drops. The key is the request's signal, because that
+   * object passes through all layers.
+   */
   readonly descriptions: WeakMap<AbortSignal, EntryDescription | undefined> = new WeakMap();
   /** False while the flag `schemas` is off. */
   usesSchemas = false;
@@ -48,7 +51,7 @@ export class CheckedAppends {
     this.#peers = new PeerFields(host, versions);
   }
 
-  /** Returns true if the entries of this type need a check. */
+  /** Returns true if entries of this type must be checked before they are appended: the type has a schema, or it belongs to a state with versions. */
   #checks(type: string): boolean {
     return (
       this.#newest.checks.has(type) ||
@@ -95,8 +98,8 @@ export class CheckedAppends {
         if (this.#switch === undefined) return next(kept, options);
         const isStamped = this.#switch.state?.needsStamp(kept.type) === true;
         const appending = next(isStamped ? ({ ...kept, [versionKey]: version.version } as AnyLogEntry) : kept, options);
-        // No switch can follow the newest version, so the entry cannot be skipped. The exception is a session ticket, which may belong to an
-        // earlier copy that was skipped.
+        // An entry that is marked with the newest version cannot be skipped, because no switch can follow that version. So its outcome need not be
+        // awaited, unless it has the caller's session ticket, which may belong to an earlier copy that was skipped.
         if (isStamped && version === this.#newest && options.session === undefined) return appending;
         const again = (): Promise<Commit<unknown>> => this.#append(entry, options, next);
         return this.#followed(appending, { type: kept.type, version, isStamped, again }, options);
@@ -104,7 +107,10 @@ export class CheckedAppends {
     });
   }
 
-  /** Resolves to the commit once it is certain that the state has not skipped the entry. */
+  /**
+   * Resolves to the commit once it is certain that the state has not skipped the entry. If a version switch has overtaken the entry, validates and
+   * appends it again where that is possible.
+   */
   async #followed(
     appending: Promise<Commit<unknown>>,
     sent: { type: string; version: MemberVersion; isStamped: boolean; again(): Promise<Commit<unknown>> },
@@ -157,7 +163,7 @@ export class CheckedAppends {
       isPending ? droppedBy(newest.checks.get(type), entry) : undefined;
     const accept = (kept: AnyLogEntry): AnyLogEntry | Promise<AnyLogEntry> => {
       const dropped = droppedFields(entry, kept);
-      // A newer schema drops or renames the fields of an older caller on purpose.
+      // If the caller has an older version, accept any dropped field, because the newer schema drops or renames such fields on purpose.
       const isOlder = description !== undefined && description.version < inForce.version;
       return andThen(
         () => (dropped.length === 0 || isOlder ? dropped : (description?.droppedFields ?? byNewest())),

@@ -5,7 +5,10 @@ import { currentState } from '../state/combined/coordinated.ts';
 import { type HandlerJobs, invalidKind } from '../state/combined/handler-jobs.ts';
 import { jobsVersion } from '../state/entries/map-entry.ts';
 
-/** Keeps older releases from replaying an entry without its jobs, and reports the jobs of handlers that cannot run (H112). */
+/**
+ * Watches the jobs that the application's handlers plan. Warns if such a job cannot run, and stores a snapshot so that an older release cannot
+ * replay the entry without its jobs (H112).
+ */
 export function watchHandlerJobs(host: DecorationHost, hasSchedules: boolean): void {
   const format = host.format('maps');
   const warn = (reason: string): void => host.reportTrouble({ type: 'warning', reason });
@@ -29,8 +32,8 @@ export function watchHandlerJobs(host: DecorationHost, hasSchedules: boolean): v
     const found = problem();
     if (found !== undefined) warn(`${found.message}: ${found.remedy}`);
     if (jobs?.first?.raisesFormat !== true) return;
-    // Store a snapshot now. An older release refuses that snapshot, whereas it would replay the log without the job. The node itself reports a
-    // failing disk.
+    // Store a snapshot now. An older release refuses that snapshot, whereas it would replay the log without the job. Ignore a failure, because the
+    // node itself reports a failing disk.
     host
       .openSnapshot(jobs.first.round)
       .then((snapshot) => snapshot.close())

@@ -3,10 +3,10 @@ import type { StateVersion } from '../state/combined/migration.ts';
 import { type VersionedState, versionedIn } from '../state/combined/versioned-state.ts';
 import type { QueryFunctions } from './query-api.ts';
 
-/** Returns an entry as its schema makes it, or throws an `InvalidError`. */
+/** Validates an entry with the schema of its type. Returns the schema's output, or throws an `InvalidError`. */
 export type EntryCheck = (entry: AnyLogEntry) => AnyLogEntry | Promise<AnyLogEntry>;
 
-/** The parts of a member definition that a switch replaces. */
+/** One version of a member definition: the state, queries and schemas that are replaced when the cluster switches to the next version. */
 export interface MemberVersion extends StateVersion {
   readonly queries: QueryFunctions;
   readonly checks: ReadonlyMap<string, EntryCheck>;

@@ -4,8 +4,8 @@ import type { OwnState } from '../state/combined/combined-state.ts';
 import { isSameBytes } from '../state/combined/same-bytes.ts';
 
 /**
- * A token bucket for the bytes of states and results that the trials of one query may copy: its size, and its refill per millisecond. While it is
- * empty, the query runs without a trial.
+ * A trial runs a query on a copy of the state, to detect a mutation. A token bucket limits the bytes of states and results that the trials of one
+ * query may copy. These are its size and its refill per millisecond. While the bucket is empty, the query runs without a trial.
  */
 const budgetBytesMax = 1024 * 1024;
 const budgetBytesPerMs = 8;
@@ -27,8 +27,8 @@ export class MutationTrial {
   #hasMutated = false;
 
   /**
-   * Without `mayCopy`, the query runs on the real state, and a mutation is undone afterwards. Then `thaw` only creates states that the member
-   * really uses.
+   * Without `mayCopy`, the query runs on the real state, and a mutation is undone afterwards. The application's `thaw` is then never called for a
+   * throwaway copy.
    */
   constructor(factory: StateFactory<OwnState, never>, mayCopy: boolean, codec: Codec, clock: Clock) {
     this.#mayCopy = mayCopy;

@@ -40,7 +40,8 @@ export class OwnQuery {
     if (tried?.copy === state) return tried.answer;
     const answer = this.#run(state, argument);
     if (tried === undefined || this.#onForgotten === undefined || isSame(tried.answer, answer)) return answer;
-    // Run both again before warning, because a query that reads the clock or counts its calls differs anyway.
+    // The query has answered differently on the copy and on the real state. Run it on both again before warning, because a query that reads the
+    // clock or counts its calls differs anyway.
     if (isSame(tried.answer, this.#run(tried.copy, argument)) && isSame(answer, this.#run(state, argument))) {
       this.#onForgotten();
       this.#onForgotten = undefined;
@@ -52,7 +53,7 @@ export class OwnQuery {
     const read = this.#read;
     let result: unknown;
     try {
-      // Decodes a copy, because a watch runs again, and the function may change its argument.
+      // Decode a copy of the argument's bytes, because the query may change its argument, and a watch uses the same bytes again.
       result = read(state as never, (argument && this.#codec.decode(argument.slice())) as never);
     } catch (thrown) {
       const cause = causeOf(thrown);

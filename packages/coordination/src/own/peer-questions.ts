@@ -39,7 +39,7 @@ export class PeerQuestions<Answer extends object> {
   readonly #open = new Map<number, (member: NodeId, answer: Answer) => void>();
   #lastId: number | undefined;
 
-  /** If `answer` resolves to `undefined`, this member stays silent. */
+  /** `answer` computes this member's reply to another member's question. If it resolves to `undefined`, no reply is sent. */
   constructor(
     host: DecorationHost,
     name: string,

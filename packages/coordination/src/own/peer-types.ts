@@ -12,7 +12,7 @@ import {
 /** The types of entries that a state handles; `undefined` if it does not list them. */
 export type HandledTypes = readonly string[] | undefined;
 
-/** Tells a member the types of the sender. A question asks for the same in return. */
+/** Tells another member which entry types the sender handles. With `isQuestion`, the receiver replies with its own types. */
 export interface TypesMessage {
   readonly isQuestion: boolean;
   readonly types: HandledTypes;
@@ -45,8 +45,8 @@ export function decodeTypesMessage(bytes: Uint8Array): TypesMessage | undefined 
 }
 
 /**
- * Knows which types of entries the members handle, together with all their standbys (H106). Each member tells the others when it starts,
- * when that changes, and whenever it is asked.
+ * Knows which types of entries each member handles. A type counts only if the member's standbys, the processes that could take over as that member,
+ * handle it too (H106). Each member tells the others its types when it starts, when they change, and whenever it is asked.
  */
 export class PeerTypes {
   readonly #host: DecorationHost;

@@ -79,7 +79,7 @@ async function resultOf(name: string, asking: Promise<QueryAnswer>): Promise<Uin
   const lacking = (remedy: string): InvalidError =>
     new InvalidError('query', name, remedy, `${showText(name)} does not exist on the member`);
   const answer = await asking.catch((cause: unknown) => {
-    // The message is well-formed, so the member refuses the service itself.
+    // The request is well-formed, so an error that calls it invalid means that the member has no query service at all.
     if (!lacksService(cause)) throw cause;
     const remedy = 'it has no queries; pass the option member to each node, and to each replica that can host';
     throw Object.assign(lacking(remedy), { cause });

@@ -45,8 +45,8 @@ type Queries = ReadonlyMap<string, OwnQuery>;
 type StartupWait = () => Promise<void> | undefined;
 
 /**
- * Like `ownQueries`, but uses the queries of the version in force. Queries wait while `startupWait` returns a promise. `mayCopy` allows mutation
- * trials on copies of the state.
+ * Like `ownQueries`, but uses the queries of the version in force. Queries wait while `startupWait` returns a promise. `mayCopy` lets a query first
+ * run on a copy of the state, to detect whether it changes the state.
  */
 export function versionedQueries<Q>(
   versions: readonly Queried[],
@@ -84,7 +84,8 @@ const forgottenText = (query: string): string =>
   `freeze or thaw forgets a part of the state: the query ${showText(query)} has another result after a restart. Let freeze return all that the handlers change, and let thaw restore it`;
 
 function stepsOf(host: DecorationHost, queriesOf: (state: unknown) => Queries, startupWait: StartupWait): QuerySteps {
-  // Maps a mutated state to its restored replacement. The queries of a batch share one read, so the later ones still receive the old object.
+  // If a query has mutated the state, a restored copy replaces it. This maps the old object to that copy, because the queries of a batch share one
+  // read, so the later ones still receive the old object.
   const successors = new WeakMap<object, OwnState>();
   const ownOf = (state: unknown): OwnState =>
     (state instanceof CombinedState ? state.own : (successors.get(state as object) ?? state)) as OwnState;
@@ -113,7 +114,7 @@ function stepsOf(host: DecorationHost, queriesOf: (state: unknown) => Queries, s
 /** The service for watches, and for a query that comes alone. */
 function serviceOf(steps: QuerySteps, sweeper: WatchSweeper): ClientService {
   return {
-    // The sweeper wakes the watches.
+    // No entry wakes a watch directly. `WatchSweeper` reruns the queries after changes, and wakes the watches whose results differ.
     isAffectedBy: () => false,
     authorize: async (request, caller) => steps.demand(checked(request), caller).then(() => request),
     prepare(request, wait) {

@@ -78,10 +78,11 @@ function recorderOf(host: DecorationHost, maps: object): (type: string) => Promi
   const { map } = pluginMap(maps, usedTypesMap);
   const refusal = coordinationRefusal(host, 'a record of types');
   return async (type) => {
-    // Skip the record if a member has no locks and maps, because that member could not apply it.
+    // Do not record the type in the map of used types if a member has no locks and maps, because that member could not apply the map entry.
     if (refusal()?.isRetryable === false) return;
     await map.set(type, true).catch((error: unknown) => {
-      // Even if the record may have been committed, the application's entry was not appended, so its effect is `'none'`.
+      // Recording the type has failed. Even if that map entry may have committed, the application's entry was not appended, so report the effect
+      // `'none'`.
       throw isAppendError(error) || isPaxakosError(error, 'PAXAKOS_MAP_FULL')
         ? Object.assign(error, { effect: 'none' })
         : error;
@@ -125,7 +126,10 @@ function tooOld(
 
 const retryDefault = backoff();
 
-/** Repeats `work` until the other founders have started, for as long as the retry policy of the append allows. */
+/**
+ * Repeats `work` while it fails because the cluster's other founding members have not started yet, for as long as the retry policy of the append
+ * allows.
+ */
 async function afterFounding(
   host: DecorationHost,
   work: () => Promise<void> | 'admitted',
@@ -146,7 +150,10 @@ async function afterFounding(
   }
 }
 
-/** Holds the entries of a type back until it is admitted. The application's later entries keep their order behind them. */
+/**
+ * Holds the entries of a type back until `admit` has confirmed that all members handle that type. The application's later entries keep their order
+ * behind them.
+ */
 function holdBack(host: DecorationHost, types: readonly string[], admit: (type: string) => Promise<void>): void {
   const admissions = new Map<string, Promise<void> | 'admitted' | undefined>(types.map((type) => [type, undefined]));
   const admissionOf = (type: string): Promise<void> | 'admitted' => {

@@ -21,8 +21,8 @@ export interface ReloadWait {
 }
 
 /**
- * Repeats a call while a member is too old for it. In a reload, the new processes run while an old one still hosts the member. Applications
- * do not need this function.
+ * Repeats a call while a member is too old for it. During a rolling reload, processes with the new code already make calls while a process with the
+ * old code still runs the member. Applications do not need this function.
  */
 export async function untilReloaded<Result>(
   link: ClusterLink,

@@ -20,7 +20,10 @@ export interface VersionLayers {
   inForce<Result>(this: void, use: (version: number | undefined, state: unknown) => Result): Promise<Awaited<Result>>;
 }
 
-/** `versions` begins with the oldest. Above version 1, the state must come from `versionedFactory`. Applications use `defineMember`. */
+/**
+ * Creates the decorations for the versions of a member definition. `versions` begins with the oldest. Above version 1, the state must come from
+ * `versionedFactory`. Applications use `defineMember`.
+ */
 export function versionLayers(versions: readonly MemberVersion[], mayCopy = true): VersionLayers {
   let versionSwitch: VersionSwitch | undefined;
   let appends: CheckedAppends | undefined;

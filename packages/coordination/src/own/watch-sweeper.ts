@@ -21,13 +21,16 @@ const watchesFull: DecorationProblem = {
   isTolerated: true,
 };
 
-/** A watch that waits for another result than `last`. */
+/** A watch that waits until the result of its query changes. `last` is the digest of the result that the watch already has. */
 interface Waiter {
   readonly last: string;
   readonly wait: QueryWait;
-  /** The round at which the watch began to wait. Results of earlier rounds are ignored; they occur while an ejected state is rebuilt. */
+  /**
+   * The round at which the watch began to wait. Results of earlier rounds are ignored; they occur while a node rebuilds a state that it has
+   * discarded.
+   */
   since: RoundNum;
-  /** True if a sweep has found another result. */
+  /** True if the query was run again, and its result differs from `last`. */
   hasNews: boolean;
 }
 
@@ -56,8 +59,8 @@ export class WatchSweeper {
   /** The groups whose query must run, in the order in which they became due. */
   readonly #due = new Set<Group>();
   /**
-   * The keys of the groups that have recently left with a result. They may return even above `groupsMax`, in case new watches have filled the limit
-   * meanwhile (H113).
+   * The keys of the groups whose watches have just received a result, and will probably ask again. Such a group is admitted even above `groupsMax`,
+   * because new watches may have filled the limit meanwhile (H113).
    */
   readonly #away = new Set<string>();
   /**
@@ -177,7 +180,7 @@ export class WatchSweeper {
     };
     // Without a state, nothing is due. The `QueryRunner` lets each watch look again once there is one.
     node.read(slice, { consistency: 'stale' }).catch(() => this.#due.clear());
-    // Attribute the time to the last query, because a slow query always ends its slice.
+    // Count the time of this slice as that of the last query that ran. If a query is slow, it uses up the slice, and so is always the last one.
     const workMs = this.#workTimes.counted(clock.now() - startedAt, shortened(lastKey));
     this.#pausedUntil = clock.now() + Math.max(workMs * pauseFactor, pauseMsMin);
   }

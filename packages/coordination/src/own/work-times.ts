@@ -1,4 +1,4 @@
-/** Work that has not been slow before counts for at most this many milliseconds. */
+/** If work was fast the last time, it counts for at most this many milliseconds now, because the rest may be a pause of the process. */
 const firstMsMax = 200;
 const kindsMax = 1_024;
 

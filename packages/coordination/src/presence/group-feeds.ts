@@ -5,9 +5,15 @@ import { leasesIn } from '../recipe/index.ts';
 import type { GroupClaim } from './presence-claim.ts';
 import type { GroupReport } from './roster.ts';
 
-/** A feed remembers at least this many changes, and at most twice as many. A watch that is further behind gets all claims. */
+/**
+ * The feed of a presence group remembers at least this many changes, and at most twice as many. A watch that is further behind gets the whole group
+ * again.
+ */
 const changesKept = 1_024;
-/** A feed is kept for one to two such intervals after its last listener has left, in milliseconds, because a watch asks again after each report. */
+/**
+ * Unused feeds are removed at this interval, in milliseconds. A feed survives one to two intervals after its last listener has left, because a
+ * watch asks again after each report.
+ */
 const lingerMs = 5_000;
 
 /** The latest changes of one group. */

@@ -19,7 +19,7 @@ export interface KeptEntryParts extends Pick<RecipeContext, 'link'> {
   reportTrouble(trouble: CommunicatorTrouble): void;
 }
 
-/** The calls of `update` that share the next claim. */
+/** The pending calls of `update`. Only the latest `value` is published, and all these calls settle together. */
 interface Update {
   value: unknown;
   readonly done: Promise<void>;
@@ -33,7 +33,10 @@ interface Update {
  */
 const refusedMs = 2_000;
 
-/** Keeps one entry of this process in its group. It makes a new claim if the current one is lost, or if the value changes. */
+/**
+ * Keeps one entry of this process in its group. The entry is a claim: a shared hold on the group's lock, which carries the value. The class takes
+ * the lock again if the claim is lost, or if the value changes.
+ */
 export class KeptEntry implements OwnPresence {
   readonly id: string;
   /** Resolves once the entry has left. */
@@ -41,8 +44,8 @@ export class KeptEntry implements OwnPresence {
   readonly #parts: KeptEntryParts;
   readonly #pauses: WorkPauses;
   /**
-   * Aborted once the entry has left and holds no claim. While it still holds one, a pending new claim is awaited, so that `leave` releases that
-   * too.
+   * Cancels a pending `take` of the group's lock, once `leave` was called and the entry no longer holds that lock. While the entry still holds it,
+   * a pending `take` is awaited instead, so that `leave` releases the new claim too.
    */
   readonly #givenUp = new AbortController();
   #lock: Lock;
@@ -116,7 +119,8 @@ export class KeptEntry implements OwnPresence {
     try {
       this.#lock = await this.#parts.locks.take(former.name, { shared: true, value, signal: this.#givenUp.signal });
     } catch (error) {
-      // An entry that joined during the grace period of a stop ends with that period.
+      // If the locks have stopped, the entry has left. That ends an entry which joined while the process was already stopping, at the end of the
+      // grace period.
       this.#hasLeft ||= isPaxakosError(error, 'PAXAKOS_STOPPED');
       if (this.#hasLeft) update?.resolve();
       else if (update === undefined) await this.#onRefusal(error);

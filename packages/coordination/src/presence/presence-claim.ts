@@ -37,7 +37,7 @@ export function claimValueOf(key: string, revision: number, value: unknown): Cla
   return value === undefined ? [key, revision] : [key, revision, value];
 }
 
-/** Returns the entry that a claim publishes, or `undefined` if `join` has not made the claim. */
+/** Returns the presence entry in a claim on a group's lock, or `undefined` if the claim's value does not have the form that `join` gives it. */
 export function entryOf({
   node,
   value: published,

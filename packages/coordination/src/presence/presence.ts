@@ -10,7 +10,10 @@ import { changesService } from './serve-presence.ts';
 /** Presence uses locks, so `locks` must be added first. */
 export type PresenceNeeds = ClientsNeeds & { readonly locks: Need<Locks, false> };
 
-/** The longest time for which a stop waits until the entries have left, in milliseconds. They then end as the locks do. */
+/**
+ * The longest time for which a stop waits until the entries have left, in milliseconds. An entry that remains then ends with the other locks of the
+ * process.
+ */
 const leaveMsMax = 1_000;
 
 /**

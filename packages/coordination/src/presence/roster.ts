@@ -3,7 +3,7 @@ import { entryOf, type GroupClaim } from './presence-claim.ts';
 
 /** The claims of a group, or their changes since an earlier report. */
 export interface GroupReport {
-  /** With this text, the next report contains only the changes. */
+  /** Pass this text with the next request, and the next report contains only the changes since this one. */
   readonly cursor: string;
   readonly claims: readonly GroupClaim[];
   /** The tokens of the claims that have ended. If it is absent, `claims` is complete. */
@@ -19,7 +19,10 @@ interface Version {
 /** Turns the claims of a group into its entries. The cost of an update is proportional to the size of the report. */
 export class Roster {
   readonly #byToken = new Map<number, Version>();
-  /** The claims of each entry. There are several during an update, and after an outage. The first one counts. */
+  /**
+   * The lock claims that publish each entry, by the entry's id. There are several during an update, and after an outage. The first has the greatest
+   * revision, and counts.
+   */
   readonly #byId = new Map<string, readonly Version[]>();
   #sorted: PresenceEntry[] = [];
 

@@ -3,7 +3,7 @@ import { lacksService } from '@paxakos/link';
 import { checkedSignal, type SignalOptions } from '../locks/lock-options.ts';
 import type { ClusterTime, MemberClocks } from './member-clocks.ts';
 
-/** The services of recipes have a slash in their names, so none can have this one. */
+/** The name of the service that tells the cluster's time. It cannot collide with a service of a recipe, because those have a slash in their names. */
 const service = 'clusterTime';
 
 /** Lets a member and its clients ask for the cluster's time. It needs no permission. */

@@ -61,7 +61,7 @@ function install<Api extends object>(
   const { clients, locks, maps } = host.uses;
   const link = MemberLink.of(host);
   checkNameConflicts(definition, link.recipes);
-  // The member can still read the locks of others if its own are switched off.
+  // Serve the reads of locks here too, so that the recipe can see the locks of other processes even if `locks` is switched off on this member.
   if (definition.locks !== undefined) serveLockReads(link, undefined);
   clients?.interpret?.(meaningsOf(definition));
   serveClusterTime(link, memberClocksOf(host), clients);
@@ -88,7 +88,7 @@ function install<Api extends object>(
   return api;
 }
 
-/** On a client, the records go to its member. */
+/** Returns the function with which a recipe on a client records a metric. The function sends the records to the client's member. */
 function recorderOf({ metrics }: RecipeDefinition, { link }: RecipeBase): InstalledRecipe['recorders'][number] {
   return (metric, amount, label) =>
     RecordSender.of(link).add(metrics?.[metric]?.type === 'histogram' ? 'histogram' : 'counter', metric, amount, label);
@@ -104,7 +104,8 @@ function contextOf(
   const undeclared = (field: string): never => {
     throw new InvalidError(`${field} of the recipe ${name}`, undefined, 'declare it in defineRecipe()', 'is missing');
   };
-  // Throws on any use of an undeclared part. A client has all parts, so without this check a recipe could work on a client and fail on a member.
+  // Replaces `locks` or `data` if the recipe has not declared it, and throws on any use. A client always has locks and maps, so without this check
+  // a recipe could work on a client and fail on a member.
   const standIn = (field: string): never => new Proxy({}, { get: () => undeclared(field) }) as never;
   return {
     id,

@@ -26,7 +26,7 @@ export interface ClusterTime {
 export interface MemberClocks {
   /** Returns this member's own time. */
   wallClock: () => number;
-  /** While this function returns an error, each reading waits. */
+  /** Returns the reason why the cluster's time cannot be read yet, such as a member that is too old. Until it returns `undefined`, `read` waits. */
   refusal: () => UpgradeError | undefined;
   /** If true, only this member's clock counts. The command line sets it for a stopped member, which reaches no other one. */
   isAlone?: boolean;
@@ -44,10 +44,10 @@ export function memberClocksOf(host: DecorationHost): MemberClocks {
   return clocks;
 }
 
-/** The interval at which a question is repeated, and the time after which it fails, in milliseconds. */
+/** The interval at which the members are asked for their time again, and the time after which the poll fails, in milliseconds. */
 const repeatMs = 200;
 const waitMsMax = 10_000;
-/** A reading that took longer than this many milliseconds is repeated, because it may contain answers from before a pause. */
+/** A poll of the members' clocks that took longer than this many milliseconds is repeated, because it may contain answers from before a pause. */
 const readingMsMax = 5_000;
 /** If a majority of the clocks agree to within this many milliseconds, the other answers are not awaited. */
 const agreementMs = 250;
@@ -71,7 +71,10 @@ class ClockPoll implements MemberClocks {
   isAlone = false;
   readonly #host: DecorationHost;
   readonly #channel: Channel;
-  /** For each voter, its last reported time minus this node's monotonic clock. While that voter is down, this estimate of its clock breaks a tie. */
+  /**
+   * For each voter, its last reported time minus this node's monotonic clock. While that voter is down, this offset gives an estimate of its clock,
+   * which is used if the clocks of the other voters disagree.
+   */
   readonly #offsets = new Map<NodeId, number>();
   readonly #wrong = new Set<NodeId>();
   #question: Question | undefined;
@@ -197,7 +200,7 @@ class ClockPoll implements MemberClocks {
         ? `${silent.join(', ')} do not tell their time`
         : (this.refusal()?.message ?? 'the cluster has not formed yet');
     error.message = `schedules and recipes wait for the time, because ${cause}. Check that all members are running, with schedules switched on`;
-    // The node itself reports a founding that takes long.
+    // Do not warn before the cluster is founded, because the node itself reports a founding that takes long.
     if (this.#host.node.clusterId !== undefined) this.#host.reportTrouble({ type: 'warning', reason: error.message });
     return error;
   }

@@ -25,7 +25,7 @@ import type { RecipeLocks, RecipeMapName, RecipeNames } from '../state/entries/r
 /** What a recipe gets on a member and on a client. */
 export interface RecipeContext {
   readonly id: NodeId;
-  /** Reaches the services. Those of the recipe have the names `RECIPE/SERVICE`. */
+  /** Sends queries to the services of a member. The recipe's own services have the names `RECIPE/SERVICE`. */
   readonly link: ClusterLink;
   /** The locks of the process, if the recipe declares `locks`. Pass whole names, with the prefix. */
   readonly locks: ManagedLocks;
@@ -54,7 +54,7 @@ export interface WithClusterTime {
   clusterTime(this: void, options?: SignalOptions): Promise<number>;
 }
 
-/** What the parts of a recipe get that run only on members. */
+/** The context of those parts of a recipe that run only on members: `services`, `metrics` and `list`. */
 export interface MemberContext extends RecipeContext {
   readonly host: DecorationHost;
 }

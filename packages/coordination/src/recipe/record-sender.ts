@@ -6,14 +6,17 @@ import { lacksService } from '@paxakos/link';
 const spacingMs = 100;
 /** After a failure, the next attempt waits this many milliseconds. */
 const retryMs = 10_000;
-/** After this many failures in a row, only a new record causes an attempt. */
+/** After this many failures in a row, the sender stops retrying until a new record is added. */
 const failuresMax = 3;
 /** The maximum number of sums in a batch. Further sums wait for the next one. */
 const batchLengthMax = 1_024;
 /** The maximum number of unsent sums. Beyond it, records with new labels are dropped, because labels such as job kinds are unbounded. */
 const sumsMax = 65_536;
 
-/** Rounds a duration up to two significant digits. No histogram bucket ends inside such a bin, and there are at most 632 bins. */
+/**
+ * Rounds a duration up to two significant digits. The durations with the same result form a bin, and are sent as one sum. No bucket of a histogram
+ * ends inside a bin, and there are at most 632 bins.
+ */
 function binOf(ms: number): number {
   const bounded = Math.min(Math.max(ms, 1), 1e7);
   const step = 10 ** (Math.floor(Math.log10(bounded)) - 1);
@@ -60,7 +63,7 @@ export class RecordSender {
     this.#plan();
   }
 
-  /** Sends the rest, while the client stops. Never rejects. */
+  /** Sends all unsent records. Call it while the client stops. Never rejects. */
   async flush(): Promise<void> {
     while (this.isDue) await (this.#sending ?? this.#send());
   }

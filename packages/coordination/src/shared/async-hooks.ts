@@ -19,7 +19,7 @@ interface Runtime {
   readonly process?: { getBuiltinModule?(id: 'node:async_hooks'): AsyncHooks | undefined };
 }
 
-/** Loaded without an import, because this package also runs in browsers. */
+/** Returns `node:async_hooks`, or `undefined` if the runtime lacks it. The module is not imported, because this package also runs in browsers. */
 export function loadAsyncHooks(): AsyncHooks | undefined {
   return (globalThis as Runtime).process?.getBuiltinModule?.('node:async_hooks');
 }

@@ -49,12 +49,15 @@ const traced = new WeakSet<Lease>();
 const isTraced = (lock: Lease): boolean => traced.has(lock);
 const outsider: LeaseCaller = { within: [], isTraced };
 
-/** Returns the origin of a call, for the leaser. */
+/** Returns what the leaser must know about a caller: the locks within whose functions the call is made. */
 export function callerIn(enclosing: readonly EnclosingLock[]): LeaseCaller {
   return enclosing.length === 0 ? outsider : { within: enclosing.map(({ lock }) => lock), isTraced };
 }
 
-/** Calls the job of a lock that a recipe has taken with `take`. During the grace of a stop, the calls of that job keep working. */
+/**
+ * Calls the job of a lock that a recipe has taken with `take`. If the process stops, the calls that this job makes keep working until the grace
+ * period ends.
+ */
 export function runJobOf<Result>(lock: Lease, job: () => Result | Promise<Result>): Promise<Result> {
   return runEnclosed(lock, lock, 1, job);
 }
@@ -86,7 +89,7 @@ export async function runEnclosed<Result>(
   } finally {
     enclosing.isRunning = false;
     running -= 1;
-    // Before Node.js 24, an enabled context slows down every promise of the process.
+    // Disable the async context while no function holds a lock. Before Node.js 24, an enabled context slows down every promise of the process.
     if (running === 0) context.disable();
   }
 }

@@ -4,7 +4,10 @@ import type { ClientCaller, ClientsNeeds } from '@paxakos/link';
 import { CombinedState } from '../state/combined/combined-state.ts';
 import { restoreGateOf } from '../state/combined/restore-gate.ts';
 import { jobNames, meaningsOf, reservedNames } from '../state/entries/reserved-names.ts';
-/** Installs `check` for the clients' lock and map entries whose types `isOwn` selects. `finish` returns the entry to append. */
+/**
+ * Installs `check` for the clients' lock and map entries whose types `isOwn` selects. `finish` may change an entry that has passed, just before it
+ * is appended.
+ */
 export function guardEntries(
   host: DecorationHost<AnyLogEntry, ClientsNeeds>,
   isOwn: (type: string) => boolean,

@@ -2,7 +2,7 @@
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   Object.prototype.toString.call(value) === '[object Object]';
 
-/** The default codec refuses a deeper value. */
+/** `plainCopyOf` copies values down to this level of nesting. The default codec refuses a deeper value anyway. */
 const depthMax = 500;
 
 /** Copies arrays and plain objects, and leaves out each field that is `undefined`, as JSON does. Throws a `RangeError` for a circular value. */
@@ -11,7 +11,8 @@ export function plainCopyOf(value: unknown, depth = 0): unknown {
   if (depth > depthMax) throw new RangeError('the value is nested too deeply');
   const isArray = Array.isArray(value);
   const prototype: unknown = Object.getPrototypeOf(value);
-  // The object may come from another realm, for example in a test runner.
+  // Do not copy an instance of a class. Avoid comparing with `Object.prototype`, because a plain object may come from another realm, as in a test
+  // runner.
   if (!isArray && prototype !== null && Object.getPrototypeOf(prototype) !== null) return value;
   // These copies keep what a codec must refuse: symbol keys, holes, and the extra properties of an array.
   const copy = (isArray ? Object.assign(value.slice(), value) : { ...value }) as Record<string, unknown>;

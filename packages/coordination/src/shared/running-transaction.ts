@@ -3,10 +3,10 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import type { WarnOnce } from './warn-once.ts';
 
-/** Exists while the function of a transaction is on the stack. */
+/** Reports a warning for the transaction whose function is on the stack; `undefined` outside such a function. */
 let warn: WarnOnce | undefined;
 
-/** Calls the function of a transaction. */
+/** Calls `fn`, the function of a transaction. While it runs, `warnInTransaction` reports through `warnOfCall`, and `refuseInTransaction` throws. */
 export function inTransaction<Result>(warnOfCall: WarnOnce, fn: () => Result): Result {
   const outer = warn;
   warn = warnOfCall;

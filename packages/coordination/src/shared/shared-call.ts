@@ -50,7 +50,8 @@ export class SharedCall<Result> {
   }
 
   /**
-   * Stops listening to the signal, because a request for this call alone now handles the abort. Its error also says what the call was waiting for.
+   * Stops listening to the signal, because a request for this call alone now handles the abort. The error of that request is better, because it
+   * also says what the call was waiting for.
    */
   leaveSignal(): void {
     this.#unwatch?.();
@@ -62,7 +63,7 @@ export class SharedCall<Result> {
   }
 }
 
-/** Runs the request of several calls. Its signal is aborted once the signals of all these calls are. */
+/** Runs one request on behalf of several calls. The signal that `request` receives is aborted only once every call's own signal is aborted. */
 export async function requestFor<Result>(
   calls: readonly { readonly signal: AbortSignal | undefined }[],
   request: (signal: AbortSignal | undefined) => Promise<Result>,

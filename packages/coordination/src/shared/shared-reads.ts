@@ -40,7 +40,7 @@ export class SharedReads<Call> {
 
 /** Sends one request for several calls, and settles each call. */
 export interface ReadRequest<Call, Result> {
-  /** Resolves to the results of the first calls, at least one. A long answer ends early. */
+  /** Sends the calls, and resolves to their results in order. A long answer may end early, but has at least one result. */
   ask(calls: readonly Call[], signal: AbortSignal | undefined): Promise<readonly Result[]>;
   settle(call: Call, result: Result): void;
   /** Returns true if it has sent the calls of a failed request in another way. */
@@ -49,7 +49,10 @@ export interface ReadRequest<Call, Result> {
 
 type OpenCall = Pick<SharedCall<never>, 'signal' | 'isOver' | 'reject' | 'leaveSignal'>;
 
-/** Settles the calls, with one request at a time. Never rejects. */
+/**
+ * Sends the calls in one request, and settles each with its result. If the answer ends early, sends the remaining calls in a further request. Never
+ * rejects.
+ */
 export async function readTogether<Call extends OpenCall, Result>(
   all: readonly Call[],
   request: ReadRequest<Call, Result>,

@@ -1,4 +1,4 @@
-/** The limits of one generation: a number of keys, and the bytes of their names and values. */
+/** The limits of each of the cache's two generations (young and old): a number of keys, and the bytes of their names and values. */
 const generationKeysMax = 8_192;
 const generationBytesMax = 2 * 1024 * 1024;
 /** A larger value is not cached, because it would displace too many others. */
@@ -23,8 +23,8 @@ export class CachedItems {
   #young = new Map<string, CachedItem>();
   #old = new Map<string, CachedItem>();
   /**
-   * One buffer for all values of the young generation. A view into the answer would keep the whole answer in memory, and a buffer per value would
-   * be slow.
+   * One buffer for all values of the young generation. A view into the member's answer would keep the whole answer in memory, and a buffer per
+   * value would be slow.
    */
   #buffer: Uint8Array | undefined;
   #bytes = 0;
@@ -37,7 +37,7 @@ export class CachedItems {
     return old;
   }
 
-  /** Stores a copy. */
+  /** Stores a copy of the item in the young generation, unless its value is too large. */
   set(id: string, { slot, askedAt, isLinearizable, version, value }: CachedItem): void {
     const length = value?.length ?? 0;
     if (length > valueBytesMax) return;

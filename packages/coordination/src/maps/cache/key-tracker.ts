@@ -17,23 +17,25 @@ import {
   withTracking,
 } from '../wire/tracked-query.ts';
 
-/** Writes to the feed of a replica. Returns true only if all bytes are then in the replica's receive buffer. Must not throw. */
+/**
+ * Writes invalidations to the socket (feed) of a replica. Returns true only if all bytes are then in the replica's receive buffer. Must not throw.
+ */
 type Send = (bytes: Uint8Array) => boolean;
 
 interface Reader {
   readonly feedId: number;
   readonly send: Send;
-  /** Has a 1 for each slot that the replica has read since the last invalidation of that slot. */
+  /** Keys are hashed into slots. This array has a 1 for each slot from which the replica has read a key since that slot was last invalidated. */
   readonly isTracked: Uint8Array;
-  /** The slots that the current entry has invalidated. */
+  /** The slots that the log entry being applied has invalidated. They are sent to the replica at the end of that entry. */
   due: number[];
 }
 
 /** The member's end of the invalidation feeds, over which it tells replicas which cached keys have changed. */
 export interface FeedRegistry {
   /**
-   * Set this only if the member has no bus. Linearizable reads are tracked only then, because any other node, even one that is no member,
-   * could apply an entry and show its result before this member does.
+   * Set this only if the member has no bus, so that no other node can reach it. Only then may replicas cache linearizable reads. Otherwise, another
+   * node, even one that is no member, could apply an entry and show its result before this member invalidates the caches.
    */
   isIsolated: boolean;
   /** Adds the feed of a replica, whose id must be random. Returns a function that removes it. */
@@ -43,7 +45,10 @@ export interface FeedRegistry {
 /** The tracker of each node. `members` is the same object in all layers of a node. */
 const trackers = new WeakMap<object, KeyTracker>();
 
-/** Returns `undefined` if the member has no maps, or has `authorize`. Applications do not need this function. */
+/**
+ * Returns the member's registry of invalidation feeds; `undefined` if the member has no maps, or uses `authorize`. Applications do not need this
+ * function.
+ */
 export function feedRegistryOf({ node }: Pick<DecorationHost, 'node'>): FeedRegistry | undefined {
   return trackers.get(node.members);
 }
@@ -51,9 +56,9 @@ export function feedRegistryOf({ node }: Pick<DecorationHost, 'node'>): FeedRegi
 /**
  * Remembers which keys each replica of this machine has read, and tells the replica when they change (decision 52).
  *
- * Invariant: if a replica has a tracked answer that differs from the state, an invalidation is in its receive buffer, or that buffer is
- * full. The tracker restores this before the entry that breaks it returns from `apply`, so before anyone can learn of that entry. It never
- * waits for a replica. It forgets one whose buffer is full, and tracks none of its later reads.
+ * Invariant: if a replica has a tracked answer that differs from the state, an invalidation is in its receive buffer, or that buffer is full. The
+ * tracker sends the invalidations of an entry before `apply` returns, so before anyone can learn of that entry. It never waits for a replica. If a
+ * replica's buffer is full, the tracker forgets that replica, and tracks none of its later reads.
  */
 export class KeyTracker implements ChangeObserver, FeedRegistry {
   isIsolated = false;
@@ -88,7 +93,10 @@ export class KeyTracker implements ChangeObserver, FeedRegistry {
     return () => this.#remove(feedId);
   }
 
-  /** Returns a service that answers like the given one, and tracks the keys in the same step. */
+  /**
+   * Returns a service that answers like `service`. In the same read of the state, it records the keys, so that the replica is told when they
+   * change.
+   */
   tracking(service: ClientService): ClientService {
     return {
       isBinary: true,
@@ -128,8 +136,8 @@ export class KeyTracker implements ChangeObserver, FeedRegistry {
     this.#readers.set(feedId, reader);
     table.observer = this;
     for (const slot of slots) reader.isTracked[slot] = 1;
-    // Only a linearizable read may serve later linearizable hits. After a restart, a stale read can miss entries that the previous host has
-    // acknowledged.
+    // The replica may answer later linearizable reads from its cache only if this read was linearizable too. After a restart, a stale read can miss
+    // entries that the member's previous process has acknowledged.
     return isLinearizable ? 'linearizable' : 'stale';
   }
 

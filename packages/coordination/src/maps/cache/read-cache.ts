@@ -19,15 +19,15 @@ import type { ViewResult } from '../wire/view-query.ts';
 import { type CachedItem, CachedItems } from './cached-items.ts';
 
 /**
- * If one read of the feed returns this many invalidations or bytes, the buffer of the socket may have been full, and further invalidations
- * may be lost. That buffer holds over 160 invalidations on Linux, and 8 KiB on macOS.
+ * If one read of the member's socket returns this many invalidations or bytes, the socket's buffer may have been full, and further invalidations
+ * may be lost. So the cache then drops all items. That buffer holds over 160 invalidations on Linux, and 8 KiB on macOS.
  */
 const backlogMax = 32;
 const backlogBytesMax = 4_096;
 
 /**
- * After cache hits have run for this many milliseconds, further hits wait for the next turn of the event loop. The limit on look-ups has the same
- * purpose, for tests whose clock is frozen.
+ * Once cache hits have run for `turnMsMax` milliseconds, further hits wait for the next turn of the event loop, so that timers can fire.
+ * `turnLookUpsMax` limits their number for the same purpose, in tests whose clock is frozen.
  */
 const turnMsMax = 1;
 const turnLookUpsMax = 1_024;
@@ -45,7 +45,7 @@ export interface KeyQuery<Answer> {
   decode(this: void, bytes: unknown): Answer & { readonly results: readonly (KeyResult | ViewResult)[] };
 }
 
-/** Sends a query that the member does not track. */
+/** Sends a query that bypasses the cache, so the member sends no invalidations for its keys. */
 export const fetchKeys = <Answer>(
   link: ClusterLink,
   { service, request, options, decode }: KeyQuery<Answer>,
@@ -58,8 +58,8 @@ const isCacheable = ({ map }: KeyAddress): boolean => !isLibraryMap(map);
  * Answers the repeated reads of a replica without a message (decision 52). `fetch` asks the member, which from then on tracks these keys, and
  * `lookUp` returns them until the member invalidates them. Before each hit, the cache reads all that the member has sent.
  *
- * An invalidation can overtake the answer that it concerns. So the cache counts invalidations, and an item is valid only if none has named
- * its slot since its request was sent.
+ * An invalidation can overtake the answer that it concerns. So the cache counts invalidations, and an item is valid only if none has named its slot
+ * (the hash of its key) since its request was sent.
  */
 export class ReadCache {
   readonly #link: ClusterLink;
@@ -67,7 +67,10 @@ export class ReadCache {
   #feed: InvalidationFeed | undefined;
   #items = new CachedItems();
   #count = 0;
-  /** The value of `#count` after the last invalidation of each slot, and after the last one of all slots. */
+  /**
+   * `#invalidatedAt` has the value of `#count` at the last invalidation of each slot. `#clearedAt` has its value when the whole cache was last
+   * cleared.
+   */
   readonly #invalidatedAt = new Float64Array(slotCount);
   #clearedAt = 0;
   /** Counts the look-ups in the current turn of the event loop, and holds those that must wait for the next turn. */
@@ -106,7 +109,7 @@ export class ReadCache {
     return { get: (map, key) => items.get(idOf({ map, key })), range: () => [] };
   }
 
-  /** Sends a query, and keeps its results if the member tracks them. */
+  /** Sends a query. Caches its results if the member confirms that it will report changes of these keys. */
   async fetch<Answer>(query: KeyQuery<Answer>): Promise<Answer> {
     const { service, request, keys, options, decode } = query;
     const feed = this.#follow();
@@ -119,7 +122,7 @@ export class ReadCache {
     try {
       bytes = (await this.#link.query<Uint8Array>(trackedServices[service], tracked, options)).value;
     } catch (error) {
-      // The member lacks the tracked service: a host has taken over that is older, or that uses `authorize`.
+      // The member lacks the tracked service: it now runs in a process that is older, or that uses `authorize`. Read without the cache.
       if (!lacksService(error)) throw error;
       return fetchKeys(this.#link, query);
     }

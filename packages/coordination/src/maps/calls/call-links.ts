@@ -1,8 +1,8 @@
 import type { CallCondition, CallOperation, MapCall } from '../../state/entries/map-entry.ts';
 
 /**
- * A condition on a key that an earlier call changes, but has not committed yet. `change` is that call's operation. A call with such a condition is
- * a "follower".
+ * A condition on a key that an earlier call changes, while that call has not committed yet. `change` is the operation of the earlier call. A call
+ * with such a condition is a "follower" of the earlier call.
  */
 export interface PendingCondition extends CallCondition {
   readonly change?: CallOperation;

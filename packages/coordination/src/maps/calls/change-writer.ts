@@ -23,21 +23,21 @@ export const rangeKeyBytes = 16;
 const waitingMax = 65_536;
 const waitMsMax = 30_000;
 /**
- * Members that have just started do not know each other's format versions yet. So the first call that needs a recent version polls for it, at this
- * interval and for at most this long, in milliseconds.
+ * Members that have just started do not know each other's format versions yet. So the first call that needs a recent version asks again every
+ * `formatAskMs`, for at most `formatWaitMsMax` milliseconds.
  */
 const formatAskMs = 100;
 const formatWaitMsMax = 2_000;
 
-/** The error codes that mean that a member is too old for a batch, and those with which one bad call can fail its whole batch. */
+/** `tooNewCodes` mean that a member is too old for a batch. With one of `contentCodes`, a single bad call can fail its whole batch. */
 const tooNewCodes: readonly string[] = ['PAXAKOS_UPGRADE', 'PAXAKOS_UNKNOWN_ENTRY'];
 const contentCodes: readonly string[] = ['PAXAKOS_INVALID', 'PAXAKOS_UNACCEPTABLE'];
 
-/** The outcome of a call that has committed. A call with a `step`, such as a transaction, can also resolve with a conflict. */
+/** The outcome of a call that has committed. For a call with a `step`, such as a transaction, it can also be a conflict. */
 export type CallResult = Extract<CallOutcome, { readonly version: number }>;
 
 class ChangeCall extends SharedCall<CallResult> {
-  /** `undefined` while a schema checks the value. */
+  /** The conditions and operations of this call; `undefined` while a schema still checks its value. */
   transaction: MapCall | undefined;
   /** Returns true while the schema check waits for the stored value. That read has its own timeout and error. */
   isReading: (() => boolean) | undefined;
@@ -68,8 +68,8 @@ export class ChangeWriter {
   /** The highest format version that any call has needed. */
   #wanted = batchVersion;
   /**
-   * Like `#wanted`, but includes the version that lets a follower share a batch with the call that it follows. That is only an optimisation, so no
-   * call waits for it.
+   * The format version to ask the members for. It exceeds `#wanted` if a newer version would let a call share a batch with an earlier call whose
+   * uncommitted change it has read. That is only an optimisation, so no call waits for this version.
    */
   #useful = batchVersion;
   #asksUntil: number | undefined;
@@ -92,7 +92,8 @@ export class ChangeWriter {
 
   /**
    * Queues a call, and resolves to its outcome. Rejects if the state refuses the call, or if the append fails. If a member is too old for the call,
-   * it rejects with `PAXAKOS_UPGRADE`; only a `turn` step is dropped instead. If `transaction` is a promise, later calls wait for it.
+   * it rejects with `PAXAKOS_UPGRADE`; only a `turn` step (a request to queue fairly after a conflict) is left out instead. If `transaction` is a
+   * promise, later calls wait for it.
    */
   commit(
     transaction: MapCall | Promise<MapCall>,
@@ -202,7 +203,7 @@ export class ChangeWriter {
     return calls;
   }
 
-  /** Settles the calls. Never rejects. */
+  /** Appends the calls in this format version, and resolves or rejects each of them. Never rejects. */
   async #send(all: readonly ChangeCall[], format: number): Promise<void> {
     const isBatch = format >= batchVersion;
     if (format < this.#wanted)
@@ -224,8 +225,8 @@ export class ChangeWriter {
   }
 
   /**
-   * Returns the calls to send, with followers linked to the calls that they follow. A follower that cannot be linked in this batch resolves with a
-   * conflict.
+   * Returns the calls to send. A call that has read the uncommitted change of an earlier call (a follower) gets a reference to that call. If this
+   * batch cannot express the reference, the follower is left out, and resolves with a conflict.
    */
   #link(all: readonly ChangeCall[], format: number): readonly MapCall[] {
     const calls = all.filter(({ isOver }) => !isOver);

@@ -57,7 +57,10 @@ export class MapFormat<Value> {
     return this.#isCountedInState;
   }
 
-  /** Returns the operation that sets a valid value. Calls `readStored` only if the schema drops a field. */
+  /**
+   * Returns the operation that sets a valid value. If the schema drops a field of the value, calls `readStored` to find out whether that field must
+   * be stored anyway (see `DroppedValues`).
+   */
   set(key: string, value: unknown, expiry: Expiry, readStored?: ReadStored): CallOperation | Promise<CallOperation> {
     this.checkKey(key);
     const schema = this.#schema;
@@ -93,7 +96,8 @@ export class MapFormat<Value> {
     try {
       bytes = encodeWithin(this.#codec, value, valueBytesMax);
     } catch (error) {
-      // The codec may have refused an optional field that is `undefined`. Retry with a copy without such fields; other values are never copied.
+      // The codec may have refused an optional field that is `undefined`. Retry with a copy that has no such fields. Copying only now keeps the
+      // usual case fast.
       const copy = andThen(
         () => plainCopyOf(value),
         (plain) => plain,
@@ -119,7 +123,7 @@ export class MapFormat<Value> {
   /** Returns the condition that the `if` option of a call states, if there is one. */
   conditionOf(call: string, key: string, options: Pick<SetOptions, 'if'>): MapCondition | undefined {
     if (!('if' in options)) return undefined;
-    // A key that does not exist has the version `undefined` in the results of `get` and in a `MapConflictError`.
+    // Treat `if: undefined` as `'absent'`, because `get` and `MapConflictError` give `undefined` as the version of a key that does not exist.
     const { if: condition = 'absent' } = options;
     const version = condition === 'absent' ? 0 : condition;
     if (!Number.isSafeInteger(version) || version < 0)

@@ -66,8 +66,8 @@ export function limitCalls(parts: CallParts, names?: readonly string[]): MapLimi
       const signal = signalOf('setLimits', options);
       const change = checkedLimits(limits);
       const { map, keysMax, bytesMax } = change;
-      // The state forgets a map once its limits are removed, so `setDefaultLimits` would set them again. A `lifted` note in the same entry prevents
-      // that.
+      // The state forgets a map once its limits are removed, so a later `setDefaultLimits` would set them again. To prevent that, the same entry
+      // stores a `lifted` note, which records that the application has removed a limit.
       const isLifted = map !== undefined && [keysMax, bytesMax].includes(unlimited);
       await Promise.all([
         commitLimits(parts, change, signal),
@@ -116,7 +116,10 @@ const commit = ({ writer }: CallParts, change: Change, signal: AbortSignal | und
 const isLimitTableFull = (error: unknown): boolean =>
   isPaxakosError(error, 'PAXAKOS_INVALID') && error.option === 'setLimits.map';
 
-/** Commits a change of limits. Notes share the table of per-map limits, so if that table is full, this deletes a note and retries. */
+/**
+ * Commits a change of limits. The table of per-map limits also stores notes about maps (see `noteOf`). If that table is full, this function deletes
+ * a note and retries.
+ */
 async function commitLimits(parts: CallParts, change: Change, signal: AbortSignal | undefined): Promise<unknown> {
   for (;;) {
     try {
@@ -130,7 +133,10 @@ async function commitLimits(parts: CallParts, change: Change, signal: AbortSigna
   }
 }
 
-/** Sets or removes a note (see `noteOf`). Does nothing if the table of per-map limits is full. */
+/**
+ * Sets or removes a note: a flag about a map that is stored as the limit of a pseudo map (see `noteOf`). Does nothing if the table of per-map
+ * limits is full.
+ */
 async function setNote(parts: CallParts, note: string, isSet: boolean, signal: AbortSignal | undefined): Promise<void> {
   await commit(parts, { map: note, keysMax: isSet ? 1 : unlimited, bytesMax: unlimited }, signal).catch(
     (error: unknown) => {

@@ -1,6 +1,6 @@
 /**
- * Methods that a fake may leave out, but that a program calls without a check. The compiler does not add `undefined` to a mapped property
- * whose type mentions `void`.
+ * Makes methods optional for a test double, while a program can still call them without checking for `undefined`. This works because the compiler
+ * does not add `undefined` to a mapped property whose type mentions `void`.
  */
 export type Omissible<Methods, Shape = Partial<Methods>> = {
   // biome-ignore lint/suspicious/noConfusingVoidType: see above

@@ -3,7 +3,7 @@ import type { MapLimits, MapUsage } from '../../state/table/map-quotas.ts';
 import { amountOf } from './amount-text.ts';
 
 const units = { keysMax: 'keys', bytesMax: 'bytes' } as const;
-/** A change of the shared limits names at most this many maps for each limit. */
+/** After a change of the limits that all maps share, at most this many maps get a warning for each limit. */
 const namedMax = 3;
 
 /**
@@ -17,7 +17,8 @@ export function oversizedLimits(
   return (['keysMax', 'bytesMax'] as const).flatMap((name) => {
     const [given, shared] = [change[name], usage[name]];
     if (given === undefined || given === Number.POSITIVE_INFINITY) return [];
-    // `usage` reports the shared limit for a map that has none of its own. So an equal limit is only suspicious if `change` itself sets it.
+    // `usage` reports the shared limit for a map that has none of its own. So warn of a map's limit that equals the shared one only if `change`
+    // itself sets it.
     const oversized: (readonly [map: string, limit: number])[] =
       change.map === undefined
         ? Object.entries(usage.maps ?? {}).flatMap(([map, use]) => (use[name] > shared ? [[map, use[name]]] : []))

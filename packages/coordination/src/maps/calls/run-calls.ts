@@ -7,7 +7,10 @@ export interface RunRecord {
   readonly value?: Uint8Array;
 }
 
-/** Begins, ends and pauses the runs of jobs. The calls keep their order with the other changes of jobs, and share their entries. */
+/**
+ * Begins, ends and pauses the runs of jobs. These calls use the same writer as the other changes of jobs, so all keep their order and share log
+ * entries.
+ */
 export class RunCalls {
   readonly #writer: ChangeWriter;
 
@@ -15,7 +18,7 @@ export class RunCalls {
     this.#writer = writer;
   }
 
-  /** Resolves to the token of the run and the new version of the job; `undefined` if the run must not begin. */
+  /** Begins a run of a job. Resolves to the token of the run and the new version of the job; `undefined` if the run must not begin. */
   async start(
     start: Omit<RunStart, 'kind'>,
   ): Promise<{ readonly token: number; readonly version: number } | undefined> {
@@ -29,7 +32,7 @@ export class RunCalls {
     await this.#writer.commit({ conditions: [], operations: [], step: { kind: 'pause', name, isPaused } }, signal);
   }
 
-  /** Resolves to false if the job no longer has the version of the record. The run ends in any case. */
+  /** Ends a run, and applies `record` to its job. Resolves to false if the job no longer has the version in `record`; the run still ends then. */
   async end(end: Omit<RunEnd, 'kind'>, record?: RunRecord): Promise<boolean> {
     const address = { map: jobsMap, key: end.key };
     const conditions = record === undefined ? [] : [{ ...address, version: record.version }];

@@ -68,7 +68,7 @@ export interface DeleteOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Selects keys. With any of these options, they come in the order of their UTF-16 code units, as with `<`. */
+/** Selects keys. With any of these options, the keys are sorted by their UTF-16 code units, as `<` compares them. */
 export interface KeyBounds {
   /** Returns only keys that begin with this text. */
   readonly prefix?: string | undefined;

@@ -6,24 +6,30 @@ import type { Lifetime } from '../../state/items/key-record.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
 import { VersionTimes } from './version-times.ts';
 
-/** One `take` reads at most this many pages, so that it stays short if many of them turn out to have no expired key. */
+/** One `take` reads at most this many pages, so that the call stays short even if many pages turn out to have no expired key. */
 const takenPagesMax = 1_024;
 
-/** The earliest deadlines of the keys on a page: `here` on this node's majority clock, and `inLog` on the clock that the log records. */
+/**
+ * The earliest deadline of the keys on a page, by two clocks. `here` is by this node's `MajorityClock`, which runs only while a majority answers.
+ * `inLog` is by the clock that `map/tick` entries advance.
+ */
 interface PageDue {
   readonly page: KeyPage;
   readonly here: number;
   readonly inLog: number;
 }
 
-/** Finds the keys of a table whose time to live has elapsed. It queues pages and not keys, so that a key costs no memory here. */
+/**
+ * Finds the keys of a table whose time to live has elapsed. It queues whole pages of keys by their earliest deadline, so that a single key costs no
+ * memory here.
+ */
 export class DueKeys {
   /**
-   * The greatest `now - ttlMs` at the moments when keys were first seen, and at least 0. The time since then is short after a short-lived key
-   * has arrived, and grows otherwise. `KeyExpirer` derives its tick interval from it.
+   * The greatest value of (the time at which a key was first seen, minus its `ttlMs`), and at least 0. So `now - calmSince` is small just after a
+   * short-lived key has arrived, and grows otherwise. `KeyExpirer` derives the interval between `map/tick` entries from that difference.
    */
   calmSince = 0;
-  /** True if the last `take` has ended at one of its limits. */
+  /** True if the last `take` has stopped at its limit of keys or pages, so that more keys may have expired. */
   hasMore = false;
   #table: MapTable | undefined;
   /** When this node first saw each version. It is kept if a snapshot replaces the table, because the versions stay the same. */
@@ -47,8 +53,8 @@ export class DueKeys {
   }
 
   /**
-   * Returns up to `countMax` keys that have expired by either clock, each with the version at which its time to live began. Call it directly after
-   * `observe`. A key that is not deleted is due again after the next `observe`.
+   * Returns up to `countMax` keys that have expired by this node's time (`here`) or by the log's time (`inLog`), each with the version at which its
+   * time to live began. Call it directly after `observe`. A key that is not deleted is due again after the next `observe`.
    */
   take(here: number, inLog: number, countMax: number): readonly MapCondition[] {
     const keys: MapCondition[] = [];
@@ -73,8 +79,8 @@ export class DueKeys {
   }
 
   /**
-   * Lowers the queued deadlines of a page if necessary. Deleting or renewing a key does not postpone them, so a page may be due too early. That
-   * costs one scan of the page, instead of one for each change.
+   * Lowers the queued deadlines of a page if `update` has an earlier one. Deleting or renewing a key never postpones them, so a page may become due
+   * too early. That costs one needless scan of the page, which is cheaper than a scan after each change.
    */
   #note(page: KeyPage, update: PageUpdate, seenBefore: number, now: number): void {
     if (update === 'all') return this.#read(page, seenBefore, now);

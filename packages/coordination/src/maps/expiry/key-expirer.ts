@@ -11,14 +11,20 @@ import { MajorityClock } from './majority-clock.ts';
 
 /** The interval between checks, in milliseconds. */
 const checkMs = 200;
-/** The interval while more expired keys remain. The pause lets watches read the changes before the history overflows. */
+/**
+ * The interval between checks while more expired keys remain, in milliseconds. The pause lets watches read the deletions before they drop out of
+ * the table's bounded history.
+ */
 const busyCheckMs = 20;
 /**
  * The leader normally deletes expired keys. If it has deleted none for this many milliseconds, the first member takes over, and each further member
  * waits one more such interval. This is also the retry delay.
  */
 const staggerMs = 2_000;
-/** The interval between ticks is this share of the shortest time to live, within the limits below. A restart loses at most one interval. */
+/**
+ * A tick is a log entry that records elapsed time. The interval between ticks is this share of the shortest time to live, within the limits below.
+ * A restart loses at most one interval of a key's age.
+ */
 const tickShare = 1 / 16;
 const tickMsMin = 1_000;
 const tickMsMax = 60_000;
@@ -40,7 +46,7 @@ export class KeyExpirer {
   readonly #store: ExpirerStore;
   readonly #clock: MajorityClock;
   readonly #due = new DueKeys();
-  /** The time in the log after the last tick, and the time at which this node first saw it. */
+  /** The elapsed time that the log records after its last `map/tick` entry, and the time at which this node first saw that value. */
   #tick = { elapsedMs: 0, seenAt: 0 };
   #tickRetryAt = 0;
   #expiryRetryAt = 0;
@@ -53,7 +59,7 @@ export class KeyExpirer {
     this.#clock = new MajorityClock(host, checkMs);
     host.onEvent('apply', ({ entry }) => {
       if (entry?.type === 'map/expire') this.#deletedAt = this.#clock.now();
-      // Observe a tick at once. Otherwise, each tick would lose the time until the next check.
+      // Note the time of a tick at once. The next tick counts from that moment, so the time until the next periodic check would otherwise be lost.
       else if (entry?.type === 'map/tick') this.#observe();
     });
     host.poll(() => this.#check());
@@ -66,7 +72,7 @@ export class KeyExpirer {
     return Math.max(1, Math.ceil(this.#due.leftMs(lifetime, now, inLog)));
   }
 
-  /** Appends at most one entry. Returns the time until the next check. */
+  /** Appends the deletion of expired keys and a tick, each only if it is due. Resolves to the milliseconds until the next check. */
   async #check(): Promise<number> {
     if ((this.#observe()?.lifetimes.size ?? 0) === 0 || !this.#store.gate.isOpen) return checkMs;
     this.#clock.confirm();
@@ -106,7 +112,7 @@ export class KeyExpirer {
     if (!isAppended) this.#tickRetryAt = this.#clock.now() + staggerMs;
   }
 
-  /** Resolves to false if the entry may not have been applied. */
+  /** Appends an entry, without retries. Resolves to true once it is applied, and to false after any error. */
   async #append(content: Omit<ExpireEntry, 'id'> | Omit<TickEntry, 'id'>): Promise<boolean> {
     const { node, random } = this.#host;
     const leadership = node.status === 'leading' ? 'require' : 'acquire';
@@ -122,7 +128,7 @@ export class KeyExpirer {
     }
   }
 
-  /** Returns how long this node waits for other nodes to append. */
+  /** Returns how many milliseconds this node lets other nodes go first before it appends a deletion or a tick itself. The leader does not wait. */
   #delayMs(): number {
     const { id, members, status } = this.#host.node;
     if (status === 'leading') return 0;

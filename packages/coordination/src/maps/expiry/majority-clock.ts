@@ -1,7 +1,10 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
 import { fakeTime } from '@paxakos/core/plugin-kit';
 
-/** In milliseconds: how late a confirmation may be before the clock stops, and the most that slow round trips add to that tolerance. */
+/**
+ * A majority must confirm the clock at intervals. The clock stops if a confirmation is `toleranceMs` late. Slow round trips extend that tolerance
+ * by at most `tripsMsMax`.
+ */
 const toleranceMs = 100;
 const tripsMsMax = 2_000;
 
@@ -9,7 +12,7 @@ const tripsMsMax = 2_000;
 export class MajorityClock {
   readonly #host: DecorationHost;
   readonly #intervalMs: number;
-  /** The reading at the last confirmation, and the time of that confirmation. */
+  /** The value of this clock when a majority last answered, and the time of that answer on the node's own clock. */
   #readingMs = 0;
   #confirmedAt = 0;
   /** The clock stops this long after the last confirmation. An outage or a pause counts for at most that time. */
@@ -23,7 +26,7 @@ export class MajorityClock {
     this.#intervalMs = intervalMs;
   }
 
-  /** Includes the jumps of a test's fake time, so that keys expire during such jumps. */
+  /** Returns the value of this clock, in milliseconds. It includes the jumps of a test's fake time, so that keys expire during such jumps. */
   now(): number {
     return this.#reading() + fakeTime.leapedMs();
   }

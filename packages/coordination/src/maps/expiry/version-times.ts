@@ -1,8 +1,8 @@
 import { countWhile } from '../../state/items/count-while.ts';
 
-/** The list is thinned out once it has this many samples, and then whenever it has doubled. */
+/** `VersionTimes` drops some of its samples once it has this many, and then whenever their number has doubled. */
 const countMin = 16_384;
-/** Thinning delays the time of a version by at most this share of its age. */
+/** Dropping samples makes the recorded time of a version later, by at most this share of the version's age. */
 const delayShareMax = 1 / 8_192;
 
 /**
@@ -26,7 +26,7 @@ export class VersionTimes {
     if (this.#times.push(now) >= this.#countMax) this.#thin(now);
   }
 
-  /** Returns a time by which the node had seen a version up to `last`. */
+  /** Returns a time by which this node had seen `version`, or infinity if `version` is greater than `last`. */
   timeOf(version: number): number {
     return this.#times[countWhile(this.#versions, (each) => each < version)] ?? Number.POSITIVE_INFINITY;
   }

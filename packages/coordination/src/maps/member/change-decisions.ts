@@ -5,13 +5,13 @@ import type { MapCall } from '../../state/entries/map-entry.ts';
 import { limitsKey } from '../calls/map-limits.ts';
 
 /**
- * A call is late if `authorize` has not decided on its key within this many milliseconds. The limit is below a second, because a client then also
- * sends its batch to another member, and a refusal would no longer prove that the batch had no effect.
+ * A call counts as late if `authorize` has not decided on its key within this many milliseconds. The limit must stay below a second. After a
+ * second, a client also sends its batch to another member, and a refusal here would no longer prove that the batch had no effect.
  */
 const hangMs = 700;
 /**
- * If more keys than this are late, `authorize` is slow in general, so wait for all. A client would retry the halves of its batch in sequence, which
- * multiplies the delay.
+ * If `authorize` is late for more keys than this, it is slow in general, so the member waits for all decisions. If the member refused the batch,
+ * the client would retry its halves one after the other, which multiplies the delay.
  */
 const hungKeysMax = 8;
 const keysMax = 4_096;

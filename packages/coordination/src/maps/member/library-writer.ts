@@ -5,8 +5,8 @@ import { type CallResult, ChangeWriter } from '../calls/change-writer.ts';
 
 /**
  * The writer for the library's own maps. These maps get a separate quota in format 4, and jobs and finished dates get a third one in format 6.
- * Using a newer format prevents a rollback to older releases. So the writer raises the format only after `PAXAKOS_MAP_FULL`, with a step that
- * changes no limit, and then retries.
+ * Using a newer format prevents a rollback to older releases. So the writer raises the format only if a call fails with `PAXAKOS_MAP_FULL`. It does
+ * so by committing a change of limits that changes nothing, and then retries the call.
  */
 export class LibraryWriter extends ChangeWriter {
   override async commit(call: MapCall | Promise<MapCall>, signal: AbortSignal | undefined): Promise<CallResult> {

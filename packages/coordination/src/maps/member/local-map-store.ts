@@ -116,7 +116,8 @@ export class LocalMapStore implements MapStore {
       const content = await this.#patiently(
         this.lookUp(look, { consistency: isLatest ? 'linearizable' : 'stale', signal }),
       );
-      // After an ejection, the state passes through earlier versions again.
+      // A stale read may be older than `since`, because a node that has discarded its state passes through earlier versions again while it rebuilds
+      // it.
       if (content !== undefined && (isLatest || content.version >= (since ?? 0))) return content;
       signal.throwIfAborted();
     }
@@ -195,7 +196,10 @@ export class LocalMapStore implements MapStore {
     }, signal);
   }
 
-  /** Appends an entry, and keeps appending copies until the result is known. Because of the ticket, only one copy takes effect. */
+  /**
+   * Appends an entry, and keeps appending copies until the result is known. All copies carry the same session ticket, so only one of them takes
+   * effect.
+   */
   async #append(entry: AnyLogEntry, session: SessionTicket, signal: AbortSignal | undefined): Promise<unknown> {
     const { clock, node } = this.#host;
     const until = clock.now() + repeatMsMax;
@@ -204,7 +208,7 @@ export class LocalMapStore implements MapStore {
         const commit = await node.append(entry, signal === undefined ? { session } : { session, signal });
         return await commit.applied();
       } catch (error) {
-        // This code says that no attempt of this call of `append` has used the ticket.
+        // An expired session means that this `node.append` had no effect. So the whole call had none, unless an earlier copy is still in doubt.
         if (isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED'))
           throw doubt === undefined ? withEffect(error, 'none') : error;
         if (isPaxakosError(error) && 'effect' in error && error.effect === 'unknown') doubt ??= error;

@@ -59,7 +59,8 @@ async function demandChange(caller: ClientCaller, transaction: Omit<MapCall, 'st
     ...operations.map(
       ({ map, key, value }): ClientAccess => ({ operation: value === undefined ? 'delete' : 'set', name: map, key }),
     ),
-    // The outcome of a condition reveals the version of its key.
+    // A condition needs the right to read, because its outcome reveals the version of its key. That right is not demanded for a single key which
+    // the call also changes.
     ...conditions
       .filter((each) => (isBatch && each.range) || !changed.has(idOf(each)))
       .map(({ map, key, range }) => accessTo({ map, key, isPrefix: isBatch && range !== undefined })),
@@ -81,21 +82,23 @@ async function demandCall(caller: ClientCaller, call: MapCall): Promise<void> {
   const { map: name, key } = step.kind === 'limits' ? limitsKey : step;
   if (step.kind === 'limits') return caller.demand([{ operation: 'set', name, key }]);
   if (step.kind === 'prefix') return caller.demand([{ operation: 'delete', name, key, isPrefix: true }]);
-  // An increment reveals the value. It needs the same rights if it has to run as a transaction.
+  // An increment needs the right to read too, because its result reveals the value. An increment that runs as a transaction needs the same two
+  // rights.
   return caller.demand([
     { operation: 'set', name, key },
     { operation: 'read', name, key },
   ]);
 }
 
-/** Replaces the calls that are not allowed, so that the other calls of the batch still succeed. */
+/** Resolves to the calls of a batch, with `'refused'` in place of each call that `authorize` denies, so that the other calls still succeed. */
 async function allowedCalls(
   calls: readonly MapCall[],
   caller: ClientCaller,
   decider: ChangeDecisions,
 ): Promise<readonly BatchCall[]> {
   const decisions = await decider.on(calls, (call) => demandCall(caller, call));
-  // This error makes a client of any release resend its batch in two halves, in order. So only the slow call can time out in the end.
+  // If `authorize` is slow for a call, refuse the batch. This error makes a client of any release resend the batch in two halves, in order. The
+  // halving repeats until the slow call is alone, so only that call can time out.
   if (decisions.includes('late'))
     throw new InvalidError('entry', undefined, 'send its calls apart', 'has a call for which authorize is slow');
   if (!decisions.includes('allowed')) throw decisions[0];
@@ -134,8 +137,8 @@ const rangeKeysOf = (calls: readonly MapCall[]): number =>
   calls.reduce((sum, { conditions }) => conditions.reduce((all, { range }) => all + (range?.count ?? 0), sum), 0);
 
 /**
- * Lets only one call of a batch ask for a place in the `TransactionQueue`, and only a call that changes something. Each place delays other writers,
- * and a process needs just one.
+ * Returns the calls of a batch, changed so that at most one asks for a place in the `TransactionQueue`, the fair queue for retries after a
+ * conflict. That call must change a key. Each place delays other writers, and a process needs just one.
  */
 export function withOneWish(calls: readonly BatchCall[]): readonly BatchCall[] {
   let isGranted = false;

@@ -3,7 +3,10 @@ import { runsVersion } from '../../state/entries/map-entry.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 
-/** The size from which maps move to the paged format. Smaller maps load fast enough in any format, so they keep a rollback possible. */
+/**
+ * From this size on, in bytes, the maps move to the format whose snapshots store pages of keys as bytes. Smaller maps load fast enough in any
+ * format, so they stay in their format, which keeps a rollback to an older release possible.
+ */
 const bytesMin = 16 * 1024 * 1024;
 
 const noWayBack = (format: number): string =>
@@ -16,8 +19,8 @@ const noWayBack = (format: number): string =>
 export function packingOf(host: DecorationHost, store: LocalMapStore): (table: MapTable) => void {
   let isAppending = false;
   /**
-   * The number of consecutive checks at which this member supported only an older format. One check is not enough, because a process may announce
-   * its formats late.
+   * The number of consecutive checks at which this member supported only a format older than that of the stored maps. One check is not enough,
+   * because a process may announce its formats late.
    */
   let limited = 0;
   return (table) => {

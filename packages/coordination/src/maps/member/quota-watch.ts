@@ -34,10 +34,13 @@ interface QuotaUse extends LimitUse {
   readonly map?: string;
 }
 
-/** The check of each node, keyed by `node.members`, which is the same object in all layers of a node. */
+/** The function that `checkWithMaps` has registered for each node. The key is `node.members`, which is the same object in all layers of a node. */
 const furtherChecks = new WeakMap<object, (maps: MapContent) => void>();
 
-/** Calls `check` twice a second, on the timer of the maps, while the member has a state. So unused schedules need no timer of their own. */
+/**
+ * Calls `check` twice a second while the member has a state. It reuses the timer that watches the quotas of the maps, so that `schedules` needs no
+ * timer of its own while it is unused.
+ */
 export function checkWithMaps({ node }: DecorationHost, check: (maps: MapContent) => void): void {
   furtherChecks.set(node.members, check);
 }
@@ -48,15 +51,15 @@ export const runsSchedules = ({ node }: DecorationHost): boolean => furtherCheck
 export function watchQuotas(host: DecorationHost, store: LocalMapStore): void {
   const pack = packingOf(host, store);
   /**
-   * The last warning level, for each map with its own limits; `undefined` stands for the shared quotas. One full map must not hide the warning of
-   * another.
+   * The level of the last warning for each map that has its own limits. The key `undefined` stands for the shared quotas. The levels are separate,
+   * so that one full map does not hide the warning about another.
    */
   const warned = new Map<string | undefined, number>();
   host.problems?.add((): DecorationProblem | undefined => {
     const table = currentState(host)?.maps;
     const use = table && usesOf(table).find((each) => levelOf(shareOf(each)) > 0);
     if (use === undefined) return undefined;
-    // Every client can read this problem, so it names no map. The local warning does.
+    // Every client can read this problem, so it names no map. Only the member's own `trouble` event names maps.
     return { code: 'mapsNearlyFull', message: textOf(use), remedy: remedyOf(use), isTolerated: true };
   });
   host.problems?.add((): DecorationProblem | undefined => {

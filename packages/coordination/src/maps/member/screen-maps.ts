@@ -7,7 +7,7 @@ import { beyond, type KeySpan } from '../../state/entries/key-span.ts';
 import type { ChangeBatch } from '../watches/waiting-watches.ts';
 import type { ItemPage, RangePage, RangeRequest, SelectionRequest } from '../wire/map-pages.ts';
 
-/** After a page of denied keys, the member looks at this many keys at least. */
+/** If `authorize` has denied all keys of a page, the member reads the next page with a limit of at least this many keys. */
 const skipMin = 256;
 
 export function accessTo(

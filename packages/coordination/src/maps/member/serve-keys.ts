@@ -38,7 +38,7 @@ const withheldKey: KeyAddress = { map: '', key: '' };
 /** Lets clients read single keys: for `get`, and for their transactions. */
 export function serveKeys(clients: ClientServices, host: DecorationHost): void {
   const services = { 'maps/get': getService(host.clock), 'maps/view': viewService(host.clock) };
-  // `authorize` must judge each read, so no replica may cache one.
+  // Track keys for the read caches of replicas only without `authorize`. That function must judge each read, and a cache hit would bypass it.
   const tracker = clients.isRestricted === false ? new KeyTracker(host) : undefined;
   for (const name of ['maps/get', 'maps/view'] as const) {
     clients.serve(name, services[name]);
@@ -99,7 +99,10 @@ const requestIn = (given: unknown): JudgedView =>
   given instanceof Uint8Array ? checkedView(given) : (given as JudgedView);
 const accessOf = ({ map, key, range }: Read): ClientAccess => accessTo({ map, key, isPrefix: range !== undefined });
 
-/** Refuses each range that contains a denied key. Just omitting the key would let a transaction decide on a wrong count. */
+/**
+ * Returns the answer with a refusal in place of each range that contains a key which `authorize` denies. Just omitting that key would let a
+ * transaction decide on a wrong count.
+ */
 async function screenView(bytes: Uint8Array, { keys }: ViewRequest, screen: AnswerScreen): Promise<Uint8Array> {
   if (!keys.some(({ range }) => range)) return bytes;
   const answer = decodeViewAnswer(bytes) as ViewAnswer;
@@ -126,7 +129,10 @@ function rangeOf(table: MapTable, range: KeyRange, since: number): RangeResult {
   return { items, isSteady: changes?.some(({ map, key }) => map === range.map && isInSpan(key, span)) === false };
 }
 
-/** Reads the keys, up to and including the first one that exceeds the byte limit, so that the client can tell which run reads too much. */
+/**
+ * Reads the keys, up to and including the first one that exceeds the byte limit, so that the client sees the excess, and can tell whether its
+ * transaction really reads that much.
+ */
 function viewOf(table: MapTable, { keys, since, withheld }: JudgedView): readonly ViewResult[] {
   const results: ViewResult[] = [];
   let bytes = 0;

@@ -19,7 +19,10 @@ import { pageOf } from './item-page.ts';
 import type { LocalMapStore } from './local-map-store.ts';
 import { accessTo, screenChanges, screenPage, screenRange } from './screen-maps.ts';
 
-/** The maximum number of items in a page. A longer page would block the member, and a busy map could overflow its history before the next page. */
+/**
+ * The maximum number of items in a page. A longer page would block the member. Also, a busy map could change so often between two pages that the
+ * table's history no longer has all these changes.
+ */
 const rangeItemsMax = 4_096;
 
 /** Lets clients read and watch maps. */
@@ -59,7 +62,7 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
     (request, wait) => watches.prepare(request, request.after, wait),
     screenChanges,
   );
-  // Answers with the version of the entries that all members read.
+  // Answers with the highest version of the format `maps` that all members can apply.
   serve(
     'maps/format',
     (request) => request === true,

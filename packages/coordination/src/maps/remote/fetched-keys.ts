@@ -8,11 +8,14 @@ import { TrialRun } from './trial-run.ts';
 import type { ViewFetcher } from './view-fetcher.ts';
 
 /**
- * The maximum number of runs of a function. A chain of keys, in which each value names the next key, needs one run per key. The factor 2 allows for
- * concurrent changes that lead to other keys.
+ * The maximum number of times that a client runs the function of one transaction while it fetches the keys. A chain of keys, in which each value
+ * names the next key, needs one run per key. The factor 2 allows for concurrent changes that lead to other keys.
  */
 const runsMax = 2 * readKeysMax;
-/** A run with more reads than this first fetches only its new keys. Otherwise, a chain of n keys would fetch n² of them. */
+/**
+ * If a run of a transaction's function reads more keys than this, the client first fetches only the keys that it lacks. Fetching all keys after
+ * each run would cost n² keys for a chain of n keys, in which each value names the next key.
+ */
 const refetchedMax = 32;
 /**
  * After `refetchedMax` runs, each fetch also prefetches the keys that follow its new key: this many bytes for each key already known, up to a
@@ -31,7 +34,7 @@ export class FetchedKeys {
   readonly #fetcher: ViewFetcher;
   readonly #isShared: boolean;
   readonly #slots = new KeySlots();
-  /** True once a run was repeated only because another process changed a key meanwhile. */
+  /** True once a run of the function was repeated only because another process changed a key meanwhile. */
   #wasOvertaken = false;
   #runs = 0;
   #awaited = 0;
@@ -42,7 +45,7 @@ export class FetchedKeys {
     this.#isShared = isShared;
   }
 
-  /** Settles as the last run of `fn` does. */
+  /** Runs `fn` until one run has read only real and consistent data. Resolves to the result of that run, or rejects with its error. */
   async lookUp<Result>(
     fn: (items: ItemSource) => Result,
     expected: readonly Read[] = [],
@@ -70,10 +73,11 @@ export class FetchedKeys {
     const now = await this.#fetch(slots, run.realCount, run.moment);
     const flaw = slots.findIndex((slot, at) => slot.moment !== now || !run.agreesAt(at));
     if (flaw < 0) return true;
-    // Report a refusal only for a key that the function reached through real data, either current or of the run's moment, and not through an
-    // assumed absence.
+    // Report a refusal of `authorize` only for a key that the function has reached through real data: current data, or data of the moment that the
+    // run has read. A key that it has reached by treating an unfetched key as absent may not be needed at all.
     const withheld = slots[flaw]?.withheld ?? (run.moment && assumed[0]?.withheld);
-    // If the reads are shared, the error below makes each transaction retry alone, so that only the one with the slow key waits or fails.
+    // `authorize` is slow for a key. A single transaction fetches again, and waits for it. If several transactions share the reads, the error below
+    // makes each retry alone, so that only the one with the slow key waits or fails.
     if (withheld === 'late' && !this.#isShared) {
       this.#awaited = readKeysMax;
       return false;
@@ -83,8 +87,8 @@ export class FetchedKeys {
     const wasAsAssumed = (slot: Slot): boolean =>
       slot.moment === now && slot.isSteady && (slot.range === undefined || run.agreesAt(slots.indexOf(slot)));
     if (run.moment === undefined || !assumed.every(wasAsAssumed)) return false;
-    // The run was consistent at its own, earlier moment. Retry once on current data, and then accept it: if each run reads a new key, a busy key
-    // would outdate them all.
+    // All reads of the run were true at an earlier moment, but a key has changed since. Retry once on current data, and accept such a run the
+    // second time. Otherwise, a function that reads a new key in each run would never finish beside a key that changes often.
     if (this.#wasOvertaken) return true;
     this.#wasOvertaken = true;
     return false;
@@ -92,8 +96,8 @@ export class FetchedKeys {
 
   async #fetch(keys: readonly Slot[], sure: number, earlier?: Moment, wanted = 0): Promise<Moment> {
     const aheadBytes = this.#runs > refetchedMax ? Math.min(wanted, this.#aheadBytesLeft) : 0;
-    // Wait for `authorize` only on keys that the function certainly needs, unless a slow `authorize` has already cost a run. A key that was reached
-    // through an assumed absence must not delay the transaction.
+    // Wait for `authorize` only on keys that the function certainly needs, unless a slow `authorize` has already cost a run. A key that the
+    // function has reached only by treating an unfetched key as absent must not delay the transaction.
     const awaited = this.#isShared ? 0 : Math.max(sure, this.#awaited);
     const request = { keys, since: earlier?.version ?? 0, awaited, aheadBytes };
     const { version, results, ahead } = await this.#fetcher.fetch(request, sure);

@@ -78,7 +78,8 @@ export class KeyFetcher {
       recover: (calls, error) => {
         const isInvalid = lacksService(error);
         const isRefused = isInvalid || isPaxakosError(error, 'PAXAKOS_FORBIDDEN');
-        // An older member lacks the binary service, and its own service refuses all keys if it refuses one.
+        // An older member lacks the binary service, so fall back to `maps/keys`. That service refuses a whole request if it refuses one key, so
+        // after a refusal, ask for each key alone.
         if (isInvalid && isBinary) this.#fetch(calls, false);
         else if (isRefused && calls.length > 1) for (const call of calls) this.#fetch([call], false);
         else return false;
@@ -100,7 +101,7 @@ export class KeyFetcher {
 
   #settle(call: GetCall, result: KeyResult): void {
     const { map, key } = call;
-    // Only a request for this key alone gets the reason of the refusal.
+    // The answer to several keys does not say why one was refused. Ask for this key alone, so that the call fails with the member's reason.
     if (result === 'refused') this.#fetch([call], false);
     else call.resolve(result === 'absent' ? undefined : { map, key, version: result.version, value: result.value });
   }

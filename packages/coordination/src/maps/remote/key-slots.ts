@@ -5,37 +5,43 @@ import type { MapItem } from '../../state/entries/map-entry.ts';
 import type { Read } from '../map-store.ts';
 import type { Refusal, ViewResult } from '../wire/view-query.ts';
 
-/** The limits of the fetched keys. They are high enough for all that one run may read, plus all prefetched keys. */
+/**
+ * The number and the bytes of the keys that a client keeps for one transaction. They suffice for all that one run of its function may read, plus
+ * all prefetched keys.
+ */
 const slotsMax = 131_072;
 const slotBytesMax = 48 * 1024 * 1024;
 
 const none: readonly MapItem[] = [];
 
-/** One answer of a member, with the version that its table had. */
+/** Stands for one answer of a member, and has the version of the map table in that answer. Keys with the same `Moment` were read at the same time. */
 export interface Moment {
   readonly version: number;
 }
 
 /** What a client knows about a key or a range. */
 export interface Slot extends Read {
-  /** `undefined` until the member has sent the key. */
+  /** The answer in which the member has last sent this key or range; `undefined` until it has. */
   moment: Moment | undefined;
   item: MapItem | undefined;
   /** The items of a range. Until the member has sent them, they are guessed from an earlier range with the same prefix. */
   items: readonly MapItem[];
-  /** True if the key has stayed absent, or the range unchanged, since the version `since` of the request. */
+  /** True if the key has stayed absent, or the range unchanged, since the earlier answer whose version the last request has named as `since`. */
   isSteady: boolean;
-  /** The reason why the last answer lacks the key. */
+  /** Why the last answer lacks the key: `authorize` has refused it, or has not decided in time (`'late'`). */
   withheld: Refusal | 'late' | undefined;
   /** True if the member has refused the key, even if the function only peeks at it. */
   isRefused: boolean;
-  /** False if the last run has only peeked at the key (see `DraftView.peek`). */
+  /**
+   * False if the last run has only peeked at the key: the transaction does not depend on it, and a refusal counts as absence (see
+   * `DraftView.peek`).
+   */
   isNeeded: boolean;
-  /** The last run that has read the key. */
+  /** The last run of the transaction's function that has read the key. */
   reader: object | undefined;
 }
 
-/** The keys that the runs of one function have asked for. */
+/** A client's store of the keys and ranges that the function of one transaction has read, over all its runs. */
 export class KeySlots {
   /** Slots by map and then by key. A combined id would have to be built and hashed for each look-up, and there may be thousands of runs. */
   #maps = new Map<string, Map<string, Slot>>();
@@ -61,7 +67,7 @@ export class KeySlots {
     );
   }
 
-  /** `result` is `undefined` if the answer has ended before this key. */
+  /** Stores the member's result for a key or a range in its slot. `result` is `undefined` if the answer was cut off before this key. */
   fill(slot: Slot, result: ViewResult | undefined, moment: Moment): void {
     slot.withheld = undefined;
     if (result === undefined) return;
@@ -97,7 +103,10 @@ export class KeySlots {
   }
 }
 
-/** Lists the fields explicitly. With a spread, V8 would give each item its own hidden class, and reading the items would be slow. */
+/**
+ * Returns the item of a key, and lists its fields explicitly. With a spread, V8 would give each item its own hidden class, and reading the items
+ * would be slow.
+ */
 function itemOf({ map, key }: KeyAddress, { version, value, ttlMs }: Omit<MapItem, keyof KeyAddress>): MapItem {
   return ttlMs === undefined ? { map, key, version, value } : { map, key, version, value, ttlMs };
 }

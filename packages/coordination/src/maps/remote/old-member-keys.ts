@@ -23,7 +23,7 @@ export class OldMemberKeys {
     this.#options = options;
   }
 
-  /** Rejects if the member refuses one of the keys. */
+  /** Resolves to the item of each key, or `'absent'`. Rejects if the member refuses one of the keys. */
   async demand(keys: readonly KeyAddress[]): Promise<readonly (MapItem | 'absent')[]> {
     const pairs = keys.map(({ map, key }) => [map, key]);
     const { value } = await this.#link.query<readonly (MapItem | null)[]>('maps/keys', pairs, this.#options);

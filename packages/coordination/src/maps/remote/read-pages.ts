@@ -1,4 +1,5 @@
-// Reads many keys from a member, page by page. Each result is the content at the version of its last page.
+// Reads many keys from a member, page by page. Keys that change between pages are corrected, so a result shows the map as it was when the last page
+// was read.
 
 import { MapCompactedError } from '@paxakos/errors';
 import { lacksService, type QueryOptions } from '@paxakos/link';
@@ -19,7 +20,10 @@ export async function readRange(link: Link, range: KeyRange, options: QueryOptio
   return { version, items: selectRange(items, range) };
 }
 
-/** Resolves to the selected items, in the order of their versions. The client sorts them: a member would search all keys for each page. */
+/**
+ * Resolves to the selected items, in the order of their versions. The client fetches them by key and sorts them itself, because a member would have
+ * to search all keys for each page in version order.
+ */
 export async function readSelection(link: Link, selection: Selection, options: QueryOptions): Promise<Content> {
   const { map, key: prefix, isPrefix, isWatch } = selection;
   const range = { map, prefix, after: '', limit: Number.MAX_SAFE_INTEGER };
@@ -34,7 +38,7 @@ function ignoreOlderMember(error: unknown): undefined {
   if (!lacksService(error)) throw error;
 }
 
-/** Resolves to at least the items of a range, in any order. */
+/** Reads a range page by page. Resolves to its items in any order, possibly with more than `range.limit` of them. */
 async function byKey(link: Link, service: string, range: KeyRange, options: QueryOptions): Promise<Content> {
   const items = new Map<string, MapItem>();
   const span = spanOf(range);

@@ -128,7 +128,10 @@ export class RemoteMapStore implements MapStore {
     return () => ending.abort(null);
   }
 
-  /** Resolves to the version after which a watch continues. */
+  /**
+   * Starts a watch, and passes the current items to `receiver` unless `start` is a version. Resolves to the version after which the watch must
+   * fetch changes.
+   */
   async #begin(
     selection: Omit<SelectionRequest, 'after'>,
     start: WatchStart,
@@ -143,7 +146,8 @@ export class RemoteMapStore implements MapStore {
       receiver.begin(items);
       return version;
     }
-    // Ask for an empty page to learn the version of the table. If that is too low, the member may just be behind, so ask again linearizably.
+    // Ask for an empty page to learn the version of the table. If that version is below `start`, the member may just be behind, so ask again
+    // linearizably.
     const request = { ...selection, after: Number.MAX_SAFE_INTEGER, since: Number.MAX_SAFE_INTEGER };
     for (const isLinearizable of [false, true]) {
       const { value } = await this.#link.query<ItemPage>('maps/page', request, { ...options, isLinearizable });

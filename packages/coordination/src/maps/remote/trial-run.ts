@@ -10,11 +10,11 @@ import { bytesIn, type KeySlots, type Moment, type Slot } from './key-slots.ts';
 export class TrialRun<Result> implements ItemSource {
   /** The keys and ranges that the function has read, in their order. */
   readonly slots: Slot[] = [];
-  /** The slots that were not fetched yet, and that the run has assumed to be absent. */
+  /** The keys and ranges that the function has read before they were fetched. The run has treated such a key as absent, and guessed such a range. */
   readonly assumed: Slot[] = [];
   readonly #all: KeySlots;
   readonly #call: string;
-  /** For each slot, the version of its key, or the items of its range. */
+  /** What the function has seen in each of `slots`: the version of the key, or the items of the range. */
   readonly #seen: (number | readonly MapItem[])[] = [];
   readonly #moments = new Set<Moment>();
   readonly #outcome: { readonly result: Result } | { readonly error: unknown };
@@ -45,7 +45,7 @@ export class TrialRun<Result> implements ItemSource {
     return this.assumed.length === 0 && this.#moments.size <= 1;
   }
 
-  /** The number of leading reads that do not depend on an assumed absence. It includes the first assumed key itself. */
+  /** The number of the function's first reads that it would also make with real data: all reads up to and including the first unfetched key. */
   get realCount(): number {
     return this.assumed.length === 0 ? this.slots.length : this.slots.indexOf(this.assumed[0] as Slot) + 1;
   }
@@ -90,7 +90,8 @@ export class TrialRun<Result> implements ItemSource {
   }
 
   #add(slot: Slot): void {
-    // The limit also ends a loop that searches for an existing key, which would run forever because unfetched keys look absent.
+    // Count the keys that were read against their limit. The limit also ends a loop that searches for an existing key, which would otherwise run
+    // forever, because unfetched keys look absent.
     const known = this.#rangeKeys.size;
     for (const item of slot.items) this.#rangeKeys.add(idOf(item));
     this.#keys += Math.max(1, this.#rangeKeys.size - known);

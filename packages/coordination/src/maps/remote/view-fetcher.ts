@@ -19,8 +19,8 @@ export class ViewFetcher {
   }
 
   /**
-   * Resolves to the results in the order of the keys, possibly ending early. With an older member, it rejects only if one of the first `sure` keys
-   * is refused.
+   * Resolves to the results in the order of the keys, possibly ending early. The transaction certainly needs the first `sure` keys. With an older
+   * member, a refusal rejects this call only if it concerns one of those keys.
    */
   async fetch(request: ViewRequest & { readonly keys: readonly WantedKey[] }, sure: number): Promise<ViewAnswer> {
     const fromOlder = async (): Promise<ViewAnswer> => ({

@@ -13,13 +13,13 @@ export interface AsyncReadsParts {
   decode(bytes: Uint8Array): unknown;
   /** Runs the schema for a read. Never rejects. */
   outcomeOf(bytes: Uint8Array): SchemaOutcome | Promise<SchemaOutcome>;
-  /** Returns the stored value with the defaults that are in this output. */
+  /** Returns the decoded `bytes`, plus the defaults that the schema has added in its `output`. */
   complete(bytes: Uint8Array, output: unknown): unknown;
   /** Is called if a read skips the schema, because other values with the same fields have needed no default. */
   onSkipped(): void;
 }
 
-/** What is known about a kind of values: those that have the same fields. */
+/** What is known about one "kind" of stored values. Values are of the same kind if they have the same fields. */
 interface Kind {
   /** True if the schema adds a default to a value of this kind; `undefined` until it has accepted one such value. */
   lacksDefaults?: boolean;
@@ -37,20 +37,26 @@ interface Run {
 
 /** A read waits this many milliseconds for the schema. */
 export const defaultsMsMax = 5_000;
-/** After this many consecutive failures, reads of this kind skip the schema for `restMs`. A single failure may be caused by one bad value. */
+/**
+ * After the schema has failed this many times in a row for values with the same fields, reads of such values skip it for `restMs` milliseconds. A
+ * single failure may be caused by one bad value.
+ */
 const failuresMax = 3;
 const restMs = 5_000;
 /**
- * All remembered results are dropped after this many milliseconds, because the service may answer differently by then, or once they have this many
- * characters.
+ * The remembered results of the schema are dropped after `memoryMs`, because a service that the schema asks may answer differently by then. They
+ * are also dropped once their keys have `memoryLengthMax` characters in total.
  */
 const memoryMs = 600_000;
 const memoryLengthMax = 4 * 1024 * 1024;
-/** The first this many distinct values of a field each make a separate kind, because the field may select the variant of a union. */
+/**
+ * Values that differ in the content of a field are tested separately, because that field may select the variant of a union. This holds for the
+ * first `variantsMax` distinct contents of each field.
+ */
 const variantsMax = 8;
 const depthMax = 500;
 
-/** Completes the values of a map whose schema is asynchronous. */
+/** Adds the schema's defaults to the values that are read from a map whose schema is asynchronous. */
 export class AsyncReads {
   readonly #parts: AsyncReadsParts;
   readonly #kinds = new Map<string, Kind>();
@@ -77,8 +83,8 @@ export class AsyncReads {
     const content = contentOf(stored) ?? '';
     let run = this.#runs.get(content);
     if (kind.lacksDefaults === false) {
-      // Assume that this value needs no default either. That is a guess: only running the schema could show whether the value is another variant of
-      // a union.
+      // Other values with the same fields have needed no default, so assume that this value needs none either. That is a guess: only running the
+      // schema could show whether the value is another variant of a union.
       if (run === undefined) this.#parts.onSkipped();
       return stored;
     }

@@ -7,21 +7,27 @@ import type { Attempt } from './map-schema.ts';
 import { type MissingField, marksOf, missingFields, valuesAt } from './missing-fields.ts';
 
 type Fields = Record<string, unknown>;
-/** Runs the schema on a copy of this value. */
+/** Runs the map's schema on a copy of `value`, and returns the schema's result. */
 type Trial = (value: unknown) => Attempt | Promise<Attempt>;
 
-/** A field that the schema has dropped, and the object in the stored value that has the same field with the same content. */
+/**
+ * `field` is a field that the schema has dropped from the value being written. `holder` is the object within the key's stored value that has an
+ * equal field.
+ */
 interface Match {
   readonly field: MissingField;
   readonly holder: Fields;
 }
 
-/** A write tests at most this many field names one by one against the schema. Further dropped fields are kept untested. */
+/**
+ * To find out which dropped fields the schema knows, a write runs the schema once for each of at most this many field names. Further dropped fields
+ * are kept untested.
+ */
 const namesMax = 16;
 
 /**
- * A probe field that no schema knows. If a schema lets it through, the schema keeps unknown fields, so any field that it drops is dropped on
- * purpose.
+ * The name of a probe field that no schema knows. If the probe appears in a schema's output, that schema keeps unknown fields. Any field that it
+ * drops is then a known one, which it removes on purpose.
  */
 const strangeKey = 'paxakos/unknown';
 
@@ -33,14 +39,20 @@ const nameOf = ({ field }: Match): string => `${field.path.length} ${field.key}`
  *
  * During a rolling reload, an old process may read a value with a field of the next release, and write it back. That field must survive. But a
  * field that the caller has made up must not be stored, and neither must one that the schema knows and removes. So `keptFrom` keeps a field only if
- * the stored value has it with the same content, and the schema ignores it there.
+ * the key's stored value has that field with the same content, and the schema does not know the field.
  */
 export class DroppedValues {
   readonly #output: unknown;
-  /** The values are copied at once, because the caller may change its object during the read of the stored value. */
+  /**
+   * The fields that the schema has dropped from the written value. Their contents are copies, because the caller may change its object while the
+   * stored value is being read.
+   */
   readonly #fields: readonly MissingField[];
 
-  /** `output` must be a copy of the schema's output. */
+  /**
+   * `input` is the value that the caller writes, and `output` is the schema's result for it. `output` must be a copy, because `keptFrom` changes
+   * it.
+   */
   constructor(input: unknown, output: unknown) {
     this.#output = output;
     this.#fields = missingFields(input, output)
@@ -74,7 +86,8 @@ export class DroppedValues {
   #matchesIn(stored: unknown): readonly Match[] {
     const items = new Set(this.#fields.map(({ item }) => item).filter((item) => item !== this.#output));
     const known = new Map(Array.from(items, (item) => [item, marksOf(item)]));
-    // Put the dropped fields back for now, because they help to recognise an array item that the caller has moved and changed.
+    // Put the dropped fields back into the output until the end of this method. They help to find the stored counterpart of an array item that the
+    // caller has moved and changed.
     for (const { owner, key, value } of this.#fields) owner[key] = value;
     const paired = new Set<string>();
     const predecessors = new Map<unknown, unknown>([[this.#output, stored]]);
@@ -95,7 +108,11 @@ export class DroppedValues {
   }
 }
 
-/** Returns the fields that the schema drops from the stored value too, and whose content it ignores there. */
+/**
+ * Returns those `matches` whose fields the schema does not know. A field counts as unknown if it passes two tests on `stored`, the key's present
+ * value: the schema's output lacks the field, and the schema raises no new issue if the field's content is replaced with an invalid one. If the
+ * schema refuses `stored`, only the second test applies.
+ */
 function unknownOf(
   matches: readonly Match[],
   stored: unknown,
@@ -106,8 +123,8 @@ function unknownOf(
     (result) => {
       const dropped =
         result === undefined || result.issues !== undefined ? matches : droppedOf(matches, stored, result.value);
-      // A schema drops both unknown fields and known ones that a transform removes. Only a known field is validated, so an invalid value tells them
-      // apart.
+      // A schema drops unknown fields, but also known fields that a transform removes. It validates only the known ones. So give the fields invalid
+      // contents: if the schema does not object, it does not know them.
       const areIgnored = (some: readonly Match[]): boolean | Promise<boolean> =>
         andThen(
           () => withWrongContent(some, () => trial(stored)),
@@ -123,8 +140,9 @@ function unknownOf(
 }
 
 /**
- * Returns true if the schema has ignored the invalid values in `changed`. It also checks the paths of the issues, because the schema may have
- * refused such a field before, which leaves their number unchanged.
+ * Returns true if the schema has ignored the invalid contents that the fields in `changed` were given. `before` and `after` are its results without
+ * and with these contents. Counting the issues is not enough, because the schema may have refused such a field before too. So no issue may name one
+ * of these fields either.
  */
 function isUnmoved(before: Attempt, after: Attempt, changed: readonly Match[]): boolean {
   // If the schema has thrown, for example because a service is down, keep the field.
@@ -157,7 +175,10 @@ function ignoredOf(
     : ignored(answers);
 }
 
-/** Runs `work` while these stored fields temporarily have a value of the wrong type, and their objects have the probe field. */
+/**
+ * Runs `work` while each matched field of the stored value has a content of the wrong type, and its object has the extra field `strangeKey`.
+ * Restores the stored value afterwards.
+ */
 function withWrongContent<Result>(matches: readonly Match[], work: () => Result): Result {
   const former = matches.map(({ field, holder }) => holder[field.key]);
   for (const { field, holder } of matches) holder[field.key] = Array.isArray(holder[field.key]) ? false : [[{}]];

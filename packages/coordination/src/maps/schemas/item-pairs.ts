@@ -1,12 +1,16 @@
 import { contentOf } from '../../shared/plain-values.ts';
 import { marksOf } from './missing-fields.ts';
 
-/** A field value that more items than this share is not used to identify an item. This bounds the work for each item. */
+/**
+ * If more array items than this have the same content in a field, that content is not used to recognise an item. This bounds the work for each
+ * item.
+ */
 const sharersMax = 16;
 
 /**
  * Matches the items of a written array with those of the stored array. Returns for each item its stored predecessor, if any; no stored item is used
- * twice. `known` has the marks of each item without its dropped fields. Those fields weigh less, because a caller may have made them up.
+ * twice. Items are compared by their marks: their primitive values with their paths. `known` has each item's marks without the fields that the
+ * schema has dropped. Dropped fields weigh less, because a caller may have made them up.
  */
 export function predecessorsOf(
   items: readonly unknown[],

@@ -18,13 +18,16 @@ export interface SchemaParts {
 }
 
 /**
- * The first this many writes, and then one write in this many, check whether the schema changes its own output. One check is not enough: a schema
- * that multiplies a price leaves 0 unchanged.
+ * Writes check whether the schema changes its own output: each of the first `trialWrites` writes, and after that one in every `trialWrites`. One
+ * check is not enough: a schema that multiplies a price leaves 0 unchanged.
  */
 const trialWrites = 100;
 
 const hooks = /* @__PURE__ */ loadAsyncHooks();
-/** Marks map reads that an asynchronous schema makes while it completes a read. They skip their own schema, which could otherwise recurse forever. */
+/**
+ * An async context that is set while an asynchronous schema runs for a read. If that schema itself reads a map, the inner read skips its schema,
+ * which could otherwise recurse forever.
+ */
 const withinSchema: AsyncContext<true> | undefined = hooks && new hooks.AsyncLocalStorage();
 let openReads = 0;
 
@@ -97,7 +100,7 @@ export class MapSchema<Value> {
     this.#hasReturnedPromise ||= 'then' in result;
     if (!('then' in result)) return result as SchemaResult<Value>;
     this.#openPromises += 1;
-    // The promise may come from another realm, for example in a test runner.
+    // Wrap the schema's promise, so that `instanceof Promise` is true even if it comes from another realm, for example in a test runner.
     return Promise.resolve(result)
       .then((outcome) => {
         this.#isAsync = true;
@@ -115,7 +118,7 @@ export class MapSchema<Value> {
   attemptStored(copy: () => unknown): Attempt | Promise<Attempt> {
     const validate = (): Attempt | Promise<Attempt> => this.validate(copy(), !this.#hasReturnedPromise);
     const whole = this.#unchecked === undefined ? attempted(validate) : undefined;
-    // Read the field again: the call above sets it if the schema turns out to be asynchronous.
+    // Read `#unchecked` again: the call above sets it if the schema turns out to be asynchronous.
     const unchecked = this.#unchecked;
     if (unchecked === undefined) return whole;
     const result = attempted(() => runSchema(unchecked, copy(), false));
@@ -123,7 +126,10 @@ export class MapSchema<Value> {
     return result;
   }
 
-  /** Warns if writing this value back would change it. */
+  /**
+   * Warns if the schema changes or refuses its own output `bytes`, because reading the value and writing it back would then alter it or fail. Only
+   * some writes are checked.
+   */
   noteWrite(bytes: Uint8Array): void {
     this.#writes += 1;
     if (this.#writes > trialWrites && this.#writes % trialWrites !== 0) return;
@@ -180,7 +186,7 @@ export class MapSchema<Value> {
     const completing = Promise.resolve(withinSchema === undefined ? complete() : withinSchema.run(true, complete));
     const hasEnded = await endWithin(this.#parts.clock, defaultsMsMax, completing);
     openReads -= 1;
-    // Before Node.js 24, an enabled context slows down every promise of the process.
+    // Disable the async context while no read uses it. Before Node.js 24, an enabled context slows down every promise of the process.
     if (openReads === 0) withinSchema?.disable();
     if (hasEnded) return completing;
     this.#warn('has taken more than 5 s, so a read has returned a value without defaults: make it end sooner');

@@ -13,15 +13,15 @@ export interface MissingField {
   readonly value: unknown;
   /** The object that lacks the field. */
   readonly owner: Record<string, unknown>;
-  /** The object that has it. */
+  /** The corresponding object in the other value, which has the field. */
   readonly holder: object;
   /** The innermost item of an array that is or contains `owner`. Outside of arrays, the whole value. */
   readonly item: unknown;
 }
 
-/** The default codec refuses a deeper value. */
+/** Values are compared down to this level of nesting. The default codec refuses a deeper value anyway. */
 const depthMax = 500;
-/** If more array items than this differ, assume that the schema has changed them in place, and do not search for moved items. */
+/** If more array items than this differ, assume that the schema has changed them without moving them, and do not search for moved items. */
 const movedMax = 1_000;
 
 /** Returns a text such as `items[].gift`. */
@@ -78,7 +78,7 @@ function partnersOf(full: readonly unknown[], other: readonly unknown[]): readon
   });
   if (full.length !== other.length)
     return positions.map((position) => (position === undefined ? undefined : other[position]));
-  // The schema has changed the remaining items, and may have moved them too.
+  // The schema has changed the items that have no partner yet, and may have moved them too. Pair each with the most similar free item.
   const marks = new Map(isSearched ? Array.from(free, (position) => [position, marksOf(other[position])]) : []);
   return positions.map((position, at) => {
     if (position !== undefined) return other[position];
@@ -99,7 +99,10 @@ export function marksOf(item: unknown, path = '', marks: Set<string> = new Set()
   return marks;
 }
 
-/** Returns the index of the item that shares the most marks. In a tie, prefers `at`. */
+/**
+ * Returns the index of the item in `others` that has the most marks (primitive values with their paths) in common with `own`. In a tie, prefers the
+ * index `at`.
+ */
 function nearestOf(own: ReadonlySet<string>, others: ReadonlyMap<number, ReadonlySet<string>>, at: number): number {
   let [nearest, most] = [at, -1];
   for (const [position, marks] of others) {

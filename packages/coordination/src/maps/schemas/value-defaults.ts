@@ -11,7 +11,7 @@ export interface DefaultsParts {
   onUnsteady(path: string): void;
 }
 
-/** The missing fields of a value, by their path. */
+/** The defaults that the schema adds to one stored value, by the path of their field. */
 type Defaults = ReadonlyMap<string, readonly MissingField[]>;
 
 /** A stored value, and the default that the schema has given it. */
@@ -20,10 +20,13 @@ interface Sample {
   readonly content: string;
 }
 
-/** Whether the schema has repeated a default; `undefined` if it has given none this time, which proves nothing. */
+/** Whether a second run of the schema on the same value has given the same default; `undefined` if that run has given none, which proves nothing. */
 type Answer = boolean | undefined | Promise<boolean | undefined>;
 
-/** Only this many paths are remembered, because the keys of a record can be data. Further paths are tested again in each read. */
+/**
+ * Whether a default is constant is remembered for only this many field paths, because the keys of a record can be data. Further paths are tested
+ * again in each read.
+ */
 const pathsMax = 64;
 
 const contentAt = (defaults: Defaults, path: string): string =>
@@ -79,7 +82,7 @@ export class ValueDefaults {
   /** Adds the defaults in the schema's `output` to `stored`, which is the decoded form of `bytes`. Returns a promise only if the schema does. */
   complete(stored: unknown, bytes: Uint8Array, output: unknown): unknown {
     const add = (fields: readonly MissingField[]): unknown => {
-      // A schema may return the same default object each time.
+      // Copy each default, because a schema may return the same object each time, and the reader may change it.
       for (const { owner, key, value } of fields) owner[key] = plainCopyOf(value);
       return stored;
     };
@@ -104,8 +107,9 @@ export class ValueDefaults {
     const [fields = [], content] = [defaults.get(path), contentAt(defaults, path)];
     if (known?.content === content) return fields;
     const sample = { bytes: bytes.slice(), content };
-    // Use the first trial that gives an answer. A rule such as `at <= Date.now()` refuses a value at the shifted time, and another rule may refuse
-    // the old sample by now.
+    // Test whether the schema repeats the default: for the remembered sample, for this value with `Date` in the past, and for this value now. Use
+    // the first test that gives an answer. A rule such as `at <= Date.now()` refuses a value in the past, and another rule may refuse the old
+    // sample by now.
     const trials = [
       () => known && this.#repeats(known, path),
       () => muchEarlier(() => this.#repeats(sample, path)),
@@ -114,9 +118,9 @@ export class ValueDefaults {
     return andThen(
       () => firstAnswerOf(trials),
       (repeats) => {
-        // Another read may have ended its trial meanwhile.
+        // Check `#samples` again, because another read may have found meanwhile that this default varies.
         const isSteady = repeats !== false && this.#samples.get(path) !== 'unsteady';
-        // Keep this value as the next sample, because its variant may have a different default than the old sample.
+        // Keep this value as the next sample, because it may be another variant of a union, with a different default than the old sample.
         if (this.#samples.has(path) || this.#samples.size < pathsMax)
           this.#samples.set(path, isSteady ? sample : 'unsteady');
         if (!isSteady) this.#parts.onUnsteady(path);

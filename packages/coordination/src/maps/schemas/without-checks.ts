@@ -5,12 +5,15 @@ import type { SchemaResult, ValueSchema } from './value-schema.ts';
 type Result = SchemaResult<unknown>;
 type Definition = { readonly type?: string; readonly discriminator?: string; readonly options?: readonly unknown[] };
 
-/** Returns a schema with the same defaults and no refinements, if there is one. It is asynchronous if a transform is, and with Zod 4.0. */
+/**
+ * Returns a schema with the same defaults and no refinements, if there is one. The result is still asynchronous if the schema has an asynchronous
+ * transform, or comes from Zod 4.0.
+ */
 export function withoutChecks(schema: ValueSchema): ValueSchema | undefined {
   try {
     return uncheckedZod(schema);
   } catch {
-    // A subclass of Zod 3 may have a constructor with other parameters.
+    // Copying a schema of Zod 3 calls its constructors, and that of a subclass may take other parameters and throw.
     return undefined;
   }
 }
@@ -48,7 +51,10 @@ function mayChooseByChecks(schema: ValueSchema): boolean {
   return !isWhole || parts.some(({ _zod }) => chooses(_zod?.def));
 }
 
-/** Copies a part of a schema of Zod 3. A union without a discriminator stays, because its refinements choose the variant. */
+/**
+ * Copies a part of a Zod 3 schema without its refinements. A union without a discriminator is kept as it is, because its refinements choose the
+ * variant.
+ */
 function unrefined(part: unknown): unknown {
   if (Array.isArray(part)) return part.map(unrefined);
   if (part instanceof Map) return new Map(Array.from(part, ([key, each]) => [key, unrefined(each)]));

@@ -7,7 +7,10 @@ import { uncountable } from '../calls/outcome-errors.ts';
 import type { MapParts } from '../map-parts.ts';
 import type { Draft, DraftView } from './shared-view.ts';
 
-/** Resolves to the sum. If the state cannot compute it, a transaction does. */
+/**
+ * Increments a key, and resolves to the sum. If the state machine cannot add by itself, as with a schema or an older member, a transaction reads
+ * and sets the key.
+ */
 export async function increment(
   parts: MapParts,
   format: MapFormat<unknown>,
@@ -25,7 +28,8 @@ export async function increment(
 function draftOf(format: MapFormat<unknown>, step: Increment, table: DraftView): Draft<number> {
   const { map, key, by, ttlMs } = step;
   const seen = table.get(map, key);
-  // An uncommitted change with `keepTtl` does not show the time to live that this increment must renew, so wait for its commit.
+  // This increment must renew the key's time to live. If an earlier transaction has an uncommitted change of the key with `keepTtl`, that time is
+  // unknown yet, so wait until the change has committed.
   const item = seen?.keepTtl && !step.keepTtl && ttlMs === undefined ? table.committed(map, key) : seen;
   const sum = sumOf(item === undefined ? 0 : format.decoded(item).value, by);
   if (typeof sum === 'string') throw uncountable(step, sum);

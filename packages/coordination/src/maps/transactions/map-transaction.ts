@@ -98,7 +98,7 @@ export class MapTransaction {
     this.#onLateChange = onLateChange;
   }
 
-  /** Calls the function. Afterwards, each change throws. */
+  /** Calls the transaction's function. Once that has returned, any further attempt to change a key or a job through this transaction throws. */
   run<Result>(fn: () => Result): Result {
     try {
       const result = inTransaction(this.#warn, fn);
@@ -178,7 +178,10 @@ export class MapTransaction {
     };
   }
 
-  /** Adds the plan or the cancellation of a job. */
+  /**
+   * Adds the plan or the cancellation of a job to the transaction. With `ifPresent`, does so only if the job exists. Returns false if it adds
+   * nothing.
+   */
   readonly write = (operation: MapOperation, ifPresent = false): boolean => {
     this.#checkOpen('', operation.value === undefined ? 'cancel' : 'plan');
     if (ifPresent && !this.#operations.has(idOf(operation))) {
@@ -232,13 +235,13 @@ export class MapTransaction {
     const { map, key } = operation;
     if (condition !== undefined) {
       const current = this.#table.committed(map, key)?.version;
-      // Recorded even if it fails, because the function may catch the error, and act on it.
+      // Record the key's present version as a condition even if `if` is not met, because the function may catch the conflict error and act on it.
       this.#demand({ map, key, version: current ?? 0 });
       if (condition.version !== (current ?? 0)) throw new MapConflictError(map, key, current);
     }
     const id = idOf(operation);
     const earlier = this.#operations.get(id);
-    // Move the job to the end, because its last plan determines its order within its group.
+    // Move the change of a job with a group to the end of the operations, because the job's last `plan` determines its order within the group.
     if (storesGroupedJob(operation)) this.#operations.delete(id);
     this.#operations.set(id, merged(earlier, operation));
     this.#bytes += bytesOf(operation) - (earlier === undefined ? 0 : bytesOf(earlier));
@@ -251,7 +254,8 @@ export class MapTransaction {
 
 /**
  * Returns how many stored keys to read for a range: `limit`, plus one for each key that the transaction has deleted. The extra is rounded up to a
- * power of two, because a client fetches each distinct range, and a loop that deletes the first key would fetch one per step.
+ * power of two, because a client fetches each distinct range, and a loop that keeps deleting the first key would otherwise need a new fetch in each
+ * iteration.
  */
 function widened(limit: number, deletions: number): number {
   const needed = Math.min(limit + deletions, Number.MAX_SAFE_INTEGER);

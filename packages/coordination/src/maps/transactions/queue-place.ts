@@ -3,7 +3,7 @@ import type { Turn } from '../../state/entries/map-entry.ts';
 import type { CallResult, ChangeWriter } from '../calls/change-writer.ts';
 import type { MapStore } from '../map-store.ts';
 
-/** A process that stays first in the queue for this many milliseconds may be dead, so the others skip it. */
+/** A process that stays first in the queue of conflicting transactions for this many milliseconds may be dead, so the others skip it. */
 const patienceMs = 1_000;
 /** The pause between attempts is this share of the time for which one process has been first, within the limits below. */
 const pauseShare = 1 / 4;
@@ -25,7 +25,10 @@ export class QueuePlace {
   /** The number of the place ahead of this one, and the time at which this process began to wait for it. */
   #ahead = 0;
   #aheadSince = 0;
-  /** Halves with each consecutive place that is skipped, so that any number of abandoned places delays this process by at most twice `patienceMs`. */
+  /**
+   * How long this process waits for the place ahead before it skips that place. The time halves with each consecutive skip, so that any number of
+   * abandoned places delays this process by at most twice `patienceMs`.
+   */
   #patienceMs = patienceMs;
   #isSkipping = false;
   #cancelLeave: (() => void) | undefined;
@@ -40,7 +43,7 @@ export class QueuePlace {
     return this.#cancelLeave !== undefined;
   }
 
-  /** Takes the place that the last transaction has left behind, if there is one. */
+  /** Lets a new transaction keep the queue place of the previous one, by cancelling the timer that would give the place up. */
   inherit(): void {
     this.#cancelLeave?.();
     this.#cancelLeave = undefined;

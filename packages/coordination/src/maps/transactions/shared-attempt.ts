@@ -9,14 +9,23 @@ import type { ItemSource, MapStore } from '../map-store.ts';
 import { type Attempt, type Draft, SharedView } from './shared-view.ts';
 import type { TransactionCall } from './transaction-call.ts';
 
-/** The number of transactions that share one attempt. */
+/** The maximum number of transactions that run together in one `SharedAttempt`. */
 export const sharersMax = 256;
-/** A client runs the functions again after each fetch of keys. After this many runs, each transaction goes on alone. */
+/**
+ * A client runs the functions of all transactions in a shared attempt again after each fetch of keys. After this many runs, each transaction
+ * continues alone.
+ */
 const passesMax = 8;
-/** A queued attempt runs no further transaction after this many milliseconds, so that slow functions do not make other processes skip this one. */
+/**
+ * An attempt that holds a place in the `TransactionQueue` starts no further transaction's function after this many milliseconds. Otherwise, slow
+ * functions would make other processes take this process for dead, and skip its place.
+ */
 const turnMsMax = 50;
 
-/** If a read takes this many milliseconds, its transactions leave the queue, because `authorize` may hang for one of their keys. */
+/**
+ * If reading the keys takes this many milliseconds, the attempt's transactions leave the `TransactionQueue`, because `authorize` may hang for one
+ * of their keys.
+ */
 const stallMs = 1_000;
 
 /** The codes of the errors that the keys or the values of one transaction can cause. */
@@ -56,8 +65,8 @@ export interface OfferedTurn {
 }
 
 /**
- * One attempt at several transactions. They run in order over one view, and each becomes a call of its own in one batch. So the members
- * authorize, limit and number the changes of each as if it were alone.
+ * One attempt at several transactions. Their functions run in order, and each sees the changes of the earlier ones. Each transaction becomes a call
+ * of its own in one batch. So the members authorize, limit and number the changes of each as if it were alone.
  */
 export class SharedAttempt {
   readonly #parts: AttemptParts;
@@ -106,7 +115,10 @@ export class SharedAttempt {
     await Promise.all(writes);
   }
 
-  /** Resolves to `undefined` if the calls need too many runs to share a view. */
+  /**
+   * Runs the function of each call over one shared view of the maps, and resolves to the changes or the error of each. Resolves to `undefined` if a
+   * client would have to rerun the functions too often to fetch all their keys.
+   */
   #draft(calls: readonly TransactionCall[]): Promise<Attempts> {
     const { store } = this.#parts;
     const isShared = calls.length > 1;
@@ -131,8 +143,8 @@ export class SharedAttempt {
   }
 
   /**
-   * Writes the transactions that read nothing, without waiting for the keys that the other transactions fetch. Otherwise, later changes would
-   * overtake them.
+   * Writes the transactions that read nothing, without waiting for the keys that the other transactions fetch. Otherwise, later changes of this
+   * process would overtake these transactions.
    */
   #writeEarly(calls: readonly TransactionCall[], attempts: readonly (Attempt | undefined)[]): void {
     for (const [at, call] of calls.entries()) {
@@ -157,13 +169,14 @@ export class SharedAttempt {
         this.#parts.onCommit();
         return call.resolve(result);
       }
-      // Count only a real conflict as a failure. A follower may have failed because of the call that it follows, and a queued retry because another
-      // process is ahead.
+      // Count only a real conflict as a failure. A transaction that has read an earlier one's uncommitted change (`follows`) may have failed
+      // because of that one, and a queued retry only because another process is ahead.
       if (!follows && (this.#turn === undefined || hasWaited === false)) call.failures += 1;
       if (call.failures >= call.plan.attemptsMax) throw errorOf(await change, outcome);
     } catch (error) {
       call.isWriting = false;
-      // Retry a refused follower, because its content may be based on an earlier change that never commits (H110).
+      // Retry a refused transaction if it has read an earlier one's uncommitted change. The refused content may stem from a change that never
+      // commits (H110).
       if (!(follows && isOfContent(error))) return call.reject(error);
     }
     call.checkSignal();

@@ -9,14 +9,18 @@ import type { ItemSource, Read } from '../map-store.ts';
 /** What one attempt at a transaction reads. */
 export interface DraftView {
   /**
-   * May return the uncommitted change of an earlier transaction in the same attempt. Its version is then a placeholder, only good for a condition.
+   * Returns the item of a key. It may be the uncommitted change of an earlier transaction in the same attempt. Its version is then a placeholder,
+   * which is valid only in a condition.
    */
   get(map: string, key: string): (MapItem & CallOperation) | undefined;
   /**
    * Returns the committed item, for a caller that needs its real version. If the key has an uncommitted change, the attempt waits for that change.
    */
   committed(map: string, key: string): MapItem | undefined;
-  /** If a key of the range has a pending change, the attempt waits for it: a condition can name only versions that exist. */
+  /**
+   * Returns the items of a range. If an earlier transaction has an uncommitted change in the range, this transaction must wait for its commit,
+   * because a condition on a range can name only real versions.
+   */
   range(range: KeyRange): readonly MapItem[];
   /** Returns a value without adding a condition on it. It needs no permission to read the key. */
   peek(map: string, key: string): Uint8Array | undefined;
@@ -43,7 +47,10 @@ export class SharedView implements DraftView {
   readonly #pending = new Map<string, CallOperation>();
   #changes = 0;
   #bytes = 0;
-  /** The reads and flags of the transaction that is running now. */
+  /**
+   * For the transaction whose function is running: its reads, whether it has seen an uncommitted change, and whether it must wait for that change
+   * to commit.
+   */
   #reads: Read[] = [];
   #hasSeenPending = false;
   #mustWait = false;
@@ -93,8 +100,9 @@ export class SharedView implements DraftView {
     if (transaction !== undefined && !(transaction instanceof Promise) && !this.#mustWait)
       return { transaction: this.#add(transaction), result: attempt.result };
     if (!this.#hasSeenPending) return attempt;
-    // This attempt has read uncommitted changes, and has no commit that would validate them (H110). Run it again on the committed state: if it
-    // changes nothing there, it can count as having run before all the others.
+    // This transaction has read uncommitted changes, and sends no commit now whose conditions would validate those reads (H110). Run its function
+    // again on the committed state. If it changes nothing there, it can count as having run before all the other transactions. Otherwise, it must
+    // wait.
     const get = (map: string, key: string): MapItem | undefined => this.#read(map, key);
     const first = drafter.draft({
       get,

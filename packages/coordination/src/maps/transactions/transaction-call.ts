@@ -5,7 +5,7 @@ import type { Read } from '../map-store.ts';
 import type { Attempt, Draft, DraftView } from './shared-view.ts';
 
 export interface Plan<Result> {
-  /** Runs for each attempt. A conflict that it throws is the result of the call, and is not retried. */
+  /** Computes the changes and the result of one attempt. If it throws a conflict error, the call rejects with that error, and does not retry. */
   draft(this: void, view: DraftView): Draft<Result>;
   readonly attemptsMax: number;
   readonly signal: AbortSignal | undefined;
@@ -21,7 +21,7 @@ const hooks = /* @__PURE__ */ loadAsyncHooks();
 /** One transaction, from its call to its result. */
 export class TransactionCall extends SharedCall<unknown> {
   readonly plan: Plan<unknown>;
-  /** True if it has begun right after the commit of another one. */
+  /** True if this transaction has begun right after another one of this process has committed, so that the caller probably runs a loop. */
   readonly isInLoop: boolean;
   /** The number of failed attempts that count towards `attemptsMax`. */
   failures = 0;
@@ -51,7 +51,10 @@ export class TransactionCall extends SharedCall<unknown> {
     }
   }
 
-  /** Runs a read that no other call shares, and lets that read handle an abort. Its error also says what it was waiting for. */
+  /**
+   * Runs a read that no other call shares. Meanwhile, this call leaves an abort to the read, because the read's error also says what it was waiting
+   * for.
+   */
   async readAlone<Result>(read: () => Promise<Result>): Promise<Result> {
     this.#isReadingAlone = true;
     try {

@@ -68,7 +68,8 @@ export class TransactionRunner {
     const signal = checkedSignal('transaction', options.signal);
     let latest: MapTransaction | undefined;
     const draft = (table: DraftView): Draft<Result> => {
-      // Only a late change by the latest run fails the transaction. Earlier runs were discarded.
+      // The callback reports a change that the function has tried after it returned. That fails the transaction only for the function's latest run,
+      // because earlier runs were discarded.
       const recorded: MapTransaction = new MapTransaction(table, this.#warn, (error) => {
         if (recorded === latest) plan.fault ??= error;
       });

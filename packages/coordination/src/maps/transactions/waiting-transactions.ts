@@ -3,11 +3,11 @@ import { QueuePlace } from './queue-place.ts';
 import { type AttemptParts, type OfferedTurn, SharedAttempt, sharersMax } from './shared-attempt.ts';
 import type { TransactionCall } from './transaction-call.ts';
 
-/** More conflicts than this are probably caused by changes that bypass the queue, such as `set`. */
+/** If one transaction meets more conflicts than this, the cause is probably changes that bypass the `TransactionQueue`, such as `set`. */
 const usualFailuresMax = 4;
 /**
- * If several transactions have just moved to the end of the queue, they pause this many milliseconds. An attempt now would only delay other
- * processes.
+ * If a commit has just moved this process to the end of the `TransactionQueue`, and several of its transactions still wait, they pause this many
+ * milliseconds. An immediate attempt would only delay other processes.
  */
 const restMs = 2;
 
@@ -35,7 +35,7 @@ export class WaitingTransactions {
     return this.#place.isLingering;
   }
 
-  /** A call that waits already keeps its position. */
+  /** Adds a transaction that needs another attempt. If it is already waiting, it keeps its position. */
   add(call: TransactionCall): void {
     if (call.isOver) return;
     this.#place.inherit();

@@ -10,7 +10,7 @@ export type WriteJob = (operation: MapOperation, ifPresent?: boolean) => boolean
 /** A transaction's function, as the runner calls it. */
 export type TransactionBody<Result> = (maps: never, write: WriteJob) => Result;
 
-/** Returns a function that finds the run of a job, if the present call comes from that run. */
+/** Returns a function that takes the id of a job. If the present call comes from the handler of that job, the function returns the handler's run. */
 export function enclosingRuns(): (id: string) => EnclosingRun | undefined {
   const enclosing = enclosingLocks();
   return (id) => enclosing.find(({ run }) => run?.id === id)?.run;
@@ -31,7 +31,8 @@ export function runWithJobs<Result>(
     ended = [];
     const change = (operation: MapOperation): void => {
       const run = runOf(operation.key);
-      // A plan from a run that was cancelled has no effect, even if the run has not heard of that yet (H120).
+      // If a handler plans its own job again after the job was cancelled, the plan must have no effect (H120). If the run does not know of the
+      // cancellation yet, `isOwn` below makes the write depend on the job's existence.
       if (operation.value !== undefined && run?.state === 'cancelled') return;
       const isOwn = run?.state === 'planned';
       if (isOwn && operation.value !== undefined) run.hasReplanned = true;

@@ -12,7 +12,7 @@ interface Subscription {
   after: number;
 }
 
-/** Passes each change of a member's maps to the watches that select it. The other watches cost nothing. */
+/** Passes each change of a member's maps to the watches that select it. An index finds these watches, so a change costs no time for the others. */
 export class ChangeFeed {
   /** Called after the receivers have got these changes. */
   onChanges: ((changes: readonly MapChange[]) => void) | undefined;
@@ -32,13 +32,16 @@ export class ChangeFeed {
     return this.#version;
   }
 
-  /** Passes on the changes after the version of `table`, and after `after`. Returns a function that ends this. */
+  /**
+   * From now on, passes each selected change to `receiver` if its version is greater than both `table.version` and `after`. Returns a function that
+   * unsubscribes.
+   */
   subscribe(table: MapTable, selection: KeySelection, after: number, receiver: Subscription['receiver']): () => void {
     this.#advance(table);
     const subscription = { selection, receiver, after };
     const remove = this.#index.add(selection, subscription);
     this.#all.add(subscription);
-    // A node without watches pays nothing for each entry.
+    // Listen for applied entries only while there are watches, so that a node without watches does no work here.
     this.#unlisten ??= this.#node.on('apply', ({ entry }) => entry?.type.startsWith('map/') && this.#look());
     return () => {
       remove();
@@ -63,7 +66,7 @@ export class ChangeFeed {
     this.#version = table.version;
     if (this.#all.size === 0 || from === table.version) return;
     const complete = table.changesAfter(from);
-    // Only a snapshot can skip changes, or replace a discarded state with an older one.
+    // Changes are missing, or the version has gone back. Only a snapshot causes that. Fail each watch that may have missed one of its changes.
     if (complete === undefined || table.version < from)
       for (const subscription of this.#all) {
         subscription.after = Math.max(subscription.after, from);

@@ -10,7 +10,7 @@ import type { MapFormat } from '../calls/map-format.ts';
 import type { KeyChange, WatchOptions } from '../calls/versioned-map.ts';
 import type { MapStore, WatchReceiver, WatchStart } from '../map-store.ts';
 
-/** Collects the selected changes from its creation on, until the reader takes them. */
+/** One watch of a map. From its creation on, it buffers the selected changes until the reader takes them from `changes`. */
 export class MapWatch<Value> implements WatchReceiver {
   readonly changes: AsyncIterableIterator<KeyChange<Value>>;
   readonly #store: MapStore;
@@ -20,7 +20,7 @@ export class MapWatch<Value> implements WatchReceiver {
   readonly #unwatchers: readonly (() => void)[];
   #start: WatchStart = 'current';
   #unfollow: (() => void) | undefined;
-  /** The argument of `begin`, until the reader takes it. */
+  /** The items or changes with which the watch begins, until the reader takes them. */
   #first: readonly MapChange[] | undefined;
   #unread: MapChange[] = [];
   #unreadBytes = 0;
@@ -51,7 +51,7 @@ export class MapWatch<Value> implements WatchReceiver {
     if (this.#failure !== undefined) return;
     this.#unread.push(change);
     this.#unreadBytes += bytesOf(change);
-    // Skip the buffer limit while the reader is waiting. It is not slow, however many changes arrive before it wakes up.
+    // Skip the buffer limit while the reader is waiting. Such a reader is not slow, however many changes arrive before it wakes up.
     if (this.#wake !== undefined) return this.#wake();
     if (this.#unread.length <= changesMax && this.#unreadBytes <= changeBytesMax) return;
     const [{ version }] = this.#take() as [MapChange];

@@ -10,7 +10,10 @@ import type { MapStore, WatchReceiver } from '../map-store.ts';
 const isSame = (one: readonly MapItem[], other: readonly MapItem[]): boolean =>
   one.length === other.length && one.every(({ version }, at) => version === other[at]?.version);
 
-/** Notes whether the changes of a prefix have outdated a list. It keeps none of them, so a slow reader costs no memory. */
+/**
+ * Notes whether a change has outdated the list that `watchEntries` has last read. It keeps no change, only a version, so a slow reader costs no
+ * memory.
+ */
 class ListChanges implements WatchReceiver {
   /** The keys on which the list depends. During a read, these are all keys of the range. */
   span: KeySpan;

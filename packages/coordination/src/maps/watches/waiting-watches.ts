@@ -23,7 +23,7 @@ export interface ChangeBatch {
 
 interface Waiting {
   readonly after: number;
-  /** The size of all changes before the query began to wait. */
+  /** The value of the running total `#bytes` (the size of the changes so far) when this query began to wait. */
   readonly bytesBefore: number;
   end(): void;
 }
@@ -54,7 +54,7 @@ export class WaitingWatches {
     const changes: MapChange[] = [];
     let bytes = 0;
     let isDue = false;
-    /** The answer, if it can no longer grow. */
+    /** The answer to this query, once it takes no further changes because it is full or the watch has failed. */
     let final: ChangeBatch | undefined;
     let unsubscribe: (() => void) | undefined;
     const end = (): void => {

@@ -3,13 +3,13 @@ import type { KeyAddress } from '../../state/entries/key-selection.ts';
 import { type KeyReader, KeyWriter, readItems } from '../../state/entries/map-batch.ts';
 import { batchVersion, type MapItem } from '../../state/entries/map-entry.ts';
 
-// The bytes of the service `maps/get`. A request is the version of the format, and then keys. An answer has a result for each of the
-// first keys: a tag, and for an item its version and its value.
+// The bytes of the service `maps/get`. A request is the version of the format, and then keys. An answer has a result for each key, in order, until
+// the answer is full. A result is a tag, and for an item its version and its value.
 
 /** The maximum number of keys in one request, and in one transaction of a client. */
 export const readKeysMax = 4_096;
 
-/** Each tag is encoded as its index. */
+/** The kinds of results for a key. On the wire, each is one byte: its index in this list. */
 const tags = ['absent', 'item', 'refused'] as const;
 
 export type KeyResult = Pick<MapItem, 'version' | 'value'> | 'absent' | 'refused';
@@ -38,7 +38,7 @@ export function encodeResults(results: readonly KeyResult[], bytesMax: number): 
   return writer.view();
 }
 
-/** The values are views of `bytes`. */
+/** Decodes an answer; `undefined` if it is malformed. The values are not copied, and share their memory with `bytes`. */
 export function decodeResults(bytes: unknown): readonly KeyResult[] | undefined {
   const readResult = (reader: KeyReader): KeyResult => {
     const tag = tags[reader.u8()] ?? 'refused';

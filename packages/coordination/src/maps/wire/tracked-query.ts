@@ -8,13 +8,16 @@ import { checkRequest } from '@paxakos/link';
 
 export const trackedServices = { 'maps/get': 'maps/trackedGet', 'maps/view': 'maps/trackedView' } as const;
 
-/** Keys share this many slots. A change of one key invalidates all keys of its slot. */
+/** Keys are hashed into this many slots. A change of one key invalidates all cached keys of its slot. */
 export const slotCount = 32_768;
 export const endMark = 0xffff;
-/** Stands for all slots. */
+/** In an invalidation, this mark stands for all slots, so the replica clears its whole cache. */
 export const allMark = 0xfffe;
 
-/** Which later reads may use an answer until its slot is invalidated. Each is encoded as its index. */
+/**
+ * Says which later reads a replica may answer from its cached copy of an answer: none, only stale ones, or linearizable ones too. Each is encoded
+ * as its index.
+ */
 const trackings = ['none', 'stale', 'linearizable'] as const;
 export type Tracking = (typeof trackings)[number];
 
@@ -27,7 +30,7 @@ export interface TrackedRequest {
 
 const headerBytes = 11;
 
-/** Returns the slot for the `idOf` a key. The hash is FNV-1a. */
+/** Returns the slot of a key, given the key's id from `idOf`. The hash is FNV-1a. */
 export function slotOf(id: string): number {
   let hash = 0x811c9dc5;
   for (let at = 0; at < id.length; at += 1) hash = Math.imul(hash ^ id.charCodeAt(at), 0x01000193);

@@ -1,7 +1,8 @@
-// The bytes of the service `maps/view`, from which a client's transaction reads many keys at one moment. A request is the version of this
-// format, `since`, `awaited`, `aheadBytes`, and the keys, each with its range if it is a prefix. An answer is the version of the table, the number of further
-// items, these with their keys, and a result for each of the first keys: a tag, for a
-// refusal its message, for an item its version, its `ttlMs` or 0, and its value, and for a range its items with their keys.
+// The bytes of the service `maps/view`, from which a client's transaction reads many keys at one moment.
+//
+// A request is the version of this format, `since`, `awaited`, `aheadBytes`, and the keys. A key that is a prefix is followed by its range. An
+// answer is the version of the table, the list of prefetched items with their keys, and then one result per key; it may end early. A result is a
+// tag, followed by the message of a refusal, by the version, `ttlMs` (or 0) and value of an item, or by the items and keys of a range.
 import { readCodeUnits, writeCodeUnits } from '@paxakos/core/plugin-kit';
 import { bytesOf } from '../../state/entries/change-history.ts';
 import { type KeyReader, KeyWriter, readBounds, readItems, writeBounds } from '../../state/entries/map-batch.ts';
@@ -12,7 +13,7 @@ import { readKeysMax } from './key-query.ts';
 /** The maximum size of the items that one transaction of a client can read, in bytes. */
 export const readBytesMax: number = 8 * 1024 * 1024;
 
-/** Returns the share of an item in `aheadBytes`. It includes the memory in which a client keeps the item. */
+/** Returns how many bytes an item counts against the prefetch budget `aheadBytes`. That includes the memory in which a client keeps the item. */
 export const aheadBytesOf = (item: MapItem): number => bytesOf(item) + 200;
 
 const viewVersion = 1;
@@ -22,7 +23,9 @@ const tags = ['absent', 'longAbsent', 'item', 'refused', 'late', 'range', 'stead
 
 export interface ViewRequest {
   readonly keys: readonly Read[];
-  /** The version of the table at an earlier answer. */
+  /**
+   * The version of the table in an earlier answer, or 0. The member reports which keys have stayed absent, and which ranges unchanged, since then.
+   */
   readonly since: number;
   /** The member waits for `authorize` on this many of the first keys. It leaves out any other key for which that is slow. */
   readonly awaited: number;
@@ -99,7 +102,7 @@ export function encodeViewAnswer({ version, results, ahead }: ViewAnswer): Uint8
   return writer.view();
 }
 
-/** The values are views of `bytes`. */
+/** Decodes an answer; `undefined` if it is malformed. The values are not copied, and share their memory with `bytes`. */
 export function decodeViewAnswer(bytes: unknown): ViewAnswer | undefined {
   const readResult = (reader: KeyReader): ViewResult => {
     const tag = tags[reader.u8()] ?? 'late';

@@ -1,5 +1,5 @@
-// The bytes of queries that share a request. A request has a name and an optional argument for each query. An answer has a tag for each of
-// the first queries, and then its value, or any other answer as JSON.
+// The bytes of queries that share a request. A request has a name and an optional argument for each query. An answer has one result per query, in
+// order, and may end early. A result is a tag, followed by the query's value, or by any other outcome, such as a failure, as JSON.
 import { type ByteReader, ByteWriter, MalformedError, readCodeUnits, writeCodeUnits } from '@paxakos/core/plugin-kit';
 import { readItems } from '../../state/entries/map-batch.ts';
 import { argumentBytesMax, type QueryAnswer, type QueryMessage } from '../query-messages.ts';
@@ -12,7 +12,7 @@ export const batchQueriesMax = 64;
 /** `'alone'` means that the caller must resend this query outside a batch, to get the decision of `authorize`. */
 export type BatchAnswer = QueryAnswer | 'alone';
 
-/** Each tag is encoded as its index. */
+/** The kinds of results: `undefined`, an encoded value, or any other outcome. On the wire, each is one byte: its index in this list. */
 const tags = ['nothing', 'value', 'other'] as const;
 
 export function encodeQueries(queries: readonly QueryMessage[]): Uint8Array {
@@ -25,7 +25,7 @@ export function encodeQueries(queries: readonly QueryMessage[]): Uint8Array {
   return writer.view();
 }
 
-/** The arguments are views of `bytes`. Malformed bytes have no queries. */
+/** Decodes a request; an empty list if it is malformed. The arguments are not copied, and share their memory with `bytes`. */
 export function decodeQueries(bytes: unknown): readonly QueryMessage[] {
   const read = (reader: ByteReader): QueryMessage => {
     const name = readCodeUnits(reader);
@@ -41,7 +41,7 @@ export function writeAnswer(writer: ByteWriter, answer: BatchAnswer): void {
   if (bytes !== undefined) writer.block(bytes);
 }
 
-/** Malformed bytes have no answers. */
+/** Decodes the answers to a batch of queries. Returns an empty list if the bytes are malformed. */
 export function decodeAnswers(bytes: unknown): readonly BatchAnswer[] {
   return readItems(bytes, 0, batchQueriesMax, readAnswer) ?? [];
 }

@@ -4,7 +4,10 @@ import { type ReadRequest, readTogether, SharedReads } from '../../shared/shared
 import { argumentBytesMax, type QueryAnswer, type QueryMessage, queryService } from '../query-messages.ts';
 import { type BatchAnswer, batchQueriesMax, batchService, decodeAnswers, encodeQueries } from './batch-messages.ts';
 
-/** After a member has refused a batch, queries travel alone for this many milliseconds. It may have been upgraded by then. */
+/**
+ * If a member lacks the service for batches, each query is sent alone for this many milliseconds. Then batches are tried again, because the member
+ * may have been upgraded.
+ */
 const aloneMs = 10_000;
 
 class QueryCall extends SharedCall<QueryAnswer> {
@@ -26,7 +29,10 @@ export class QueryFetcher {
     send: (calls) => void readTogether(calls, this.#batch),
   });
   #aloneUntil: number | undefined;
-  /** True on a member while no direct query is running. A member sends no network message, so batching would only slow a single query down. */
+  /**
+   * True if the next query bypasses batching. That holds on a member while no other such query is running: a member sends no network message, so
+   * batching would only slow a single query down.
+   */
   #isDirect: boolean;
 
   constructor(link: ClusterLink, mode: QueryOptions['mode'], isMember: boolean) {

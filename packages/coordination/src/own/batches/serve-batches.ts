@@ -17,7 +17,7 @@ const withheld: QueryMessage = { name: '' };
 export interface QuerySteps {
   /** Rejects unless the caller may ask this query. */
   demand(query: QueryMessage, caller: ClientCaller): Promise<void>;
-  /** Returns false if queries must wait, and wakes `wait` later. */
+  /** Returns false while queries must wait for a version switch after the member's start. `wait` is then woken once they may run. */
   isReady(wait: QueryWait | undefined): boolean;
   run(query: QueryMessage, state: unknown): QueryAnswer;
 }
@@ -57,8 +57,8 @@ function answersTo(
 ): Uint8Array {
   const writer = new ByteWriter();
   const endsAt = clock.now() + answerMs;
-  // Remember the last query whose result was refused, and reuse that answer for equal queries. A custom codec encodes a result in full, however
-  // large it is.
+  // Remember the last query whose result was refused, for example as too large, and give equal queries the same answer. Running them again would be
+  // slow, because a custom codec encodes a result in full, however large it is.
   let refused: { readonly query: QueryMessage; readonly answer: QueryAnswer } | undefined;
   for (const query of queries) {
     if (refused?.query.name === query.name && isSameBytes(refused.query.argument, query.argument)) {

@@ -7,12 +7,13 @@ import { warnInTransaction } from '../../shared/running-transaction.ts';
 import type { MemberVersion } from '../member-version.ts';
 import { droppedBy, tooNewFor } from './dropped-fields.ts';
 
-/** The link refuses a larger entry, so such an entry is not copied. */
+/** `copyOf` copies only entries of up to this many bytes. A larger entry needs no copy, because the client refuses to send it anyway. */
 const entryBytesMax = 16 * 1024 * 1024;
 
 /**
- * Returns the `append` of a client that has a definition. It tells the member which fields the client's own schema drops, so that an older
- * schema drops no others. Applications do not need this function.
+ * Returns the `append` of a client that has a member definition. With each entry, it sends a description: the client's version, and the fields that
+ * the client's own schema drops from the entry. If the member's schema is older and would drop any further field, the member refuses the entry, so
+ * that no data is lost silently. Applications do not need this function.
  */
 export function describedAppends(
   link: ClusterLink,
@@ -36,8 +37,8 @@ export function describedAppends(
       (dropped = []) => {
         const description = { version: newest.version, droppedFields: dropped };
         if (oldest === newest) return description;
-        // Prepare the refusal for a member that is too old to read descriptions, which may take over during the call. Such a member has never
-        // switched, so it runs the oldest version.
+        // During the call, a member may take over that is too old to read descriptions, and so cannot refuse the entry itself. Such a member has
+        // never switched versions, so it runs the oldest one. If the oldest schema would drop a further field, prepare the refusal here.
         const compare = (theirs: readonly string[] = []): EntryDescription => {
           const field = theirs.find((path) => !dropped.includes(path));
           if (field === undefined) return description;
@@ -76,7 +77,7 @@ function copyOf({ codec }: ClusterLink, entry: AnyLogEntry): AnyLogEntry {
     const bytes = encodeWithin(codec, rest, entryBytesMax);
     return bytes === undefined ? entry : { ...(codec.decode(bytes) as AnyLogEntry), id };
   } catch {
-    // The append will fail with the same error, and report it.
+    // The codec cannot encode the entry. Do not throw here, because the append will fail with the same error, and report it.
     return entry;
   }
 }

@@ -1,10 +1,11 @@
-// A Standard Schema does not list its fields. What it drops from an entry shows which of them it does not know.
+// A Standard Schema does not list its fields. So this file finds the fields that a schema does not know by comparing an entry with the schema's
+// output.
 import { type AnyLogEntry, type NodeId, showText, UpgradeError } from '@paxakos/core/contracts';
 import { andThen } from '../../shared/and-then.ts';
 import { isRecord } from '../../shared/plain-values.ts';
 import type { EntryCheck } from '../member-version.ts';
 
-/** The levels of an entry that are compared, the paths that are listed, and the length to which a path is cut. */
+/** The limits of `droppedFields`: how deep it compares an entry, how many paths it returns, and how many characters of each path it keeps. */
 export const depthMax = 32;
 const pathsMax = 256;
 const pathLengthMax = 256;
@@ -41,7 +42,7 @@ export function hasField(value: unknown, path: string): boolean {
   return found.some((each) => each !== undefined);
 }
 
-/** Returns what a schema drops from an entry; `undefined` if it refuses the entry. */
+/** Returns the paths of the fields that the schema `check` drops from an entry; `undefined` if the schema refuses the entry. */
 export function droppedBy(
   check: EntryCheck | undefined,
   entry: AnyLogEntry,

@@ -1,9 +1,12 @@
 import { isRecord } from '../../shared/plain-values.ts';
 import { depthMax } from './dropped-fields.ts';
 
-/** An object that has had more keys than this is a dictionary, whose further keys count as one field. */
+/**
+ * Once objects at one position in the entries have had this many distinct keys, they count as a dictionary, and all further keys count as one
+ * field.
+ */
 const keysMax = 128;
-/** A tree with this many fields counts as complete. */
+/** Once a `FieldTree` has this many fields, it stops growing, and treats every field as known. */
 const fieldsMax = 16_384;
 const anyKey = Symbol('an item, or a key of a dictionary');
 

@@ -5,7 +5,7 @@ import { PeerQuestions } from '../peer-questions.ts';
 import { droppedBy, hasField, tooNewFor } from './dropped-fields.ts';
 import { FieldTree } from './field-tree.ts';
 
-/** `dropped` is absent if the schema refuses the entry. */
+/** Another member's answer about an entry: the paths of the fields that its schema drops. `dropped` is absent if that schema refuses the entry. */
 interface FieldsAnswer {
   readonly dropped?: readonly string[] | undefined;
 }
@@ -25,8 +25,8 @@ export class PeerFields {
   /** The members that have not answered. An outage must not delay each new field, so entries no longer wait for them. */
   readonly #silent = new Set<NodeId>();
   /**
-   * For each member and type, the fields that its schema last dropped. They still block entries while the member is down, because it may return
-   * with the same code.
+   * For each member and type, the fields that its schema last dropped. Entries with these fields are still refused while the member is down,
+   * because it may return with the same code.
    */
   readonly #older = new Map<NodeId, Map<unknown, readonly string[]>>();
   #asking: Promise<unknown> = Promise.resolve();
@@ -52,7 +52,10 @@ export class PeerFields {
     return { dropped: await droppedBy(checks?.get(entry.type), entry) };
   }
 
-  /** An empty question says that a member has started, perhaps with another definition. */
+  /**
+   * Forgets what is known about the members' schemas, because `member` may have restarted with another definition. A starting member announces
+   * itself with an empty question.
+   */
   #meet(member: NodeId): FieldsAnswer {
     this.#silent.delete(member);
     this.#older.delete(member);
@@ -74,7 +77,10 @@ export class PeerFields {
     return answers;
   }
 
-  /** Rejects if another member drops more of `given` than this one. Returns nothing for known fields. */
+  /**
+   * Asks the other members about the entry `given`. Rejects if one's schema refuses the entry, or drops a field that is not in `dropped`, the
+   * fields that this member drops. Returns `undefined` at once if all fields of the entry were accepted before.
+   */
   admit({ version, checks }: MemberVersion, given: AnyLogEntry, dropped: readonly string[]): Promise<void> | undefined {
     const key = checks.get(given.type);
     const isKnown = (): boolean =>
@@ -92,8 +98,8 @@ export class PeerFields {
         const theirs = (answers.get(member) ?? { dropped: remembered }).dropped;
         const field = theirs?.find((path) => !dropped.includes(path));
         if (theirs !== undefined && field === undefined) continue;
-        // Ignore an objection that this member's schema shares after encoding. The codec has then changed the entry, for example a date into a
-        // string.
+        // Ignore the other member's objection if this member's own schema gives the same answer for the encoded entry. The cause is then the codec,
+        // which has changed the entry, for example a date into a string.
         if (JSON.stringify((await this.#answer(question)).dropped) === JSON.stringify(theirs)) continue;
         this.#older.set(member, former.set(key, theirs ?? []));
         throw tooNewFor(member, version, given.type, field);
@@ -113,7 +119,8 @@ export class PeerFields {
       writer.block(this.#host.codec.encode(given));
       return writer.copy();
     } catch {
-      // On a member, a schema may accept a value that the codec refuses, such as a URL, and convert it.
+      // The entry cannot be encoded, so ask no question. That can be valid on a member, whose schema may convert a value that the codec refuses,
+      // such as a URL.
       return undefined;
     }
   }

@@ -6,12 +6,15 @@ import { type VersionedState, versionedIn } from '../../state/combined/versioned
 import { WorkTimes } from '../work-times.ts';
 
 /**
- * After a migration of a copy that took a millisecond or more, reads pause for this many times its duration, so that the member has time for other
- * work.
+ * If migrating a copy of the state for a read has taken a millisecond or more, further reads pause for this many times that duration, so that the
+ * member has time for other work.
  */
 const restFactor = 4;
 
-/** The functions of `node.read` are written for the newest version. Until that is in force, they get a migrated copy of the state. */
+/**
+ * Wraps `node.read`. The application's read functions expect the newest version of the state. Until that version is in force, they get a migrated
+ * copy.
+ */
 export function newestReads({ clock, node, signal }: DecorationHost, next: ReadFunction): ReadFunction {
   let restsUntil = Number.NEGATIVE_INFINITY;
   const workTimes = new WorkTimes();
@@ -37,8 +40,8 @@ export function newestReads({ clock, node, signal }: DecorationHost, next: ReadF
     const versioned = versionedIn(state);
     if (!versioned?.pending.length) return state;
     if (!(state instanceof CombinedState)) return copyOf(versioned);
-    // Migrate only when `own` is accessed. The census reads the other parts four times a second, and must neither wait for `migrate` nor fail with
-    // it.
+    // Migrate only when `own` is accessed. The library itself reads the other parts, such as the maps, four times a second. These reads must
+    // neither wait for `migrate` nor fail with it.
     return new Proxy(replacing(state, 'own', undefined), {
       get: (parts, name): unknown => (name === 'own' ? copyOf(versioned) : Reflect.get(parts, name)),
     });

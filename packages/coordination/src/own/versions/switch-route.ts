@@ -7,7 +7,10 @@ import {
 } from '@paxakos/core/contracts';
 import type { VersionedState } from '../../state/combined/versioned-state.ts';
 
-/** The error for an entry that has had no effect, because a switch has overtaken it. It names no member. */
+/**
+ * Returns the error for an entry that has had no effect, because the cluster has switched to a new version since the entry was validated. Its
+ * `members` is empty, because no member is too old.
+ */
 export function overtaken(type: string, version: number): UpgradeError {
   const error = new UpgradeError(type, version, new Map());
   error.message = `version ${version} of the member has come into force since this entry was checked: append it again`;
@@ -16,13 +19,16 @@ export function overtaken(type: string, version: number): UpgradeError {
 }
 
 /**
- * The lowest route of a member. It holds back all appends while a version switch is proposed, and afterwards refuses entries that the state would
- * skip.
+ * The last layer that a member's appends pass. It holds back all appends while a version switch is proposed, and afterwards refuses entries that
+ * the state would skip.
  */
 export class SwitchRoute implements Route {
   readonly #next: Route;
   readonly #state: () => VersionedState | undefined;
-  /** Exists while appends are held back. Each function starts one waiting attempt. The layers above limit their number. */
+  /**
+   * The appends that are held back, each as a function that starts its attempt; `undefined` while none are held back. The layers above limit their
+   * number.
+   */
   #held: Set<() => void> | undefined;
 
   constructor(next: Route, state: () => VersionedState | undefined) {
@@ -45,7 +51,8 @@ export class SwitchRoute implements Route {
   begin(append: RoutedAppend, listener: AttemptListener): Attempt {
     if (this.#held !== undefined) return this.#hold(this.#held, append, listener);
     const state = this.#state();
-    // An append that is in doubt must go on, because an earlier copy may have taken effect before the switch. Only the log can tell.
+    // Refuse an entry that the state would skip, unless an earlier attempt of this append may have taken effect before the switch (`isInDoubt`).
+    // Only the log can tell that, so such an append must continue.
     if (append.value !== undefined && !append.isInDoubt && state?.skips(append.value))
       throw overtaken(append.value.type, state.inForce.version);
     return this.#next.begin(append, listener);

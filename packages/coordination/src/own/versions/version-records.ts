@@ -6,8 +6,8 @@ import type { VersionedState } from '../../state/combined/versioned-state.ts';
 import { usedTypesIn, usedTypesMap } from '../used-by.ts';
 
 /**
- * Returns a function that updates the maps which describe the state. It stores the version mark of a state that has never switched, and removes the
- * records of entry types that only former versions handle.
+ * Returns a function that updates the maps which describe the state. For a state that has never switched versions, it stores a key (the mark) that
+ * says which version the data has. It also removes the records of entry types that only former versions handle.
  */
 export function versionRecords(host: DecorationHost, maps: object): (state: VersionedState) => Promise<void> {
   const [marks, usedTypes] = [pluginMap(maps, marksMap).map, pluginMap(maps, usedTypesMap).map];
@@ -24,7 +24,8 @@ export function versionRecords(host: DecorationHost, maps: object): (state: Vers
       try {
         if (mark !== undefined) await marks.set(mark, true);
       } catch (error) {
-        // Ignore full maps. They must not block the switch, which protects the state better than the mark does.
+        // If the maps are full, continue without the mark. Full maps must not block the version switch, which protects the state better than the
+        // mark does.
         isFull = isPaxakosError(error, 'PAXAKOS_MAP_FULL');
         if (!isFull) throw error;
       }

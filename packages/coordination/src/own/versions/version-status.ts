@@ -20,15 +20,15 @@ export interface MemberVersionApi {
   tryMigrations(): void;
 }
 
-/** What a member tells the others. */
+/** What a member tells the others about its readiness for the next version switch. */
 export interface VersionReport {
   readonly inForce: number;
-  /** The next version of its definition. */
+  /** The version to which the member would switch next, if its definition has one. */
   readonly next?: number | undefined;
-  /** True if its last trial of the next `migrate` has failed. */
+  /** True if the next `migrate` has failed when the member last tried it on a copy of the state. */
   readonly hasFailed: boolean;
   readonly digests?: MigrationDigests | undefined;
-  /** The version of its stored snapshot, once it has switched. */
+  /** The version of the state in the member's stored snapshot. Absent until the member has stored one after a switch. */
   readonly stored?: number | undefined;
   readonly isLeading: boolean;
 }

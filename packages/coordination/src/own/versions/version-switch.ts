@@ -15,12 +15,18 @@ import { MigrationTrial } from './migration-trial.ts';
 import { SwitchRoute } from './switch-route.ts';
 import { migratesDifferently, objectionOf, type VersionReport, type VersionStatus } from './version-status.ts';
 
-/** The pauses between two steps, in milliseconds: during the startup wait (see `startupWait`), and later. */
+/**
+ * The pause between two checks whether the cluster can switch, in milliseconds. `hurriedMs` applies just after the start, while calls may wait for
+ * the switch. `calmMs` applies later.
+ */
 const hurriedMs = 20;
 const calmMs = 250;
 /** After a start, calls wait at most this many milliseconds to learn whether the switch happens. */
 const startupWaitMsMax = 5_000;
-/** A switch holds back appends for at most this many milliseconds in each of its two waits, plus the time of the last trial migrations. */
+/**
+ * A switch holds back appends while it waits for the earlier appends to finish, and then for its own entry. Each wait lasts at most this many
+ * milliseconds. The trial migrations between the two waits add to that time.
+ */
 const holdMsMax = 5_000;
 
 /**
@@ -38,7 +44,10 @@ export class VersionSwitch {
   #route: SwitchRoute | undefined;
   #state: VersionedState | undefined;
   #stored: number | undefined;
-  /** The members whose trial of the migration from this version has failed, and those with another result than this one. */
+  /**
+   * The result of the last survey on migrating from version `from`: the members on which `migrate` has failed, and those whose result differs from
+   * this member's.
+   */
   #trials: { readonly from: number; readonly failed: NodeId[]; readonly differing: NodeId[] } | undefined;
   /**
    * The last round for which a leader has requested a trial. The leader repeats its request during a slow trial, which must not start another one.
@@ -80,9 +89,9 @@ export class VersionSwitch {
   }
 
   /**
-   * Returns a promise for the first calls after a start, which resolves once the switch has happened or is known to be blocked. Otherwise, the
-   * first call of a single process would still get the former version. The first entry of a fresh state also waits until its version mark is
-   * stored.
+   * Returns a promise that calls must await just after a start, or `undefined` if they need not wait. It resolves once the version switch has
+   * happened or is known to be blocked. Without it, even a single process would serve its first call with the former version. The first entry of an
+   * empty state also waits until the state's version is recorded in a map.
    */
   startupWait(isForEntry = false): Promise<void> | undefined {
     if (this.#isSettled || !(this.state?.pending.length || (isForEntry && this.state?.isFresh))) return undefined;
@@ -135,7 +144,7 @@ export class VersionSwitch {
     };
   }
 
-  /** Resolves to the report of each member, also of this one. A member with version 1 would not answer. */
+  /** Resolves to the report of each member, also of this one. Members that still run version 1 are not asked, because they would not answer. */
   async #survey(question: Uint8Array = new Uint8Array()): Promise<ReadonlyMap<NodeId, VersionReport | undefined>> {
     const { id } = this.#host.node;
     const unversioned = this.#olderThan(2);
@@ -170,7 +179,7 @@ export class VersionSwitch {
     });
   }
 
-  /** Resolves to true once nothing is left to do. */
+  /** Makes one attempt to switch to the next version, and stores a snapshot after a switch. Resolves to true once the newest version is in force. */
   async #step(): Promise<boolean> {
     const { state } = this;
     if (state === undefined || this.#host.node.clusterId === undefined) return false;
@@ -181,7 +190,8 @@ export class VersionSwitch {
     if (pending.length === 0) this.#settle();
     if (last !== undefined && last.version !== this.#stored) {
       await this.keepRecords(state);
-      // From this snapshot on, a start needs no former version, and older code refuses the directory.
+      // Store a snapshot of the switched state. From then on, a restart needs no former version of the definition, and older code refuses the data
+      // directory.
       await (await this.#host.openSnapshot(state.versions.length > 1 ? this.#host.node.round : last.round)).close();
       this.#stored = last.version;
     }
@@ -211,8 +221,9 @@ export class VersionSwitch {
   }
 
   /**
-   * Lets all members migrate a copy of the same state, and proposes the switch for the very next round only. So the log has no switch whose
-   * `migrate` throws. A corrected `migrate` would replay such an entry differently.
+   * Lets all members migrate a copy of the same state, and proposes the switch for the very next round only. So no entry can change the state in
+   * between, and the log never contains a switch whose `migrate` throws. That matters because a corrected `migrate` would replay such a switch
+   * differently.
    */
   async #switch(state: VersionedState, from: MemberVersion, to: MemberVersion): Promise<void> {
     const { clock, node, random } = this.#host;

@@ -23,7 +23,10 @@ export const coordinationVersion = 2;
 const raiseMin = 2 ** 32;
 const raisedMax = 2 ** 52;
 
-/** Raises tokens and versions beyond those of a lost cluster, and to at least `atLeast`. It takes effect once in each cluster. */
+/**
+ * After a restore from a backup, this entry raises the lock tokens and key versions beyond those that the lost cluster may have issued, and to at
+ * least `atLeast`. It takes effect once in each cluster.
+ */
 export type RaiseEntry = LogEntry<
   'coordination/raise',
   { readonly version: 2; readonly cluster: ClusterId; readonly atLeast: number },
@@ -36,7 +39,7 @@ export interface FrozenCombination {
   readonly 'paxakos/coordination': 1 | 2;
   readonly leases: FrozenLeases;
   readonly maps: FrozenMaps;
-  /** Exists in version 2. */
+  /** The id of the last restored cluster that has raised its lock tokens and key versions. Exists only in version 2 of this format. */
   readonly raisedIn?: ClusterId;
   /** The frozen state of the application, if it has applied an entry. */
   readonly own?: unknown;

@@ -25,13 +25,19 @@ export const invalidKind = 'paxakos/invalid';
 
 type JobCall = readonly [name: 'plan' | 'cancel', kind: string, key: string, options?: object];
 
-/** Gives the handlers of the application `plan` and `cancel` (H112). Their jobs are a part of the state, and so is the end of each job. */
+/**
+ * Gives the handlers of the application `plan` and `cancel` (H112). The planned jobs are stored in the replicated state, and the end of each job is
+ * recorded there too.
+ */
 export class HandlerJobs {
-  /** The `plan` and `cancel` calls of the last entry, for the check that detects edited handlers. */
+  /**
+   * The `plan` and `cancel` calls that the handler has made for the last applied entry. The check that detects edited handlers compares them in a
+   * replay.
+   */
   calls: JobCall[] = [];
   /**
-   * The first round in which a handler's job needed this `version` of the maps format, since this object was created, and whether that raised the
-   * format.
+   * `version` is the highest version of the format `maps` that a handler's job has needed since this object was created. `round` is the first round
+   * that needed it, and `raisesFormat` is true if the maps had an older format until then.
    */
   first: { readonly round: RoundNum; readonly version: number; readonly raisesFormat: boolean } | undefined;
   onFirst: (() => void) | undefined;
@@ -43,7 +49,7 @@ export class HandlerJobs {
   });
   #operations: MapOperation[] = [];
   #isApplying = false;
-  /** A node passes the same context with each entry, so one copy serves them all. */
+  /** The node's last `ApplyContext`, and its copy with `plan` and `cancel`. A node passes the same object with each entry, so the copy is reused. */
   #source: ApplyContext<never> | undefined;
   #context = { round: 0 };
 
@@ -51,7 +57,10 @@ export class HandlerJobs {
     this.#maps = maps;
   }
 
-  /** If the handler throws, no job changes. */
+  /**
+   * Applies an entry to the application's state, and then stores the jobs that its handler has planned or cancelled. If the handler throws, no job
+   * changes.
+   */
   apply(own: OwnState, entry: AnyLogEntry, context: ApplyContext<never>): unknown {
     if (context !== this.#source) [this.#source, this.#context] = [context, { ...context, ...this.#ofHandler }];
     if (this.calls.length > 0) [this.calls, this.#operations] = [[], []];

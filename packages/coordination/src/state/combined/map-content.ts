@@ -11,13 +11,16 @@ export interface StoredKey {
 
 /** The maps in the state of a member. The object follows each entry, until a snapshot replaces the state. */
 export interface MapContent {
-  /** Called while an entry is applied, so it must not throw. Pausing or resuming a kind is reported as the deletion of that kind's empty key. */
+  /**
+   * Called with each change of a job while an entry is applied, so it must not throw. Pausing or resuming a kind is reported as the deletion of
+   * that kind's empty key.
+   */
   onJobChange: ((change: StoredKey) => void) | undefined;
   readonly room: {
     readonly isFullOfJobs: boolean;
     useOf(room: 'jobs' | 'library'): Record<'keys' | 'bytes', Record<'used' | 'max', number>>;
   };
-  /** Exists once the runs of jobs may share a lock. */
+  /** The runs of jobs that the state records. Exists from format 8 on, in which the runs of one process share a lock instead of taking one each. */
   readonly runs:
     | {
         tokenOf(key: string): number | undefined;
@@ -26,9 +29,9 @@ export interface MapContent {
         freeze(): readonly (readonly [key: string, lock: string, holder: number, token: number, group?: string])[];
       }
     | undefined;
-  /** Exists once kinds of jobs can be paused. */
+  /** The paused kinds of jobs. Exists from format 9 on, which adds pausing. */
   readonly kinds: { readonly paused: ReadonlySet<string> } | undefined;
-  /** No job has had a greater version. */
+  /** An upper bound on the versions of all jobs so far. Jobs have their own version counter. */
   readonly lastJobVersion: number;
   sizeOf(map: string): number;
   get(map: string, key: string): StoredKey | undefined;

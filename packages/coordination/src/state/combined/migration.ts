@@ -27,12 +27,13 @@ export interface MigrationDigests {
 
 const digests = new WeakMap<OwnState, MigrationDigests>();
 
-/** Returns `undefined` unless a `migrate` has made this state. */
+/** Returns the digests of the argument and the result of the `migrate` call that has made this state; `undefined` if no such call has made it. */
 export const migrationDigestsOf = (state: OwnState): MigrationDigests | undefined => digests.get(state);
 
 export function migrationOf(versions: readonly StateVersion[], codec: Codec): Migration {
   const encoded = (value: unknown): Uint8Array => new Uint8Array(codec.encode(value));
-  // Create these initial states now, before the real one, because a program may keep a reference to the last state that its factory returned.
+  // Encode the initial state of each version, to recognise later a `thaw` that ignores its argument. Do so now, before the node creates its real
+  // state, because a program may keep a reference to the last state that its factory returned.
   const initial = new Map(
     versions.length > 1
       ? versions.map((each) => [

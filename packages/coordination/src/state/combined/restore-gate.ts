@@ -14,10 +14,13 @@ import { randomId, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import { coordinationVersion, type RaiseEntry } from './combined-state.ts';
 import { combinedState, currentState } from './coordinated.ts';
 
-/** The intervals between attempts, in milliseconds: while changes wait, and while a member is too old. */
+/**
+ * The intervals between attempts to raise the tokens and versions after a restore, in milliseconds. `hurriedMs` applies while changes wait for
+ * that, and `calmMs` otherwise, as while a member is too old.
+ */
 const hurriedMs = 50;
 const calmMs = 2_000;
-/** The time for which a change waits, in milliseconds. */
+/** A change to locks or maps waits at most this many milliseconds for the `RestoreGate` to open, and then fails. */
 const waitMsMax = 30_000;
 /**
  * Once a majority has been reachable for this many milliseconds, tokens are raised without waiting for a silent member. If that member is too old,
@@ -35,7 +38,10 @@ export function restoreGateOf(host: DecorationHost): RestoreGate {
   return gate;
 }
 
-/** Returns a host whose appends first pass the gate, for a decoration that appends by itself. `finish` returns the entry for the log. */
+/**
+ * Returns a host whose appends wait until a restored cluster has raised its tokens and versions (see `RestoreGate`), for a decoration that appends
+ * by itself. `finish` returns the entry for the log.
+ */
 export function gatedHost<Host extends DecorationHost>(
   host: Host,
   finish: (entry: AnyLogEntry) => AnyLogEntry = (entry) => entry,
@@ -82,7 +88,7 @@ export class RestoreGate {
   get isOpen(): boolean {
     if (this.#isOpen) return true;
     const { clusterId, round } = this.#host.node;
-    // Before the founding, only a node that starts from a backup has a round above 0.
+    // Until the cluster is founded, the gate is closed only on a node that starts from a backup. Only such a node has a round above 0 by then.
     if (clusterId === undefined) return round === 0;
     this.#isOpen = this.#waiting.size === 0 && this.#isDone;
     return this.#isOpen;
@@ -150,7 +156,7 @@ export class RestoreGate {
     this.#majoritySince ??= clock.now();
     const isSilence = refusal?.isRetryable === true;
     if (refusal === undefined || (isSilence && clock.now() >= this.#majoritySince + silenceMsMax)) {
-      // Base the new numbers on the wall clock, so that a second restore from the same backup exceeds the first one.
+      // Base the new numbers on the wall clock, so that a second restore from the same backup gets higher tokens and versions than the first one.
       const atLeast = Math.floor(clock.wallNow?.() ?? 0) * 1_000;
       const entry: RaiseEntry = { id: randomId(random), type: 'coordination/raise', version: 2, cluster, atLeast };
       return void (await (await node.append(entry as AnyLogEntry)).applied());

@@ -1,5 +1,5 @@
-// Before its first switch, a frozen state contains no version, because older code must be able to read it. Marks in this ordinary map record what
-// is known about its version.
+// Before its first switch, a frozen state contains no version, because older code must be able to read it. Instead, the keys of this ordinary map,
+// called marks, record what is known about the state's version, such as `since 2` or `before 3`.
 import { InvalidError } from '@paxakos/core/contracts';
 import type { MapTable } from '../table/map-table.ts';
 import type { VersionedState } from './versioned-state.ts';
@@ -24,7 +24,8 @@ export function checkMarks(state: VersionedState, maps: MapTable): void {
   const all = (kind: string): number[] =>
     marks.filter(({ key }) => key.startsWith(kind)).map(({ key }) => Number(key.slice(kind.length)));
   const [since, before] = [all('since '), all('before ')];
-  // Ignore a version that has both marks. Two definitions have each found the state empty, so the marks do not say which of them wrote the data.
+  // Ignore a version N that has both `since N` and `before N`. Two definitions have then each found the state empty, so the marks do not say which
+  // of them wrote the data.
   const awaited = before.find((version) => version <= state.inForce.version && !since.includes(version));
   if (awaited !== undefined) {
     const remedy = 'put previous back, and keep it until paxakos status says that it can be deleted';

@@ -12,12 +12,15 @@ import { afterThaw, syncResult } from '@paxakos/core/plugin-kit';
 import { type Migration, migrationDigestsOf, migrationOf, type StateVersion } from './migration.ts';
 import { methodOf, type OwnState, typesOf } from './own-state.ts';
 
-/** The type of the switch. It is also the key that marks a switched state, a checked entry, and the outcome of a skipped one. */
+/**
+ * The type of the entry that switches versions. The same text is the name of a property in three places: in a frozen state that has switched, in an
+ * entry that names the version which validated it, and in the outcome of a skipped entry.
+ */
 export const versionKey = 'paxakos/version';
 
 /**
- * Puts the next version in force. With `isFresh`, the state has applied no entry, so that version creates it. The outcome is a digest of what
- * `migrate` has returned, so that a replay notices an edit of it.
+ * Puts the next version in force. With `isFresh`, the state has applied no entry, so the new version creates a state instead of migrating one. The
+ * outcome is a digest of what `migrate` has returned, so that a replay notices if the code of `migrate` was edited.
  */
 export type SwitchEntry = LogEntry<
   typeof versionKey,
@@ -29,7 +32,10 @@ export type SwitchEntry = LogEntry<
 interface Switch {
   readonly version: number;
   readonly round: RoundNum;
-  /** For each entry type whose schema a switch has replaced, the lowest version that may have validated such an entry. */
+  /**
+   * For each entry type whose schema a switch has replaced, the lowest version whose validation is still accepted. The state skips an entry that an
+   * older version has validated.
+   */
   readonly checks: readonly (readonly [type: string, version: number])[];
 }
 
@@ -130,7 +136,10 @@ export class VersionedState implements OwnState {
     return this.#checks.has(type);
   }
 
-  /** Returns true if only a former version has checked this entry, so that the handler may not expect its fields. */
+  /**
+   * Returns true if the state must skip this entry, because only a former version's schema has validated it. The present handler may not expect its
+   * fields.
+   */
   skips(entry: AnyLogEntry): boolean {
     const needed = this.#checks.get(entry.type);
     return needed !== undefined && !(Reflect.get(entry, versionKey) >= needed);

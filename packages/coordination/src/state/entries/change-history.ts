@@ -42,7 +42,7 @@ export class ChangeHistory {
   /** The history contains exactly the changes after this version. */
   base: number;
 
-  /** `isLast` tells `onDrop` that the key has not changed since. */
+  /** `onDrop` is called with each change that drops out of the history. Its `isLast` is true if that key has had no later change. */
   constructor(changes: readonly MapChange[], base: number, onDrop: (change: MapChange, isLast: boolean) => void) {
     this.#changes = [...changes];
     this.#lastVersions = new Map(changes.map((change) => [idOf(change), change.version]));

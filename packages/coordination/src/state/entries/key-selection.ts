@@ -33,11 +33,14 @@ interface MapIndex<Item> {
   readonly byPrefix: Map<string, Set<Item>>;
   /** The number of prefixes of each length. */
   readonly lengths: Map<number, number>;
-  /** The number of sets that are not empty. */
+  /** The number of sets in `byKey` and `byPrefix` that are not empty. */
   used: number;
 }
 
-/** Finds the items that select a key, without looking at any other item. */
+/**
+ * An index of items, such as watches, by the key or prefix that each selects. It finds the items for a changed key without looking at any other
+ * item.
+ */
 export class SelectionIndex<Item> {
   readonly #maps = new Map<string, MapIndex<Item>>();
 

@@ -25,7 +25,7 @@ const conditionStep = 0;
 const deleteStep = 1;
 const setStep = 2;
 const timedSetStep = 3;
-/** Has no key. A member substitutes it for a call that the client is not allowed to make. */
+/** A member puts this step in place of a call that the client is not allowed to make. The step has no key. */
 const refusedStep = 4;
 /** These kinds exist from version 3 on. `turnStep` has no key. */
 const incrementStep = 5;
@@ -35,14 +35,14 @@ const turnStep = 7;
 const keptSetStep = 8;
 const keptIncrementStep = 9;
 const limitsStep = 10;
-/** A condition with `follows`. It exists from version 5 on. */
+/** A condition that refers to the change of an earlier call in the same batch (`follows`). It exists from version 5 on. */
 const followStep = 11;
-/** A change of the limits with `addsJobQuota`. It exists from version 6 on. */
+/** A change of the limits that also gives jobs their own quota (`addsJobQuota`). It exists from version 6 on. */
 const jobQuotaStep = 12;
 /** These kinds exist from version 8 on. Their keys belong to the map of jobs. */
 const startStep = 13;
 const endStep = 14;
-/** These kinds exist from version 8 on too. */
+/** A condition on a range of keys, and a change of one map's limits. Both exist from version 8 on. */
 const rangeStep = 15;
 const mapLimitsStep = 16;
 /** These kinds exist from version 9 on. `boundStartStep` starts a run together with the conditions and operations that follow it. */
@@ -61,7 +61,7 @@ const soleSteps: readonly number[] = [
   mapLimitsStep,
   pauseStep,
 ];
-/** The last kind of each version. */
+/** The highest kind of step that each version of the format allows. */
 const lastSteps: Readonly<Record<number, number>> = {
   2: refusedStep,
   3: turnStep,
@@ -72,7 +72,10 @@ const lastSteps: Readonly<Record<number, number>> = {
   9: pauseStep,
 };
 
-/** Outcome types and wishes are encoded as their indexes. `count` and `turn` are prefixes that carry extra fields of the outcome after them. */
+/**
+ * The outcome types, and the values of `Turn.wish` below, are encoded as their indexes. `count` and `turn` are no outcomes themselves: each is a
+ * prefix that carries extra fields of the outcome that follows it.
+ */
 const outcomeTypes = [
   'committed',
   'conflict',
@@ -116,7 +119,7 @@ export class KeyReader extends ByteReader {
   }
 }
 
-/** All calls share this reader, because the cache of a new reader would take more memory than most entries. */
+/** All calls of `readItems` share this reader, because the cache of a new reader would take more memory than most entries. */
 let sharedReader: KeyReader | undefined;
 
 /** Reads items from the offset `from` to the end. Returns `undefined` if the bytes are malformed, or contain more than `countMax` items. */
@@ -157,7 +160,7 @@ export function versionOf(call: BatchCall): number {
   return keepsTtl === true || step?.kind === 'limits' ? limitsVersion : step === undefined ? batchVersion : stepVersion;
 }
 
-/** Writes the lowest version that can express the calls. */
+/** Encodes the calls as one batch, in the lowest format version that can express all of them. */
 export function encodeBatch(calls: readonly BatchCall[]): Uint8Array {
   const writer = new KeyWriter();
   writer.u8(calls.reduce((version, call) => Math.max(version, versionOf(call)), batchVersion));
@@ -329,7 +332,8 @@ export function encodeOutcomes(outcomes: readonly CallOutcome[]): Uint8Array {
       writer.u8(outcomeTypes.indexOf('count'));
       writeCodeUnits(writer, String(outcome.count));
     } else if ((outcome.place ?? outcome.limited) !== undefined) {
-      // `limited` reuses the `turn` prefix. A client of 0.5 ignores these fields if the maps are full, but would not understand a new type.
+      // `limited` is sent in the `turn` prefix, in place of `ahead`. A client of release 0.5 ignores that prefix in a `full` outcome, but would not
+      // understand a new type.
       writer.u8(outcomeTypes.indexOf('turn'));
       writer.varint(outcome.place ?? 0);
       writer.varint(outcome.limited ?? outcome.ahead ?? 0);
@@ -341,7 +345,7 @@ export function encodeOutcomes(outcomes: readonly CallOutcome[]): Uint8Array {
   return writer.copy();
 }
 
-/** A malformed batch has no outcomes. */
+/** Decodes the outcome of each call of a batch. The list is empty if the batch was malformed. */
 export function decodeOutcomes(bytes: unknown): readonly CallOutcome[] {
   const readOutcome = (reader: ByteReader): CallOutcome => {
     const type = outcomeTypes[reader.u8()] ?? 'void';

@@ -50,8 +50,9 @@ export type TransactEntry = LogEntry<
 >;
 
 /**
- * Deletes up to 1,024 keys, skipping any whose version no longer matches the one listed. The outcome is the number of deleted keys. Nodes
- * append this entry when keys have expired. A change with `keepTtl` does not count here, so that a busy key still expires.
+ * Deletes up to 1,024 keys, skipping any whose version no longer matches the one listed. The outcome is the number of deleted keys. Nodes append
+ * this entry when keys have expired. The listed version is that of the change which started the time to live, so a key that is often changed with
+ * `keepTtl` still expires.
  */
 export type ExpireEntry = LogEntry<
   'map/expire',
@@ -75,7 +76,7 @@ export const batchVersion = 2;
 export const stepVersion = 3;
 /** Version 4 adds `keepTtl` and `LimitsChange`, and gives the library's maps their own quota. */
 export const limitsVersion = 4;
-/** Version 5 adds `follows`. */
+/** Version 5 adds `follows`: a condition can refer to the change of an earlier call in the same batch. */
 export const chainVersion = 5;
 /** Version 6 adds `jobsMap`, and gives jobs and finished dates their own quota. */
 export const jobsVersion = 6;
@@ -99,16 +100,22 @@ export interface CallCondition extends MapCondition {
    * the key, and 0 if it deletes it.
    */
   readonly follows?: number;
-  /** This span of the keys with the prefix `key` must have `count` keys, none with a greater version than `version`. */
+  /**
+   * Makes this a condition on a range. Among the keys with the prefix `key`, this span must contain exactly `count` keys, and none with a version
+   * greater than `version`.
+   */
   readonly range?: KeySpan & { readonly count: number };
 }
 
-/** An operation of a batch. With `keepTtl`, a key that has a time to live keeps its deadline, and `ttlMs` applies only to any other. */
+/**
+ * An operation of a batch. With `keepTtl`, a key that has a time to live keeps its deadline, and `ttlMs` applies only to a key that is new or has
+ * no deadline.
+ */
 export interface CallOperation extends MapOperation {
   readonly keepTtl?: boolean;
 }
 
-/** Adds `by` to the number in a key. Without `ttlMs`, the key keeps the one that it has. */
+/** Adds `by` to the number in a key. Without `ttlMs`, the key's present `ttlMs` applies. */
 export interface Increment {
   readonly kind: 'increment';
   readonly map: string;
@@ -192,12 +199,15 @@ export type CallOutcome = (MapOutcome | { readonly type: 'refused' | 'noNumber' 
   readonly place?: number;
   /** The earlier place in the queue that the transaction must wait for. The conflict is then artificial, and always names the first condition. */
   readonly ahead?: number;
-  /** The number, from 1, of an operation whose map has reached a limit of its own. */
+  /** For a `full` outcome: the position in the call, counted from 1, of an operation whose map has reached its own limit. */
   readonly limited?: number;
 };
 
 /** Carries out several transactions in order, each with its own outcome. `map-batch.ts` defines the bytes. */
 export type BatchEntry = LogEntry<'map/batch', { readonly bytes: Uint8Array }, Uint8Array>;
 
-/** Records time for the keys with a time to live. `from` and `to` are values of `KeyLifetimes.elapsedMs`. */
+/**
+ * Advances the log's clock, by which keys with a time to live expire. `from` and `to` are that clock's values before and after
+ * (`KeyLifetimes.elapsedMs`).
+ */
 export type TickEntry = LogEntry<'map/tick', { readonly version: 2; readonly from: number; readonly to: number }, void>;

@@ -27,7 +27,7 @@ export const recipeTextOf = (value: unknown): string => textOf(value, []);
 type Path = (string | number)[];
 
 function textOf(value: unknown, path: Path): string {
-  // `JSON.stringify` drops the sign of -0, but `JSON.parse` reads it.
+  // Write -0 by hand, because `JSON.stringify` drops its sign, although `JSON.parse` would read it.
   if (Number.isFinite(value)) return Object.is(value, -0) ? '-0' : String(value);
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return JSON.stringify(value);
   if (typeof value !== 'object') throw refused(value, path, usePlainData);
@@ -52,7 +52,7 @@ function textOf(value: unknown, path: Path): string {
   return `{${text}}`;
 }
 
-/** The object may come from another realm, for example in a test runner. */
+/** Returns true for an array or a plain object, even if it comes from another realm, for example in a test runner. */
 function isPlain(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return Array.isArray(value) || prototype === null || Object.getPrototypeOf(prototype) === null;

@@ -5,14 +5,20 @@ import { jobsMap, schedulesMap } from './map-entry.ts';
 export interface RecipeLocks {
   /** The names of the locks begin with this text, such as `'acme/jobs/'`. */
   readonly prefix: string;
-  /** Returns what it means for `authorize` if a client takes or reads a lock. `name` lacks the prefix. By default, the access itself. */
+  /**
+   * Returns the access that `authorize` is asked about if a client takes or reads one of these locks. `name` lacks the prefix. By default,
+   * `authorize` sees a plain access to the lock.
+   */
   accessOf?(name: string, isTaking: boolean): ClientAccess | undefined;
 }
 
 /** The map of a recipe. */
 export interface RecipeMapName {
   readonly name: string;
-  /** Returns what an access to a key, or to a prefix of keys, means for `authorize`. By default, the access itself. */
+  /**
+   * Returns the access that `authorize` is asked about if a client uses a key of this map, or a prefix of keys. By default, `authorize` sees a
+   * plain access to the map.
+   */
   accessOf?(access: ClientAccess & { readonly key: string }): ClientAccess | undefined;
 }
 
@@ -57,7 +63,7 @@ export const reservedNames: {
   },
 };
 
-/** The second map of schedules, and the locks of its runs. A job's id is its kind, a line break, and its key. */
+/** The names that `schedules` uses for jobs: their map, and the locks of their runs. A job's id is its kind, a line break, and its key. */
 export const jobNames: RecipeNames & { readonly locks: RecipeLocks; readonly map: RecipeMapName } = {
   locks: {
     prefix: 'paxakos/schedule/job/',
@@ -72,7 +78,8 @@ const kindIn = (id: string): string => id.split('\n', 1)[0] as string;
 
 function jobAccess({ operation, key = '', isPrefix }: ClientAccess): ClientAccess {
   const meaning = operation === 'set' || operation === 'delete' ? 'plan' : 'handle';
-  // Without the line break, a prefix selects several kinds.
+  // A job's key begins with its kind and a line break. A prefix without that line break may select several kinds, so it needs the right for all
+  // kinds.
   if (isPrefix === true && !key.includes('\n')) return { operation: meaning, name: '', isPrefix };
   return { operation: meaning, name: kindIn(key) };
 }
@@ -85,7 +92,8 @@ function laneAccess(lane: string, isTaking: boolean): ClientAccess | undefined {
 
 function recordAccess({ operation, key = '', isPrefix, within }: ClientAccess): ClientAccess {
   const [schedule = '', part] = key.split('\n');
-  // Without the line break, a prefix selects several schedules.
+  // A key begins with its schedule's name and a line break. A prefix without that line break may select several schedules, so reading it counts as
+  // listing.
   if (within?.includes('\n') === false) return listed(schedule);
   if (part === undefined && isPrefix === true)
     return operation === 'read' || operation === 'watch'

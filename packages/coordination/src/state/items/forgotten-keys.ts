@@ -15,8 +15,9 @@ export interface FrozenForgotten {
 }
 
 /**
- * Remembers which keys had changes that have left the history and that no current item shows, each with the version of its last such change. A
- * watch that has fallen behind the history can continue if it selects none of these keys.
+ * Remembers the keys that have lost a change without a trace: the change has dropped out of the table's history, and the key was deleted or set
+ * again, so no current item shows it. Each key has the version of its last such change. A watch that has fallen behind the history can still
+ * continue if it selects none of these keys.
  */
 export class ForgottenKeys {
   /** The list is complete for all versions after this one. */

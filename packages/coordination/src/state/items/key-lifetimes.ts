@@ -12,10 +12,11 @@ export type PageUpdate = { ttlMs: number; deadline: number } | 'all';
 /**
  * The clock that the log keeps for keys with a time to live. `map/tick` entries advance it, so it survives restarts and snapshots.
  *
- * A key gets its deadline at the first tick after it was set. The time of that tick does not count, because the key existed for only a part of it.
+ * A key gets its deadline at the first tick after it was set. The interval that this tick records does not count towards the key's age, because the
+ * key existed for only a part of it.
  */
 export class KeyLifetimes {
-  /** The sum of all ticks, in milliseconds. Between any two ticks, a majority has been running for at least their difference. */
+  /** The sum of all ticks, in milliseconds. It never grows by more than the time for which a majority has been running. */
   elapsedMs: number;
   /** The number of keys with a time to live. */
   size = 0;

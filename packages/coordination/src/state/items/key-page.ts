@@ -11,7 +11,7 @@ const noBytes = new Uint8Array(0);
  */
 export class KeyPage {
   readonly map: string;
-  /** An empty page keeps its former first key, so that the sorted list of pages can still find and remove it. */
+  /** The least key of this page. An empty page keeps its former first key, so that the sorted list of pages can still find and remove it. */
   firstKey: string;
   previous: KeyPage | undefined;
   next: KeyPage | undefined;
@@ -69,7 +69,8 @@ export class KeyPage {
   itemAt(position: number, key: string = this.keyAt(position), record: KeyRecord = this.recordAt(position)): MapItem {
     const { map } = this;
     const { version, lifetime, valueBytes, end } = record;
-    // Shared bytes never change, so a view is safe. It keeps the whole page in memory, which matters little for a large value or a snapshot.
+    // Shared bytes never change, so the value can be a view instead of a copy. A view keeps the whole page in memory, which matters little if the
+    // value is large, or if a snapshot holds the page anyway.
     const value = this.#isShared
       ? this.#bytes.subarray(end - valueBytes, end)
       : this.#bytes.slice(end - valueBytes, end);
@@ -113,7 +114,10 @@ export class KeyPage {
     return page;
   }
 
-  /** Gives each of these keys that lacks a deadline one that counts from `time`. Returns the earliest of these, or infinity. */
+  /**
+   * Sets the deadline `time + ttlMs` for each of these keys that has a time to live but no deadline yet. Returns the earliest new deadline, or
+   * infinity.
+   */
   setDeadlines(time: number, keys: readonly string[] | 'all'): number {
     let earliest = Number.POSITIVE_INFINITY;
     const positions = keys === 'all' ? this.#starts.keys() : keys.map((key) => this.search(key));

@@ -9,7 +9,7 @@ export interface Lifetime {
   readonly ttlMs: number;
   /** The version of the change that started the time to live. Later changes with `keepTtl` do not alter it. */
   readonly since: number;
-  /** The end of the time on the scale of `KeyLifetimes.elapsedMs`; `undefined` until the next tick. */
+  /** The value of the log's clock (`KeyLifetimes.elapsedMs`) at which the key expires; `undefined` until the next `map/tick` entry sets it. */
   readonly deadline: number | undefined;
 }
 
@@ -124,7 +124,7 @@ export function putDeadlineAt(bytes: Uint8Array, at: number, deadline: number): 
 function openAfterKey(bytes: Uint8Array, at: number): void {
   let left = keyLengthAt(bytes, at);
   let end = reader.at;
-  // Only the last byte of each code unit is below 0x80.
+  // Skip the key. Each of its UTF-16 code units is a varint, of which only the last byte is below 0x80.
   while (left > 0) if ((bytes[end++] ?? 0) < 0x80) left -= 1;
   reader.open(bytes, end);
 }

@@ -8,8 +8,9 @@ import { encodeRecord, type KeyRecord, type Lifetime, recordAt } from './key-rec
 import { SortedKeys } from './sorted-keys.ts';
 
 /**
- * A longer page is split, unless it has only one record. Two neighbours that together have no more than `mergedBytesMax` are merged. From
- * format 4 on, the frozen table shows its pages, and the members compare it. So these rules must not change without a new format.
+ * A page with more than `pageBytesMax` bytes is split, unless it has only one record. Two neighbours that together have at most `mergedBytesMax`
+ * are merged. From format 4 on, snapshots contain the pages as they are, and the members compare their states by them. So these rules must not
+ * change without a new format.
  */
 const pageBytesMax = 4_096;
 const mergedBytesMax = pageBytesMax / 2;
@@ -45,7 +46,7 @@ export class MapItems {
     this.#lifetimes = lifetimes;
     const count = (keyLength: number, record: KeyRecord): void => this.#count(keyLength, record, 1);
     for (const bytes of frozen) {
-      // A codec may return a `Buffer`, whose methods differ.
+      // Use a plain `Uint8Array`. A codec may return a `Buffer`, whose `slice` does not copy.
       const plain =
         bytes.constructor === Uint8Array ? bytes : new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
       this.#add(new KeyPage(map, plain, count));
@@ -149,7 +150,7 @@ export class MapItems {
     const byKey: MapItem[] = [];
     const deadlinesByKey: (number | undefined)[] = [];
     for (let page = this.#pages.first; page !== undefined; page = page.next) {
-      // The values of a frozen page need no copy.
+      // Freeze the page, so that `itemAt` returns views of the values instead of copies.
       page.freeze();
       for (let position = 0; position < page.count; position += 1) {
         const record = page.recordAt(position);
@@ -243,7 +244,7 @@ export class MapItems {
     this.#pages.delete(page);
     if (page.previous !== undefined) page.previous.next = page.next;
     if (page.next !== undefined) page.next.previous = page.previous;
-    // The expirer may still have the page. It must find no key there, and must not keep other pages in memory.
+    // The `KeyExpirer` may still refer to this page. So empty the page, and unlink it, so that it keeps no other page in memory.
     page.previous = undefined;
     page.next = undefined;
     page.splice(0, page.count);
@@ -251,7 +252,10 @@ export class MapItems {
   }
 }
 
-/** Returns the indexes of distinct numbers, from the least number to the greatest. A sort with a function takes longer. */
+/**
+ * Returns the indexes of distinct numbers, from the least number to the greatest. It sorts a typed array, which is faster than a sort with a
+ * comparison function.
+ */
 function orderOf(numbers: readonly number[]): Uint32Array {
   const sorted = new Float64Array(numbers).sort();
   const order = new Uint32Array(numbers.length);

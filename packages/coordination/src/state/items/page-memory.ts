@@ -16,7 +16,7 @@ export function allocate(length: number): Uint8Array {
   return spares[steps]?.pop() ?? new Uint8Array(steps * stepBytes);
 }
 
-/** Takes back a result of `allocate`, of which no view may remain. */
+/** Returns an array from `allocate` to the pool. The caller must keep no view of it, because the array will be reused. */
 export function recycle(bytes: Uint8Array): void {
   const ofSize = spares[bytes.length / stepBytes];
   if (ofSize !== undefined && bytes.length > 0 && ofSize.length * bytes.length < spareBytesMax) ofSize.push(bytes);

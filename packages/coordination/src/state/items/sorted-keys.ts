@@ -3,9 +3,12 @@ import { countWhile } from './count-while.ts';
 /** A block is split at this length, so that an insertion moves only a few items. */
 const blockLengthMax = 512;
 
-/** A set of strings, or of items that each have a key, in the order of the code units. A key may change if the order stays. */
+/**
+ * A set of strings, or of items that each have a key, in the order of the code units. The key of an item may change while it is in the set, if the
+ * order of the items stays the same.
+ */
 export class SortedKeys<Item = string> {
-  /** No block is empty. */
+  /** The items in order, divided into blocks. No block is empty. */
   readonly #blocks: Item[][] = [];
   readonly #keyOf: (item: Item) => string;
 

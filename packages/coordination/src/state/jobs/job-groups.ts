@@ -35,7 +35,7 @@ export class GroupHolds {
     this.#held.add(group);
   }
 
-  /** Called with each change of a job. */
+  /** Call this with each change of a job. It frees the group that the job holds, unless the job's new value has `holdsGroup`. */
   follow(key: string, value: Uint8Array | undefined): void {
     const group = this.#groups.get(key);
     if (group === undefined || fieldsOf(value).holdsGroup === true) return;

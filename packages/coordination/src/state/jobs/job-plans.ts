@@ -1,4 +1,5 @@
-// A plan sets one key without reading it, and a cancellation deletes it. So neither conflicts with a run, and both need no clock.
+// Planning a job sets one key without reading it, and cancelling deletes that key. So neither call can conflict with a run of the job, and neither
+// needs the cluster's time.
 import { type Clock, InvalidError, showText } from '@paxakos/core/contracts';
 import { checkNames, encodeWithin } from '@paxakos/core/plugin-kit';
 import { jobsMap, type MapOperation } from '../entries/map-entry.ts';
@@ -85,7 +86,7 @@ export function checkedJobName(what: string, name: unknown): string {
 /** Where a plan comes from. */
 export interface PlanOrigin {
   readonly warn: Warn;
-  /** Absent in the handler of a member module, which must be deterministic. */
+  /** Gives a job with a group its `plannedAt`. Absent in the handler of a member module, which must be deterministic. */
   readonly clock?: Clock;
   /** Returns the token of a job's run if the plan comes from that run. */
   tokenOf?(id: string): number | undefined;
@@ -97,7 +98,7 @@ export function warnOfPlan(warn: Warn, kind: string, { at }: JobPlan): void {
   if (doubt !== undefined) warn(kind, `a job of the kind ${showText(kind)} runs at once, because its date ${doubt}`);
 }
 
-/** Returns the calls that pass their changes to `write`. */
+/** Returns `plan` and `cancel`. Each validates its arguments, and passes the resulting change of the map of jobs to `write`. */
 export function jobPlanner(write: (operation: MapOperation) => void, origin?: PlanOrigin): JobPlanner {
   return {
     plan(kind, key, options = {}) {
@@ -137,7 +138,7 @@ export function checkedPlan(
     const problem = isDate(at) ? `is ${at.toJSON() ?? 'an invalid Date'}` : undefined;
     throw new InvalidError('plan.at', at, 'pass a valid Date in the years 1970 to 8999', problem);
   }
-  // Within an object, so that an error of the codec names the option.
+  // Encode `data` inside an object, so that an error of the codec names the option `data`.
   if (data !== undefined && !encodeWithin(recipeCodec, { data }, dataBytesMax + '{"data":}'.length))
     throw new InvalidError('plan.data', undefined, 'pass up to 16 KiB, and keep the rest in a map', 'is too large');
   if (group === undefined) return { format: 1, at: at?.getTime(), data, by };
@@ -145,5 +146,5 @@ export function checkedPlan(
   return { format: 2, group, plannedAt, at: at?.getTime(), data, by };
 }
 
-/** The date may come from another realm, or from fake timers. */
+/** Returns true for a `Date`. It avoids `instanceof`, because the date may come from another realm, or from fake timers. */
 const isDate = (value: unknown): boolean => Object.prototype.toString.call(value) === '[object Date]';

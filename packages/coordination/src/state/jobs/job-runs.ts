@@ -7,12 +7,15 @@ const runsMax = 262_144;
 /** Each start checks this many of the recorded runs, and removes those whose processes are gone. */
 const sweptMax = 2;
 
-/** Only format 9 has the id of a group. */
+/**
+ * A run as a snapshot stores it: the job's key, the lock of its process with that lock's token (`holder`), and the run's token. Only format 9 has
+ * `group`.
+ */
 export type FrozenRun = readonly [key: string, lock: string, holder: number, token: number, group?: string];
 
 /**
- * The runs of jobs, by the stored key of the job (H121). A run lives until it ends, or its process loses its lock. It is not a part of the
- * job, because a new plan or a cancellation replaces the job at once, while the next run must wait for its end.
+ * The runs of jobs, by the stored key of the job (H121). A run lives until it ends, or its process loses its lock. A run is stored apart from its
+ * job, because a new plan or a cancellation replaces the job at once, while the next run must wait until the present run has ended.
  */
 export class JobRuns {
   readonly #leases: LeaseTable;

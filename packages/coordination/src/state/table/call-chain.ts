@@ -10,13 +10,14 @@ interface Table {
 }
 
 /**
- * Applies the calls of one batch. A call may have read what an earlier one writes, before that change had a version. It then commits only if
- * the earlier call has, and if the key is still as that call has left it (H110).
+ * Applies the calls of one batch. A call may have read what an earlier one writes, before that change had a version. The later call then commits
+ * only if the earlier call has committed, and if the key is still as the earlier call has left it (H110).
  */
 export function applyChain(calls: readonly (MapCall | 'refused')[], table: Table): readonly CallOutcome[] {
   const outcomes: CallOutcome[] = [];
   /**
-   * For each call, the place in the `TransactionQueue` with which it has run. A follower inherits the earliest place of the calls that it follows.
+   * For each call, the place in the `TransactionQueue` with which it has run. A call that has read the changes of earlier calls inherits the
+   * earliest of their places.
    */
   const ranks: number[] = [];
   const apply = (call: MapCall, at: number): CallOutcome => {

@@ -25,7 +25,7 @@ export interface MapUsage extends RoomUsage {
   readonly maps?: Readonly<Record<string, RoomUsage>>;
 }
 
-/** The limits of a new cluster, and the lowest ones. */
+/** The limits with which a new cluster starts. They are also the lowest that `setLimits` accepts for all maps together. */
 export const defaultLimits: MapLimits = { keysMax: 65_536, bytesMax: 64 * 1024 * 1024 };
 
 /** The limits of jobs, unless those of the maps are higher. */

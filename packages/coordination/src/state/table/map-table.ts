@@ -81,7 +81,7 @@ export interface FrozenMaps {
   readonly kinds?: FrozenKinds;
 }
 
-/** Later rounds count as this one, because they would give jobs versions beyond the safe integers. */
+/** Job versions derive from the round. A later round counts as this one, because it would give versions beyond the safe integers. */
 const jobRoundMax = 2 ** 40;
 
 const nothing: FrozenMaps = { format: 1, version: 0, items: [], history: [] };
@@ -99,7 +99,7 @@ export class MapTable {
   readonly lifetimes: KeyLifetimes;
   readonly room: MapQuotas;
   readonly ownLimits: OwnLimits;
-  /** Called while an entry is applied, so it must not throw. */
+  /** Called with each change of a job while an entry is applied, so it must not throw. */
   onJobChange: ((change: MapChange) => void) | undefined;
   observer: ChangeObserver | undefined;
   /** Exists from the first entry of format 8 on. */
@@ -173,7 +173,7 @@ export class MapTable {
     return this.#version;
   }
 
-  /** No job has had a greater version. */
+  /** An upper bound on the versions of all jobs so far. Jobs have their own version counter. */
   get lastJobVersion(): number {
     return this.#lastJobVersion;
   }
@@ -327,8 +327,8 @@ export class MapTable {
   }
 
   /**
-   * Derives the next job version from the round and the last restore. So an extra job in a replay does not shift the versions of later jobs, which
-   * would revive finished ones.
+   * Raises the version counter of jobs to a value that depends only on the round and the last restore. So if an edited handler plans an extra job
+   * in a replay, later jobs keep their versions. Otherwise, the entries that ended those jobs would no longer match, and the jobs would run again.
    */
   #beginJobsOf(round = 0): void {
     const floor = (this.#gaps.at(-1)?.[1] ?? 0) + Math.min(round, jobRoundMax) * entryChangesMax;
@@ -358,7 +358,8 @@ export class MapTable {
     if (version >= stepVersion) this.#queue ??= this.#createQueue();
     if (version >= limitsVersion && this.room.limits === undefined) {
       this.room.limits = defaultLimits;
-      // Until now, the pages have depended on when this node last restored a snapshot. From now on, all members must have the same ones.
+      // Until format 4, the division of keys into pages depended on when this node last restored a snapshot. From now on, all members must divide
+      // them alike.
       for (const items of this.#maps.values()) items.repack();
     }
     if (version === chainVersion) this.#hasChains = true;
@@ -421,8 +422,8 @@ export class MapTable {
     value.set(digits, head.length);
     value.set(tail, head.length + digits.length);
     const holds = this.kinds?.holds;
-    // Take the group from the new value, because in such a replay the stored job may have a different group. Refusing the start would then revive a
-    // finished job.
+    // Take the group from the new value. If an edited handler has planned the job in a replay, the stored job may have a different group. Refusing
+    // the start for that reason would make a finished job run again.
     const group = holds && groupIdOf(key, value);
     const isGroupFree = group === undefined || (holds?.admits(key, group) && !runs.hasRunIn(group));
     if (!runs.admits(start) || version === 0 || !isGroupFree) return { type: 'conflict', condition: 0, version };
@@ -444,7 +445,7 @@ export class MapTable {
 
   #endRun(call: MapCall, end: RunEnd): CallOutcome {
     const outcome = this.#transact(call);
-    // If the outcome could not be stored, keep the run. Otherwise, the job would look interrupted before its end is recorded.
+    // If the job's result could not be stored, keep the run. Otherwise, the job would look interrupted before its end is recorded.
     if (outcome.type === 'committed' || outcome.type === 'conflict') this.runs?.end(end);
     return outcome;
   }
@@ -478,7 +479,9 @@ export class MapTable {
     return { type: 'committed', version: this.#version, count: keys.length };
   }
 
-  /** An entry of format 1 may have any property. Older releases ignore `keepTtl` and `range` there, so only a batch may use them. */
+  /**
+   * Applies a transaction. Only a batch may use `keepTtl` and `range`: older releases ignore both in a `map/transact` entry, so this one must too.
+   */
   #transact(transaction: Omit<MapCall, 'step'>, isBatch = true): MapOutcome & Pick<CallOutcome, 'limited'> {
     if (!isTransaction(transaction, isBatch)) return { type: 'void' };
     const { conditions, operations } = transaction;

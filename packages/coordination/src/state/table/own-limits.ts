@@ -28,12 +28,12 @@ export class OwnLimits {
     this.#limits = new Map(frozen.map(([map, keysMax, bytesMax]) => [map, { keysMax, bytesMax }]));
   }
 
-  /** A limit of 0 stays as it is. Returns false if the map cannot have limits. */
+  /** Changes the limits of one map. A limit that is 0 in `change` stays as it is. Returns false if the map cannot have limits. */
   set(map: string, change: MapLimits): boolean {
     const former = this.#limits.get(map);
     const keysMax = change.keysMax || (former?.keysMax ?? unlimited);
     const bytesMax = change.bytesMax || (former?.bytesMax ?? unlimited);
-    // The default codec could not send an object with this key.
+    // Refuse `__proto__` too, because `getLimits` returns an object keyed by map names, which the default codec could not send with that key.
     if (isLibraryMap(map) || map === '__proto__' || map.length > 255) return false;
     if (keysMax === unlimited && bytesMax === unlimited) this.#limits.delete(map);
     else if (former === undefined && this.#limits.size >= limitedMapsMax) return false;
@@ -91,7 +91,7 @@ export class OwnLimits {
     return [...this.#limits.keys()].filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
   }
 
-  /** Returns the highest usage of keys and of bytes among the maps of `refusingWithin`, for metrics. */
+  /** Returns the highest usage of keys and of bytes among the maps that have their own limits and do not evict keys, for metrics. */
   fullestWithin(all: MapLimits): Readonly<Record<string, LimitUse>> {
     const uses = this.refusingWithin(all).map(([, use]) => use);
     if (uses.length === 0) return {};

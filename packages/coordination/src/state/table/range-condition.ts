@@ -1,5 +1,6 @@
-// A transaction that has read a range commits only if the range still has the same number of keys, and the same greatest version. That
-// is enough: a key that has appeared or changed has a greater version than all before, and otherwise a deletion lowers the number (H122).
+// A transaction that has read a range commits only if the range still has the same number of keys, and the same greatest version. That detects
+// every change. A key that has appeared or changed has a greater version than all earlier keys. If no key has, any deletion lowers the number of
+// keys (H122).
 
 import type { KeyRange } from '../entries/key-selection.ts';
 import { isInSpan, joined, type KeySpan, within } from '../entries/key-span.ts';
@@ -18,7 +19,7 @@ export class ReadSpans {
     this.#prefix = prefix;
   }
 
-  /** `items` include all items of the span. */
+  /** Records that the transaction has read this span. `items` must include every stored item of the span. */
   add(span: KeySpan, items: readonly MapItem[]): void {
     this.#spans.push(span);
     for (const { key, version } of items) if (isInSpan(key, span)) this.#versions.set(key, version);

@@ -44,8 +44,8 @@ export class TransactionQueue {
   }
 
   /**
-   * Applies a transaction, unless an earlier place waits for its keys. For a follower, `rank` is the place of the call that it follows, so that
-   * both commit together. Otherwise, `rank` is infinite.
+   * Applies a transaction, unless an earlier place waits for its keys. If the transaction has read the change of an earlier call in its batch,
+   * `rank` is that call's place, so that both commit together. Otherwise, `rank` is infinite.
    */
   apply(transaction: Omit<MapCall, 'step'>, { place: claimed, skip, wish }: Turn, rank: number): CallOutcome {
     if (this.#places.size === 0 && wish === 'none') return this.#table.transact(transaction);
