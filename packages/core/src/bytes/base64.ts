@@ -27,7 +27,7 @@ export function useNativeBytes(bytes: NativeBytes): void {
   native = bytes;
 }
 
-/** For fewer bytes, a loop is faster than a call into the platform. */
+/** For fewer bytes than this, a JavaScript loop converts base64 faster than a call to `Buffer`. */
 const nativeBytesMin = 128;
 
 function nativeViewOf(bytes: Uint8Array): ReturnType<NativeBytes['from']> | undefined {

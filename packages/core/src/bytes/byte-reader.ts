@@ -21,9 +21,8 @@ export class MalformedError extends Error {
 const safeMax: number = Number.MAX_SAFE_INTEGER;
 
 /**
- * Reads the values that `ByteWriter` writes. It checks each length against the remaining bytes before it allocates memory, and
- * accepts only one encoding of each value. It throws a `MalformedError` for anything else. Blocks are views of the bytes, not
- * copies.
+ * Reads the values that `ByteWriter` writes. It checks each length against the remaining bytes before it allocates memory, and accepts only one
+ * encoding of each value. It throws a `MalformedError` for anything else. The byte arrays that it returns are views of the input, not copies.
  */
 export class ByteReader {
   #bytes: Uint8Array;

@@ -1,6 +1,8 @@
 const sliceCount = 16;
 
-/** Slice n contains, for each possible byte, its contribution to the checksum if n more bytes follow. */
+/**
+ * 16 lookup tables (slices) of 256 values each. Slice n contains, for each possible byte, its contribution to the checksum if n more bytes follow.
+ */
 const slices: Int32Array = makeSlices();
 
 function makeSlices(): Int32Array {
@@ -26,7 +28,10 @@ function word(bytes: Uint8Array, at: number): number {
   );
 }
 
-/** Looks up the four bytes of a word in four consecutive slices. `slice` is the index at which the highest of them begins. */
+/**
+ * Looks up the four bytes of a 32-bit word in four consecutive tables of `slices`, and returns the XOR of the results. `slice` is the index at
+ * which the last of these tables begins.
+ */
 function fold(value: number, slice: number): number {
   return (
     (slices[slice + (value & 255)] as number) ^

@@ -2,7 +2,10 @@ import type { Codec } from '../contracts/index.ts';
 
 /** The size check stops at this depth, because the codec refuses a deeper value anyway. */
 const depthMax = 500;
-/** In the first this many bytes of a value, each number counts as one digit, because counting its digits takes as long as encoding it. */
+/**
+ * Until the size estimate of a value reaches this many bytes, each number counts as one digit. Counting the digits exactly takes as long as
+ * encoding the number, which is not worthwhile for a small value.
+ */
 const roughBytes = 16 * 1024;
 
 /**

@@ -1,12 +1,12 @@
 /**
- * Returns true for bytes from any realm, for which `instanceof` may fail. A Node.js `Buffer` is also accepted, and decodes to a
- * plain `Uint8Array`.
+ * Returns true for a `Uint8Array`, even one from another realm (such as a `vm` context), for which `instanceof` fails. A Node.js `Buffer` is also
+ * accepted, although it becomes a plain `Uint8Array` when it is encoded and decoded.
  */
 export function isBytes(value: unknown): value is Uint8Array {
   return value instanceof Uint8Array || Object.prototype.toString.call(value) === '[object Uint8Array]';
 }
 
-/** Returns a copy of the same class. The `slice` method of a Node.js `Buffer` would return a view. */
+/** Returns a copy of the bytes, with the same class. It avoids `bytes.slice()`, which returns a view for a Node.js `Buffer`. */
 export function copyOfBytes(bytes: Uint8Array): Uint8Array {
   return Uint8Array.prototype.slice.call(bytes);
 }

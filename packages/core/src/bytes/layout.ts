@@ -11,7 +11,7 @@ export interface Layout<Value> {
   readonly isOmitted?: true;
 }
 
-/** The layout of each property. **Their order is the order of the bytes.** */
+/** The layout of each property of a record. **The properties are written and read in the order in which they are listed.** */
 type Fields<Value> = { readonly [Name in keyof Required<Value>]: Layout<Value[Name]> };
 
 export const varint: Layout<number> = { write: (to, value) => to.varint(value), read: (from) => from.varint() };
@@ -103,7 +103,9 @@ export function checked<Value>(layout: Layout<Value>, check: (value: NoInfer<Val
   return { write: layout.write, read: (reader) => passed(layout.read(reader)) };
 }
 
-/** For each type, its code and the layout of its other properties. A code is never reused for another type. */
+/**
+ * For each `type` of a union: the byte (code) that stands for it, and the layout of its other properties. A code is never reused for another type.
+ */
 type Cases<Value extends { readonly type: string }> = {
   readonly [Type in Value['type']]: readonly [number, Layout<Omit<Extract<Value, { readonly type: Type }>, 'type'>>];
 };

@@ -3,8 +3,8 @@ import { type ByteReader, MalformedError } from './byte-reader.ts';
 import type { ByteWriter } from './byte-writer.ts';
 
 /**
- * The bits of a ticket's flags byte. With `followsFlag`, the distance to the preceding append follows. That flag needs version 9 of the format
- * `paxakos/tickets`.
+ * The bits of a session ticket's flags byte. If `followsFlag` is set, the ticket ends with the field `follows`: the distance to the append that
+ * must take effect first. That flag needs version 9 of the format `paxakos/tickets`.
  */
 const keepsOutcomeFlag = 1;
 const followsFlag = 2;

@@ -9,7 +9,7 @@ const keptCharsMax = 64;
 
 const hexDigits: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
-/** Each table begins as a copy of this array. It is filled, because engines access a filled array faster than a sparse one. */
+/** Each table begins as a copy of this array. It contains explicit `undefined` values, because engines access an array without holes faster. */
 const emptySlots: readonly undefined[] = Array.from({ length: slotCount }, () => undefined);
 
 /**
@@ -72,7 +72,10 @@ export class ValueCache {
     return node;
   }
 
-  /** Returns a sender with these values. Does not compare the version, because it never changes within a life. */
+  /**
+   * Returns a `Sender` with these values, from the cache if possible. The lookup ignores `version`, which cannot change while the
+   * sender's process (`life`) runs.
+   */
   sender(id: NodeId, life: LifeId, cluster: ClusterId | undefined, version: number): Sender {
     const slot = (id.length + life.charCodeAt(31) + life.charCodeAt(30)) % slotCount;
     const kept = this.#senders[slot];

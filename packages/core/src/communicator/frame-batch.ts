@@ -21,7 +21,10 @@ export interface FrameSettings {
 /** The size of the length field that precedes each message, in bytes. */
 const lengthBytes = 4;
 
-/** The maximum total size of messages that share a frame, in bytes. On a slow link, a longer frame would delay its first messages. */
+/**
+ * The maximum total size of messages that share a frame, in bytes. A frame is delivered only as a whole, so on a slow link, a longer frame would
+ * delay its first messages.
+ */
 const joinedBytesMax: number = 128 * 1_024;
 
 /** The maximum size of a chunk's fields in bytes: three integers and a checksum. */

@@ -4,8 +4,10 @@ import { crc32 } from '../bytes/crc32.ts';
 import type { ClusterId, LifeId, NodeId, Sender } from '../contracts/index.ts';
 import { unknownVersionText } from '../plugin-kit/format-exchange.ts';
 
-/** The version of frames and of the messages in them. Every later release reads it. A release with a newer version declares the
- * format `frames`, and writes that version only to the peers that read it. */
+/**
+ * The format version of frames and of the messages in them. Every later release must still read this version. A release that introduces a newer
+ * version must declare the format `frames`, and write the newer version only to the peers that can read it.
+ */
 const frameVersion = 1;
 
 /** The size of the checksum at the end of a frame, in bytes. */
@@ -93,8 +95,8 @@ export function sealFrame(head: Uint8Array, body: Uint8Array): Uint8Array {
 }
 
 /**
- * Returns the checksum of a frame whose body begins at `bodyStart`. The checksum need not cover the bytes of a block, because the key
- * of the block is a hash of these bytes.
+ * Returns the checksum of a frame whose body begins at `bodyStart`. In a `part` frame, the checksum skips the bytes of the block, because the
+ * receiver checks the complete block against its key, which is a hash.
  */
 function checksumOf(kind: FrameKind | undefined, frame: Uint8Array, bodyStart: number): number {
   const end = frame.length - checksumBytes;

@@ -155,8 +155,8 @@ class TransportCommunicator implements Communicator {
       blocks: this.#blocks.store,
       messageBytesMax: this.#messageBytesMax,
       nextSequence: () => ++sequence,
-      // The limit may become lower when the transport reconnects to a different server. If the limit falls below the minimum, the
-      // transport drops the frames that are too long.
+      // The transport's limit may become lower when it reconnects to a different server. Never go below `least`, the size that the headers need. If
+      // the transport's limit is even lower, the transport drops the frames that are too long.
       get frameBytesMax() {
         return Math.max(least, transport.frameBytesMax);
       },
@@ -239,7 +239,7 @@ class TransportCommunicator implements Communicator {
   }
 
   get #bodyBytesMax(): number {
-    // Frames may arrive before the limit is known.
+    // Frames may arrive while the transport is still opening, before its frame size is known.
     if (this.#settings === undefined) return Number.MAX_SAFE_INTEGER;
     const { frameBytesMax, heads } = this.#settings;
     return frameBytesMax - heads.part.length - checksumBytes;
@@ -258,8 +258,8 @@ class TransportCommunicator implements Communicator {
   }
 
   /**
-   * Receives a frame from the transport. Never throws, whatever the frame contains. `proven` is the node whose key the transport
-   * has checked.
+   * Receives a frame from the transport. Never throws, whatever the frame contains. If the transport has authenticated the sender,
+   * `proven` is the sender's id.
    */
   #receive(frame: Uint8Array, proven: NodeId | undefined): void {
     if (this.#closing !== undefined) return;

@@ -43,9 +43,9 @@ interface PartialMessage {
  * Assembles long messages from chunks that may arrive in any order, more than once, or never. It allocates memory only for bytes
  * that have arrived, whatever length a chunk announces.
  *
- * If there are too many messages, it looks at the half that have waited longest for a chunk, and drops the smallest of them. Tiny chunks
- * therefore cannot displace a message that is nearly complete (H81), and messages that lost a chunk do not block new ones. If there are too
- * many bytes, it drops the message that has waited longest.
+ * If too many messages are incomplete, it takes the half of them that have waited longest for a chunk, and drops the smallest of these. So a flood
+ * of tiny chunks cannot displace a message that is nearly complete (H81), and messages that have lost a chunk do not block new ones. If the chunks
+ * take too many bytes, it drops the message that has waited longest.
  */
 export class Reassembly {
   readonly #limits: ReassemblyLimits;

@@ -60,7 +60,7 @@ async function packageFor(
     if (exports !== undefined) return { name, exports };
   }
   if (known !== undefined) {
-    // The packages are not on npm yet, so `npm install` with this name could fetch the package of a stranger.
+    // The message does not advise `npm install`: the packages are not on npm yet, so that command could fetch someone else's package of this name.
     throw new TransportError(
       `the package for ${scheme}: addresses is not installed: install ${known} from the same source as @paxakos/core (see docs/packages.md)`,
     );
@@ -75,7 +75,8 @@ async function packageFor(
 }
 
 async function importPackage(name: string): Promise<object | undefined> {
-  // Bun can download a missing package by itself, and anyone can publish a package under a third-party name.
+  // On Bun, import only packages in the scope `@paxakos`. Bun downloads a missing package by itself, and anyone could publish a package under the
+  // name that a third-party scheme leads to.
   if ('Bun' in globalThis && !name.startsWith('@paxakos/')) return undefined;
   try {
     return (await import(name)) as object;

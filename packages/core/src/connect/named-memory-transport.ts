@@ -50,7 +50,8 @@ class NamedMemoryTransport implements Transport {
     this.#leave = () => {
       if (twins.delete(deliver) && twins.size === 0) byName.delete(name);
     };
-    // Two processes with one id both receive its frames, as on a broker, so that the later one can give up.
+    // If two transports are open under one node id, both receive the frames for that id, as they would on a broker. So the later node can learn
+    // that its id is taken, and stop.
     const deliverToAll = (frame: Uint8Array): void => {
       for (const each of twins) each(frame);
     };

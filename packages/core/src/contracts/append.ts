@@ -64,8 +64,8 @@ export interface AppendOptions {
   /** Aborts the append. If the entry has already been proposed, it may still be committed. */
   readonly signal?: AbortSignal;
   /**
-   * If `false`, the append waits for no earlier append of this node, and no later one waits for it. Use it for independent appends, such as
-   * those of the requests of a web server.
+   * If `false`, the append waits for no earlier append of this node, and no later one waits for it. Use it for appends whose order does not matter,
+   * such as those that a web server makes for independent requests.
    * @defaultValue `true`
    */
   readonly ordered?: boolean;

@@ -71,8 +71,8 @@ export interface Communicator {
   onTransfer(listener: (peer: NodeId) => void): void;
   /**
    * Calls `callback` once every long message that has begun to arrive from `peer` is delivered or lost. If there is no such message, calls it
-   * immediately. The node uses this to restore the order of appends that have overtaken a large entry. Without this method, the later appends of
-   * a process wait for the result of its large entry.
+   * immediately. The node uses this to restore the order of appends that have overtaken a large entry. If a communicator lacks this method, a
+   * process that has appended a large entry waits for the result before it sends its later appends.
    */
   afterTransfers?(peer: NodeId, callback: () => void): void;
   close(): Promise<void>;

@@ -70,7 +70,8 @@ export function optional<Api>(): Need<Api, true> {
 
 /**
  * Declares that another decoration, if it is installed at all, must be added after this one. Otherwise, the node does not start
- * (`PAXAKOS_DECORATION_ORDER`). With this order, the later decoration's appends pass through this decoration, but not the other way round.
+ * (`PAXAKOS_DECORATION_ORDER`). With this order, the other decoration's appends pass through this decoration's wrappers, but this decoration's
+ * appends do not pass through the other one's.
  */
 export function later(): Later {
   return { optional: true, later: true };
@@ -95,7 +96,7 @@ export interface Channel {
  * and limit the memory that it spends on the senders (rule P14). Messages from another cluster do not arrive.
  */
 export interface ClientChannel {
-  /** Sends bytes to a process. Never throws and never waits. The node uses no address that a client names. */
+  /** Sends bytes to a process. Never throws and never waits. The node sends by id alone, and never connects to an address that a client names. */
   send(client: NodeId, bytes: Uint8Array): void;
   /** Calls `listener` for each message. If the sender does not know the cluster's id yet, `sender.cluster` is `undefined` (rule P13). */
   onMessage(listener: (sender: Sender, bytes: Uint8Array) => void): void;
@@ -106,7 +107,7 @@ export interface VoteSeen {
   /** `'support'` is the answer to a heartbeat. */
   readonly kind: 'promise' | 'abstention' | 'acceptance' | 'rejection' | 'support';
   readonly voter: NodeId;
-  /** The voter's incarnation. The vote counts in the rounds whose cluster contains this incarnation (rule P10). */
+  /** The voter's incarnation. The vote counts only in the rounds for which the log lists this incarnation as a voter (rule P10). */
   readonly incarnation: IncarnationId;
   /** @deprecated Use `incarnation`. */
   readonly memory?: EarlyValue;
@@ -126,7 +127,7 @@ export interface VoteSeen {
   readonly requestedAt: number;
 }
 
-/** The members whose votes count from round `from` on, until the next cluster takes over. Each of them votes under one incarnation. */
+/** The voters of the rounds from `from` on, until the next membership change takes effect. Each of them votes under one incarnation. */
 export interface GoverningCluster {
   readonly from: RoundNum;
   readonly members: readonly NodeInfo[];
@@ -143,7 +144,7 @@ export interface OpenRounds {
   readonly to: RoundNum;
   /** The greatest round that this node knows to be committed. This node may lack the entries of some lower rounds. */
   readonly committed: RoundNum;
-  /** The clusters that govern the open rounds, in round order; empty before the founding. */
+  /** The sets of voters for the open rounds, in round order; empty until the cluster is founded. */
   readonly clusters: readonly GoverningCluster[];
 }
 
@@ -152,11 +153,11 @@ export interface MandateSeen {
   readonly number: CoordNum;
   /** The node may propose in every uncommitted round up to this one. */
   readonly holdsThrough: RoundNum;
-  /** The last round of this mandate in which an earlier leader may have placed an entry. */
+  /** The last round in which an earlier leader may have placed an entry that this leader must complete. */
   readonly inheritedThrough: RoundNum;
   /**
-   * A timestamp, in milliseconds on the node's clock. Since then, a majority of the voters, including this node, has answered a heartbeat.
-   * If no majority has answered yet, the value is minus infinity. If this node alone is a majority, it is the current time.
+   * The latest time since which a majority of the voters, including this node, has answered a heartbeat, in milliseconds on the node's clock. If no
+   * majority has answered yet, the value is minus infinity. If this node alone is a majority, it is the current time.
    */
   readonly supportedAt: number;
 }
@@ -164,13 +165,16 @@ export interface MandateSeen {
 /** The node that is likely to lead. In contrast, `node.leader` is the node that last led. */
 export interface LikelyLeader {
   /**
-   * The other node that last bid for leadership, unless the last leader has sent a proposal, a commit or a heartbeat since then. In that case,
-   * it is that leader. `undefined` if this node knows of neither, or if its status is not `following`, `lagging` or `leading`.
+   * The id of the other node that last bid for leadership. If the last known leader has sent a proposal, a commit or a heartbeat since that bid, it
+   * is the id of that leader. `undefined` if this node knows of neither, or if its status is not `following`, `lagging` or `leading`.
    */
   readonly id: NodeId | undefined;
   /** The greatest coordination number that this node has seen since it started. It is the same object until there is a greater one. */
   readonly lastBid: CoordNum | undefined;
-  /** The path to the leader, if this node reaches it only through other members: these members in order, and then the leader, which is also `id`. */
+  /**
+   * The path to the leader, if this node reaches it only through other members: these members in order, and then the
+   * leader. The last item equals `id`.
+   */
   readonly detour?: readonly NodeId[] | undefined;
   /** Calls `listener` after `id`, `lastBid` or `detour` has changed. */
   onChange(listener: () => void): void;
@@ -200,7 +204,7 @@ export interface DueTimer {
 
 /** The node as a decoration sees it. The functions can be destructured. Everything that they start ends when the node stops. */
 export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends Needs = Needs> {
-  /** The node. Its appends and reads pass only through the layers below this decoration. */
+  /** The node. Its appends and reads pass only through the decorations that were added before this one. */
   readonly node: PaxakosNode<E>;
   /** The APIs of the decorations that this one needs, by name; `undefined` for an optional one that is off or not installed. */
   readonly uses: Uses<N>;
@@ -215,18 +219,23 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   readonly clusterName: string;
   /** The round of the backup from which the cluster was founded; `undefined` if it began empty, or if this node has not joined it yet. */
   readonly restoredRound: RoundNum | undefined;
-  /** The `standbys` option of the node. The results of `format` already take it into account. */
+  /**
+   * The `standbys` option of the node: the processes that could take over its storage. The results of `format` already take them into account.
+   */
   readonly standbys: Standbys;
-  /** The ids of the current and the previous holder of the storage; `undefined` if the storage cannot identify its holders. */
+  /**
+   * The ids of the storage object that has the node's data open now, and of the one that had it open before; `undefined` if
+   * the storage cannot tell.
+   */
   readonly storageHolders: StorageHolders | undefined;
   /**
-   * `isCopy` becomes true when the node installs the snapshot of another node. A decoration that has confirmed the state sets it to false.
-   * Each snapshot stores the value, so it survives a restart.
+   * `isCopy` becomes true when the node installs the snapshot of another node. A decoration that has verified the copied state sets it back to
+   * false. Each snapshot stores the value, so it survives a restart.
    */
   readonly stateOrigin?: { isCopy: boolean };
   /**
-   * The functions that `health()` asks for further problems. A decoration may add one, which must be quick, and must not throw. Every client
-   * can read the texts, so they must contain no data of the application.
+   * The functions that `health()` calls to find further problems. A decoration may add a function, which must be quick, and must not throw. Every
+   * client can read the texts of a problem, so they must contain no data of the application.
    */
   readonly problems?: Set<() => DecorationProblem | undefined>;
   /** The node's limits for the bytes of queued and of proposed entries. A decoration needs them if it buffers appends before core can count them. */
@@ -245,13 +254,13 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
     listener: (event: EventOfType<PaxakosEvent<E>, Type>) => void,
   ): void;
   /**
-   * Wraps every append from the application and from the layers above. The wrapper that was added last runs first. Must be called before
-   * `install` ends. If the wrapper need not change the entry, `aroundRoute` is faster.
+   * Wraps every append from the application and from the decorations that are added after this one. The wrapper that was added last runs first.
+   * Must be called before `install` ends. If the wrapper need not change the entry, `aroundRoute` is faster.
    *
-   * Pass `mayWait: true` if the wrapper can wait before it calls `next`. It then gets a copy of each entry, because the caller may meanwhile
-   * fill its object for the next append. Such a wrapper must call `next` in the order of its own calls.
+   * Pass `mayWait: true` if the wrapper can wait before it calls `next`. It then gets a copy of each entry, because the caller may meanwhile reuse
+   * the entry object for its next append. Such a wrapper must call `next` in the order in which it was called.
    *
-   * An entry for whose type `skips` returns true goes past the wrapper. It is neither copied nor encoded again.
+   * If `skips` returns true for the type of an entry, the entry bypasses the wrapper. It is neither copied nor encoded again.
    */
   aroundAppend(
     this: void,
@@ -259,8 +268,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
     options?: { readonly mayWait?: boolean; readonly skips?: (type: string) => boolean },
   ): void;
   /**
-   * Wraps each attempt of an append from the application and from the layers above, and of a change of the members. The entry is already
-   * checked and encoded. Must be called before `install` ends.
+   * Wraps each attempt of an append from the application and from the decorations that are added after this one, and each attempt to change the
+   * members. The entry is already checked and encoded. Must be called before `install` ends.
    */
   aroundRoute(this: void, wrap: (next: Route) => Route): void;
   /**
@@ -269,7 +278,10 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * for their total size, which then replaces `tuning.queuedBytesMax`.
    */
   keepOrder(this: void, forwardedBytesMax?: () => number | undefined): void;
-  /** See `Communicator.afterTransfers`. Calls `callback` at once if the communicator lacks that method. */
+  /**
+   * Calls `callback` once every long message that has begun to arrive from `peer` is delivered or lost. Calls it at once if the communicator lacks
+   * the method `afterTransfers`.
+   */
   afterTransfers(this: void, peer: NodeId, callback: () => void): void;
   /** True if an append may be sent while an earlier large entry is still in transit, because all members can restore the order. */
   readonly overlapsLargeEntries: boolean;
@@ -286,22 +298,22 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * if it passes through an `aroundAppend` wrapper.
    */
   appendEncoded(this: void, entry: E, payload: Uint8Array, options: AppendOptions): Promise<Commit<unknown>>;
-  /** Returns the commit of a round in which another node has placed an entry of this node. */
+  /** Returns the `Commit` for the caller of an append that this node has forwarded, and that another node has committed in `round`. */
   commitOf(this: void, round: RoundNum): Commit<unknown>;
   /**
-   * Wraps every read from the application and from the layers above. The wrapper that was added last runs first. Must be called before
-   * `install` ends.
+   * Wraps every read from the application and from the decorations that are added after this one. The wrapper that was added last runs first. Must
+   * be called before `install` ends.
    */
   aroundRead(this: void, wrap: (next: ReadFunction) => ReadFunction): void;
   /** Wraps the node's voter hook. The wrapper that was added last is asked first. */
   aroundVoter(this: void, wrap: (next: Required<Voter<E>>) => Voter<E>): void;
   /** Calls `listener` for each vote on a request from this node. If the listener throws, the node emits a `hookError` event. */
   onVote(this: void, listener: (vote: VoteSeen) => void): void;
-  /** `Transport.checkedAddress` of the node's bus. Returns the address as it is if the bus uses no addresses. */
+  /** Checks and normalises a node's address with `Transport.checkedAddress`. Returns the address as it is if the bus uses no addresses. */
   checkedAddress?(this: void, node: NodeInfo): string | undefined;
-  /** Returns the rounds that are open now, and the clusters that govern them. */
+  /** Returns the rounds in which a leader may propose now, and their voters. */
   openRounds(this: void): OpenRounds;
-  /** Returns this node's current mandate, or `undefined` if it has none. `node.status` may change a little later. */
+  /** Returns the details of this node's leadership, or `undefined` if it does not lead. `node.status` may reflect a change a little later. */
   mandate(this: void): MandateSeen | undefined;
   /**
    * If this node leads, sends a heartbeat to `receivers` (by default, to all members). A heartbeat adds nothing to the log. The receivers
@@ -318,8 +330,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   /** Returns the channel with the given name for processes that are not members. */
   clientChannel(this: void, name: string): ClientChannel;
   /**
-   * Declares that this node reads a format up to `version` (1 to 254; by default 1), and returns what the members read. All decorations
-   * and the state share the names. Must be called before `install` ends.
+   * Declares that this node can read the format `name` up to `version` (1 to 254; by default 1). Returns an object that tells which versions the
+   * members can read. All decorations and the state share one namespace of formats. Must be called before `install` ends.
    */
   format(this: void, name: string, version?: number): Format;
   /** Returns true while this node has bid for leadership, and has neither won nor lost yet. */
@@ -334,8 +346,8 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   /** Reports whether this node is cut off from a majority. While it is, its status is `cutOff` instead of `leading` or `following`. */
   reportCutOff(this: void, isCutOff: boolean): void;
   /**
-   * Calls `fn` when `stop()` is called, while the node still works. The node waits for these functions for up to 5 s in all. The function
-   * that was added last runs first. If `fn` throws or rejects, the node emits a `hookError` event.
+   * Calls `fn` when `stop()` is called, while the node still works. The node waits for all functions of `beforeStop` for up to 5 s in total. The
+   * function that was added last runs first. If `fn` throws or rejects, the node emits a `hookError` event.
    *
    * With `msMax`, the node waits for `fn` for up to that many milliseconds, which do not count towards the 5 s.
    */
@@ -359,15 +371,16 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * parts are read, so pause between the parts with `WorkSlices` from `@paxakos/core/plugin-kit`. Returns `undefined` if the node
    * has no state.
    *
-   * The node first copies what can still change in a large state. `prepare` does a short step of that, and returns true once the copy is
-   * complete. Otherwise, reading the first part does the rest in one step. If you will not read the parts, call `discard` once.
+   * Before a large state is encoded, the node copies those of its objects that can still change. Each call of `prepare` does a short step of that
+   * copy, and returns true once the copy is complete. If the copy is incomplete when you read the first part, the rest is copied in one step. If
+   * you will not read the parts, call `discard` once.
    *
    * @throws `SnapshotError` (`PAXAKOS_SNAPSHOT`) if the state cannot be frozen.
    */
   freezeState(this: void): (Iterable<Uint8Array> & { prepare?(): boolean; discard?(): void }) | undefined;
   /**
-   * Replaces the state, to undo a change that a read function has made. Call it during that read, with a state that was frozen during the same
-   * read and thawed again.
+   * Replaces the state, to undo a change that a read function has wrongly made. Call it during that read. `state` must be a copy that was frozen
+   * earlier during the same read, and thawed again.
    */
   replaceState(this: void, state: object): void;
   /**
@@ -447,7 +460,7 @@ export interface ReadsState<S> {
   readonly reads?: ((state: S) => void) | undefined;
 }
 
-/** The properties of an API, except functions that return a promise. */
+/** The names of the properties of an API, except those of functions that return a promise. */
 type Immediate<Api> = {
   [K in keyof Api]: Api[K] extends (...args: never) => PromiseLike<unknown> ? never : K;
 }[keyof Api];

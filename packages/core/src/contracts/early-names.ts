@@ -21,8 +21,8 @@ export interface EarlySnapshot {
 }
 
 /**
- * The type of a deprecated, optional property. Only `any` compiles in all programs: those for the early release read the property without a
- * check, and later ones create the object without it, or use the name for something else.
+ * The type of a deprecated, optional property. It must be `any`, because no other type compiles in all programs. Programs for the early release
+ * read the property without checking for `undefined`. Later programs create the object without the property, or use its name for something else.
  */
 // biome-ignore lint/suspicious/noExplicitAny: see above
 export type EarlyValue = any;

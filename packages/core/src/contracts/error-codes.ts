@@ -81,7 +81,10 @@ export function isPaxakosError<Code extends PaxakosErrorCode>(
   error: unknown,
   code: Code,
 ): error is ErrorsByCode[Code] & { readonly code: Code };
-/** Returns true if `error` comes from this library and, if there is a `code` that is known only at run time, has this code. */
+/**
+ * Returns true if `error` comes from this library and, if `code` is given, has this code. This overload accepts a code that
+ * is known only at run time.
+ */
 export function isPaxakosError<Code extends string = string>(
   error: unknown,
   code?: string extends Code ? Code : Code & PaxakosErrorCode,

@@ -42,8 +42,8 @@ export class InvalidError extends PaxakosError {
 }
 
 /**
- * Returns the hint that `stopOnSignals` sets once it stops the nodes of this process. The hint is global, because several copies of core may be
- * installed.
+ * Returns the advice that `stopOnSignals` adds to error messages once it stops the nodes of this process; an empty string before that. The advice
+ * is stored in a global, because several copies of core may be installed.
  */
 const stopAdvice = (): string => Reflect.get(globalThis, Symbol.for('paxakos.stopAdvice')) ?? '';
 

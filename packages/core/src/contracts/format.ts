@@ -2,8 +2,8 @@ import type { NodeId } from './numbers.ts';
 import type { UpgradeError } from './upgrade-error.ts';
 
 /**
- * A format of messages or entries that can change between releases. A process reads every version up to its own, and the processes exchange
- * these version numbers. Write a version only if all its readers understand it.
+ * A format of messages or entries that can change between releases. A process can read every version up to the highest one that it knows, and tells
+ * the other processes that number. Write a version only if all its readers understand it.
  */
 export interface Format {
   /** The highest version that every member is known to read. A member that has never started does not count. */
@@ -15,7 +15,10 @@ export interface Format {
    * member is known to be too old. `what` names the call in the message.
    */
   refusalOf(version: number, what: string): UpgradeError | undefined;
-  /** Returns true if this node reads the version of a message. Otherwise, emits a `trouble` event with both versions. */
+  /**
+   * Returns true if this node can read `version`, the format version of a message from `sender`. Otherwise, emits a `trouble` event that names this
+   * version and the node's own.
+   */
   accepts(sender: NodeId, version: number | undefined): boolean;
 }
 
@@ -32,7 +35,10 @@ export interface Standby {
   handles(type: string): boolean;
 }
 
-/** The standbys of a node. The node declares only the versions that all standbys read, so that each of them can continue its log. */
+/**
+ * The processes that could take over the storage of a node. The node declares only the format versions that all of them can read, so that each of
+ * them can continue its log.
+ */
 export interface Standbys {
   readonly all: readonly Standby[];
   /** Calls `listener` after each change of `all`. Returns a function that removes the listener. */

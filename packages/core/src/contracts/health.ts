@@ -15,11 +15,11 @@ export interface HealthOptions {
 /** Another member, as this node sees it. */
 export interface MemberHealth {
   readonly id: NodeId;
-  /** True if the member has answered this check under its incarnation in the log. */
+  /** True if the member has answered this health check, and still has the storage (incarnation) that the log records for it. */
   readonly hasAnswered: boolean;
-  /** True if it has answered, and its vote counts in the next round. */
+  /** True if the member has answered, and its vote counts in the next round. */
   readonly isVoting?: boolean;
-  /** The member has last said that it knows every entry up to this round. */
+  /** According to its last report, the member knows that every round up to this one is committed. */
   readonly committed?: RoundNum;
   /** The time since the last message from the member, or since this node started, in milliseconds. */
   readonly silentMs: number;
@@ -57,7 +57,7 @@ export type DecorationProblemCode =
   | 'watchesFull'
   | 'workOverdue';
 
-/** The kind of a problem. With `'memberDown'` and the codes after it, the node still serves all calls. */
+/** The kind of a problem. `'memberDown'` and the codes that follow it in this list do not keep the node from serving any call. */
 export type HealthProblemCode =
   | 'failed'
   | 'stopped'
@@ -76,13 +76,13 @@ export type HealthProblemCode =
   | 'abstained'
   | 'notVoting'
   | 'voterBehind'
-  /** Needed members answer, but their votes do not arrive. */
+  /** The members that are needed for a majority answer health checks, but their votes do not arrive. */
   | 'noVotes'
   | DecorationProblemCode
   | 'memberDown'
   /** Another member needs a snapshot, and this node has no `catchUp` to serve one. */
   | 'memberStranded'
-  /** Committed entries wait behind an open round, and this node has no `autofill` to fill it. */
+  /** Committed entries cannot be applied because an earlier round is undecided, and this node has no `autofill` decoration to fill that round. */
   | 'gapOpen'
   | 'slowDisk'
   | 'slowNetwork'

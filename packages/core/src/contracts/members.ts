@@ -10,8 +10,8 @@ export interface MemberChangeOptions {
 /** The options of a change that can leave the cluster without a majority. */
 export interface ForcibleChangeOptions extends MemberChangeOptions {
   /**
-   * Makes the change even if fewer than a majority of the remaining voters have ever started. Until a majority has started, the current
-   * voters remain in charge. Do not switch off a removed voter before then. Also accepts the address of another node.
+   * Makes the change even if fewer than a majority of the remaining voters have ever started. Until a majority has started, the current voters
+   * remain in charge. Do not switch off a removed voter before then. `force` also permits an address that another node already has.
    * @defaultValue `false`
    */
   readonly force?: boolean;
@@ -21,11 +21,11 @@ export interface ForcibleChangeOptions extends MemberChangeOptions {
  * The members of the cluster, and the calls that change them.
  *
  * Each call appends one entry, which contains one change. If two changes are concurrent, either both take effect or one of them is refused.
- * A call resolves once the resulting voters govern the next round. By then, a majority of them has also stored the log up to the first
- * round that they govern.
+ * A call resolves once the new set of voters decides the next round. By then, a majority of these voters has also stored the log up to the
+ * first round that they decide.
  *
- * Ids and addresses are read like those in the options of the node, and the transport checks each address. The address of another node is
- * refused, unless `force` is set.
+ * Ids and addresses are parsed in the same way as those in the node's options, and the transport checks each address. An address that another node
+ * already has is refused, unless `force` is set.
  *
  * A call rejects with `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid, with `MemberChangeError` (`PAXAKOS_MEMBERS`) if
  * the change is refused, and with an `AppendError` if its entry cannot be appended.
@@ -51,8 +51,8 @@ export interface Members {
    */
   setAddress(node: NodeId, address: string | undefined, options?: ForcibleChangeOptions): Promise<void>;
   /**
-   * Turns a learner into a voter. The call first waits until the learner is less than one window behind. If the learner has lost
-   * its disk, the call also waits until the learner has rejoined. With `force`, the call does not wait.
+   * Turns a learner into a voter. The call first waits until the learner is less than one window (`concurrency` rounds) behind. If the learner has
+   * lost its disk, the call also waits until the learner has rejoined. With `force`, the call does not wait.
    */
   promote(node: NodeId, options?: ForcibleChangeOptions): Promise<void>;
 }

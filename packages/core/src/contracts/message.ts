@@ -88,7 +88,7 @@ export interface ConvergedMessage {
   readonly committed: RoundNum;
 }
 
-/** The voter's application abstains from the election. */
+/** The voter refuses to promise, because the application's voter hook abstains from the election. `data` is the hook's encoded reason. */
 export interface AbstentionMessage {
   readonly type: 'abstention';
   readonly number: CoordNum;
@@ -130,7 +130,7 @@ export interface AcceptanceMessage {
   readonly data: readonly Uint8Array[];
 }
 
-/** The voter's application rejects the entry in `round`. This is not a promise: the voter may still accept the entry. */
+/** The application's voter hook rejects the entry in `round`. The rejection is not binding: the voter may still accept the entry later. */
 export interface RejectionMessage {
   readonly type: 'rejection';
   readonly number: CoordNum;
@@ -148,7 +148,10 @@ export interface CommitMessage {
   readonly number: CoordNum;
   readonly from: RoundNum;
   readonly ids: readonly Uint8Array[];
-  /** The leader's own durable vote under `number`; `undefined` if it has none yet. Receivers remember this vote (see `SeenVote`). */
+  /**
+   * The leader's own durable vote under `number`; `undefined` if it has none yet. Receivers remember this vote, so that they can reveal a rollback
+   * of the leader's storage (see `SeenVote`).
+   */
   readonly vote?: LeaderVote;
 }
 
@@ -194,7 +197,10 @@ export interface FetchMessage {
   readonly to: RoundNum;
 }
 
-/** The latest vote that a node has seen from an incarnation: the vote's coordination number, and the life that cast the vote. */
+/**
+ * The latest vote that a node has seen from an incarnation of a peer: the vote's coordination number, and the life (run of the process) that cast
+ * it. The node sends this back to the peer, which can then detect that its storage has lost the vote.
+ */
 export interface SeenVote {
   readonly incarnation: IncarnationId;
   readonly life: LifeId;
@@ -252,8 +258,8 @@ export interface InquireMessage {
 }
 
 /**
- * A founder states the founding that it proposes, with the incarnations of the founders that it has met. `bound` is true if the founder has
- * bound itself to this founding. A bound founder takes part in no other founding, unless it loses its storage.
+ * A founder proposes the initial configuration (`founding`) of a new cluster, with the incarnations of the founders that it has heard from. `bound`
+ * is true if the founder has durably decided on this configuration. It then takes part in no other founding, unless it loses its storage.
  */
 export interface MeetMessage {
   readonly type: 'meet';
@@ -280,9 +286,9 @@ export interface FoundedMessage {
 }
 
 /**
- * Asks a member to append a `rejoin` entry, because the log has no record of the sender's incarnation. `since` has the same meaning as in
- * `Rejoin`, so that a late request from a former life has no effect. `since` is `undefined` until a member has reported it. `attempt` is
- * the request number, starting at 1.
+ * Asks a member to append a `rejoin` entry, because the log has no record of the sender's incarnation. `since` is the round that last changed the
+ * sender's membership or incarnation. If the log has a later change, the request has no effect, so a late request from before a restart does no
+ * harm. `since` is `undefined` until a member has reported it. `attempt` is the request number, starting at 1.
  */
 export interface RejoinMessage {
   readonly type: 'rejoin';
@@ -291,29 +297,29 @@ export interface RejoinMessage {
   readonly attempt: number;
 }
 
-/** Announces a new life of this incarnation. The new life does not vote until a majority of the members has answered (rule P15). */
+/** Announces that a process has started with this incarnation. The process does not vote until a majority of the members has answered (rule P15). */
 export interface AnnounceMessage {
   readonly type: 'announce';
   readonly incarnation: IncarnationId;
 }
 
 /**
- * Answers an announcement. The sender knows that `life` has started, and is not aware of any other life of the same incarnation still
- * answering.
+ * Answers an `announce` message. The sender knows that the process with the id `life` has started, and knows of no other process with the same
+ * incarnation that still answers.
  */
 export interface AnnouncedMessage {
   readonly type: 'announced';
   readonly life: LifeId;
 }
 
-/** Asks every life of this incarnation to answer with the same `nonce`. */
+/** Asks every running process with this incarnation to answer with the same `nonce`. */
 export interface ChallengeMessage {
   readonly type: 'challenge';
   readonly incarnation: IncarnationId;
   readonly nonce: number;
 }
 
-/** Answers a challenge. `voted` is true if this life has voted. */
+/** Answers a `challenge` message. `voted` is true if the sender has voted since its process started. */
 export interface ResponseMessage {
   readonly type: 'response';
   readonly incarnation: IncarnationId;
@@ -322,8 +328,8 @@ export interface ResponseMessage {
 }
 
 /**
- * Reports that another life of the receiver's incarnation has answered the same challenge as the receiver. `voted` is true if
- * that life has voted.
+ * Reports that a second process runs with the receiver's incarnation, because both have answered the same challenge. `life` identifies that
+ * process, and `voted` is true if it has voted.
  */
 export interface OverlapMessage {
   readonly type: 'overlap';

@@ -5,7 +5,9 @@ import type { NodeId } from './numbers.ts';
  * in milliseconds, and is 0 if nothing was measured in the last minute.
  */
 export interface Pace {
-  /** The time until a write of this node is durable. It grows while a write waits, up to twice `tuning.persistMsMax`. */
+  /**
+   * The time until a write of this node is durable. While a slow write is pending, the value grows with its age, up to twice `tuning.persistMsMax`.
+   */
   readonly syncMs: number;
   /** The time until the leader answers a message that needs no write. On the leader, or if there is no leader, the time until a majority answers. */
   readonly roundTripMs: number;

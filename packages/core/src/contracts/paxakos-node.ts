@@ -90,9 +90,9 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    * Appends an entry to the log. Resolves once the entry is committed, which means that a majority has accepted it. With durable storage,
    * the entry is then on the disks of that majority.
    *
-   * If two appends of this node both take effect, the earlier call comes first, unless one has the option `session` or `round`. That holds
-   * through any fault on a node of `startNode`, and with `delegation`. There, an append also waits until the leader has applied its
-   * entry. On other nodes, a fault can reorder appends that overlap.
+   * If two appends of this node both take effect, the entry of the earlier call comes first in the log, unless one of them has the option `session`
+   * or `round`. On a node from `startNode`, or with the `delegation` decoration, that order holds through any fault. On such a node, an append also
+   * waits until the leader has applied its entry. On other nodes, a fault can reorder appends that are in progress at the same time.
    *
    * @throws `AppendError` if the append fails. `code` is the reason, and `effect` says whether the entry may still be committed.
    * @throws `UnknownEntryError` (`PAXAKOS_UNKNOWN_ENTRY`) if this node's code does not handle the type of the entry, and `OutdatedError`
@@ -159,8 +159,8 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
     listener: (event: EventOfType<PaxakosEvent<E>, Type>) => void,
   ): () => void;
   /**
-   * Takes a snapshot of the current state. The snapshot also contains any committed entries not yet applied to the state. If a handler has
-   * thrown, it has the state before that entry, which the node rebuilds from its storage.
+   * Takes a snapshot of the current state. The snapshot also contains any committed entries not yet applied to the state. If `apply` has thrown for
+   * an entry, the snapshot contains the state before that entry, which the node rebuilds from its storage.
    *
    * @example
    * ```ts
@@ -193,8 +193,9 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    */
   eject(reason: unknown): Promise<void>;
   /**
-   * Makes a node that has lost its data vote immediately, even if it is already partially active. Use this only as a last resort, and only
-   * if the node's forgotten votes no longer matter. DANGER: if any of them still matters, committed entries can be lost.
+   * Makes a node that has lost its data vote immediately, even if it has already rejoined and only waits for its first round as a voter.
+   * Use this only as a last resort, and only if the node's forgotten votes no longer matter. DANGER: if any of them still matters,
+   * committed entries can be lost.
    *
    * @throws `PassiveError` (`PAXAKOS_PASSIVE`) if the log contains no incarnation of this node, or if the node is a learner.
    * @throws `ExiledError` (`PAXAKOS_EXILED`) if the node is not a member.

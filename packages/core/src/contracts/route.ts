@@ -32,13 +32,13 @@ export interface RoutedAppend extends TravellingAppend {
   /** The number of failed attempts, and the error of the last one. */
   readonly attempts: number;
   readonly lastError: AppendError | undefined;
-  /** True if an earlier attempt may have taken effect, or may still do so. */
+  /** True if an earlier attempt may have committed the entry, or may still commit it. */
   readonly isInDoubt: boolean;
   /** If true, the append bids for leadership only if the `BidGuard` agrees. A route may set this before it passes an attempt to the next route. */
   sparesLeader?: boolean;
   /**
-   * Must be called before the entry goes to another node. Gives the entry a ticket if it can have one, so that it may be sent again. From
-   * now on, the append succeeds as soon as this node applies the entry.
+   * Must be called before the entry is forwarded to another node. Gives the entry a session ticket if it can have one, so that a second copy would
+   * have no effect, and the entry may be sent again. From now on, the append succeeds as soon as this node applies the entry.
    */
   prepareToLeave(): void;
   /** Records that an earlier copy of the entry may still take effect, while the attempt continues with another copy. The entry must have a ticket. */
@@ -62,7 +62,7 @@ export type CancelError = (effect: AppendEffect, awaited?: string) => AppendErro
 
 /** An attempt in progress. */
 export interface Attempt {
-  /** Fails the attempt as soon as the route knows whether it may still have an effect. */
+  /** Cancels the attempt. It fails with the error from `errorOf` as soon as the route knows whether the entry may still be committed. */
   cancel(errorOf: CancelError): void;
   /** Ends the attempt without a call of its listener, because this node has applied the entry. */
   drop(): void;

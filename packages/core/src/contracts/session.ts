@@ -17,8 +17,8 @@ export interface SessionTicket {
   /** True if the nodes keep the outcome, so that a repeated append returns it again. */
   readonly keepsOutcome: boolean;
   /**
-   * If set, the entry takes effect only after the append with the number `number - follows`, and only if no later append of its session has
-   * taken effect. `append` sets this in its own tickets, to keep the order of its calls.
+   * If set, the entry takes effect only after the append with the number `number - follows`, and only if no later append of its session has taken
+   * effect. `node.append` sets this field in the tickets that it creates itself, so that entries take effect in the order of the calls.
    */
   readonly follows?: number;
 }
@@ -45,8 +45,8 @@ export class SessionExpiredError extends AppendError {
 }
 
 /**
- * The members have skipped an entry, because the append that its ticket `follows` had not taken effect yet. `append` then sends the entry again,
- * so only routes and callers that pass their own tickets see this error. Code: `PAXAKOS_OUT_OF_TURN`.
+ * The members have skipped an entry, because an earlier append of its session, which the ticket names in `follows`, had not taken effect yet.
+ * `append` then sends the entry again, so only routes and callers that pass their own tickets see this error. Code: `PAXAKOS_OUT_OF_TURN`.
  */
 export class OutOfTurnError extends AppendError {
   constructor(effect: AppendEffect) {

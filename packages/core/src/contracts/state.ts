@@ -10,7 +10,8 @@ export interface ApplyContext<Change = unknown> {
   /** Sets the `change` of this entry's `apply` event. */
   change(this: void, change: Change): void;
   /**
-   * Replaces the members of the cluster. The change takes effect at the end of the window (rule P9).
+   * Replaces the members of the cluster. The new voters decide the rounds after the current window, which is about
+   * `concurrency` rounds long (rule P9).
    *
    * This function is only for applications that manage membership through their own entries. All other applications use `node.members`. If
    * the list is invalid, the members do not change, and the node emits a `hookError` event.

@@ -25,15 +25,16 @@ export interface StoredSnapshot {
 }
 
 /**
- * Identifies who holds a storage. A holder is one storage object, from `open` until `close`, or until its process or thread ends.
+ * Identifies the current and the previous holder of a storage's data. A holder is one storage object, from `open` until `close`, or until
+ * its process or thread ends.
  */
 export interface StorageHolders {
   /** The id of this holder. No other holder of any storage has this id. */
   readonly current: string;
   /**
-   * The `current` id of the previous holder, if the storage has proof that this holder has ended: it has called `close`, or its process or
-   * thread no longer exists. Otherwise `undefined`. A copied or restored storage proves nothing, and neither does a lock that was taken over
-   * after a timeout or by force.
+   * The id that the previous holder had as `current`, if the storage has proof that the previous holder has ended: it has called `close`, or its
+   * process or thread no longer exists. Otherwise `undefined`. A copied or restored storage proves nothing, and neither does a lock that was taken
+   * over after a timeout or by force.
    *
    * The proof concerns only the holder with this id. An earlier holder may still run, on the original from which this storage was copied.
    */
@@ -71,8 +72,8 @@ export interface StoredLog {
    */
   readonly records: AsyncIterable<Uint8Array>;
   /**
-   * A backup that an operator has put into this storage. A founder starts from it as from `starting.snapshot`. It can be read once, and is
-   * absent as soon as the storage has a snapshot.
+   * A backup that an operator has put into this storage. A node that founds a cluster uses it as if it had been passed as the option
+   * `starting.snapshot`. It can be read once, and is absent as soon as the storage has a snapshot.
    */
   readonly backup?: AsyncIterable<Uint8Array>;
   /** Absent if the storage cannot identify its holders. */
@@ -94,9 +95,9 @@ export interface Storage {
    */
   readonly poolWaitMs?: number;
   /**
-   * Called before `open` by a caller that may still refuse the content. The storage then postpones all repairs until the first call of
-   * `append`, `saveSnapshot` or `useFormat`, and if it is closed before that, it leaves everything as it found it. The content is not known to be durable
-   * until that call resolves, so the caller must await at least `append([])` before it acts on the content.
+   * Called before `open` by a caller that may still refuse the content. The storage then postpones all repairs until the first call of `append`,
+   * `saveSnapshot` or `useFormat`. If it is closed before such a call, it leaves everything as it found it. The content is not known to be durable
+   * until the first such call resolves, so the caller must await at least `append([])` before it acts on the content.
    */
   deferChanges?(): void;
   /**
@@ -145,22 +146,22 @@ export interface Storage {
    */
   onTrouble?(listener: (trouble: StorageTrouble) => void): void;
   /**
-   * Sets or removes the listener for the progress of steps that can slow down startup. Its first call comes once `open` no longer waits for
-   * another node.
+   * Sets or removes the listener for the progress of steps that can slow down startup. The listener is first called once `open` no longer waits for
+   * another node to release the storage.
    */
   onProgress?(listener: ((progress: StorageProgress) => void) | undefined): void;
   /**
-   * Stores a note under `name`, which consists of lower-case letters and hyphens. A note is a few bytes outside the log, which a power cut may
-   * lose or damage. A failure does not poison the storage. Without this method, a restarted node forgets which format versions the offline
-   * members read, except for the format that keeps the order of appends.
+   * Stores a note under `name`, which consists of lower-case letters and hyphens. A note is a few bytes outside the log, which a power cut may lose
+   * or damage. A failed write does not poison the storage. The node uses notes to remember which format versions the members can read. Without this
+   * method, a restarted node forgets these versions for members that are offline, except for the format that keeps the order of appends.
    */
   writeNote?(name: string, bytes: Uint8Array): Promise<void>;
   /** Resolves to the note that was written last under this name, or to `undefined`. */
   readNote?(name: string): Promise<Uint8Array | undefined>;
   /**
-   * Sets the highest version of the format `paxakos/storage` that the storage may use, because the processes that may open it next read no
-   * higher one. The storage upgrades or downgrades its data, even while it saves a snapshot. A failure poisons the storage, and is reported to
-   * `onFailure`.
+   * Limits the storage's on-disk format (`paxakos/storage`) to `versionMax`, because a process that may open the storage next can
+   * read no higher version. The storage upgrades or downgrades its data, even while it saves a snapshot. A failure poisons the
+   * storage, and is reported to `onFailure`.
    */
   useFormat?(versionMax: number): Promise<void>;
   /** Makes all appended records durable and releases the storage. Idempotent. */

@@ -11,14 +11,14 @@ export interface TransportTrouble {
   /** The cause and, if there is one, the remedy, in one line. */
   readonly reason?: string;
   /**
-   * True if the cause is a setting that someone must correct, such as a wrong key or address. Absent if a peer may merely be down or restarting.
-   * With `disconnected`, the refusal lasts until a `reconnected` report for the same peer. With `dropped`, the transport does not know which
-   * peer it has refused, so no report announces the end.
+   * True if the connection was refused because of a setting that someone must correct, such as a wrong key or address. Absent if a peer may merely
+   * be down or restarting. With the type `disconnected`, the problem lasts until a `reconnected` report for the same peer. With the type `dropped`,
+   * the transport does not know which peer it has refused, so no later report says that the problem has ended.
    */
   readonly isRefusal?: boolean;
   /**
-   * True in one report during `open`, if the transport listens beyond this machine and admits anyone. The report has the type `dropped` and
-   * the count 0.
+   * True in a warning that the transport reports once during `open`, if it listens for other machines and admits anyone without authentication. The
+   * report has the type `dropped` and the count 0.
    */
   readonly isUnprotected?: boolean;
 }
@@ -66,9 +66,9 @@ export interface Transport {
    */
   addressesOf?(nodes: readonly NodeInfo[]): readonly NodeInfo[];
   /**
-   * Returns a new, unopened transport with the same options. If a client's `cluster` option contains white space or quotes, the client uses this
-   * to try the name with and without them. It is called only before `open`. A wrapper returns `undefined` if its inner transport lacks this
-   * method.
+   * Returns a new, unopened transport with the same options. If a client's `cluster` option contains white space or quotes, the client uses a
+   * second transport to try the name both with and without them. This method is called only before `open`. A transport that wraps another one
+   * returns `undefined` if the inner transport lacks this method.
    */
   unopened?(): Transport | undefined;
   /** Sets the listener to which the transport reports trouble, and replaces any earlier one. */

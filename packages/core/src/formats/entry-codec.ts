@@ -47,7 +47,8 @@ export class EntryCodec {
     const entry = applicationEntry(id, type, payload, ticket);
     const most = this.#entryBytesMax;
     if (entry.bytes.length <= most) return entry;
-    // The ticket does not count. Otherwise, an entry could fit on its own node, but not on a node to which it is delegated.
+    // The session ticket does not count towards the limit. An entry may get a ticket when it is forwarded to the leader, and it must not
+    // become too large by that.
     if (entry.bytes.length <= most + 1 + (ticketBytesOf(entry)?.length ?? -1)) return entry;
     throw this.#tooLarge(`has ${entry.bytes.length} bytes`);
   }
@@ -63,7 +64,8 @@ export class EntryCodec {
       throw new InvalidError('entry.kind', entry.kind, 'only application entries can be decoded');
     const rest: unknown = this.application.decode(unshared(this.application, payloadOf(entry)));
     if (typeof rest !== 'object' || rest === null) throw new InvalidError('codec.decode()', rest, 'return an object');
-    // If new keys followed the spread, V8 would create a hidden class for each entry, and `apply` would never be optimised.
+    // `id` and `type` come before the spread, and are assigned afterwards. If new keys followed the spread, V8 would create a hidden class for each
+    // entry, and `apply` would never be optimised.
     const decoded = { id: '', type: '', ...rest };
     decoded.id = decodeUtf8(entry.id);
     decoded.type = type;

@@ -5,8 +5,9 @@ import { decodeUtf8, encodeUtf8, putUtf8 } from '../bytes/utf8.ts';
 import type { Entry, EntryKind, SessionTicket } from '../contracts/index.ts';
 
 /**
- * The highest version of the entry format. Logs contain all earlier versions, which must remain readable. Only an entry whose ticket names a
- * predecessor has version 2, because an older node would silently skip such an entry.
+ * The highest version of the entry format. Logs contain all earlier versions, which must remain readable. An entry is written with version 2 only
+ * if its session ticket has the field `follows`. An older node must refuse such an entry by its version, because it would otherwise skip the entry
+ * silently. All other entries have version 1.
  */
 export const entryVersion = 2;
 
@@ -57,7 +58,7 @@ export function makeEntry(kind: EntryKind, id: Part, payload: Part, type: Part =
   }
   at = put(payload, bytes, at);
   if (isShared) slabUsed = at;
-  // The constructor takes half the time of `subarray`.
+  // Create the views with the `Uint8Array` constructor, which takes half the time of `subarray`.
   const idBytes = new Uint8Array(buffer, from + idAt, bytes[from + 2]);
   return { kind, id: idBytes, bytes: new Uint8Array(buffer, from, at - from) };
 }

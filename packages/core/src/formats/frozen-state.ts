@@ -47,12 +47,12 @@ export class FrozenState {
     }
   }
 
-  /** True once the state may change. */
+  /** True once this object no longer reads the live state, so that the state may change again. */
   get isDetached(): boolean {
     return this.#steps === undefined;
   }
 
-  /** Does a short step of the work that makes this object independent of the state. Returns true if no work remains. Never throws. */
+  /** Does a short step of copying the state, so that this object no longer depends on it. Returns true if no work remains. Never throws. */
   detach(): boolean {
     try {
       if (this.#steps?.next().done === false) return false;
@@ -69,7 +69,10 @@ export class FrozenState {
     return this;
   }
 
-  /** Unregisters a reader that will not read the parts. Without readers, the copy is cancelled, so that entries do not wait for it. */
+  /**
+   * Unregisters a reader that will not read the parts. If no reader remains, the copying is cancelled, because the node
+   * applies no entries while it runs.
+   */
   release(): void {
     this.#readers -= 1;
     if (this.#readers === 0) this.#steps = undefined;
@@ -93,7 +96,8 @@ export class FrozenState {
   *#detach(value: unknown): Generator<void> {
     const copy = new ValueCopy(value);
     while (!copy.advance(stepValues)) yield;
-    // The default codec can always use the copy: it refuses any object that could not be copied, and its error names the path.
+    // Encode from the copy later if the copy shares nothing that can change. That is always safe with the default codec: it refuses any object that
+    // could not be copied, and its error names the path.
     if (!copy.isShared || this.#codec === jsonCodec) {
       this.#value = copy.value;
       return;

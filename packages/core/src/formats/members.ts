@@ -56,7 +56,7 @@ export const members: Layout<readonly Member[]> = checked(list(member, 4), (all)
   if (new Set(all.map(({ id }) => id)).size < all.length) throw new MalformedError('a member is listed twice');
 });
 
-/** The round 0 stands for no snapshot. */
+/** The layout of the backup from which a cluster was founded. The round 0 stands for no backup. */
 const snapshot: Layout<FoundingSnapshot | undefined> = {
   write(writer, value) {
     writer.varint(value?.round ?? 0);

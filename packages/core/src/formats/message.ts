@@ -62,7 +62,7 @@ const seenVote = record<NonNullable<ProgressMessage['seen']>>({
   accepted: omitted(roundOrZero),
 });
 
-/** Three properties share one byte of flags. */
+/** The layout of a `progress` message. One byte of flags holds `reply`, `partial`, and whether `seen` is present. */
 const progress: Layout<Omit<ProgressMessage, 'type'>> = {
   write(writer, message) {
     const { partial, reply, seen } = message;

@@ -6,7 +6,7 @@ import { unknownVersionText } from '../plugin-kit/format-exchange.ts';
 import { addToRuns, proposalsOf, type ReadonlyRun, type Run } from '../protocol/terms/run.ts';
 import { entryFrom, entryVersion } from './entry.ts';
 
-/** Throws a `MalformedError` if a run is empty or goes beyond the last possible round. */
+/** Throws a `MalformedError` if a run of `count` consecutive rounds from `from` on is empty, or goes beyond the last possible round. */
 export function checkRun(from: number, count: number): void {
   const isRun = count > 0 && from > 0 && count - 1 <= Number.MAX_SAFE_INTEGER - from;
   if (!isRun) throw new MalformedError('a run is empty, or ends after the last possible round');
@@ -35,10 +35,10 @@ export function readEntry(bytes: Uint8Array): Entry {
 
 export const entry: Layout<Entry> = storedAs(block(), ({ bytes }: Entry) => bytes, readEntry);
 
-/** An entry takes at least five bytes: its length, version, kind, an empty id and an empty type. */
+/** The layout of a list of entries. An entry takes at least five bytes: its length, version, kind, and the lengths of its id and its type. */
 export const entries: Layout<readonly Entry[]> = list(entry, 5);
 
-/** Groups proposals into runs, so that a coordination number is stored only once. */
+/** Groups proposals into runs (consecutive rounds with the same coordination number), so that the number is stored only once for each run. */
 export function runsOf(all: readonly Proposal[]): readonly Run[] {
   const runs: Run[] = [];
   for (const each of all) addToRuns(runs, each.round, each.number, each.entry);
@@ -57,7 +57,8 @@ export const proposals: Layout<readonly Proposal[]> = {
   },
   read(reader) {
     let count = 0;
-    // Checked after each run, because all runs together could take too much memory (H67).
+    // Check the total number of entries after each run. Each run obeys `itemsMax` by itself, but all runs together could
+    // take too much memory (H67).
     const counted = checked(storedRun, (each) => {
       count += each.entries.length;
       if (count > itemsMax) throw new MalformedError('a list is too long');

@@ -23,7 +23,10 @@ import { readEntry, run, runsOf } from './proposals.ts';
 /** The record format version. Every later release of this library can read the earlier versions. */
 export const recordCodecVersion = 1;
 
-/** The header of a run in a record, with the length of each entry. The entries themselves, of at least four bytes each, follow after all headers. */
+/**
+ * The header of a run (the entries of consecutive rounds) in a record, with the length of each entry. The entries themselves, of at least four
+ * bytes each, follow after all headers.
+ */
 type Head = Omit<ReadonlyRun, 'entries'> & { readonly lengths: readonly number[] };
 const head = run(record<Head>({ number, from: round, lengths: list(varint, 4) }), ({ lengths }) => lengths.length);
 const heads = list(head, 21);
@@ -36,7 +39,7 @@ function withEntries(read: Head, reader: ByteReader): ReadonlyRun {
   return { number: read.number, from: read.from, entries: read.lengths.map((length) => readEntry(reader.raw(length))) };
 }
 
-// These two layouts write only the headers. `encodeRecord` appends the entries without copying them.
+// The layouts `accept` and `entries` write only the headers. `encodeRecord` appends the bytes of the entries without copying them.
 const accept: Layout<Omit<AcceptRecord, 'type'>> = {
   write: (to, value) => head.write(to, headOf(value)),
   read: (from) => withEntries(head.read(from), from),

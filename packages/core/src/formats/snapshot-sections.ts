@@ -2,10 +2,13 @@ import { crc32 } from '../bytes/crc32.ts';
 import { SnapshotError } from '../contracts/index.ts';
 import { runningChecksum } from './running-checksum.ts';
 
-/** The highest format version. Version 2 has the same sections. It marks a migrated state, which earlier releases would misread. */
+/**
+ * The highest format version of a snapshot. Version 2 has the same sections as version 1. It is used for a state that the application has migrated,
+ * so that earlier releases refuse the snapshot instead of misreading it.
+ */
 export const snapshotCodecVersion = 2;
 
-/** The letters "PXS", and a byte that is not text. */
+/** The first four bytes of every snapshot: the letters "PXS", and a byte that is not text. */
 const magic: readonly number[] = [0x50, 0x58, 0x53, 0x97];
 
 /** The types of sections, in the order in which they occur in a snapshot. */
@@ -126,7 +129,10 @@ export class SectionReader {
     return { type, length: view.getUint32(1, true), checksum: view.getUint32(5, true) };
   }
 
-  /** Removes the first `length` bytes and returns them. A result that fills its whole buffer is newly allocated, so the state may keep it. */
+  /**
+   * Removes the first `length` bytes and returns them. The result is a view of a longer chunk, or else a new array. So a result that fills its
+   * whole buffer shares no memory with the caller's chunks, and the decoded state may keep it.
+   */
   #take(length: number): Uint8Array {
     this.#available -= length;
     const [first] = this.#chunks;

@@ -34,7 +34,7 @@ const epoch = record<Epoch>({
   ),
 });
 
-/** The first section: the image without its proposals and sessions. */
+/** The first section of a snapshot: its metadata (`SnapshotImage`), without the proposals and sessions, which have sections of their own. */
 type Head = Omit<SnapshotImage, 'accepted' | 'committed' | 'sessions' | 'version' | 'isCopy' | 'isMigrated'> & {
   readonly version: number;
 };
@@ -110,8 +110,8 @@ export interface OpenedSnapshot {
 }
 
 /**
- * Reads the image of a snapshot. Rejects with a `SnapshotError` if the bytes are truncated, damaged, of another version, or not a snapshot.
- * Also rejects with any error that `check` throws. The bytes must not change until the last part has been read.
+ * Reads the image of a snapshot, which is everything except the state. Rejects with a `SnapshotError` if the bytes are truncated, damaged, of
+ * another version, or not a snapshot. Also rejects with any error that `check` throws. The bytes must not change until the last part has been read.
  */
 export async function openSnapshot(
   source: SnapshotSource,
@@ -129,14 +129,14 @@ export async function openSnapshot(
       check(image);
       return { image, parts: partsIn(next.value, sections) };
     } catch (error) {
-      // Also closes the source.
+      // Ending the generator also closes the source stream.
       await sections.return(undefined);
       throw error;
     }
   }
 }
 
-/** Returns the image of a snapshot in memory. Throws a `SnapshotError` as `openSnapshot` does. */
+/** Returns the image (everything except the state) of a snapshot in memory. Throws a `SnapshotError` as `openSnapshot` does. */
 export function decodeImage(bytes: Uint8Array): SnapshotImage {
   const reader = new SectionReader();
   const image = new ImageDecoder();
@@ -161,7 +161,7 @@ async function* partsIn(first: Section, sections: AsyncGenerator<Section>): Asyn
   for await (const { type, bytes } of sections) if (type === 'state') yield bytes;
 }
 
-/** Collects the image of a snapshot from its sections. */
+/** Collects the image of a snapshot, which is everything except the state, from its sections. */
 class ImageDecoder {
   #image: Head | undefined;
   #isCopy = false;
@@ -176,7 +176,7 @@ class ImageDecoder {
       this.#sessions.push(bytes.slice());
       return true;
     }
-    // The entries are views of the bytes, and must not keep a larger buffer in memory.
+    // Copy the section first. The decoded entries are views of it, and would otherwise keep the larger buffer behind `bytes` in memory.
     const reader = new ByteReader(bytes.slice());
     try {
       if (type === 'image') this.#image = readWhole(head, reader);

@@ -6,8 +6,8 @@ import type { LinkFaults } from './link-faults.ts';
 /** The options of an in-memory network. */
 export interface MemoryNetworkOptions {
   /**
-   * The source of time, required for delays. The network lets its timers fire even if the nodes never stop sending. Without this option, it does
-   * the same for the platform's timers.
+   * The source of time, required for delays. The network pauses its deliveries now and then, so that the timers of this clock fire even if the
+   * nodes never stop sending. Without this option, it pauses for the platform's timers.
    */
   readonly clock?: Clock;
   /** The source of random numbers, required for loss, duplication and jitter. A seeded source makes runs reproducible. */
@@ -47,7 +47,7 @@ export interface Link {
   carriedAt: number;
 }
 
-/** The settings of a hub, and its view of the links. */
+/** The settings of a `MemoryHub`, and the function with which it looks up the link between two nodes. */
 export interface MemoryHubParts extends Required<Omit<MemoryNetworkOptions, 'clock'>> {
   readonly clock: Clock | undefined;
   /** Returns `undefined` if the link is cut. */
@@ -63,7 +63,7 @@ interface Receiver {
   deliver: Deliver | undefined;
   /** The `deliver` functions of earlier transports that are still open. */
   replaced: Deliver[];
-  /** The number of frames on their way to the node, including those that are held back. */
+  /** The number of frames on their way to the node, including those that are held back while the node is paused. */
   frames: number;
   bytes: number;
   readonly held: Uint8Array[];

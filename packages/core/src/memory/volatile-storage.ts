@@ -117,7 +117,10 @@ class VolatileStorage implements Storage {
     }
   }
 
-  /** Returns the buckets that contain records of these rounds. There can be far more rounds than buckets. */
+  /**
+   * Returns the numbers of the index buckets that may contain records of these rounds. For a huge range of rounds, it filters the existing buckets
+   * instead of listing every possible one.
+   */
   #bucketsOf(from: RoundNum, to: RoundNum): number[] {
     const first = bucketOf(from);
     const last = bucketOf(to);

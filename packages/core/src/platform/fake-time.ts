@@ -14,15 +14,21 @@ export interface FakeClock {
 export interface FakeTime {
   /** Returns the clock if both the timers and `Date` are fake. */
   clock(): FakeClock | undefined;
-  /** Performs a leap: calls `advance`, which advances the fake timers. Timers of `systemClock` are advanced only if their delay exceeds a minute. */
+  /**
+   * Skips fake time (a leap): calls `advance`, which advances the fake timers. Timers of `systemClock` are advanced only if
+   * their delay exceeds a minute.
+   */
   leap(advance: () => Promise<unknown>): Promise<void>;
-  /** Returns the total duration of all leaps, in milliseconds. `Date` includes this time, but the monotonic clock does not. */
+  /** Returns the total fake time that `leap` has skipped, in milliseconds. `Date` includes this time, but the monotonic clock does not. */
   leapedMs(): number;
   /** Returns the number of fake timers that do not belong to `systemClock`. */
   foreignTimers(): number;
 }
 
-/** A leap does not advance timers of up to this delay, such as heartbeats and request timeouts. Longer timers are deadlines of the application. */
+/**
+ * `leap`, which skips fake time, does not advance timers with up to this delay, such as heartbeats and request timeouts. It does advance longer
+ * timers, because those are deadlines of the application.
+ */
 export const shortMsMax = 60_000;
 
 /** A fake timer that runs in parallel with a real one. Whichever fires first calls the callback. */
@@ -60,7 +66,7 @@ export function startFakeTimer(leftMs: () => number, isShort: boolean, callback:
 
 const fakeTimersOf = (clock: object | undefined): FakeTimer[] => [...fakeTimers].filter((fake) => fake.clock === clock);
 
-/** Not for plugins. */
+/** The implementation of `FakeTime`, with which a plugin skips the fake time of a test. Not for plugins. */
 export const fakeTime: FakeTime = {
   clock() {
     const clock = fakeClock() as FakeClock | undefined;

@@ -1,5 +1,6 @@
-// Jest and Vitest replace the global timers by those of `@sinonjs/fake-timers`. Each fake has a property `clock`, and that clock keeps the
-// original of `x` as `_x`. Nothing is captured at import, because the fakes may be installed before or after it.
+// Jest and Vitest replace the global timer functions by those of `@sinonjs/fake-timers`. Each fake function has a property `clock`, which
+// keeps the originals under names such as `_setTimeout`. This module looks the originals up on each call, because the fakes may be
+// installed before or after the module is imported.
 import type { Clock } from '../contracts/index.ts';
 
 type Timer = ReturnType<typeof setTimeout>;
@@ -29,7 +30,10 @@ const platform = globalThis as unknown as Pick<RealTime, 'setImmediate'> & {
   readonly process: Pick<RealTime, 'nextTick'>;
 };
 
-/** Returns the clock that holds the original timer functions. A spy on `setTimeout` hides its `clock` property, so `clearInterval` is checked too. */
+/**
+ * Returns the fake clock that holds the original timer functions; `undefined` without fake timers. A spy on `setTimeout` hides its `clock`
+ * property, so `clearInterval` is checked too.
+ */
 const originals = (): Originals | undefined => (setTimeout as MaybeFake).clock ?? (clearInterval as MaybeFake).clock;
 
 /** Returns the clock of the fake timers, if there are any. */
@@ -38,7 +42,10 @@ export const fakeClock = (): object | undefined => (hasFakeTimers() ? originals(
 /** Returns true while the global `setTimeout` is a fake. */
 export const hasFakeTimers = (): boolean => originals()?._setTimeout !== undefined;
 
-/** Sockets, disks and deferred work must use these functions. Otherwise, they would wait until a test advances its fake timers. */
+/**
+ * The real timers, which fake timers do not stop. Sockets, disks and deferred work must use these functions. Otherwise, they would wait until a
+ * test advances its fake timers.
+ */
 export const realTime: RealTime = {
   now() {
     const real = originals()?._performance;

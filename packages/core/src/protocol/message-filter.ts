@@ -27,8 +27,8 @@ function greatestCounterIn(message: Message): number {
 const counterStepMax = 2 ** 32;
 
 /**
- * A jump in the counter is also limited to the remaining counter range divided by this number, so that even a flood of messages cannot
- * exhaust the counters (H77).
+ * A message may also raise the counter by at most the distance to the greatest safe integer, divided by this number. So even a flood of messages
+ * cannot exhaust the counters (H77).
  */
 const counterStepShare = 2 ** 20;
 
@@ -36,25 +36,31 @@ const counterStepShare = 2 ** 20;
 const whileUnfounded: ReadonlySet<Message['type']> = new Set(['meet', 'founded', 'occupied']);
 
 /**
- * The messages that a node accepts from a sender without a cluster. The node answers them. A `rejoin` from a member can also add
- * an entry to the log.
+ * The messages that a node accepts from a sender that has not joined a cluster yet. The node only answers them, except that a member's `rejoin`
+ * request can also add an entry to the log.
  */
 const fromUnfounded: ReadonlySet<Message['type']> = new Set(['meet', 'rejoin']);
 
-/** The messages that a node accepts from a stranger in its own cluster. Their only effect is that the node answers them. */
+/**
+ * The messages that a node accepts from a stranger: a sender with the same cluster id that is not a known member. Their only effect
+ * is that the node answers them.
+ */
 const fromStrangers: ReadonlySet<Message['type']> = new Set(['fetch', 'inquire', 'rejoin']);
 
-/** The maximum number of strangers to remember as recipients of decoration messages. */
+/** The maximum number of non-members that this node remembers having sent decoration messages to, so that it accepts their answers. */
 const correspondentsMax = 64;
 
 /** The messages that only candidates and leaders send. */
 const directives: ReadonlySet<Message['type']> = new Set(['prepare', 'propose', 'commit', 'lead']);
 
-/** Decides which messages this node accepts, by their cluster (rule P13), their sender (P14) and their claims (P16). */
+/**
+ * Decides which messages this node accepts. It checks the cluster id (rule P13), whether the sender is a member (P14), and whether the
+ * content is plausible (P16).
+ */
 export class MessageFilter {
   readonly #shared: SharedState;
   readonly #fetcher: Fetcher;
-  /** The strangers that this node's decorations have sent messages to, and that may therefore answer. */
+  /** The non-members that this node's decorations have sent messages to, and that may therefore answer. */
   readonly #correspondents = new Set<NodeId>();
 
   constructor(shared: SharedState, fetcher: Fetcher) {
@@ -85,8 +91,8 @@ export class MessageFilter {
   }
 
   /**
-   * Returns true if a stranger may be a new member that this node has not learned of yet. If the bus authenticates ids, a valid key alone must
-   * not give access to the log, so the stranger must be in the `members` option.
+   * Returns true if an unknown sender may be a new member that this node has not learned of yet. If the bus authenticates ids, a valid key alone
+   * must not give access to the log, so the sender must be in the `members` option.
    */
   #mayBeMember(sender: Sender): boolean {
     return sender.isProven !== true || this.#isGiven(sender);
@@ -96,7 +102,10 @@ export class MessageFilter {
     return this.#shared.settings.initial.members.some(({ id }) => id === sender.id);
   }
 
-  /** Refuses a stranger's request for entries, and answers that the log does not list it. A former member still gets the rounds of its membership. */
+  /**
+   * Refuses a non-member's request for entries, and tells the sender that the log does not list it. A former member still gets the entries up to
+   * the end of its membership. Always returns false, because the request needs no further handling.
+   */
   #withholdLog(sender: Sender, request: FetchMessage): false {
     const last = this.#shared.departed.get(sender.id) ?? 0;
     if (request.from <= last) {
@@ -104,7 +113,7 @@ export class MessageFilter {
       return false;
     }
     this.#shared.sendFounded({ id: sender.id }, undefined);
-    // This node may not have applied the entry that adds the sender.
+    // Report no problem if the sender is a former member, or if this node is behind and may lack the entry that adds the sender.
     if (this.#fetcher.behind || last > 0) return false;
     return this.#refuse(
       sender,
@@ -139,11 +148,12 @@ export class MessageFilter {
   }
 
   /**
-   * Returns whether a stranger's message answers a request from this node. Any other message proves at most that this
-   * node is behind.
+   * Returns true if a message from a non-member answers this node's request for entries. Any other message is dropped, and serves only as a hint
+   * that this node may be behind, and may not know the current members.
    */
   #isAnswerOrHint(sender: Sender, message: Message): boolean {
-    // If this node is the only voter, perhaps only a stranger can reveal that the local storage was rolled back (H9).
+    // If this node is the only voter, a non-member may be the only node that remembers its votes. So check the vote that the sender reports, to
+    // detect that this node's storage was rolled back (H9).
     if (this.#fetcher.decidesAlone && message.type === 'progress' && message.seen !== undefined)
       this.#shared.checkVote(sender.id, message.seen);
     if (this.#fetcher.hasAsked(sender.id)) {
@@ -159,14 +169,14 @@ export class MessageFilter {
   }
 
   /**
-   * If this node is the only voter, it learns no entries from strangers. A stranger can still reveal that this node's storage was rolled
-   * back (H9), by sending an entry that this node committed under its own number but now lacks. The entry was durable here before it was
-   * committed.
+   * Checks whether entries from a non-member prove that the storage of this node, the only voter, was rolled back (H9). A sole voter stores each
+   * entry durably before it commits the entry. So if it lacks an entry that was committed under its own coordination number, its storage has lost
+   * data. The node never adds these entries to its log.
    */
   #checkOwnVotes({ id }: Sender, entries: readonly Proposal[]): void {
     const { incarnation, learner, self, window } = this.#shared;
     for (const { entry, number, round } of entries) {
-      // Earlier rounds may have been committed by other voters, without this node's vote.
+      // Skip the rounds that this node knows to be committed. It may have cast no vote there, because other voters may have committed these rounds.
       const isKnown = learner.knows(round) && !learner.contradicts(round, entry);
       if (number.node === self.id && round <= window.reach && !isKnown)
         this.#shared.checkVote(id, { incarnation, life: number.life, number, accepted: round });
@@ -209,7 +219,7 @@ export class MessageFilter {
         if (finished.has(message.incarnation)) return false;
         break;
     }
-    // Entries that this node has requested may raise the counter by any amount.
+    // Skip the limit on counters for entries that this node has requested. A node that is far behind may need entries with much greater counters.
     if (message.type === 'entries' && this.#fetcher.hasAsked(sender.id)) return true;
     const counter = greatestCounterIn(message);
     const most = this.#counterMax;

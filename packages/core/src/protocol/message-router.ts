@@ -16,7 +16,7 @@ import { sameCoordNum } from './terms/coord-num.ts';
 
 type VoteMessage = Extract<Message, { type: 'promise' | 'abstention' | 'acceptance' | 'rejection' }>;
 
-/** The roles of a replica. */
+/** The parts of a replica that handle its messages. */
 export interface Roles {
   readonly election: Election;
   readonly fetcher: Fetcher;
@@ -131,8 +131,8 @@ export class MessageRouter {
       case 'meet':
         return this.#roles.founder.met(sender, message);
       case 'rejoin':
-        // Two lives of an incarnation could both be confirmed before the log contains the incarnation. This node therefore tracks
-        // these lives from the first request on.
+        // Two processes with copies of one storage could both be confirmed as voters before the log contains their incarnation. To detect them,
+        // this node tracks the sending processes from the first `rejoin` request on.
         if (this.#shared.knows(from.id)) this.#roles.lives.heardVote(from, message.incarnation);
         return this.#roles.rejoining.asked(sender, message);
       case 'occupied':
@@ -144,7 +144,10 @@ export class MessageRouter {
     this.#shared.peers.noteProgress(sender, committed, undefined, this.#shared.now);
   }
 
-  /** Remembers a vote, because the voter's storage may be rolled back to a state that lacks the vote (H9). */
+  /**
+   * Remembers the sender's vote and progress. This node later sends the vote back, so that the voter can detect if its storage was rolled
+   * back and has lost the vote (H9).
+   */
   #seen(
     { life }: Sender,
     sender: NodeInfo,
@@ -156,8 +159,8 @@ export class MessageRouter {
   }
 
   /**
-   * Remembers the leader's vote for its own proposals. If no other node remembered the vote, the leader could lose it without anyone
-   * noticing (H9).
+   * Remembers the leader's vote for its own proposals, which the `commit` message reports. If the leader's storage is rolled back and loses that
+   * vote, only a node that remembers the vote can reveal the loss (H9).
    */
   #seenOfLeader(sender: NodeInfo, { number, vote }: CommitMessage): void {
     if (vote === undefined) return;
@@ -190,8 +193,8 @@ export class MessageRouter {
     if (!this.#shared.settings.votesWanted()) return;
     const { mandate } = this.#roles.election;
     if (mandate === undefined || !sameCoordNum(number, mandate.number)) return;
-    // The request may have been repeated, and the round may be closed already. Only the time of the first request is safe to
-    // report.
+    // `requestedAt` must not be later than the request that this vote answers, and the request may have been repeated. So report the time of the
+    // first proposal, or the start of the election if the round has no pending proposal.
     const requestedAt = mandate.open.get(round)?.openedAt ?? mandate.startedAt;
     this.#shared.effects.emit({ type: 'vote', kind, voter, incarnation, number, round, data, requestedAt });
   }

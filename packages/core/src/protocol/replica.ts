@@ -63,8 +63,9 @@ export class Replica {
   #stopped = false;
 
   /**
-   * `retained` returns the first round whose entry the storage still has. `isStorageWhole` returns false while part of the log is missing
-   * from the storage, and the storage has no snapshot that replaces it. A peer that lacks a round before `offered` needs a snapshot.
+   * `retained` returns the first round whose entry the storage still has. `isStorageWhole` returns false while part of the log is missing from the
+   * storage, and the storage has no snapshot that replaces it. `offered` returns the first round that this node may send to peers. A peer that
+   * lacks an earlier round needs a snapshot.
    */
   constructor(
     settings: ReplicaSettings,
@@ -151,7 +152,7 @@ export class Replica {
     return this.#election.mandate?.number;
   }
 
-  /** The mandate of this node while it leads. */
+  /** The state of this node's leadership; `undefined` if the node does not lead. */
   get mandate(): Mandate | undefined {
     return this.#election.leading ? this.#election.mandate : undefined;
   }
@@ -278,7 +279,8 @@ export class Replica {
 
   #installed(image: SnapshotImage): void {
     if (this.#election.mandate !== undefined) this.#stepDown(false);
-    // This node never learns the rounds that the snapshot skips.
+    // Forget the rejected proposals of the previous leadership. They are normally kept until their rounds are committed, but this node never learns
+    // the commits of rounds that the snapshot skips.
     this.#election.former = undefined;
     this.#appliedLog.installed(image);
     this.#queue.skipThrough(image.round);
@@ -310,7 +312,7 @@ export class Replica {
     return this.#shared.nodeOf(id);
   }
 
-  /** Removes the votes of an incarnation, because two of its lives have voted (rule P15). */
+  /** Stops counting the votes of an incarnation, because two processes with copies of its storage have both voted (rule P15). */
   #finished(node: NodeId, incarnation: IncarnationId): void {
     if (this.#election.restsOn(node, incarnation)) this.#stepDown(true);
     for (const open of this.#election.mandate?.open.all ?? []) {
@@ -319,7 +321,10 @@ export class Replica {
     }
   }
 
-  /** Ends the mandate if this node's own acceptor has promised a greater number, so that the node with that number can lead. */
+  /**
+   * Called after this node has voted under `number`. If the node leads or is a candidate under a lower number, it steps down. It also delays its
+   * next election, so that the owner of `number` can lead.
+   */
   #promisedTo(number: CoordNum): void {
     const { mandate } = this.#election;
     if (mandate !== undefined && compareCoordNums(number, mandate.number) > 0) this.#stepDown(true);
@@ -417,7 +422,8 @@ export class Replica {
     const { mandate } = this.#election;
     if (mandate === undefined) return;
     if (this.#election.eligible() === false) return this.#stepDown(false);
-    // Another node has led under a greater number. Step down now, because the voters that would refuse this node's number may all be unreachable.
+    // Another node has led under a greater number. Step down now, and do not wait until a voter refuses a proposal, because all voters that know
+    // the greater number may be unreachable.
     if (mandate.established && this.#shared.leader !== this.#shared.self.id) return this.#stepDown(true);
     if (this.#election.hopeless()) return this.#giveUp();
     effects.wakeAt(writes.hangsAt);

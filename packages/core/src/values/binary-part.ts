@@ -3,7 +3,10 @@ import { decodeUtf8, encodeUtf8 } from '../bytes/utf8.ts';
 /** An entry of a `BytesMap`. */
 export type BytesItem = readonly [key: string, value: Uint8Array];
 
-/** Encodes items without converting their bytes to text: a zero, the keys and lengths in JSON, a zero, and the values. */
+/**
+ * Encodes items as one part of a snapshot, without converting their bytes to text. The layout is: a zero byte, the keys and the lengths of the
+ * values in JSON, a zero byte, and the values.
+ */
 export function encodeBinaryPart(items: readonly BytesItem[]): Uint8Array {
   const header = encodeUtf8(JSON.stringify(items.map(([key, value]) => [key, value.length])));
   let at = header.length + 2;
@@ -16,7 +19,7 @@ export function encodeBinaryPart(items: readonly BytesItem[]): Uint8Array {
   return part;
 }
 
-/** Returns true for a binary part. JSON never contains a zero byte. */
+/** Returns true if a part comes from `encodeBinaryPart`. Such a part begins with a zero byte, which a JSON part never contains. */
 export function isBinaryPart(part: Uint8Array): boolean {
   return part[0] === 0;
 }

@@ -4,7 +4,7 @@ import { partsOf } from './parts-of.ts';
 import { RecordBlocks } from './record-blocks.ts';
 import { RecordIndex } from './record-index.ts';
 
-/** Gives `viewsOf` the private entries of a map. */
+/** Returns the entries of a map without copying their values. The class sets this variable, so that `viewsOf` can reach its private method. */
 let entriesOf: (map: BytesMap) => IterableIterator<readonly [string, Uint8Array]>;
 
 /**
@@ -50,7 +50,7 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
     return this.#isFrozen;
   }
 
-  /** Returns a copy of the stored bytes, because frozen copies of the map share them. To change a value, call `set`. */
+  /** Returns a copy of the value of a key, because the stored bytes are shared with frozen copies of the map. To change a value, call `set`. */
   get(key: string): Uint8Array | undefined {
     const position = this.#positions.get(key);
     return position === undefined ? undefined : this.#records.valueAt(position).slice();

@@ -4,7 +4,10 @@ import { isPlain } from './immutable.ts';
 import { jsonCodec } from './json-codec.ts';
 import { StateMap } from './state-map.ts';
 
-/** The search for maps ends at this depth, and skips collections with more items. A state keeps its maps near its root. */
+/**
+ * The limits of the search for `StateMap`s and `BytesMap`s in a state: its depth, the size of a collection that it enters, and the number of values
+ * that it visits. The limits can be low, because a state keeps its maps near its root.
+ */
 const depthMax = 6;
 const itemsMax = 64;
 const valuesMax = 1_024;
@@ -43,7 +46,7 @@ function isEncodedAs(codec: Codec, value: unknown, encoded: Uint8Array): boolean
     const bytes = codec.encode(value);
     return bytes.length === encoded.length && bytes.every((byte, at) => byte === encoded[at]);
   } catch {
-    // If the codec throws for the emptied value, it must be reading the maps.
+    // The codec has encoded the original value. If it throws for the value with emptied maps, it must be reading the content of the maps.
     return false;
   }
 }
@@ -53,7 +56,7 @@ function losesEntries(codec: Codec, encoded: Uint8Array, entries: number, thaw: 
   try {
     const state = thaw(codec.decode(encoded.slice())) as { freeze(): unknown } | Promise<unknown>;
     if ('freeze' in state) return searchMaps(state.freeze()).entries < entries;
-    // `thaw` returned a promise, which this synchronous check cannot await. So the loss is not proven.
+    // `thaw` returned a promise, which this synchronous check cannot await. No loss of entries is proven, so return false, and ignore a rejection.
     state.then(undefined, () => {});
     return false;
   } catch {
@@ -65,8 +68,9 @@ function losesEntries(codec: Codec, encoded: Uint8Array, entries: number, thaw: 
  * Throws if a snapshot would lose the content of the `StateMap`s and `BytesMap`s in a frozen state. Most libraries encode an object of an
  * unknown class as `{}`, and such a snapshot would replace the only copy of the data.
  *
- * The check runs until a codec has passed it once. It encodes the state again with empty maps. If the bytes are the same, it thaws them, and
- * throws only if entries are then missing. Equal bytes alone prove no loss, because `thaw` may rebuild an index from other data.
+ * The check runs until a codec has passed it once. It encodes the state again with empty maps. If that gives the same bytes as `encoded`, it thaws
+ * these bytes, and throws only if the thawed state lacks map entries. Equal bytes alone prove no loss, because a map may be an index that `thaw`
+ * rebuilds from other data.
  */
 export function checkMapsEncoded(
   codec: Codec,

@@ -23,11 +23,14 @@ const likeEscapedKey = /^\$\$+(bytes|map|bytesMap)$/;
 const negativeZero = { [bytesKey]: 0 };
 const negativeZeroText = JSON.stringify(negativeZero);
 
-/** A similar placeholder for a long byte array. `JSON.stringify` would spend most of its time scanning the base64 for characters to escape. */
+/**
+ * A placeholder for a long byte array, which `textOf` replaces with the base64 in the finished text. If `JSON.stringify` got the base64 itself, it
+ * would spend most of its time scanning it for characters to escape.
+ */
 const longBytes = { [bytesKey]: 1 };
 const longBytesText = JSON.stringify(longBytes);
 const longBytesMin = 512;
-/** The base64 of each `longBytes` in the text that `textOf` is building, in order. */
+/** The base64 strings that `textOf` will insert for the `longBytes` placeholders in the text that it is building, in order. */
 const omitted: string[] = [];
 
 class LongBytes {
@@ -135,8 +138,8 @@ export function escaped(value: unknown, path: Path): unknown {
 const classOf = (value: object): string => String(value.constructor?.name || 'instance of a class');
 
 /**
- * Returns the error for a value that is nested too deeply. Cycles are detected only here, so that valid values need no such check. In a cycle,
- * the last steps of the path lead back to the value.
+ * Returns the error for a value that is nested too deeply. A circular value also ends up here, so cycles are detected only now, and valid values
+ * need no such check. The value is circular if the last steps of `path`, followed from the value, lead back to the value.
  */
 function tooDeep(value: object, path: Path): InvalidError {
   const problem = `nested deeper than ${depthMax} levels`;

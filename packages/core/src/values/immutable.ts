@@ -1,8 +1,8 @@
 import { isMarkedImmutable, markImmutable } from '../contracts/immutable-mark.ts';
 
-/** An immutable object with at least this many values is marked, so that later checks of values that contain it can skip it. */
+/** `isImmutable` marks an immutable object that contains at least this many values, so that later checks need not visit its content again. */
 const rememberedFrom = 64;
-/** The check gives up at this depth, so it also ends for a circular value. */
+/** `isImmutable` returns false for a value that is nested this deeply, so that it also ends for a circular value. */
 const depthMax = 500;
 
 /** Returns true for an object without a class, from any realm. */
@@ -11,7 +11,10 @@ export function isPlain(value: object): boolean {
   return prototype === null || prototype === Object.prototype || Object.getPrototypeOf(prototype) === null;
 }
 
-/** Returns true if nothing in a value can change. `Object.freeze` does not protect bytes, a `Map`, private fields, or nested objects. */
+/**
+ * Returns true if nothing in a value can change. `Object.isFrozen` is not enough, because `Object.freeze` does not protect bytes, a `Map`, private
+ * fields, or nested objects.
+ */
 export function isImmutable(value: unknown): boolean {
   return checkedCount(value, 0) !== undefined;
 }

@@ -10,7 +10,10 @@ import { StateMap } from './state-map.ts';
 /** The size above which a value is divided into several parts, in characters of JSON. The size is only estimated. */
 const partWeight = 32_768;
 
-/** The same limit for a list of byte arrays from `markBinary`. It yields parts of just under 64 KiB. */
+/**
+ * The estimated JSON size at which a list of byte arrays from `markBinary` is divided. The estimate assumes base64, but the list is stored as raw
+ * bytes, so its parts have just under 64 KiB.
+ */
 const listPartWeight = 86_000;
 
 /** A collection that can be divided. */
@@ -24,11 +27,15 @@ type Container = 'array' | 'object' | 'map' | 'bytesMap';
  * - `['+', items]` adds items to the current collection. The items of objects and maps are pairs of a key and a value.
  * - `['key', key]` is the key of the next value, if that value is itself divided.
  *
- * The items of a `BytesMap` are in binary parts instead. So are those of an array from `markBinary`, with empty keys.
+ * The items of a `BytesMap` are not in `'+'` steps, but in binary parts (see `encodeBinaryPart`). So are the items of an array from
+ * `markBinary`, with empty keys.
  */
 type Step = readonly [Container | 'end'] | readonly ['=' | '+' | 'key', unknown];
 
-/** The number of nesting levels that a step wraps around a map item. */
+/**
+ * The number of arrays that a `'+'` step wraps around the value of a map item, as in `['+', [[key, value]]]`. They do not count
+ * towards the nesting limit.
+ */
 const stepDepth = 3;
 
 /** Encodes a value in parts of about 32 KiB. A part is longer only if it contains a single longer string or `Uint8Array`. */
@@ -122,7 +129,8 @@ function weigh(value: unknown, from = 0): number {
   if (typeof value === 'string') return from + value.length + 3;
   if (typeof value !== 'object' || value === null) return from + 8;
   if (isBytes(value)) return from + value.length * 1.34 + 16;
-  // Even an empty collection has a weight. This also bounds the recursion depth.
+  // Even an empty collection adds to the estimate. So each level of nesting brings the estimate closer to `partWeight`, which
+  // bounds the recursion depth.
   let weight = from + 64;
   if (Array.isArray(value)) {
     for (let index = 0; index < value.length && weight < partWeight; index++) weight = weigh(value[index], weight);
@@ -154,7 +162,7 @@ function itemsIn(part: Uint8Array): readonly BytesItem[] {
 interface OpenContainer {
   readonly type: Container;
   readonly value: unknown;
-  /** The key of the next value that is divided. */
+  /** The key under which the next value is stored, if that value is large and arrives in several parts. */
   key?: string;
 }
 

@@ -1,5 +1,5 @@
-// The page layout of `StateMap` and `BytesMap` (linear hashing: Litwin, 1980). There is one page per 64 entries, so the layout depends only
-// on the entries, and not on the order of the changes. Adding or removing the last page affects only one other page.
+// The page layout of `StateMap` and `BytesMap` (linear hashing: Litwin, 1980). The number of pages follows from the number of entries, one page per
+// 64. So the layout depends only on the entries, and not on the order of the changes. Adding or removing the last page affects only one other page.
 
 /** The average number of entries per page. The first write to a page after a `freeze` copies the page. */
 const pageEntries = 64;

@@ -1,4 +1,4 @@
-/** The size of a block that several records share, in bytes. */
+/** The size of a block (a byte array) that several records share, in bytes. A record is one key with its value. */
 const blockBytes = 32_768;
 
 /** A longer record gets a block of its own, so that little space is wasted at the end of a shared block. */
@@ -13,7 +13,9 @@ const usedBytesMin = blockBytes * 0.8;
  */
 const headerBytes = 8;
 
-/** A shorter record is padded. This limits the number of records in a block, and so the time that one compaction takes. */
+/**
+ * A record that is shorter than this many bytes is padded. This limits the number of records in a block, and so the time that one compaction takes.
+ */
 const recordBytesMin = 64;
 
 /** Until there are this many blocks, a shared block starts small and grows, so that a small map needs little memory. */
@@ -46,7 +48,8 @@ export class RecordBlocks {
     this.#usedBytes = original.#usedBytes.slice();
     this.#vacant = original.#vacant.slice();
     this.#sparse = new Set(original.#sparse);
-    // Only the original may add records to its open block.
+    // The two objects now share the block that receives new records. Only the original keeps adding to it, so the copy treats it like any full
+    // block, and compacts it if it is sparse.
     if (original.#open !== undefined) this.#noteIfSparse(original.#open.index);
   }
 
@@ -113,7 +116,8 @@ export class RecordBlocks {
   compact(positions: Positions): void {
     for (const index of this.#sparse) {
       const block = this.#blocks[index] as Uint8Array;
-      // The free space at the end of a block is zero, and no value has the offset zero.
+      // A record begins with the offset of its value, which is never 0. The unused space at the end of a block is all zeros, so an
+      // offset of 0 ends the loop.
       for (let at = 0; at + headerBytes < block.length && readLength(block, at) > 0; at += recordBytes(block, at)) {
         const key = this.keyAt(index * blockBytes + at);
         if (positions.get(key) !== index * blockBytes + at) continue;

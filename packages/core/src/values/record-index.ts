@@ -2,7 +2,7 @@ import { hashOf, pageOf, pagesFor } from './page-of.ts';
 import type { RecordBlocks, RecordPosition } from './record-blocks.ts';
 
 interface Page {
-  /** Identifies the index that may change this page. Any other index must first copy the page. */
+  /** Identifies the `RecordIndex` that may change this page in place. Any other one must first copy the page. */
   readonly owner: object;
   /** Two numbers for each record: the hash of its key, and its position. The records are sorted by hash, and then by key. */
   readonly slots: number[];
@@ -28,7 +28,7 @@ export class RecordIndex {
   }
 
   get(key: string): RecordPosition | undefined {
-    // Without this check, an empty array would match the empty string as a key.
+    // JavaScript callers may pass any value. Without this check, an empty array would match the empty string as a key.
     if (typeof key !== 'string') return undefined;
     const hash = hashOf(key);
     const { slots } = this.#pages[pageOf(hash, this.#pages.length)] as Page;
@@ -90,7 +90,7 @@ export class RecordIndex {
     return slots;
   }
 
-  /** Adds a page, and moves over the records that now belong on it. */
+  /** Adds a page, and moves to it the records whose hashes now map to it. They all come from one existing page. */
   #split(): void {
     const added = this.#pages.length;
     const source = pageOf(added, added);
@@ -101,7 +101,7 @@ export class RecordIndex {
     this.#pages.push({ owner: this.#owner, slots: slotsOf(added) });
   }
 
-  /** Removes the last page, and moves its records back. */
+  /** Removes the last page, and moves its records to the page from which it was split. */
   #merge(): void {
     const { slots } = this.#pages.pop() as Page;
     const target = this.#writable(pageOf(this.#pages.length, this.#pages.length));

@@ -11,7 +11,7 @@ interface Page<V> {
   hasMutableValues: boolean;
 }
 
-/** Gives `withEmptyMutablePages` the private list of a map's pages. */
+/** Returns the pages of a map. The class sets this variable, so that `withEmptyMutablePages` can reach its private field. */
 let pagesOf: <V>(map: StateMap<V>) => Page<V>[];
 
 /**
@@ -158,7 +158,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
     return copy;
   }
 
-  /** Adds a page, and moves over the entries that now belong on it. */
+  /** Adds a page, and moves to it the entries whose hashes now map to it. They all come from one existing page. */
   #split(): void {
     const added = this.#pages.length;
     const { entries: source, hasMutableValues } = this.#writable(pageOf(added, added));
@@ -171,7 +171,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
     this.#pages.push({ owner: this.#owner, entries, hasMutableValues });
   }
 
-  /** Removes the last page, and moves its entries back. */
+  /** Removes the last page, and moves its entries to the page from which it was split. */
   #merge(): void {
     const removed = this.#pages.length - 1;
     const target = this.#writable(pageOf(removed, removed));

@@ -4,13 +4,16 @@ import { BytesMap } from './bytes-map.ts';
 import { isImmutable, isPlain } from './immutable.ts';
 import { StateMap, withEmptyMutablePages } from './state-map.ts';
 
-/** Copying this many bytes counts as copying one value. */
+/** In the work limit of `advance`, copying this many bytes counts as copying one value. */
 const bytesPerValue = 256;
 /** A value that is nested deeper than this may be circular, so the copy restarts with cycle detection. */
 const plainDepthMax = 64;
-/** The greatest length of an array whose extra properties are copied. The search for them visits all items in one step. */
+/**
+ * The greatest length of an array whose extra (non-index) properties are copied. Longer arrays are not searched for such properties, because the
+ * search visits all items without a pause.
+ */
 const searchedItemsMax = 100_000;
-/** The maximum number of values that `copyForCaller` copies. That many block the node for about 10 ms. */
+/** The maximum number of values that `copyForCaller` copies. Copying that many blocks the node for about 10 ms. */
 const callerValuesMax = 100_000;
 
 type Items = Record<string | number, unknown>;
@@ -37,7 +40,7 @@ export class ValueCopy {
   readonly #original: unknown;
   readonly #isForCaller: boolean;
   readonly #open: Filling[] = [];
-  /** Maps each object to its copy, to handle cycles. The table doubles the time, so it is created only if the value may be circular. */
+  /** Maps each object to its copy, to handle cycles. The table doubles the time of copying, so it is created only if the value may be circular. */
   #copies: Map<object, unknown> | undefined;
   #left = 0;
 
@@ -115,8 +118,8 @@ export class ValueCopy {
     // An object with methods, such as a whole state, is not copied, because the methods of the copy could still act on the original.
     if (this.#isForCaller && keys.some((key) => typeof (source as Items)[key] === 'function')) return source;
     const copy = prototype === Object.prototype ? {} : (Object.create(prototype) as object);
-    // Also copy symbol keys, so that the default codec still refuses them. Copy non-enumerable properties only for a caller, because codecs ignore
-    // them.
+    // Also copy symbol keys, so that the default codec still refuses them. Copy non-enumerable properties only for `copyForCaller`. A copy for a
+    // snapshot does not need them, because codecs ignore them.
     const all = this.#isForCaller ? Reflect.ownKeys(source) : Object.getOwnPropertySymbols(source);
     if (all.length > (this.#isForCaller ? keys.length : 0)) copyHidden(source, copy, all);
     return this.#fill(source, copy, keys, depth);
@@ -145,8 +148,8 @@ export class ValueCopy {
 }
 
 /**
- * The results that have exceeded `callerValuesMax`. They are remembered, so that a program that often reads its whole state does not pay for a
- * failed copy each time.
+ * The values that were too large for `copyForCaller`. They are remembered, so that a program that often reads its whole state does not pay
+ * for a failed copy each time.
  */
 const tooLarge = new WeakSet<object>();
 
@@ -170,7 +173,7 @@ function isObject(value: unknown): value is object {
   return (typeof value === 'object' && value !== null) || typeof value === 'function';
 }
 
-/** Keeps extra properties, so that the default codec still refuses them. */
+/** Returns a shallow copy of an array. It keeps extra (non-index) properties, so that the default codec refuses the copy as it would the original. */
 function copyOfArray(source: readonly unknown[]): unknown[] {
   const copy = source.slice();
   const hasExtras =
@@ -179,7 +182,7 @@ function copyOfArray(source: readonly unknown[]): unknown[] {
   return hasExtras ? Object.assign(copy, source) : copy;
 }
 
-/** Copies those of the properties that `Object.keys` does not list. */
+/** Copies the symbol keys and the non-enumerable properties among `keys`, which `Object.keys` does not list. */
 function copyHidden(source: object, copy: object, keys: readonly (string | symbol)[]): void {
   for (const key of keys) {
     const property = Object.getOwnPropertyDescriptor(source, key) as PropertyDescriptor;

@@ -2,16 +2,16 @@ import type { NodeId } from '../../contracts/index.ts';
 import type { MissingBlock } from './block-reader.ts';
 import { isSameMessage, type WaitingMessage } from './incoming-block.ts';
 
-/** The maximum number of announcements: in total, and from one peer. */
+/** The maximum number of queued messages that wait for a large block: in total, and from one peer. */
 const countMax = 16_384;
 const countOfPeerMax = 32;
 
-/** A message that has arrived, and the key of the large block that it still needs. */
+/** A message that has arrived without its large block (a byte array that is sent separately), and the key and length of that block. */
 export interface Announcement extends MissingBlock {
   readonly message: WaitingMessage;
 }
 
-/** The messages whose blocks cannot be fetched yet, because too many others are arriving (H113). */
+/** Queues the messages whose large blocks cannot be fetched yet, because too many other blocks are already arriving (H113). */
 export class AnnouncementQueue {
   readonly #bytesMax: number;
   /** One queue for each peer. The order of the map is the round-robin order of the peers. */

@@ -82,7 +82,10 @@ export class BlockExchange {
     this.#fetcher.barriers.add(peer, callback);
   }
 
-  /** Sends the parts that a peer requests. An empty part says that the block is no longer in memory. Earlier releases ignore it. */
+  /**
+   * Sends the parts of blocks that a peer requests. If a block is no longer in memory, answers with an empty part. Peers that run an earlier
+   * release ignore such a part.
+   */
   answer(peer: NodeId, requests: ByteReader): void {
     let lacking: string | undefined;
     for (let count = 0; requests.remaining > 0; count++) {
@@ -97,7 +100,7 @@ export class BlockExchange {
       this.#sendPart(this.#peerOf(peer).info, key, block.subarray(0, end), offset);
       this.#report(peer);
     }
-    // Report at most one missing block for each frame, so that requests with invented keys cannot amplify traffic.
+    // Send at most one "block is missing" answer for each frame of requests, so that requests with invented keys cannot amplify traffic.
     if (lacking === undefined) return;
     this.#body.reset();
     this.#body.longId(lacking);

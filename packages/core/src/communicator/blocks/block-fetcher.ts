@@ -16,7 +16,10 @@ const silenceMsMax = 1_000;
 /** If no part of a block arrives for this many milliseconds, the block is abandoned. */
 const givenUpMs = 30_000;
 
-/** A silent block is abandoned after only this many milliseconds if its capacity is needed by a waiting peer that has no block in progress. */
+/**
+ * If no part of a block arrives for this many milliseconds, the block may be abandoned early, to free capacity for a waiting peer
+ * that has no block in progress.
+ */
 const displacedMs = 3_000;
 
 const incomplete = 'a large block of a message did not arrive completely';
@@ -88,8 +91,9 @@ export class BlockFetcher {
   }
 
   /**
-   * Stops requesting a block if its source has answered that it lacks the block. The answer counts only from the process that last announced a
-   * block, because on a broker, a second process with the same id also receives each request.
+   * Stops requesting a block if the peer (`source`) has answered that it no longer has the block. The answer counts only if it
+   * comes from the process that last sent a message with a block. On a broker, a second process with the same id also receives each
+   * request, and may lack the block.
    */
   #stopIfSourceLacks(block: IncomingBlock): void {
     if (block.deniedBy !== block.sourceLife) return;
@@ -158,8 +162,8 @@ export class BlockFetcher {
     block.isLacking = false;
     block.deniedBy = undefined;
     if (!block.addMessage(message)) {
-      // The peer has repeated the message. If it does so twice, and no part of the block arrives in between, the requests may have
-      // been lost. This node then repeats them.
+      // The peer has sent the same message again. If that happens twice, and no part of the block arrives in between, this node's requests for the
+      // parts may have been lost, so it repeats them.
       if (block.isStalled) this.#release(block);
       block.isStalled = true;
     }
@@ -247,8 +251,8 @@ export class BlockFetcher {
   /** Repeats lost requests, and abandons blocks that have stopped arriving. */
   #check(): void {
     const now = this.#parts.clock.now();
-    // A late check means that the process was suspended or busy, and may not have read all answers yet (H64). A late check therefore does
-    // not treat any request as lost.
+    // If this check runs late, the process was suspended or busy, and may not have read all answers yet (H64). So a late check treats no request as
+    // lost, unless the previous check was skipped for the same reason.
     this.#wasLate = !this.#wasLate && now >= this.#checkAt + checkMs;
     if (!this.#wasLate) {
       this.#repeatLost(now);
@@ -282,7 +286,8 @@ export class BlockFetcher {
   }
 
   /**
-   * Abandons the block with the fewest bytes received. A peer that only announces blocks therefore cannot displace a nearly complete block.
+   * Abandons one block: one that its peer no longer has, or else the one with the fewest bytes received. So a peer that only names blocks in its
+   * messages, and never sends them, cannot displace a nearly complete block.
    */
   #giveUpLeast(blocks: readonly IncomingBlock[]): void {
     const lacking = blocks.find(({ isLacking }) => isLacking);

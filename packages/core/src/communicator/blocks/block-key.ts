@@ -37,7 +37,7 @@ export class BlockHash {
   /** Returns the key of all the bytes added. */
   key(): BlockKey {
     const lanes = this.#lanes.map((lane) => lane ^ this.#length);
-    // Mixes the lanes, so that each of them affects every digit of the result.
+    // Mixes the four 32-bit words (lanes), so that each of them affects every digit of the result.
     spread(lanes);
     const result = lanes.map(mixed);
     spread(result);

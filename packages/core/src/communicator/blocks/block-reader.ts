@@ -10,7 +10,10 @@ export interface MissingBlock {
   readonly length: number;
 }
 
-/** A single, reused error instance. It is thrown for every message with a new block, and a new stack trace each time would be slow. */
+/**
+ * The error for a message whose block has not arrived yet. One instance is reused, because it is thrown for every message with a new block, and a
+ * new stack trace each time would be slow.
+ */
 const incomplete = new MalformedError('a block of the message has not arrived yet');
 
 /** Reads messages, and takes their large blocks from a store. */

@@ -19,7 +19,7 @@ export class BlockStore {
   readonly #bytesMax: number;
   /** The most recently used block comes last. */
   readonly #blocks = new Map<BlockKey, StoredBlock>();
-  /** The keys of blocks whose bytes never change, so that each block is hashed only once. */
+  /** Caches the key (hash) of each byte array that never changes, so that the array is hashed only once. */
   readonly #keys = new WeakMap<Uint8Array, BlockKey>();
   #bytes = 0;
   #cancelExpiry: (() => void) | undefined;
@@ -39,7 +39,7 @@ export class BlockStore {
    */
   add(bytes: Uint8Array, lasting: boolean): BlockKey {
     const known = lasting ? this.#keys.get(bytes) : undefined;
-    // `slice` would not copy a `Buffer`, but return a view of it.
+    // Copy with the constructor, because `slice` returns a view for a `Buffer`.
     const own = lasting ? bytes : new Uint8Array(bytes);
     const key = known ?? blockKey(own);
     if (this.get(key) === undefined) this.#keep(key, own);

@@ -38,9 +38,9 @@ export class IncomingBlock {
   readonly #partBytes: number;
   /** The peer that is asked for the parts. */
   source: NodeId;
-  /** The life of the source that most recently announced any block. */
+  /** The life (id of the process run) under which the peer `source` last sent a message with any large block. */
   sourceLife: LifeId;
-  /** The life of the source that most recently answered that it lacks this block. */
+  /** The life (id of the process run) under which the peer `source` last answered that it lacks this block. */
   deniedBy: LifeId | undefined;
   /**
    * The time at which the most recent part arrived. Until the first part arrives, this is the time at which a message first mentioned the
@@ -50,7 +50,7 @@ export class IncomingBlock {
   /** The number of bytes that have arrived. */
   arrived = 0;
   readonly messages: WaitingMessage[] = [];
-  /** True if a message was repeated, and no part has arrived since. */
+  /** True if a message that needs this block has arrived a second time, and no part of the block has arrived since. */
   isStalled = false;
   /**
    * True if the source no longer has the block. No parts are requested until a message announces the block again, because the requests would
@@ -122,8 +122,8 @@ export class IncomingBlock {
    */
   add(offset: number, bytes: Uint8Array): boolean {
     const part = Math.floor(offset / this.#partBytes);
-    // Ignore a part that was not requested yet: it is a late answer to an earlier attempt to fetch this block. Otherwise, the part would be
-    // complete before its request, which would then never count as answered.
+    // Ignore a part that was not requested yet: it is a late answer to an earlier attempt to fetch this block. If it were stored, the later request
+    // for this part would ask for no bytes, and would never be answered.
     if (part >= this.#next) return false;
     const arrived = this.#arrivedOf[part] ?? 0;
     const end = this.#endOf(part);

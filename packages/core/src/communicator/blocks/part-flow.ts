@@ -4,7 +4,10 @@ const delayMsMax = 100;
 /** The maximum number of parts that are requested from one peer at the same time. */
 const windowMax = 128;
 
-/** The tolerance for answers that arrive out of order, in milliseconds. */
+/**
+ * A request counts as lost if a later one is answered first. This many milliseconds are added to the wait before that, to tolerate answers that
+ * merely arrive out of order.
+ */
 const overtakenMsMax = 5;
 
 /** The minimum and the maximum time to wait for an answer before a request counts as lost, in milliseconds. */

@@ -20,7 +20,7 @@ export class Admission {
   readonly inquiries: Inquiries;
   readonly offers: Offers;
   readonly preVote: PreVote;
-  /** The founders that this node has not heard from yet. */
+  /** Returns the founders (the first members of the cluster) that this node has not heard from yet. */
   readonly #waitingFor: () => readonly NodeId[];
   /**
    * The next key for an entry that the protocol itself appends. These keys are negative, because no caller is waiting for these
@@ -49,7 +49,10 @@ export class Admission {
     );
   }
 
-  /** Accepts an append, or immediately fails it with a reason. `isHeld` is true if the entry was offered, and need not be offered again. */
+  /**
+   * Accepts an append, or immediately fails it with a reason. A large entry is first sent to the members (see `Offers`). `isHeld` is true if the
+   * append comes back from that step, and so skips it.
+   */
   admit(request: AppendRequest, isHeld = false): void {
     const refusal = this.#refusal();
     const mustOffer = !isHeld && this.#shared.founding !== undefined && this.offers.mustWait(request);
@@ -81,7 +84,9 @@ export class Admission {
     return { code: this.#fetcher.isExiled ? 'exiled' : 'passive', effect };
   }
 
-  /** Appends a system entry for which no caller is waiting. */
+  /**
+   * Appends a system entry for which no caller is waiting. If `sparesLeader` is true, the append starts an election only if the pre-vote allows it.
+   */
   admitOwn(entry: Entry, sparesLeader: boolean): void {
     const key = this.#ownKey;
     this.#ownKey -= 1;
@@ -108,7 +113,7 @@ export class Admission {
     if (placed === undefined) return noQuorum(this.#shared, mandate, undefined, responsiveMembers);
     const asked = [mandate, former].find((each) => each?.open.get(placed) !== undefined);
     if (asked !== undefined) return noQuorum(this.#shared, asked, placed);
-    // If no other node has led since the proposal, the attempt failed because this node's bids get no majority.
+    // If this node is still the last known leader, no other node has deposed it. The attempt then failed because no majority elects this node.
     const isDeposed = this.#shared.leader !== this.#shared.self.id || this.#shared.outdated !== undefined;
     return isDeposed
       ? this.lost('unknown')

@@ -8,10 +8,10 @@ import { hasAnswers } from '../terms/quorum.ts';
 
 interface Inquiry extends QueuedItem {
   readonly key: number;
-  /** The inquiry asks about the first of these rounds. */
+  /** The rounds in which the append may be placed. The inquiry asks the members whether the first of these rounds is committed. */
   readonly rounds: RoundRange;
   readonly deadline: number;
-  /** The number of answers received before the inquiry began. */
+  /** The value of the counter `#answers` when the inquiry began. Only later answers count for this inquiry. */
   readonly startedAt: number;
 }
 
@@ -22,7 +22,7 @@ interface Inquiry extends QueuedItem {
 export class Inquiries {
   readonly #shared: SharedState;
   readonly #inquiries = new Map<number, Inquiry>();
-  /** The inquiries, in the order in which they began. An answer counts for all inquiries that began before it. */
+  /** The inquiries, in the order in which they began. An answer from a member counts for all inquiries that began before the answer arrived. */
   readonly #queue = new RangeQueue<Inquiry>();
   #answers = 0;
   /** The sequence number of the last answer from each node. */
@@ -73,7 +73,7 @@ export class Inquiries {
   check(): void {
     const { now, effects, self, settings, window } = this.#shared;
     const voters = window.latest?.members ?? settings.initial.members;
-    // The first inquiry has the most answers and the earliest deadline.
+    // Only the oldest inquiry needs a check, because it has the most answers and the earliest deadline.
     for (;;) {
       const inquiry = this.#queue.first();
       if (inquiry === undefined) return;

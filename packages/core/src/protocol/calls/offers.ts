@@ -15,7 +15,10 @@ interface Offer {
   readonly holders: Set<NodeId>;
   readonly startedAt: number;
   readonly resend: Resend;
-  /** Small appends of the same sequence that must wait for this offer, by append key. They come before the next offer of that sequence. */
+  /**
+   * Small appends that must not overtake this entry, because the same caller (`sequence`) made them later. Indexed by append key. They are released
+   * right after this entry, and before the caller's next large entry.
+   */
   readonly followers: Map<number, AppendRequest>;
 }
 
@@ -23,7 +26,8 @@ interface Offer {
  * Sends large entries to the members before the entries get a round. An entry gets its round once a majority has received it, so the log does
  * not stall during the transfer. Later ordered appends of the same sequence wait here too. All other appends overtake the entry.
  *
- * Call `add` if `mustWait` is true, `received` for each answer, and `run` at the end of each step. `onHeld` then hands the append back.
+ * Call `add` if `mustWait` is true, `received` for each member that confirms an entry, and `run` at the end of each step. Once an append may get a
+ * round, this class passes it to the callback `onHeld`.
  *
  * Offers do not affect correctness. If a member has dropped an entry by the time the entry is proposed, the bytes are sent again.
  */
@@ -49,12 +53,18 @@ export class Offers {
     this.#fits = fits;
   }
 
-  /** Returns true if an append must be offered first, or must wait behind an offer. */
+  /**
+   * Returns true if an append cannot get a round yet: its entry is so large that it must be sent to the members first, or it must keep its
+   * order behind such an entry.
+   */
   mustWait(request: AppendRequest): boolean {
     return request.entry.bytes.length >= offeredBytesMin || this.#precedingOffer(request) !== undefined;
   }
 
-  /** Returns the last earlier offer of the same sequence, which the append must not overtake; `undefined` if there is none. */
+  /**
+   * Returns the last large entry of the same caller (`sequence`) that is still being sent, and that `request` must not overtake;
+   * `undefined` if there is none.
+   */
   #precedingOffer(request: AppendRequest): Offer | undefined {
     if (request.keepsOrder !== true || this.#offers.size === 0) return undefined;
     let before: Offer | undefined;
@@ -122,14 +132,15 @@ export class Offers {
     const { attemptMs, entryBytesMax } = settings.tuning;
     let bytes = 0;
     for (const offer of this.#offers.values()) {
-      // A larger entry gets more time, because the timeout restarts whenever a part of any entry arrives.
+      // The timeout restarts whenever a part of any long message arrives. So a large entry gets as much time as its transfer needs.
       const deadline = Math.max(offer.startedAt, this.#shared.transferredAt, this.#diskDelayedAt) + attemptMs;
       bytes += offer.request.entry.bytes.length;
-      // Sending several entries at the same time would only delay the first one.
+      // Send the first entry, and further ones only up to `entryBytesMax` in total. More transfers at the same time would only delay the first one.
       const maySend = bytes <= entryBytesMax || bytes === offer.request.entry.bytes.length;
       if (maySend && this.#isHeld(offer)) {
         if (this.#precedingOffer(offer.request) !== undefined) continue;
-        // The other nodes keep the entry only for a while, so it must not wait in the queue until a slow disk has caught up (H87).
+        // While this node's disk is behind, keep the append here. In the proposal queue, it could wait so long for the disk that the other nodes
+        // would drop the entry again (H87).
         if (writes.isBusy && this.#fits(offer.request)) {
           this.#diskDelayedAt = now;
           return;

@@ -8,10 +8,10 @@ import type { AttemptFailure } from '../terms/effect.ts';
 import { type ValuedVote, valueOfMajority } from '../terms/quorum.ts';
 import { Resend } from '../terms/resend.ts';
 
-/** The maximum number of queries in progress. Further reads wait, and then share one query. */
+/** The maximum number of `readQuery` requests in progress. Further reads wait until one of them ends, and then share the next request. */
 const queriesMax = 4;
 
-/** The time after which a read fails, in milliseconds. By default, an append is also retried for this long. */
+/** The time after which a read fails, in milliseconds. It equals the time for which an append is retried by default. */
 const readMsMax = 30_000;
 
 /** The reads that began in the same turn of the event loop. */
@@ -28,21 +28,28 @@ interface Query {
   readonly answers: Map<NodeId, ValuedVote>;
   readonly resend: Resend;
   sentAt: number;
-  /** The time of the last answer from a leader. */
+  /** The time at which a leader last answered this query. */
   ledAt: number;
-  /** The time of the next bid for leadership, if no leader commits the rounds that the reads need. */
+  /**
+   * The time at which this query triggers an election, unless a leader answers first. The reads need a leader to commit the
+   * rounds that they wait for.
+   */
   bidAt: number | undefined;
-  /** The number of bids that this query has caused. */
+  /** The number of elections that this query has triggered. */
   bids: number;
-  /** The round that another member saw in a linearizable read that began after this query. It can replace the answers of a majority. */
+  /**
+   * The round that another member saw in a linearizable read that began after this query was sent. If no majority answers this node, the reads can
+   * proceed once this round is applied.
+   */
   seenElsewhere?: RoundNum;
 }
 
 /**
  * Determines when this node's state is recent enough for linearizable reads (Charapko et al., Linearizable Quorum Reads in Paxos, 2019).
  *
- * It asks each voter for the last round in which that voter has accepted an entry or seen a commit. A majority has accepted each committed
- * entry, so any majority of answers includes one that covers the entry's round. A read needs no entry in the log, no write and no leader.
+ * This node asks each voter for the last round in which that voter has accepted an entry or seen a commit. Each committed entry was accepted by a
+ * majority, so among the answers of any majority, at least one names that entry's round or a later one. The read waits until the state has reached
+ * the greatest of these rounds. It needs no entry in the log, no write and no leader.
  */
 export class Reads {
   readonly #shared: SharedState;
@@ -50,10 +57,13 @@ export class Reads {
   readonly #fetcher: Fetcher;
   /** Called if a read needs all rounds up to `through`. If `mustBid` is true, this node must also bid for leadership. */
   readonly #onNeeded: (through: RoundNum, mustBid: boolean) => void;
-  /** The reads that no query covers yet. A query that was already sent could miss entries that were committed in the meantime. */
+  /**
+   * The reads that wait for the next query. They cannot join a query that was already sent, because its answers could miss entries that were
+   * committed before these reads began.
+   */
   #waiting = new Fifo<ReadGroup>();
   #queries: readonly Query[] = [];
-  /** The id of the last query. The first id is random, so that late answers to a former life of this node do not count. */
+  /** The id of the last query. The first id is random, so that late answers to queries from before a restart do not count. */
   #lastId: number | undefined;
 
   constructor(
@@ -77,7 +87,10 @@ export class Reads {
     return Math.max(this.#shared.acceptor.last, this.#shared.learner.greatest);
   }
 
-  /** Answers the query of another node. This process does not answer until it may vote, because its storage may be an old copy (rule P15). */
+  /**
+   * Answers the `readQuery` of another node. After a restart, this process does not answer until the members have confirmed that it may vote,
+   * because its storage may be an old copy (rule P15).
+   */
   asked(sender: NodeInfo, { mustBid, query, through }: ReadQueryMessage): void {
     const { effects, incarnation, isConfirmed, learner } = this.#shared;
     if (through > learner.committed) this.#onNeeded(through, mustBid === true);
@@ -85,14 +98,17 @@ export class Reads {
     if (isConfirmed) effects.send([sender], { type: 'readAnswer', query, incarnation, last: this.#last, isLeader });
   }
 
-  /** Counts an answer towards its own query and all earlier ones, because the answer was sent after their reads began, too. */
+  /**
+   * Counts an answer towards the query that it names, and towards all earlier queries. That is safe, because the reads of the earlier queries also
+   * began before the answer was sent.
+   */
   answered({ id: node }: NodeInfo, { incarnation, isLeader, last, query: id }: ReadAnswerMessage): void {
-    // A greater id can only belong to a query from one of this node's former lives.
+    // This process has not sent a query with such an id, so the answer belongs to a query from before a restart.
     if (this.#lastId === undefined || id > this.#lastId) return;
     for (const query of this.#queries) {
       if (query.id > id) break;
       const known = query.answers.get(node);
-      // Each answer is recent enough, so the lowest one is sufficient.
+      // If a voter has answered several times, keep its lowest round. Each of its answers was sent after the reads began, so each is valid.
       if (known === undefined || known.incarnation !== incarnation || last < known.value)
         query.answers.set(node, { incarnation, value: last });
       if (isLeader) query.ledAt = this.#shared.now;
@@ -173,9 +189,9 @@ export class Reads {
   /**
    * Returns the round that must be applied before the reads can be answered; `undefined` until a majority has answered.
    *
-   * Each epoch that governs rounds after the last applied one needs a majority of its own, because it can commit entries without
-   * the other epochs. Answers count only under the incarnations that the log names (rule P10). The majority with the lowest answers
-   * is sufficient.
+   * During a membership change, the unapplied rounds have several sets of voters (epochs). Each set can commit entries without the others, so a
+   * majority of each set must answer. An answer counts only under the voter's incarnation in the log (rule P10). Any majority is sufficient, so
+   * this method picks the one that names the lowest rounds.
    */
   #neededBy({ answers }: Query): RoundNum | undefined {
     const { finished, window } = this.#shared;
@@ -199,7 +215,8 @@ export class Reads {
     query.resend.sent(this.#shared);
     // The rounds are already committed, and only remain to be applied locally.
     if (needed !== undefined && needed <= learner.committed) return;
-    // This node may be so far behind that it waits for votes that no longer count, or it may not be a member any more.
+    // Also ask the members for their progress. This node may be so far behind that it waits for answers from former voters, or it may have been
+    // removed from the cluster.
     this.#fetcher.sendProgress(audience, true);
     const through = needed ?? 0;
     const message = { type: 'readQuery', query: query.id, through } as const;
@@ -213,9 +230,9 @@ export class Reads {
   }
 
   /**
-   * Returns the node that must bid for leadership, because no leader has answered since `askedAt`. The bid begins after a random delay, so
-   * that not all readers cause a bid at the same time. If this node is not allowed to bid, or has already bid without success, it picks a
-   * voter to bid instead.
+   * Returns the node that must start an election now, because no leader has answered the query since `askedAt`; `undefined` if no election is due.
+   * A random delay comes first, so that not all readers start an election at once. The candidate is this node. If this node may not be a candidate,
+   * or has already tried without success, the candidate is a random voter.
    */
   #bidderFor(query: Query, askedAt: number): NodeInfo | undefined {
     const { now, self, settings, window } = this.#shared;
@@ -235,13 +252,13 @@ export class Reads {
   }
 
   /**
-   * Fails the reads that have timed out, but only in a step that the timer caused. In any other step, the answers may be queued behind the
-   * current input. The error does not list the nodes that have answered `query` as unreachable.
+   * Fails the reads that have timed out, but only if the timer caused this step (`isWoken`). In any other step, the answers may have arrived, and
+   * only wait behind the current input. The error lists as unreachable the voters that have not answered `query`.
    */
   #expire(groups: Fifo<ReadGroup>, query: Query | undefined, isWoken: boolean): void {
     const { effects, founding, now, settings } = this.#shared;
-    // Before the founding, a founder fails reads early. Once the cluster is founded, a waiting read gets the full timeout, because the voters need
-    // a moment before they answer.
+    // A founder whose cluster has not formed yet fails a read after only `attemptMs`. If the cluster forms in the meantime, the waiting read gets
+    // the full timeout, because the new voters need a moment before they answer.
     const waitMs = founding === undefined && settings.origin === 'founder' ? settings.tuning.attemptMs : readMsMax;
     for (let { first } = groups; first !== undefined; { first } = groups) {
       if (!isWoken || now < first.startedAt + waitMs) return effects.wakeAt(first.startedAt + waitMs);

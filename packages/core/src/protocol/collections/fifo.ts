@@ -1,4 +1,4 @@
-/** The array is compacted after this many items have been removed. */
+/** The array is compacted once at least this many items have been removed from its front. */
 const removedMax = 1_024;
 
 /** A queue with constant-time operations. An array would move all other items whenever the first one is removed. Not for plugins. */

@@ -16,7 +16,7 @@ const emptyValues: readonly undefined[] = Array.from({ length: pageSize }, () =>
  */
 export class NumberMap<Value> {
   readonly #pages = new Map<number, Page<Value>>();
-  /** The page that was used last. It stays even if it is empty, because the next key probably belongs to it. */
+  /** The page that was used last. It stays in `#pages` even if it is empty, because the next key probably belongs to it. */
   #page: Page<Value> | undefined;
   #size = 0;
 

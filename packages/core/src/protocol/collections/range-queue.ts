@@ -4,8 +4,8 @@ import type { RoundNum, RoundRange } from '../../contracts/index.ts';
 const positionsMin = 16;
 
 /**
- * A binary tree over the positions of a queue. Node 1 is the root, and the children of node n are 2n and 2n + 1. Each node
- * contains the minimum bounds of all items below it. The bounds of a free position are infinite.
+ * A binary tree over the positions of a queue. Node 1 is the root, and the children of node n are 2n and 2n + 1. For each node, `from` and `to`
+ * contain the lowest `rounds.from` and the lowest `rounds.to` of all items below that node. For a free position, both are infinite.
  */
 interface Tree<Item> {
   readonly size: number;

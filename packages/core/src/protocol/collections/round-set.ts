@@ -32,7 +32,7 @@ export class RoundSet {
   #indexOf(round: RoundNum): number {
     let low = 0;
     let high = this.#runs.length;
-    // Most rounds are near the end.
+    // Skip the search if the round lies beyond the last range. That is the common case, because rounds are mostly added in order.
     if (round > this.last) return high;
     while (low < high) {
       const middle = (low + high) >>> 1;

@@ -28,13 +28,13 @@ export class AcceptorHandler {
   readonly #fetcher: Fetcher;
   readonly #early: EarlyProposals;
   /**
-   * The last number for which the voter hook approved a promise. Accepting a proposal does not change this field, because an acceptance
-   * does not ask the hook about the candidate.
+   * The last coordination number (ballot) whose candidate the application's voter hook has approved. The hook is not asked again for that number.
+   * This can differ from `acceptor.promised`, because accepting a proposal also promises its number, but does not ask the hook about the candidate.
    */
   #granted: CoordNum | undefined;
   /** Called after this node has promised a number or accepted a proposal under it. */
   readonly #onPromised: (number: CoordNum) => void;
-  /** Called when this node learns that a run is committed. */
+  /** Called when this node learns that a run (the entries of consecutive rounds) is committed. */
   readonly #onLearned: (run: Run) => void;
 
   constructor(
@@ -54,14 +54,14 @@ export class AcceptorHandler {
     const { acceptor, leader, learner, effects, settings, incarnation, writes } = this.#shared;
     acceptor.observe(number);
     this.#directive('prepare', number, from, from);
-    // A candidate knows that every round before the first round of its bid is committed. If the bid starts beyond the local window, this
-    // node is behind. It cannot vote, so it fetches the missing entries (H91).
+    // The candidate knows that every round before `from` is committed. If `from` lies beyond the rounds whose voters this node knows (`reach`),
+    // this node is behind. It cannot vote, so it fetches the missing entries (H91).
     if (from > this.#shared.window.reach) this.#fetcher.noteMissing(sender, from - 1);
     const bound = this.#shared.votesFrom(from);
     if (bound === undefined) return;
     if (acceptor.refuses(number)) return this.#supplant(sender, number);
     if (from <= learner.committed) return this.#converged(sender, number, from, learner.committed);
-    // Sends no answer: the candidate asks again, and the disk may have caught up by then (H87).
+    // Too many writes are waiting for the disk, so send no answer. The candidate asks again, and the disk may have caught up by then (H87).
     if (writes.isFull) return;
     if (!sameCoordNum(this.#granted, number)) {
       const vote = settings.voter.contemplateCandidate({ round: from, number, candidate: number.node, leader });
@@ -81,8 +81,8 @@ export class AcceptorHandler {
     const { acceptor, effects, writes } = this.#shared;
     this.#shared.hasVoted = true;
     const record = acceptor.promise(reply.number);
-    // The answer to a heartbeat (`support`) reports no entries, so it need not wait until entries are written. Otherwise, a slow disk would look
-    // like a lost link.
+    // The answer to a heartbeat (`support`) reports no entries. If its number is already durable, the answer is sent at once, and does not wait for
+    // pending writes. Otherwise, a slow disk would look like a lost link to the leader.
     if (reply.type === 'support' && sameCoordNum(writes.promised, reply.number)) effects.send([sender], reply);
     else if (record === undefined) effects.sendDurably(sender, reply);
     else effects.persist([record], [{ type: 'send', to: [sender], message: reply }]);
@@ -94,7 +94,7 @@ export class AcceptorHandler {
     effects.send([sender], { type: 'supplanted', refused, greatest: acceptor.greatest ?? refused });
   }
 
-  /** Tells the sender that the rounds are committed, and sends the entries that are in memory. */
+  /** Tells the sender that the rounds `from` to `to` are already committed, and sends it those of their entries that are in memory. */
   #converged(sender: NodeInfo, refused: CoordNum, from: RoundNum, to: RoundNum): void {
     const { acceptor, learner, effects, settings } = this.#shared;
     const { committed } = learner;
@@ -117,8 +117,8 @@ export class AcceptorHandler {
   }
 
   /**
-   * Votes on buffered proposals that were too far ahead when they arrived, and are now within the limits. The protocol treats them as delayed
-   * messages (rule P11).
+   * Votes on the buffered proposals that were too far ahead of the last committed round when they arrived, and that this voter may accept now. A
+   * late vote is safe, because it equals a vote on a message that the network has delayed (rule P11).
    */
   resume(): void {
     for (const message of this.#early.takeDue()) this.#vote(this.#shared.nodeOf(message.number.node), message);
@@ -153,11 +153,13 @@ export class AcceptorHandler {
     const { acceptor, learner, settings, effects, incarnation } = this.#shared;
     if (!this.#shared.mayVote(round)) return false;
     const { acceptAheadMax, openBytesMax } = settings.tuning;
-    // If a message fills the next gap, all its rounds are exempt from the byte limit. Otherwise, each round would wait for another resend.
+    // If a message begins at or before the first uncommitted round, all its rounds are exempt from the byte limit. Otherwise, a full voter would
+    // accept only one of these rounds each time that the leader resends the message.
     const isNeeded = messageFrom <= learner.committed + 1 || acceptor.acceptedIn(round) !== undefined;
     const isFull = acceptor.bytes > openBytesMax * 2 && !isNeeded;
     if (isFull || round > learner.committed + acceptAheadMax) {
-      // Leaders respect these limits, so a leader that seems to exceed them must know of commits that this node has missed.
+      // A leader obeys the same limits on bytes and rounds. If its proposal exceeds them here, the leader must know of commits that this
+      // node has missed, so fetch them.
       this.#fetcher.noteGap(sender);
       return false;
     }
@@ -249,8 +251,9 @@ export class AcceptorHandler {
    * Handles an `entries` message, which contains committed entries in full. If the disk does not keep up, drops the entries, and
    * fetches them again later (H87).
    *
-   * A message that contradicts a learned entry is dropped (H80). An entry beyond the window proves only that this node is behind, unless it
-   * directly follows the last round known to be committed (H78).
+   * If the message contradicts an entry that this node knows to be committed, the whole message is dropped (H80). An entry for a round
+   * beyond the window is not stored, and counts only as a sign that this node is behind (H78). The exception is the entry that directly
+   * follows the last round known to be committed.
    */
   entries(sender: NodeInfo, proposals: readonly Proposal[]): void {
     const { acceptor, learner, effects, window, writes } = this.#shared;
@@ -274,7 +277,8 @@ export class AcceptorHandler {
         break;
       }
       if (!learner.learn(round, number, entry)) continue;
-      // Only the number of a newly learned entry is observed. An unneeded entry must not raise this node's counter (H77).
+      // Take note of the coordination number only if the entry is new. An entry that this node does not need must not be able to raise the counter
+      // of this node's next election (H77).
       acceptor.observe(number);
       this.#shared.noteLeader(number);
       news.push(proposal);

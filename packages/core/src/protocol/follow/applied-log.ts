@@ -10,13 +10,13 @@ import type { SnapshotImage } from '../terms/snapshot-image.ts';
 /** Updates the shared state according to the applied log, the storage and snapshots. */
 export class AppliedLog {
   readonly #shared: SharedState;
-  /** The changes in system entries that are committed but not applied yet. */
+  /** The membership changes and `rejoin` requests of the system entries that are committed but not applied yet, by round. */
   readonly #pending = new Map<RoundNum, Rejoin | MemberChange>();
-  /** The accepted proposals up to this round have been dropped, because these rounds are settled (see `forgetAccepted`). */
+  /** The acceptor has dropped its accepted proposals up to this round, because they are committed and no longer needed (see `forgetAccepted`). */
   #settled: RoundNum = 0;
   /**
-   * True once the storage contains the founding. The founding must not be stored before the log lists this node, because until then
-   * the node may join another cluster.
+   * True once the storage contains the founding (the cluster's initial configuration). The founding must not be stored before the log lists this
+   * node as a member, because until then the node may still join another cluster.
    */
   #isFoundingStored = false;
 
@@ -88,8 +88,9 @@ export class AppliedLog {
       this.#shared;
     const round = window.applied;
     const committed = learner.after(round);
-    // If accepted proposals for rounds after the state's round have been dropped, the state must catch up before a snapshot can replace the
-    // log (P3). An outdated state does not catch up, so all committed entries that it lacks must be in memory.
+    // A snapshot replaces the log, so it must not lose an entry (P3). If the acceptor has already dropped proposals for rounds that the state has
+    // not applied, wait until the state has caught up. The state of an outdated node never catches up, so that node takes a snapshot only if all
+    // its committed but unapplied entries are in memory.
     const isInMemory = committed[learner.committed - round - 1]?.round === learner.committed;
     const isLossy = outdated === undefined ? round < this.#settled : !isInMemory;
     // While a snapshot is being installed, the state may belong to another round.
@@ -116,12 +117,16 @@ export class AppliedLog {
     return { image, effects: effects.end() };
   }
 
-  /** Passes on the entries that can be applied now. If a system entry makes a change, remembers it until the entry is applied. */
+  /**
+   * Passes the committed entries that are next in order to the state. If a system entry among them changes the members or the window, remembers the
+   * change until the entry is applied.
+   */
   flush(): void {
     const { founding, learner, effects, outdated, settings, window } = this.#shared;
-    // Until the founding is known, nothing can be derived from the log.
+    // The voters of each round are derived from the founding (the initial configuration), so no entry can be applied without it.
     if (founding === undefined) return;
-    // An outdated node does not apply these entries, but they may add new members, whose messages it must accept (rule P14).
+    // An outdated node (one whose code cannot handle an entry) applies nothing. It still reads the system entries, because they may add members
+    // whose messages it must accept (rule P14).
     for (const { round, entry } of learner.flush(effects, window.applied, outdated !== undefined)) {
       if (entry.kind === 'application') continue;
       const replaced = settings.entries.replacedBy(entry);
@@ -150,8 +155,9 @@ export class AppliedLog {
       window.advance(round);
     }
     if (through > window.applied) window.advance(through);
-    // Unless the bus proves ids, the audience is refreshed only at a change. Former members keep getting this node's messages until the next one,
-    // which helps them to catch up (H91).
+    // Update the nodes to which this node sends (the audience) after each change. If the bus authenticates ids, also update them when the
+    // last round of a set of voters is applied. On any other bus, a removed member keeps getting this node's messages until the next
+    // change, which helps it to catch up (H91).
     if (changes.size > 0 || (this.#shared.areIdsProven && window.epochs[0] !== governing))
       this.#shared.refreshAudience();
     this.#storeFounding();
@@ -173,7 +179,7 @@ export class AppliedLog {
     else window.rejoin(round, change);
   }
 
-  /** Adopts the facts with which the cluster was founded. */
+  /** Adopts the initial configuration (founding) of the cluster that this node has created or joined. */
   founded(founding: Founding): void {
     const { window } = this.#shared;
     this.#shared.founding = founding;
@@ -187,8 +193,8 @@ export class AppliedLog {
   }
 
   /**
-   * Begins the log. A restored cluster begins with the state of a snapshot. A node without this state must get it from a peer. Any other
-   * cluster begins with the initial state, even if this node's options contain a backup.
+   * Sets the point at which the log begins. If the cluster was founded from a backup, the log begins after that snapshot, and a node without the
+   * same snapshot must get the state from a peer. Any other cluster begins with the initial state, even if this node's options contain a backup.
    */
   #begin({ snapshot }: Founding): void {
     const { learner, effects, settings } = this.#shared;
@@ -205,7 +211,7 @@ export class AppliedLog {
     effects.emit({ type: 'baseless', round: snapshot.round });
   }
 
-  /** Stores the founding once the log lists this node. Until then, the storage can still be used for another cluster. */
+  /** Stores the cluster's initial configuration once the log lists this node. Until then, the storage can still be used for another cluster. */
   #storeFounding(): void {
     const { founding, learner, effects, self, window } = this.#shared;
     if (this.#isFoundingStored || founding === undefined) return;
@@ -228,7 +234,7 @@ export class AppliedLog {
     this.#storeFounding();
     this.#shared.outdated = undefined;
     learner.orient(image.round);
-    // The learner will pass all later entries to `flush` again, which refills both collections.
+    // The learner will pass all entries after the snapshot to `flush` again, which refills `#pending` and `named`.
     this.#pending.clear();
     this.#shared.named.clear();
     this.#shared.refreshAudience();
@@ -236,8 +242,8 @@ export class AppliedLog {
   }
 
   /**
-   * Drops the accepted proposals of settled rounds. A round is settled once it is applied or, on a node that is not applying entries, once
-   * it is committed. Otherwise, the proposals would fill an outdated node's memory until it could no longer vote.
+   * Makes the acceptor drop the proposals that it no longer needs: normally those of applied rounds. A node that applies no entries (it is
+   * outdated, or has no state) drops them as soon as they are committed. Otherwise, they would fill its memory until it could no longer vote.
    */
   forgetAccepted(): void {
     const { acceptor, learner, outdated, window } = this.#shared;

@@ -7,8 +7,9 @@ const messagesMax = 256;
 const none: readonly ProposeMessage[] = [];
 
 /**
- * Buffers proposals that exceed this voter's limit of rounds or bytes, until the voter has learned the earlier commits. Without the buffer, a
- * leader that needs this vote would have to resend each of these proposals.
+ * Buffers the proposals that a voter cannot accept yet, because they are too far ahead of its last committed round, or because it holds too many
+ * uncommitted bytes. The voter votes on them once it has learned the earlier commits. Without the buffer, a leader that needs this vote would have
+ * to resend each of these proposals.
  */
 export class EarlyProposals {
   readonly #shared: SharedState;
@@ -25,12 +26,12 @@ export class EarlyProposals {
     return learner.committed + (acceptor.bytes > openBytesMax * 2 ? 1 : acceptAheadMax);
   }
 
-  /** Keeps the part of a proposal that is too far ahead, if there is one. */
+  /** Buffers the rounds of a proposal that lie beyond the last round that this voter may accept now, if there are any. */
   keep(proposal: ProposeMessage): void {
     if (endOf(proposal) <= this.#limit) return;
     const from = Math.max(proposal.from, this.#limit + 1);
     const message = { ...proposal, from, entries: proposal.entries.slice(from - proposal.from) };
-    // The entries share the memory of the whole message.
+    // Count all entries of the proposal, because the kept entries are views of the whole message, and so keep all of it in memory.
     const bytes = proposal.entries.reduce((sum, entry) => sum + entry.bytes.length, 0);
     this.#kept = this.#kept.filter((other) => other.message.from !== from).slice(1 - messagesMax);
     let total = this.#kept.reduce((sum, other) => sum + other.bytes, bytes);

@@ -21,9 +21,10 @@ const skippedMax = 256;
 /**
  * Fetches missing committed entries from other nodes, and answers their requests for entries.
  *
- * Other roles report signs that this node is behind with `noteMissing` and `noteGap`. `requestMissing` runs at the end of each step, and keeps
- * at most one request in flight. After a timeout, it tries another peer. It asks a stranger only if no majority of the known members answers
- * (rule P14). If no peer that answers retains the next entry, it emits `stranded`, and the node needs a snapshot.
+ * Other parts of the replica call `noteMissing` and `noteGap` if they see a sign that this node is behind. `requestMissing` runs at the end
+ * of each step, and keeps at most one request in flight. After a timeout, it tries another peer. It asks a node that is not a known member
+ * (a stranger) only if no majority of the known members answers (rule P14). If all peers that answer have discarded the next entry, it
+ * emits `stranded`, and the node needs a snapshot.
  */
 export class Fetcher {
   readonly #shared: SharedState;
@@ -34,19 +35,16 @@ export class Fetcher {
   readonly #resend = new Resend();
   #skipped = new Set<NodeId>();
   #stranded: RoundNum | undefined;
-  /**
-   * The most recent round that no known peer could supply, and the time at which this node asked all members for their progress as a
-   * result.
-   */
+  /** The last round that no known peer could supply, and the time at which this node therefore asked all members for their progress. */
   #progressPoll: { readonly round: RoundNum; readonly at: number } | undefined;
-  /** The greatest round in the window that a peer reported as committed while this node lacked its entry. */
+  /** The greatest round that a peer has reported as committed while this node lacked its entry. Rounds beyond the window do not count. */
   #wanted: RoundNum = 0;
   /** The missing round for which `noteGap` last asked a sender, and the time of the request. */
   #gap: RoundNum = 0;
   #gapAskedAt = 0;
   /** The last sender that belongs to this cluster but, as far as this node knows, is not a member. */
   #stranger: NodeInfo | undefined;
-  /** The stranger most recently reported as ignored. This node ignores strangers while it is the only voter. */
+  /** The last unknown node that a `difference` event has reported as ignored. This node ignores unknown nodes while it is the only voter. */
   #reported: NodeId | undefined;
   /** The time at which this node last asked all members for an answer, to find out which ones are reachable. */
   #probedAt = Number.NEGATIVE_INFINITY;
@@ -72,7 +70,7 @@ export class Fetcher {
     return false;
   }
 
-  /** True if no peer that answers retains the next entry that this node needs. */
+  /** True if this node needs a snapshot, because all peers that answer have discarded the next entry that this node lacks. */
   get isStranded(): boolean {
     return this.#stranded === this.#shared.learner.missing && this.behind;
   }
@@ -92,8 +90,9 @@ export class Fetcher {
   }
 
   /**
-   * Returns whether to trust what a peer says about the log. A stranger is trusted only while no majority answers (rule P14). A node that
-   * does not take part yet may know only former members, so it also trusts the nodes in its `members` option.
+   * Returns true if this node may fetch entries from the peer, and believe its reported progress. That holds for known members, and for any other
+   * node only while no majority of the members answers (rule P14). A node that does not vote yet may know only former members, so it also trusts
+   * the nodes in its `members` option.
    */
   #mayServe({ info: { id } }: Peer): boolean {
     const { participation, settings } = this.#shared;
@@ -113,8 +112,8 @@ export class Fetcher {
   }
 
   /**
-   * Makes this node ask the sender for the first missing round, because a message from the sender is about a later round. If
-   * the sender does not have the entry, it says so (H57).
+   * Makes this node ask `sender` for its first missing round. Call it if a message from `sender` concerns a later round, which suggests that the
+   * sender has the missing entry. If the sender lacks the entry too, it answers with its progress (H57).
    */
   noteGap(sender: NodeInfo): void {
     const { learner, now, peers, settings } = this.#shared;
@@ -138,7 +137,7 @@ export class Fetcher {
       this.#skipped.add(this.#asked.peer);
       this.#asked = undefined;
     }
-    // The state must first apply some of the entries that are in memory.
+    // Fetch nothing while unapplied entries take too much memory. The state must first apply some of them.
     if (missing > learner.committed && learner.isFull) return;
     let peer = this.#source(missing);
     let isUnanswered = false;
@@ -166,7 +165,10 @@ export class Fetcher {
     return Math.max(this.#resend.dueAt, (peers.get(peer)?.transferredAt ?? 0) + settings.tuning.retransmitMs * 4);
   }
 
-  /** Returns a peer that has the round, if possible one that is not in `#skipped`. */
+  /**
+   * Returns a peer that has the entry of `round`, preferably one whose last request has not timed out (`#skipped`). Emits `stranded` if all peers
+   * that answer have discarded the entry.
+   */
   #source(round: RoundNum): Peer | undefined {
     let second: Peer | undefined;
     let retained = Number.POSITIVE_INFINITY;
@@ -203,23 +205,23 @@ export class Fetcher {
   }
 
   /**
-   * Remembers a sender that belongs to this cluster but is not a known member. This node may be so far behind that all members it knows are
-   * gone. If none of them answers, it asks the stranger (rule P14).
+   * Remembers a sender that belongs to this cluster but is not a known member (a stranger). This node may be so far behind that all members that it
+   * knows are gone. If no majority of them answers, this node fetches the log from the stranger (rule P14).
    */
   noteStranger(node: NodeInfo): void {
     this.#stranger = node;
   }
 
-  /** True if this node is the only voter of every open round. In that case, no entry was committed without its vote. */
+  /** True if this node is the only voter in every round of the window. No entry can then have been committed without this node's vote. */
   get decidesAlone(): boolean {
     const { epochs } = this.#shared.window;
     return epochs.length > 0 && epochs.every((epoch) => epoch.members.length === 1 && this.#shared.isVoterIn(epoch));
   }
 
   /**
-   * True if no majority of the last known voters answered when this node last asked all members. Answers from a minority do not count,
-   * because the nodes that answered may be behind, too. Silence alone proves nothing, because the cluster may be idle. False if this node
-   * is the only voter, because it cannot lack any entry.
+   * True if this node seems to have lost its cluster: it has asked all members for an answer, and no majority of the last known voters has answered
+   * in time. Answers from a minority are not enough, because those nodes may be behind, too. Silence without such a request proves nothing, because
+   * the cluster may be idle. Always false if this node is the only voter, because it then cannot lack any entry.
    */
   get isAlone(): boolean {
     if (this.decidesAlone) return false;
@@ -239,7 +241,10 @@ export class Fetcher {
     return hasAnswers(window.latest?.members ?? [], (id) => (id === self.id ? isVoter : isHeard(id)));
   }
 
-  /** Asks whether the known members are still there. If a majority has answered recently, the stranger is not needed. */
+  /**
+   * Asks the known members for an answer, to find out whether this node must fetch from the unknown node in `#stranger`. If a majority has answered
+   * recently, forgets that node instead.
+   */
   #probeMembers(): void {
     const { audience, now, effects, settings } = this.#shared;
     const dueMs = settings.tuning.attemptMs * 2;
@@ -254,7 +259,10 @@ export class Fetcher {
     if (now < this.#probedAt + dueMs) effects.wakeAt(this.#probedAt + dueMs);
   }
 
-  /** Returns a stranger to ask, if no known member answers. */
+  /**
+   * Returns the unknown node in `#stranger` as a peer to fetch from, if no majority of the known members answers, or if this node is the only
+   * voter. Otherwise, returns `undefined`.
+   */
   #strangerToAsk(round: RoundNum): Peer | undefined {
     const node = this.#stranger;
     if (node === undefined) return undefined;
@@ -270,7 +278,8 @@ export class Fetcher {
     if (!decidesAlone || node.id !== this.#reported) effects.emit({ type: 'difference', reason });
     if (decidesAlone) this.#reported = node.id;
     this.#stranger = undefined;
-    // If this node is the only voter, it learns no entries from the answer. But the answer may reveal that its own storage was rolled back.
+    // A sole voter asks the unknown node too, but takes no entries from the answer. It only checks whether the answer reveals that
+    // its own storage was rolled back.
     return { ...peers.blank(node, now), committed: round };
   }
 
@@ -309,7 +318,7 @@ export class Fetcher {
     if (asked?.peer === sender.id && (retained > asked.from || committed < asked.from)) this.#asked = undefined;
   }
 
-  /** Asks a member for its progress. If `node` is this node itself, updates `stored` instead. */
+  /** Asks a member for its progress, which includes how much of the log it has stored. If `node` is this node, updates `shared.stored` instead. */
   probe(node: NodeId): void {
     const { audience, self } = this.#shared;
     if (node === self.id) return this.#shared.checkStored();
@@ -318,8 +327,8 @@ export class Fetcher {
   }
 
   /**
-   * Reports this node's progress. If `reply` is true, the receivers answer with their own progress. An answer waits until the storage has
-   * the reported entries, unless it `isUrgent`.
+   * Sends this node's progress. If `reply` is true, the message is a request, and the receivers answer with their own progress. If `reply` is
+   * false, the message waits until the reported entries are on this node's disk, unless `isUrgent` is true.
    */
   sendProgress(to: readonly NodeInfo[], reply: boolean, isUrgent = false): void {
     const { effects, learner, peers } = this.#shared;
@@ -335,8 +344,9 @@ export class Fetcher {
   }
 
   /**
-   * Sends a restarted peer the last vote of its previous life, so that the peer can detect a rolled-back storage (H9). This message precedes the
-   * one that lets the peer vote. Waiting for the peer's own progress request is not enough: the answer may be lost, or wait for the disk.
+   * Sends a restarted peer the last vote that it cast before the restart, so that the peer can detect that its storage was rolled back (H9). This
+   * message goes out before the `announced` message, which lets the peer vote again. It is not enough to include the vote in the answer to the
+   * peer's own progress request, because that answer may be lost, or wait for the disk.
    */
   remind(node: NodeInfo, life: LifeId): void {
     const seen = this.#shared.peers.get(node.id)?.seen;

@@ -27,8 +27,8 @@ export class Progress {
   }
 
   /**
-   * Asks the other nodes for their progress until a majority has answered. Keeps asking while `isOutside` is true: this node is passive, or no
-   * member.
+   * Asks the other nodes for their progress until a majority has answered. Keeps asking while `isOutside` is true, which means that this node does
+   * not vote, or is not a member.
    */
   ask(isOutside: boolean): void {
     const { audience } = this.#shared;
@@ -36,7 +36,7 @@ export class Progress {
     if (this.#question.take(this.#shared)) this.#fetcher.sendProgress(audience, true);
   }
 
-  /** Reports the leader's progress to members that are behind and do not advance by themselves. */
+  /** Sends this leader's progress to each member that is behind and has not advanced for a while, so that the member fetches the missing entries. */
   report(): void {
     const { audience, learner, now, effects, peers, settings } = this.#shared;
     const { retransmitMs } = settings.tuning;

@@ -4,7 +4,7 @@ import { clusterIdOf, isSameProposal } from '../terms/cluster-id.ts';
 import { Resend } from '../terms/resend.ts';
 import { concurrencyDefault } from '../terms/settings.ts';
 
-/** The previous incarnation seen under a founder's id. If it sends messages again, two processes may be running under that id. */
+/** The incarnation that previously used a founder's id. If that incarnation sends messages again, two processes may be running under the id. */
 interface Rival {
   readonly incarnation: IncarnationId;
   readonly heardAt: number;
@@ -12,15 +12,19 @@ interface Rival {
   readonly alternations: number;
 }
 
-/** After this many alternations, two processes must be running. A few late frames from a former life would not cause that many. */
+/**
+ * If the messages of two incarnations with one id alternate this many times, two processes must be running. A few late frames from before a restart
+ * would not cause that many alternations.
+ */
 const alternationsMin = 4;
 
 /**
  * Founds a cluster at most once, after all its founders have met (rule P10).
  *
- * The founders exchange `meet` messages. Once all other founders propose the same founding as this node, this node stores a *bond*: its durable
- * decision to take part in this founding and no other. If this node first learns of another founder's bond, it adopts that bond, even if the
- * bond contains a former incarnation of this node. The cluster is founded once all founders are bound to the same founding.
+ * The founders exchange `meet` messages, each with a proposed *founding* (the cluster's initial configuration). Once all other founders propose the
+ * same founding as this node, this node stores a *bond*: its durable decision to take part in this founding and no other. If this node first learns
+ * of another founder's bond, it adopts that bond, even if the bond contains a former incarnation of this node. The cluster is founded once all
+ * founders are bound to the same founding.
  *
  * A bond ends only if its node loses its storage. So two foundings are possible only if every founder loses its storage in between.
  */
@@ -31,17 +35,20 @@ export class Founder {
   readonly #isForbidden: (founding: Founding | undefined) => boolean;
   readonly #met = new Map<NodeId, IncarnationId>();
   readonly #rivals = new Map<NodeId, Rival>();
-  /** The founding that each founder last proposed. */
+  /** For each other founder, the initial configuration that it last proposed, as the cluster id that results from it. */
   readonly #heard = new Map<NodeId, string>();
-  /** The foundings to which each other founder has been bound, in all of its lives. */
+  /**
+   * For each other founder, the cluster ids of the initial configurations to which it has durably bound itself. There can be several if the
+   * founder has lost its storage.
+   */
   readonly #bonds = new Map<NodeId, Set<string>>();
   #bond: Founding | undefined;
-  /** The founding to which another founder is bound, and which this node will adopt. */
+  /** An initial configuration to which another founder has durably bound itself. This node binds itself to it, too, unless it is already bound. */
   #adopted: Founding | undefined;
   /** The time at which this node last met a new incarnation of a founder. */
   #metAt = Number.NEGATIVE_INFINITY;
   #bondTicket = 0;
-  /** True once this node has told the other founders of its bond. */
+  /** True once this node has told the other founders that it is durably bound to the founding in `#bond`. */
   #isBondSent = false;
   readonly #resend = new Resend();
   #waitingForBefore = '';
@@ -63,7 +70,7 @@ export class Founder {
     return this.#shared.settings.initial.members;
   }
 
-  /** The founding that this node proposes, with the incarnations of the founders that it has met. */
+  /** The initial configuration that this node proposes, with the incarnations of the founders that it has met so far. */
   get #proposal(): Founding {
     const { concurrency = concurrencyDefault, snapshot } = this.#shared.settings.initial;
     const incarnations = this.#members.flatMap(({ id }) => {
@@ -74,7 +81,8 @@ export class Founder {
   }
 
   /**
-   * The founding that this node sends to the other founders. Once the node is bound, not even a restart with different options changes it.
+   * The initial configuration that this node sends to the other founders: the one to which it has durably bound itself, or else its current
+   * proposal. Once the node is bound, not even a restart with different options changes the result.
    */
   get #stated(): Founding {
     return this.#bond ?? this.#proposal;
@@ -86,7 +94,7 @@ export class Founder {
     return this.#members.map(({ id }) => id).filter((id) => !this.#met.has(id));
   }
 
-  /** Restores the bond that the storage contains. */
+  /** Restores, from the storage, the initial configuration to which this node bound itself before a restart. */
   restore(founding: Founding): void {
     this.#bond = founding;
   }
@@ -101,8 +109,8 @@ export class Founder {
     if (now) this.#resend.reset();
     if (!this.#resend.take(this.#shared)) return;
     const others = this.#members.filter((member) => member.id !== self.id);
-    // The bond must be durable before the other founders hear of it. After that, this node must not tell them of any other
-    // founding.
+    // Send nothing while the `bind` record is being written. The other founders must not hear of this node's decision before it is durable, and
+    // after the decision, this node must not propose any other founding.
     this.#isBondSent = this.#isBound;
     if (this.#bond === undefined || this.#isBound) {
       effects.send(others, { type: 'meet', incarnation, founding: this.#stated, bound: this.#isBound });
@@ -126,7 +134,7 @@ export class Founder {
     return clusterIdOf(this.#shared.settings.cluster, founding);
   }
 
-  /** True once the bond is durable, so that other founders may hear of it. */
+  /** True once this node's decision for one founding (`#bond`) is on disk, so that other founders may hear of it. */
   get #isBound(): boolean {
     return this.#bond !== undefined && this.#bondTicket <= this.#shared.writes.durable;
   }
@@ -137,7 +145,8 @@ export class Founder {
     if (settings.origin !== 'founder' || !this.#members.some((member) => member.id === sender.id)) return;
     if (!isSameProposal(message.founding, this.#stated)) return this.#reportDifference(sender.id, message.founding);
     const isNews = message.bound ? this.#noteBond(sender.id, message.founding) : this.#noteMeeting(sender, message);
-    // If two processes run under one id, each of their messages seems to be new, and immediate answers would cause a message storm.
+    // Answer new information at once, unless two processes seem to run under one id. Each of their alternating messages would look new, and the
+    // immediate answers would cause a message storm.
     if (isNews && !this.#hasRival) this.sendFounding(true);
     else this.#conclude();
   }
@@ -164,8 +173,8 @@ export class Founder {
   }
 
   /**
-   * Reports a founder that is bound to another founding. This can happen if founders lose their storage while they meet. In that
-   * case, no entry has been appended, and no entry can be appended.
+   * Reports a founder that has durably bound itself to a different founding than this node, so that the cluster cannot form. This can happen if
+   * founders lose their storage during the founding. No entry has been appended then, and none can be appended.
    */
   #reportConflict(peer: NodeId): void {
     const reason =
@@ -189,8 +198,8 @@ export class Founder {
   }
 
   /**
-   * Detects two processes that take part in the founding under one id. The process with the greater incarnation must stop, so that
-   * all founders make the same decision.
+   * Records that a founder's incarnation has changed. If the two incarnations keep alternating, two processes run under one id, and this node tells
+   * the one with the greater incarnation to stop. With that rule, all founders choose the same process.
    */
   #rival(sender: NodeInfo, before: IncarnationId, incarnation: IncarnationId): void {
     const { now, effects, settings } = this.#shared;
@@ -226,15 +235,14 @@ export class Founder {
   }
 
   /**
-   * Binds this node to the founding on which all founders agree, or to which another founder is bound. First waits a moment, so
-   * that a cluster that is already running can answer. Otherwise, a second set of processes with empty disks could found a second
-   * cluster.
+   * Durably binds this node to the founding on which all founders agree, or to which another founder is bound. First waits `foundingDelayMs`, so
+   * that a cluster that is already running can answer. Otherwise, a second set of processes with empty disks could found a second cluster.
    */
   #agree(): void {
     const { effects, now, settings } = this.#shared;
     const founding = this.#adopted ?? this.#agreed;
     if (this.#bond !== undefined || founding === undefined || this.#isForbidden(founding)) return;
-    // Waits, because the cluster named by the `clusterId` option may still answer.
+    // This founding would not create the cluster that the `clusterId` option names. Keep waiting, because that cluster may still answer.
     if (settings.clusterId !== undefined && settings.clusterId !== this.#clusterIdOf(founding)) return;
     const due = this.#metAt + settings.tuning.foundingDelayMs;
     if (now < due) effects.wakeAt(due);
@@ -246,7 +254,7 @@ export class Founder {
     this.#bondTicket = this.#shared.effects.persist([{ type: 'bind', founding }]);
   }
 
-  /** Tells the other founders of the bond once it is durable. */
+  /** Called after each durable write. Once the `bind` record is on disk, tells the other founders that this node is bound. */
   persisted(): void {
     if (this.#isBound && !this.#isBondSent) this.sendFounding(true);
   }

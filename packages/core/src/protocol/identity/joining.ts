@@ -6,11 +6,12 @@ import { clusterIdOf } from '../terms/cluster-id.ts';
 const contradictionMs = 2_000;
 
 /**
- * The time after which a cluster that no longer answers is ignored, in milliseconds. The node sends a request at least every 2 s.
+ * A cluster that has not answered for this many milliseconds is no longer considered for joining. A running cluster answers more often, because
+ * this node sends a request at least every 2 s.
  */
 const silenceMs = 10_000;
 
-/** The maximum number of clusters that are compared. */
+/** The maximum number of answering clusters that this node remembers while it decides which one to join. Further ones are ignored. */
 const candidatesMax = 8;
 
 interface CandidateCluster {
@@ -24,13 +25,14 @@ interface CandidateCluster {
  * Finds the cluster for a node that does not know where it belongs: a new node, or a member that has lost its disk (see Identity in
  * docs/protocol.md).
  *
- * The node trusts only the members in its `members` option. A founder joins immediately if the founding contains its current incarnation.
+ * The node trusts only the members in its `members` option. It joins at once if the initial configuration of the answering cluster contains the
+ * node's current incarnation, because the node is then one of its founders.
  */
 export class Joining {
   readonly #shared: SharedState;
   readonly #onFounded: (founding: Founding) => void;
   readonly #candidates = new Map<ClusterId, CandidateCluster>();
-  /** The first cluster that has answered this node or one of its former lives. */
+  /** The first running cluster that has answered this node, now or before a restart. This node must not found any other cluster. */
   #lateFor: ClusterId | undefined;
   /** The time at which this node began to wait for an answer after a restart; `undefined` once the silence has been reported. */
   #silentSince: number | undefined = Number.NEGATIVE_INFINITY;
@@ -40,7 +42,7 @@ export class Joining {
     this.#onFounded = onFounded;
   }
 
-  /** True if a running cluster has answered this node or one of its former lives. */
+  /** True if a running cluster has answered this node, now or before a restart. */
   get isLate(): boolean {
     return this.#lateFor !== undefined;
   }
@@ -68,8 +70,9 @@ export class Joining {
       return this.#refuse(sender, `the peer belongs to the cluster ${cluster}, but the clusterId option is ${wanted}`);
     const isNamed = founding.incarnations.some(([id, named]) => id === self.id && named === incarnation);
     if (isNamed || wanted === cluster) {
-      // If the log lists another incarnation under this node's id, the members need a moment to check whether that one still runs, so this node is
-      // held back. It still joins now, because another cluster would grant a request that names no cluster.
+      // If the log lists another incarnation under this node's id, the members need a moment to check whether that incarnation still runs. Until
+      // `heldBackUntil`, this node neither gets the state nor appends. It still joins now, so that its `rejoin` requests name this cluster. A
+      // request that names no cluster could be granted by another cluster.
       const isOwned = !isNamed && receiver?.incarnation !== undefined && this.#shared.clusterId === undefined;
       if (isOwned) this.#shared.heldBackUntil = now + Math.min(contradictionMs, settings.tuning.challengeMs);
       this.#onFounded(founding);

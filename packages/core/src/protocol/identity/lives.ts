@@ -15,7 +15,7 @@ import { IdentityConflict } from '../terms/invariant.ts';
 import { hasAnswers } from '../terms/quorum.ts';
 import { Resend } from '../terms/resend.ts';
 
-/** The maximum number of tracked incarnations, and of tracked lives for each of them. */
+/** The maximum number of tracked incarnations, and of tracked lives (runs of a process, from start to end) for each incarnation. */
 const trackedMax = 64;
 const livesMax = 4;
 
@@ -25,13 +25,16 @@ const answeredMax = 32;
 interface Challenge {
   readonly nonce: number;
   readonly createdAt: number;
-  /** The lives that were known when the challenge was created. Only answers from these lives can prove that two of them overlap. */
+  /**
+   * The lives (runs of the process) that this node had heard from when it created the challenge. Only answers from these lives can prove that two
+   * of them run at the same time.
+   */
   readonly known: ReadonlySet<LifeId>;
   /** The lives that have answered. The value is true if the life has voted. */
   readonly answers: Map<LifeId, boolean>;
 }
 
-/** The recent lives of one incarnation of another node, and the last challenge sent to it. */
+/** The recent lives (runs of the process) of one incarnation of another node, and the last challenge that this node sent to the incarnation. */
 interface Tracked {
   readonly node: NodeId;
   readonly incarnation: IncarnationId;
@@ -41,14 +44,15 @@ interface Tracked {
 }
 
 /**
- * Detects two processes that run on copies of one storage: an incarnation must have only one life at a time (rule P15).
+ * Detects two processes that run on copies of one storage. A *life* is one run of a node's process, and an *incarnation* is the identity that its
+ * storage holds. An incarnation must have only one life at a time (rule P15).
  *
  * A restarted node sends `announce`. Each member replies with a `challenge`, which every running life of the incarnation answers. The member
  * acknowledges the first life that answers. The node votes only after a majority has acknowledged it. If two lives answer, the member sends
  * `overlap`, and at least one of them stops.
  *
- * Merely hearing from two lives proves nothing, because late frames of a former life look the same. Two lives are provably running at the same
- * time if both answer a challenge that was created after both were known.
+ * Merely hearing from two lives proves nothing, because a late frame from before a restart looks like a message from a second process. Two lives
+ * are provably running at the same time if both answer a challenge that was created after both were known.
  */
 export class Lives {
   readonly #shared: SharedState;
@@ -56,12 +60,12 @@ export class Lives {
   readonly #onFinished: (node: NodeId, incarnation: IncarnationId) => void;
   readonly #tracked = new Map<IncarnationId, Tracked>();
   readonly #answered = new Map<number, NodeId>();
-  /** The members that have acknowledged this life's announcement. */
+  /** The members that have acknowledged the `announce` message of this process. */
   readonly #knownBy = new Set<NodeId>();
   /** The time at which the announcement had been acknowledged by a majority of the members. */
   #knownSince: number | undefined;
   readonly #resend = new Resend();
-  /** The incarnation that this life is announcing; `undefined` once the life is confirmed. */
+  /** The incarnation that this process is announcing; `undefined` once a majority has confirmed that the process may vote. */
   #announcing: IncarnationId | undefined;
 
   constructor(shared: SharedState, onFinished: (node: NodeId, incarnation: IncarnationId) => void) {
@@ -69,7 +73,7 @@ export class Lives {
     this.#onFinished = onFinished;
   }
 
-  /** Announces this life until a majority of the members has answered. The node does not vote before that. */
+  /** Announces the start of this process to the members, until a majority has acknowledged it. The node does not vote before that. */
   announce(): void {
     const { audience, incarnation, now, effects, settings, window } = this.#shared;
     const announcing = this.#shared.isConfirmed ? undefined : incarnation;
@@ -85,7 +89,8 @@ export class Lives {
     const voters = window.latest?.members ?? [];
     const isKnown = hasAnswers(voters, (id) => id === this.#shared.self.id || this.#knownBy.has(id));
     if (isKnown) this.#knownSince ??= now;
-    // Waits a little longer, because another life of this incarnation may be slower to answer the challenge.
+    // After a majority has acknowledged this process, wait `retransmitMs` longer. A second process with a copy of this storage may be slower to
+    // answer the members' challenges.
     const due = voters.length === 1 ? now : (this.#knownSince ?? now) + settings.tuning.retransmitMs;
     if (isKnown && now >= due) {
       this.#shared.isConfirmed = true;
@@ -95,17 +100,17 @@ export class Lives {
     if (this.#resend.take(this.#shared, false)) effects.send(audience, { type: 'announce', incarnation });
   }
 
-  /** Handles a member's answer to the announcement of this life. */
+  /** Handles a member's acknowledgement of this process's `announce` message. */
   announced(sender: Sender, { life }: AnnouncedMessage): void {
-    // An acknowledgement counts only if this node has answered the sender's challenge under its current incarnation. A late one may concern the
-    // incarnation that `forceActive` had set.
+    // An acknowledgement counts only if this node has answered the sender's challenge under its current incarnation. A late acknowledgement may
+    // concern a previous incarnation, which this node used after `forceActive`.
     if (life !== this.#shared.settings.life || ![...this.#answered.values()].includes(sender.id)) return;
     this.#knownBy.add(sender.id);
   }
 
   /**
-   * Handles the announcement of another node's life. Challenges its incarnation, because the new life must not vote while an
-   * earlier one still answers.
+   * Handles the `announce` message of a restarted node. Asks all processes with its incarnation to answer, because the new process must not vote
+   * while an earlier one is still running.
    */
   heardAnnouncement(sender: Sender, { incarnation }: AnnounceMessage): void {
     const tracked = this.#note(sender, incarnation);
@@ -116,7 +121,10 @@ export class Lives {
     this.#shared.effects.send([this.#shared.nodeOf(sender.id)], { type: 'announced', life: sender.life });
   }
 
-  /** Handles a vote, or a request to rejoin. If the messages of two lives alternate, challenges their incarnation. */
+  /**
+   * Notes the sender of a vote or of a `rejoin` request. If the messages of two lives of one incarnation alternate, both may be running, so this
+   * node challenges them to answer.
+   */
   heardVote(sender: Sender, incarnation: IncarnationId): void {
     const before = this.#tracked.get(incarnation)?.lives.get(sender.life);
     const tracked = this.#note(sender, incarnation);
@@ -162,8 +170,8 @@ export class Lives {
   }
 
   /**
-   * Returns whether an incarnation still answers. While the result is `waiting`, each call sends the challenge, and the caller must call
-   * again. A challenge that was created before `from` proves nothing, because it may have been lost.
+   * Checks whether any process with this incarnation still answers a challenge. While the result is `'waiting'`, each call sends the challenge, and
+   * the caller must call again. A challenge from before the time `from` is discarded: it may have been lost, so a missing answer proves nothing.
    */
   livenessOf(node: NodeId, incarnation: IncarnationId, from: number): 'waiting' | 'alive' | 'silent' {
     const { now, settings } = this.#shared;
@@ -183,7 +191,8 @@ export class Lives {
     const incarnation = this.#shared.window.incarnationOf(node);
     if (incarnation === undefined || node === this.#shared.self.id) return;
     const tracked = this.#track(node, incarnation);
-    // Reuses the existing challenge, because a new one would delay any node that is waiting to replace this incarnation.
+    // Resend the existing challenge, if there is one. A new challenge would restart the wait of `challengeMs`, and so delay any node that is
+    // waiting to replace this incarnation.
     if (tracked.challenge === undefined) this.#challenge(tracked);
     else this.#send(tracked, tracked.challenge);
   }
@@ -208,12 +217,16 @@ export class Lives {
     this.#note(sender, incarnation);
     challenge.answers.set(sender.life, voted);
     if (challenge.answers.size === 1) return this.#acknowledge(sender);
-    // If a life sent its first message after the challenge, it may have started after the other life ended.
+    // Two lives have answered. If one of them was unknown when the challenge was created, it may have started after the other one ended. That
+    // proves no overlap, so challenge both again.
     if (!isKnown || [...challenge.answers.keys()].some((life) => !challenge.known.has(life))) this.#challenge(tracked);
     else this.#reportOverlap(tracked, challenge);
   }
 
-  /** Reports two lives that have answered the same challenge. */
+  /**
+   * Tells two processes with the same incarnation of each other, because both have answered one challenge. If both have voted, the votes of their
+   * incarnation no longer count.
+   */
   #reportOverlap({ incarnation, node }: Tracked, { answers, nonce }: Challenge): void {
     const { finished, effects } = this.#shared;
     const to = [this.#shared.nodeOf(node)];

@@ -17,22 +17,24 @@ import { Resend } from '../terms/resend.ts';
 import type { Lives } from './lives.ts';
 
 /**
- * After this many unsuccessful requests from a node, voters that do not lead append its `rejoin` entry, and bid for leadership to do so. The
- * number is greater if the entry replaces an incarnation, because the leader must first challenge that incarnation.
+ * Normally, the leader appends the `rejoin` entry that a node requests. After this many unsuccessful requests, the other voters append it, and
+ * start an election to do so. The second limit applies if the entry replaces an earlier incarnation of the node. It is greater, because the leader
+ * must first wait to see whether that incarnation still answers.
  */
 const requestsMin = 3;
 const requestsMinToReplace = 10;
 
 /**
- * Only one in this many of a voter's `rejoin` appends may depose a working leader. On slow disks, the leader may still be handling the request
- * when the voters step in. But the leader may also not hear the requester, which would then never get its vote.
+ * A voter that appends a `rejoin` entry in place of the leader may depose a working leader on only one in this many tries. It does so rarely,
+ * because a leader with a slow disk may still be handling the request. It must do so sometimes, because the leader may not hear the requesting
+ * node, which would then never become a voter.
  */
 const grantsPerDeposal = 5;
 
-/** A newcomer gives up if the incarnation to be replaced keeps answering for this many milliseconds. */
+/** A node that wants to rejoin stops with an error if another process with its id keeps answering the members for this many milliseconds. */
 const occupiedMs = 30_000;
 
-/** Two requests from one node belong to the same series if they are at most this many milliseconds apart. */
+/** Two `rejoin` requests from one node count as repetitions of one request if they are at most this many milliseconds apart. */
 const requestGapMsMax = 10_000;
 
 /** A request from another node to rejoin. */
@@ -40,13 +42,15 @@ interface Request {
   readonly incarnation: IncarnationId;
   readonly firstAt: number;
   heardAt: number;
-  /** The incarnation to be replaced. Set only if that incarnation did not answer the last challenge. */
+  /**
+   * The node's old incarnation, which the request would replace. Set only if that incarnation did not answer the last check whether it still runs.
+   */
   silent: IncarnationId | undefined;
-  /** The attempt at which the incarnation to be replaced was first found running. */
+  /** The `attempt` number of the first request that was refused because the node's old incarnation is still running. */
   refusedAttempt: number | undefined;
   /** Until this time, the `rejoin` entry appended for the request may still take effect. */
   grantedUntil: number;
-  /** How often this node has appended an entry for this incarnation, in all series of requests. */
+  /** How often this node has appended a `rejoin` entry for this incarnation. A pause in the requests does not reset the count. */
   grants: number;
 }
 
@@ -56,8 +60,8 @@ type AppendRejoin = (rejoin: Rejoin, sparesLeader: boolean) => void;
 /**
  * Records a new incarnation in the log, for this node or for a peer, so that the node may vote (rule P10).
  *
- * A new member, or one that has lost its disk, repeats a `rejoin` request (`ask`). The receivers (`asked`) first check that the old incarnation,
- * if any, no longer answers. Then the leader appends the entry. If the requests continue, the other voters append it in round robin. A new
+ * A new member, or one that has lost its disk, repeats a `rejoin` request (`ask`). The receivers (`asked`) first check that the old incarnation, if
+ * any, no longer answers. Then the leader appends a `rejoin` entry. If the requests continue, the other voters append it in round robin. A new
  * member asks only once it has caught up, so that the majority never depends on a node that cannot vote yet.
  */
 export class Rejoining {
@@ -70,7 +74,7 @@ export class Rejoining {
   #ownFact: MemberFact | undefined;
   #factCluster: ClusterId | undefined;
   #attempt = 0;
-  /** The round that a new member must apply before it asks for its vote. */
+  /** The round that a new member must apply before it asks to become a voter. */
   #catchUpTo: RoundNum = Number.POSITIVE_INFINITY;
   #isCatchingUp = false;
   /** The time at which a member first reported that another process is running under this node's id. */
@@ -99,7 +103,8 @@ export class Rejoining {
     // Only a new member must catch up first. A member that has lost its disk already counts towards the size of the majority.
     const mustWait = fact?.incarnation === undefined && !this.#hasCaughtUp();
     if (this.#isCatchingUp && !mustWait && fact?.incarnation === undefined) {
-      // Restart the count of requests. The leader could grant none of the earlier ones, so they must not make another voter bid.
+      // This node has just caught up, so restart the count of its requests. The leader could not grant the earlier ones, and a high count would
+      // make another voter start an election to append the `rejoin` entry.
       this.#attempt = 0;
       this.#resend.reset();
     }
@@ -108,16 +113,16 @@ export class Rejoining {
     // A request without `since` only asks how the cluster was founded.
     const since = mustWait ? undefined : fact?.since;
     this.#attempt += 1;
-    // Once the request takes effect, no later life of this node may found a cluster. So the request waits until the storage has
-    // recorded that a cluster has answered.
+    // Once a `rejoin` request takes effect, this node must never found another cluster, not even after a restart. So the request is sent only after
+    // the storage has recorded that a running cluster has answered.
     const request = { type: 'rejoin', incarnation, since, attempt: this.#attempt } as const;
     for (const node of audience) effects.sendDurably(node, request);
   }
 
   /**
-   * Returns true once this node has applied everything that its peers had committed when it learned that it is a member. If it became a voter
-   * earlier, majorities would depend on a node that cannot vote yet, and may never get the state. The target round stays fixed, because under
-   * load a new member would never reach the end of the log.
+   * Returns true once this node has applied everything that its peers had committed when it learned that it is a member. If the node became a voter
+   * before that, majorities would depend on a node that cannot vote yet, and that may never get the state. The target round stays fixed, because
+   * under load a new member would never reach the end of the log.
    */
   #hasCaughtUp(): boolean {
     const { isMember, learner, window } = this.#shared;
@@ -128,18 +133,21 @@ export class Rejoining {
 
   /** Handles a peer's report of what the log records about this node. */
   noteFact(cluster: ClusterId, fact: MemberFact | undefined): void {
-    // A peer that lags may only know an earlier record. Before this node has joined, the report may also come from another
-    // cluster.
+    // Ignore a report that is not newer than the known one, because a peer that lags may know only an earlier record of this node. Reports from
+    // different clusters, which can arrive before this node has joined, are not compared.
     const isSame = this.#factCluster === cluster;
     if (fact === undefined || (isSame && this.#ownFact !== undefined && fact.since <= this.#ownFact.since)) return;
     this.#ownFact = fact;
     this.#factCluster = cluster;
     if (fact.incarnation === this.#shared.incarnation) this.#shared.heldBackUntil = Number.NEGATIVE_INFINITY;
-    // The next request can take effect, so it is sent immediately.
+    // With the new record, the next `rejoin` request can succeed, so send it immediately.
     this.#resend.reset();
   }
 
-  /** Reports that the log of a peer which is ahead no longer lists this node. The peer may refuse to send the entries that contain the removal. */
+  /**
+   * Emits a `difference` event if a peer with a longer log no longer lists this node as a member. This node may not learn of its removal in any
+   * other way, because the peer may refuse to send it the entries that contain the removal.
+   */
   noteRemoval({ id }: NodeInfo, { committed, receiver }: FoundedMessage): void {
     const { effects, isMember, learner } = this.#shared;
     if (receiver !== undefined || isMember !== true || committed <= learner.committed) return;
@@ -148,8 +156,8 @@ export class Rejoining {
   }
 
   /**
-   * Handles a request from another node to rejoin. The leader appends the entry. If there seems to be no leader, another member
-   * does.
+   * Handles another node's request to record its incarnation in the log. If this node leads, it appends the `rejoin` entry. If the requests
+   * continue, there seems to be no leader, and the other voters append the entry in round robin.
    */
   asked(sender: NodeInfo, { incarnation, since, attempt }: RejoinMessage): void {
     const { effects, participation, settings, window } = this.#shared;
@@ -158,13 +166,14 @@ export class Rejoining {
     // Only members can rejoin, because anyone on the bus can invent ids (H81).
     if (participation.type !== 'active' || receiver === undefined) return;
     if (since === undefined || receiver.since !== since || receiver.incarnation === incarnation) return;
-    // Do not give a vote to a new member that lacks entries which this node no longer retains. It may have fallen behind since it caught up. A
-    // member that runs an older release even asks before it has any state.
+    // Do not make a new member a voter if it lacks entries that this node has already discarded. A new member normally asks only once it has caught
+    // up, but it may have fallen behind again. With an older release, it even asks before it has any state.
     const lacked = (this.#shared.peers.get(sender.id)?.committed ?? 0) + 1;
     if (receiver.incarnation === undefined && lacked < this.#fetcher.retained) return;
     const request = this.#requestOf(sender.id, incarnation);
     if (effects.now < request.grantedUntil) return;
-    // Every voter checks whether the old incarnation still answers, so that it already has the result if it must append the entry.
+    // Every voter, and not only the leader, checks whether the old incarnation still answers. So a voter already has the result if it must later
+    // append the entry in place of the leader.
     const replaced = receiver.incarnation;
     const isFree = replaced === undefined || this.#isSilent(sender, replaced, request, attempt);
     const rotation = attempt - (replaced === undefined ? requestsMin : requestsMinToReplace);
@@ -194,7 +203,8 @@ export class Rejoining {
     }
     const request = {
       incarnation,
-      // Two processes with the same id may send requests alternately.
+      // Keep the time of the first request although the incarnation has changed, because two processes with the same id may
+      // send requests alternately.
       firstAt: isRecent ? known.firstAt : now,
       heardAt: now,
       silent: undefined,
@@ -210,14 +220,15 @@ export class Rejoining {
   #isSilent(sender: NodeInfo, replaced: IncarnationId, request: Request, attempt: number): boolean {
     const { effects } = this.#shared;
     const state = this.#lives.livenessOf(sender.id, replaced, request.firstAt);
-    // While a new challenge is open, the result of the last one counts, but only for the same incarnation.
+    // While the current check still waits for an answer, use the result of the previous check, if that concerned the same incarnation.
     if (state === 'waiting') return request.silent === replaced;
     request.silent = state === 'silent' ? replaced : undefined;
     if (state === 'silent') return true;
     effects.send([sender], { type: 'occupied', incarnation: replaced });
     request.refusedAttempt ??= attempt;
     const reason = `two processes with different storage are running under the id "${sender.id}": give each process its own id`;
-    // Late requests from a former life prove nothing. Report the conflict only if the requests continue, because then the sender is running.
+    // A single request may be a late message from a process that has ended. Report the conflict only if the requests continue,
+    // because then the sender is running.
     if (attempt > request.refusedAttempt + 1) this.#shared.distrust(sender.id, reason);
     return false;
   }

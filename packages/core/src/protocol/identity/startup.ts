@@ -4,13 +4,13 @@ import type { SharedState } from '../state/shared-state.ts';
 import type { DurableRecord } from '../terms/durable-record.ts';
 
 /**
- * Drives the roles that a node needs at startup: founding, joining, rejoining and the first exchange of progress. Once the node takes part in
- * its cluster, these roles are skipped.
+ * Runs the parts of the protocol (roles) that a node needs at startup: founding, joining, rejoining and the first exchange of progress. Once the
+ * node votes in its cluster, `run` skips them.
  */
 export class Startup {
   readonly #shared: SharedState;
   readonly #roles: Roles;
-  /** This node's peers at the time the startup roles finished; `undefined` until then. */
+  /** The nodes that this node was sending to when the startup work last finished; `undefined` until then. */
   #doneFor: readonly NodeInfo[] | undefined;
   #hasComparedOptions = false;
 
@@ -27,7 +27,10 @@ export class Startup {
     }
   }
 
-  /** Must be called on each step. The roles run again if this node no longer takes part, or if its set of peers has changed. */
+  /**
+   * Continues the startup work, unless it has finished. Must be called on each step. The work begins again if this node no longer votes, is no
+   * longer a member, or has a different set of peers.
+   */
   run(): void {
     const { audience, isMember, participation } = this.#shared;
     const isOutside = participation.type === 'passive' || isMember === false;
@@ -43,8 +46,8 @@ export class Startup {
   }
 
   /**
-   * Reports if the members or the window in the options differ from the log, which takes precedence (H75). Waits until this node has caught
-   * up. Until then, it may only know former members.
+   * Emits a `difference` event if the `members` or `concurrency` option differs from the log, which takes precedence (H75). Does nothing until this
+   * node has caught up, because until then it may know only former members.
    */
   #compareOptions(): void {
     const { learner, effects, participation, settings, window } = this.#shared;

@@ -7,7 +7,7 @@ import type { Mandate } from './mandate.ts';
 
 type Report = readonly [IncarnationId, Proposal];
 
-/** An entry that promises have reported for a round. */
+/** An entry that a voter had accepted for a round, according to its promise (Paxos phase 1b). */
 export interface ReportedEntry {
   readonly entry: Entry;
   /** True if a majority may have accepted the entry. In that case, voters must not reject it. */
@@ -15,12 +15,12 @@ export interface ReportedEntry {
 }
 
 /**
- * Returns the reported entry that a leader proposes in a round; `undefined` if the leader may propose any entry. If voters have
- * rejected an entry in this round, `rejected` is that entry.
+ * Returns the entry that a new leader must propose in a round, because voters have reported it as accepted; `undefined` if the leader may propose
+ * any entry. If voter hooks have rejected an entry in this round, `rejected` is that entry.
  *
- * Reports from any majority of the round's cluster are sufficient: the leader proposes the reported entry with the greatest number, or any
- * entry if this majority reports none (Paxos Made Simple, section 2.2, P2c). The leader may choose the majority. So it avoids the voters
- * that report `rejected`, unless there is no majority without them. In that case, `rejected` may already be committed.
+ * The reports of any majority of the round's voters are sufficient: the leader proposes the reported entry with the greatest coordination number,
+ * or any entry if this majority reports none (Paxos Made Simple, section 2.2, P2c). The leader may choose the majority, so it leaves out the voters
+ * that report `rejected`. If no majority remains without these voters, they count too, because `rejected` may already be committed.
  */
 export function chooseEntry(
   mandate: Mandate,

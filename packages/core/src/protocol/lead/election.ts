@@ -18,7 +18,8 @@ import { bidEnd } from './no-quorum.ts';
 type PromisedRounds = Pick<PromiseMessage, 'incarnation' | 'from' | 'through' | 'accepted'>;
 
 /**
- * Bids for leadership (Paxos phase 1). After a membership change, also collects the promises that the mandate lacks (rule P5).
+ * Runs this node's elections (Paxos phase 1). A *bid* is an attempt to become the leader, and a `Mandate` holds the state of a bid and of the
+ * leadership that follows. After a membership change, this class also collects the promises of the new voters (rule P5).
  *
  * `start` creates a `Mandate` under a new coordination number, and `requestPromises` sends and repeats `prepare`. The answers arrive in
  * `promised` and `abstained`. The node usually stores its own promise last, and `persisted` counts it. Once a majority covers the next round,
@@ -28,16 +29,22 @@ type PromisedRounds = Pick<PromiseMessage, 'incarnation' | 'from' | 'through' | 
  */
 export class Election {
   readonly #shared: SharedState;
-  /** Called when the mandate covers more rounds than before. */
+  /** Called when this node may propose in more rounds than before, because a majority of their voters has promised its number. */
   readonly #onProgress: (mandate: Mandate) => void;
   mandate: Mandate | undefined;
-  /** The last mandate under which voters rejected entries. It is kept until its open rounds are decided. */
+  /**
+   * This node's last mandate (period of leadership) in which voter hooks rejected entries. It is kept until all its proposed rounds are committed,
+   * so that the next mandate knows which entries to replace.
+   */
   former: Mandate | undefined;
   #losses = 0;
   #lostAt = 0;
-  /** The earliest time of the next bid. Each lost bid delays it. */
+  /** The earliest time at which this node may start its next election. Each lost election delays it. */
   #notBefore = 0;
-  /** The delay between the last bid and its first answer. A leader needs several times as long to commit its first entry. */
+  /**
+   * The time from the start of this node's last election to the first promise. It lengthens the back-off on a slow network, because a new leader
+   * needs several times as long to commit its first entry.
+   */
   #answerMs = 0;
   /** The last coordination number under which this node voted for another node. */
   #yieldedTo: CoordNum | undefined;
@@ -52,8 +59,8 @@ export class Election {
   }
 
   /**
-   * Returns true if this node is a voter in any open round, so that it may propose. Returns `undefined` if the voters of the next
-   * round are not known yet. An outdated node must not propose, because its window no longer moves.
+   * Returns true if this node may become the leader, because it is a voter in some round of the window. Returns `undefined` if the voters of the
+   * next round are not known yet. Returns false for an outdated node: it applies no entries, so it never learns the voters of later rounds.
    */
   eligible(): boolean | undefined {
     const { window, learner, outdated } = this.#shared;
@@ -80,8 +87,9 @@ export class Election {
   }
 
   /**
-   * Returns true if this node's own voter hook agrees to the bid. The hook is asked as late as possible, because the node may still accept
-   * another leader's proposals until it has stored its own promise. If the hook abstains, it is asked again after `retransmitMs`.
+   * Returns true if the application's voter hook on this node agrees that this node becomes the leader. Call it just before the node stores its own
+   * promise. Until then, the node may still accept another leader's proposals, which can change the hook's answer. If the hook abstains, it is
+   * asked again after `retransmitMs`.
    */
   #ownVoterAgrees(mandate: Mandate): boolean {
     const { settings, self, now, effects } = this.#shared;
@@ -99,8 +107,9 @@ export class Election {
   }
 
   /**
-   * Bids again under a greater number, because the log cannot continue under the current one. Returns false if the bid must wait. Until another
-   * node leads, this node still counts as the leader, so that its appends stay in the queue.
+   * Starts a new election under a greater coordination number. That is needed to replace a rejected entry, because one number may propose
+   * only one entry per round. Returns false if the election must wait. Until another node leads, this node still counts as the leader, so
+   * that its appends stay in the queue.
    */
   renew(): boolean {
     this.end(false);
@@ -109,18 +118,19 @@ export class Election {
     return this.mandate !== undefined;
   }
 
-  /** Closes rounds, because they are known to be committed. */
+  /** Stops tracking this node's proposals in the rounds `from` to `to`, because these rounds are known to be committed. */
   learned(from: RoundNum, to: RoundNum): void {
     this.mandate?.learned(from, to);
     this.former?.learned(from, to);
     if (this.former?.open.all.length === 0) this.former = undefined;
   }
 
-  /** Ends the bid or the mandate. If `delayed` is set, the next bid waits for a random back-off. */
+  /** Ends this node's election or leadership. If `delayed` is true, its next election waits for a random back-off. */
   end(delayed: boolean): void {
     if ((this.mandate?.open.rejecters.size ?? 0) > 0) this.former = this.mandate;
     const { now, settings } = this.#shared;
-    // A call without a bid in progress must not extend a running back-off. Otherwise, this node might never bid again.
+    // If this node is neither a candidate nor the leader, do not extend a running back-off. Otherwise, repeated calls could keep it from ever
+    // starting another election.
     const isWaiting = this.mandate === undefined && now < this.#notBefore;
     this.mandate = undefined;
     if (!delayed || isWaiting) return;
@@ -179,7 +189,10 @@ export class Election {
     this.#extend(mandate);
   }
 
-  /** Asks the voters that have rejected entries, even if others already form a majority. */
+  /**
+   * Asks for the promises of the voters that have rejected entries, even if the other voters already form a majority. These promises can prove that
+   * a rejected entry is not committed, so that the leader may replace it.
+   */
   #askRejecters(mandate: Mandate): void {
     const { learner, self, window } = this.#shared;
     for (const [node, last] of mandate.awaited) {
@@ -194,8 +207,9 @@ export class Election {
   }
 
   /**
-   * Returns true while a voter that rejected an entry has not yet sent its promise. Without this promise, the leader may have to propose
-   * the entry again. The wait is limited, so that waiting appends do not time out.
+   * Returns true if the leader should delay its proposals, because a voter that rejected an entry has not sent its promise yet. That promise can
+   * prove that the entry is not committed. Without the proof, the leader may have to propose the rejected entry again. The delay is limited, so
+   * that waiting appends do not time out.
    */
   awaitsRejecters(mandate: Mandate): boolean {
     const { now, effects, settings } = this.#shared;
@@ -234,9 +248,9 @@ export class Election {
   }
 
   /**
-   * Adds this node's own promise, but only when it completes a majority. A bid that never gets that far therefore does not make the node refuse
-   * a healthy leader (H56). If a majority has already lost the leader, the node writes its promise in parallel with the others, which saves one
-   * sync.
+   * Makes this candidate promise its own number, but only once that promise completes a majority. After the promise, the node refuses all lower
+   * numbers, so a hopeless election would make it refuse a healthy leader (H56). The exception is an election in which a majority has already lost
+   * the leader (`isUnopposed`). The node then writes its promise in parallel with the other voters, which saves the time of one sync.
    */
   #askSelf(mandate: Mandate, epoch: Epoch, round: RoundNum): void {
     const { acceptor, effects, self } = this.#shared;
@@ -286,7 +300,7 @@ export class Election {
     mandate.abstentions.push({ node: voter.id, data: message.data });
   }
 
-  /** Returns true if the bid or the mandate depends on promises of this incarnation. */
+  /** Returns true if this node's current election or leadership has counted a promise from this incarnation of `node`. */
   restsOn(node: NodeId, incarnation: IncarnationId): boolean {
     return this.mandate?.coverage.has(node, incarnation) === true;
   }
@@ -301,7 +315,10 @@ export class Election {
     return epoch !== undefined && !hasAnswers(epoch.members, mayAgree);
   }
 
-  /** Computes the mandate's horizon: the round up to which it covers every uncommitted round. */
+  /**
+   * Updates `mandate.horizon`: the last round up to which a majority has promised for every uncommitted round. If the horizon includes an
+   * uncommitted round, this node leads.
+   */
   #extend(mandate: Mandate): void {
     const { window, learner } = this.#shared;
     let horizon = learner.committed;

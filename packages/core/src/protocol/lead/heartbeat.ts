@@ -28,7 +28,7 @@ export class Heartbeat {
   send(to: readonly NodeInfo[] | undefined): void {
     const { mandate } = this.#election;
     const { audience, effects, learner, now, settings, writes } = this.#shared;
-    // A leader whose disk is stuck can propose nothing. Its heartbeats would keep the other nodes from replacing it (H47).
+    // A leader whose disk is stuck can propose nothing, so it sends no heartbeats. They would keep the other nodes from replacing it (H47).
     if (mandate?.established !== true || writes.isStuck(now)) return;
     const { number, support } = mandate;
     if (settings.voter.contemplateProposal(learner.committed + 1, number, settings.entries.noop, true).vote === 'nay')
@@ -52,8 +52,8 @@ export class Heartbeat {
 }
 
 /**
- * Returns the last time this mandate had the support of a majority of the next round's voters, judging by their heartbeat answers. Returns
- * minus infinity if no majority has answered yet, and infinity if this node alone is a majority.
+ * Returns the latest time since which a majority of the next round's voters has answered a heartbeat of this leader. Returns minus infinity if no
+ * majority has answered yet, and infinity if this node alone is a majority.
  */
 export function supportedAt({ support }: Mandate, { incarnation, learner, self, window }: ReplicaView): number {
   const epoch = window.epochOf(learner.committed + 1);

@@ -31,12 +31,15 @@ export class Mandate {
   readonly from: RoundNum;
   readonly startedAt: number;
   readonly coverage: PromiseCoverage = new PromiseCoverage();
-  /** The last request for a promise, by epoch and voter. */
+  /**
+   * The last `prepare` message to each voter: its first round and its retransmission timer. The key consists of the epoch (set of
+   * voters) and the voter's id.
+   */
   readonly requests: Map<string, { readonly from: RoundNum; readonly resend: Resend }> = new Map();
   readonly abstentions: EncodedRefusal[] = [];
-  /** True once the mandate has covered at least one round. From then on, this node leads. */
+  /** True once a majority has promised for at least one uncommitted round. From then on, this node leads. */
   established = false;
-  /** The last round up to which the mandate covers all uncommitted rounds. */
+  /** The leader may propose up to this round, because a majority has promised for every uncommitted round up to it. */
   horizon: RoundNum;
   /** This node's own promise, while it is being written to disk. */
   ownPromise: { readonly ticket: number; readonly from: RoundNum } | undefined;
@@ -50,22 +53,28 @@ export class Mandate {
   ownAskAt: number = Number.NEGATIVE_INFINITY;
   /** The time of the last vote from another node. */
   heardAt: number;
-  /** The time at which appends began to wait for promises that a membership change requires. */
+  /** The time at which appends began to wait because the voters after a membership change have not promised yet; `undefined` if none waits. */
   haltedSince: number | undefined;
   /** True if this bid replaces a mandate of this node, because voters have rejected an entry. The node still counts as the leader. */
   isRenewal = false;
-  /** Maps each voter that rejected entries under an earlier mandate to the last round in which it did so. */
+  /**
+   * Maps each voter that rejected entries during this node's previous leadership to the last round in which it did so. The leader briefly waits for
+   * the promises of these voters before it proposes.
+   */
   awaited: ReadonlyMap<NodeId, RoundNum> = new Map();
   readonly #reports = new Map<RoundNum, Map<IncarnationId, Proposal>>();
-  /** The rounds before the mandate, and those for which a promise has reported a proposal. */
+  /** The rounds for which a promise has reported an accepted proposal, and all rounds before `from`. */
   readonly #reported = new RoundSet();
 
   readonly open: OpenRuns = new OpenRuns();
-  /** The rounds in which nothing can be proposed any more, because they are open or known to be committed. */
+  /** The rounds in which this leader cannot propose any more, because it has already proposed there, or they are known to be committed. */
   readonly taken: RoundSet;
   /** The next round in which to propose. */
   next: RoundNum;
-  /** A new mandate immediately proposes entries in all free rounds up to this one. */
+  /**
+   * The leader proposes in all free rounds up to this one without waiting for appends, with no-ops if necessary.
+   * `undefined` until it first proposes.
+   */
   fillThrough: RoundNum | undefined;
 
   readonly support: Support = { beat: 0, sentAt: new Map(), answers: new Map() };
@@ -90,7 +99,7 @@ export class Mandate {
 
   /**
    * Returns the greatest round up to `through` in which a promise has reported an accepted proposal. If there is no such round,
-   * returns a round before the mandate.
+   * returns a round before `from`.
    */
   reportedUpTo(through: RoundNum): RoundNum {
     return this.#reported.lastUpTo(through);
@@ -101,7 +110,7 @@ export class Mandate {
     for (const proposal of proposals) {
       const { round, number } = proposal;
       this.#reported.add(round);
-      // Earlier promises have already decided which entry is proposed in this round.
+      // This round is already proposed or committed, so a later report cannot change its entry.
       if (this.taken.has(round)) continue;
       const reports = this.#reports.get(round) ?? new Map<IncarnationId, Proposal>();
       this.#reports.set(round, reports);
@@ -118,7 +127,7 @@ export class Mandate {
     return reports;
   }
 
-  /** Closes rounds, because they are known to be committed. */
+  /** Stops tracking the proposals in the rounds `from` to `to`, because these rounds are known to be committed. */
   learned(from: RoundNum, to: RoundNum): void {
     this.taken.add(from, to);
     this.open.close(from, to);

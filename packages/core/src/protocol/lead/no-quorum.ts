@@ -19,8 +19,8 @@ export function isUnanswered(shared: SharedState, mandate: Mandate, isWaiting: b
   const { now, settings, transferredAt, window } = shared;
   if (!mandate.established) return now >= bidEnd(shared, mandate);
   const timeoutMs = settings.tuning.attemptMs * 2;
-  // After a membership change, the promises of the new voters may never arrive. The leader then has no open round whose age would reveal
-  // the stall.
+  // After a membership change, the leader cannot propose until the new voters have promised, and their promises may never arrive. No proposal is
+  // then pending whose age would reveal the stall, so `haltedSince` measures it.
   const isHalted = isWaiting && mandate.next > mandate.horizon && mandate.horizon < window.reach;
   mandate.haltedSince = isHalted ? (mandate.haltedSince ?? now) : undefined;
   const [oldest] = mandate.open.all;
@@ -30,8 +30,9 @@ export function isUnanswered(shared: SharedState, mandate: Mandate, isWaiting: b
 }
 
 /**
- * Returns the failure for an attempt that did not win a majority. The failure names the members that did not agree. If the entry was
- * proposed, uses the votes in its round. Otherwise, uses the votes in the election. `heard` contains other members that have answered.
+ * Returns the failure for an attempt that did not win a majority. The failure names the members that did not agree. If the entry was proposed in
+ * the round `placed`, they follow from the votes in that round, and otherwise from the votes in the election. `heard` contains further members that
+ * have answered, and so are not listed as unreachable.
  */
 export function noQuorum(
   shared: SharedState,

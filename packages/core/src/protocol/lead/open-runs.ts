@@ -4,7 +4,10 @@ import { Resend } from '../terms/resend.ts';
 import { endOf } from '../terms/run.ts';
 import type { Tuning } from '../terms/settings.ts';
 
-/** An entry of at least this size, in bytes, is offered to the members before it gets a round. */
+/**
+ * An entry of at least this size, in bytes, is sent to the members before it gets a round, so that its transfer does not
+ * stall the log (see `Offers`).
+ */
 export const offeredBytesMin: number = 256 * 1024;
 
 /** The maximum time for which a proposal may queue behind earlier ones on a slow link, in milliseconds. */
@@ -13,7 +16,7 @@ const delayMsMax = 250;
 /** This many bytes of proposals may always be in flight, however slow the links are. */
 const sentBytesMin: number = 256 * 1024;
 
-/** Entries of consecutive rounds that may share a message. */
+/** A run: the proposed entries of consecutive rounds, which can be sent in one `propose` message. */
 export interface ProposedRun {
   readonly from: RoundNum;
   entries: Entry[];
@@ -35,13 +38,16 @@ export interface OpenRun extends ProposedRun {
   readonly votes: NodeId[];
   readonly openedAt: number;
   readonly resend: Resend;
-  /** A rejection concerns one round, so a run with rejections has one entry. */
+  /** The voters whose hooks have rejected the entry. A rejection concerns one round, so a run with rejections has only one entry. */
   readonly rejections: EncodedRefusal[];
   /** The time of the first rejection. */
   rejectedAt: number;
 }
 
-/** Returns true if entries from the round `from` on may follow a run in one message. */
+/**
+ * Returns true if entries that begin in the round `from` can be sent in the same message as `run`. They must follow it directly, fit into
+ * `bytesMax`, and not differ in `isRepeated`.
+ */
 export function continues(
   run: ProposedRun,
   from: RoundNum,
@@ -81,9 +87,12 @@ export function joined(runs: readonly OpenRun[], bytesMax: number): (ProposedRun
 export class OpenRuns {
   /** The total size of the entries, in bytes. */
   bytes = 0;
-  /** The total size of the entries that were not offered before, in bytes. Their proposals may still be in flight. */
+  /**
+   * The total size of the entries whose bytes travel with their proposals, and so may still be in flight. Large entries do not count, because they
+   * were sent to the members in advance.
+   */
   sentBytes = 0;
-  /** The time at which an entry was last committed under the mandate. */
+  /** The time at which this leader last committed an entry. */
   committedAt: number = Number.NEGATIVE_INFINITY;
   /** The greatest round in which this leader's own acceptance is durable; 0 before the first acceptance. */
   ownAccepted: RoundNum = 0;
@@ -92,7 +101,7 @@ export class OpenRuns {
   readonly #runs: OpenRun[] = [];
   /** For each node, the greatest round in which it has accepted an entry, and the time of its last acceptance. */
   readonly #accepted = new Map<NodeId, { readonly through: RoundNum; readonly at: number }>();
-  /** The time from proposal to acceptance, in milliseconds, as last measured in an open round. */
+  /** The time that a voter last took to accept a proposal for an uncommitted round, in milliseconds. */
   #acceptedInMs = 0;
   #sentBytesMax = sentBytesMin;
   /** The shortest time from a proposal to its commit, in milliseconds. */
@@ -122,7 +131,7 @@ export class OpenRuns {
     this.sentBytes += sentBytesOf(entry);
   }
 
-  /** Returns the runs of exactly the open rounds from `from` to `to`. */
+  /** Returns the runs that contain the uncommitted proposals of the rounds `from` to `to`. A run that crosses either bound is split first. */
   within(from: RoundNum, to: RoundNum): OpenRun[] {
     return from > to ? [] : this.#runs.slice(this.#splitAt(from), this.#splitAt(to + 1));
   }
@@ -165,8 +174,8 @@ export class OpenRuns {
     this.#accepted.set(node, { through: Math.max(to, this.#accepted.get(node)?.through ?? 0), at: now });
     const open = this.get(to);
     if (open === undefined) return;
-    // If a later round was accepted first, this proposal was lost, not slow. If its delay were measured, each loss would delay the next resend
-    // further.
+    // Measure the delay only if no voter has accepted a later round yet. Otherwise, this proposal was lost and resent, not slow. Such a delay would
+    // lengthen the wait before each resend, and further with every loss.
     const isOvertaken = [...this.#accepted.values()].some(({ through }) => through > to);
     if (!isOvertaken) this.#acceptedInMs = now - open.openedAt;
   }
@@ -207,7 +216,10 @@ export class OpenRuns {
     return index + 1;
   }
 
-  /** Lists each round on its own, because it makes no difference where the runs are split. */
+  /**
+   * Returns the private fields for `fingerprint`, which compares replicas. Lists each round on its own, so that the result does not depend
+   * on where the runs are split.
+   */
   privateFields(): object {
     const roundsOf = ({ from, entries, bytes: _bytes, isRepeated, ...answers }: OpenRun): object[] =>
       entries.map((entry, at) => {

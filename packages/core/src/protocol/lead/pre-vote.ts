@@ -15,7 +15,7 @@ export class PreVote {
     this.#fetcher = fetcher;
   }
 
-  /** The members that have sent a message recently, while the bid was waiting. */
+  /** The members that have sent a message within the last `attemptMs`, and since this node began to wait for permission to start an election. */
   get #answered(): readonly NodeId[] {
     const { audience, now, peers, settings } = this.#shared;
     const since = Math.max(this.#wait?.since ?? Number.POSITIVE_INFINITY, now - settings.tuning.attemptMs);
@@ -23,8 +23,8 @@ export class PreVote {
   }
 
   /**
-   * The members that a `NoQuorumError` must not list as unreachable. Empty if a majority answers but still allows no bid, because then the votes
-   * of these members are missing too.
+   * The members that a `NoQuorumError` must not list as unreachable, because they have answered during the pre-vote. The list is empty if a
+   * majority has answered and the guard still allows no election. The error then lists these members too, because their votes are missing.
    */
   get responsiveMembers(): readonly NodeId[] {
     const { self, window } = this.#shared;
@@ -32,25 +32,29 @@ export class PreVote {
     return hasAnswers(window.latest?.members ?? [], (id) => id === self.id || answered.includes(id)) ? [] : answered;
   }
 
-  /** Asks the `BidGuard` whether this node may bid. `needed` returns the last round that this node needs to be committed. */
+  /**
+   * Asks the `BidGuard` whether this node may start an election, and returns its verdict. `needed` returns the last round whose commit this node's
+   * reads and appends are waiting for.
+   */
   askGuard(needed: () => RoundNum): BidVerdict {
     const { audience, effects, learner, now, settings } = this.#shared;
     const verdict = settings.bidGuard?.(this.#wait?.since ?? now, (id) => this.#answered.includes(id)) ?? 'free';
     if (verdict === 'unknown') {
       this.#wait ??= { since: now, resend: new Resend() };
-      // Exchange progress while the bid waits. Like a `prepare`, this reveals which node is behind, and reaches nodes that do not know this one
-      // yet.
+      // While the election waits, exchange `progress` messages with the members. They do what the `prepare` messages of an election would do: they
+      // reveal which node is behind, and they reach nodes that do not know this node yet.
       if (this.#wait.resend.take(this.#shared, false)) this.#fetcher.sendProgress(audience, true);
     } else if (verdict === 'led') {
       this.end();
-      // An idle leader would leave these rounds open. A `readQuery` makes it fill them.
+      // Another node leads. If that leader is idle, it would never commit the rounds that this node waits for. A
+      // `readQuery` makes it propose in them.
       const through = needed();
       if (through > learner.committed) effects.send(audience, { type: 'readQuery', query: 0, through });
     }
     return verdict;
   }
 
-  /** Ends the wait. Called in each step in which no bid is waiting. */
+  /** Ends the wait for the guard's permission. Called in each step in which this node does not want to start an election. */
   end(): void {
     this.#wait = undefined;
   }

@@ -28,7 +28,10 @@ export interface PendingAppend extends QueuedItem {
   readonly entry: Entry;
   /** True if the append may depose a working leader. */
   readonly deposes: boolean;
-  /** The round in which the entry was proposed. The outcome is unknown until the committed entry of that round is known. */
+  /**
+   * The round in which the entry was proposed; `undefined` while it waits for a round. The outcome is unknown until the committed
+   * entry of that round is known.
+   */
   placed: RoundNum | undefined;
   /** The number under which the entry was first proposed. */
   under: CoordNum | undefined;
@@ -38,7 +41,7 @@ export interface PendingAppend extends QueuedItem {
   rejection: NoQuorum | undefined;
 }
 
-/** A former queue whose appends must all fail. They fail over several steps (`failuresPerStep`). */
+/** Waiting appends that must all fail, and that `failWaiting` has taken out of the queue. They fail over several steps (`failuresPerStep`). */
 interface EndedQueue {
   readonly items: RangeQueue<PendingAppend>;
   readonly failure: (item: PendingAppend) => AttemptFailure;
@@ -61,8 +64,8 @@ export class ProposalQueue {
   /** The number of appends that may depose a working leader. */
   deposing = 0;
   /**
-   * All attempts, in the order of their deadlines. An attempt that has ended stays in the list until it reaches the front, and never beyond
-   * its deadline.
+   * All attempts, in the order of their deadlines. An attempt that has ended is removed only when it reaches the front of the list, which happens
+   * by its deadline at the latest.
    */
   readonly #attempts = new Fifo<Attempt>();
   readonly #ended = new Fifo<EndedQueue>();
@@ -163,7 +166,7 @@ export class ProposalQueue {
     return true;
   }
 
-  /** Ends an append whose caller is no longer waiting. The settlement says whether the entry may still be committed. */
+  /** Fails an append whose caller is no longer waiting. The `effect` of the failure says whether the entry may still be committed. */
   abandon(key: number): void {
     const item = this.#items.get(key);
     if (item === undefined) return this.#shared.effects.fail(key, { code: 'aborted', effect: 'unknown' });
@@ -173,8 +176,9 @@ export class ProposalQueue {
   }
 
   /**
-   * Takes the next append that can be placed under `number`. Its `placed` round then lies between `round` and `through`.
-   * `round` is the first free round, and `taken` contains the rounds that are not free.
+   * Removes the first waiting append that fits into a free round from `round` to `through`, assigns it that round (`placed`), and
+   * returns it. Returns `undefined` if there is no such append. `number` is the leader's coordination number, and `taken` contains
+   * the rounds that are not free.
    */
   takeFor(
     round: RoundNum,
@@ -183,7 +187,8 @@ export class ProposalQueue {
   ): PendingAppend | undefined {
     const lastFree = round <= through ? taken.lastMissing(through) : 0;
     for (;;) {
-      // An append can be placed if a free round follows the beginning of its range. If the log has moved past its range, it must fail.
+      // An append may be limited to a range of rounds. Take the first append whose range begins at or before the last free round, or whose range
+      // ends within the usable rounds. If no round of its range is free, the append fails below.
       const item = this.#queue.first(lastFree, Math.max(through, round - 1));
       if (item === undefined) return undefined;
       this.#removeQueued(item);
@@ -232,8 +237,8 @@ export class ProposalQueue {
   }
 
   /**
-   * Settles the appends that were placed in rounds up to `round`, because a snapshot of that round was installed. This node can
-   * no longer learn their outcomes.
+   * Fails the appends that were proposed in rounds up to `round`, with the effect `'unknown'`. A snapshot of that round was installed, so this node
+   * can no longer learn which entries were committed in these rounds.
    */
   skipThrough(round: RoundNum): void {
     for (const item of this.#placed.values()) {
@@ -321,8 +326,9 @@ function bytesOf({ entry }: Pick<PendingAppend, 'entry'>): number {
 }
 
 /**
- * Returns true if the committed entry belongs to this append. All no-ops have the same bytes, so for a no-op the coordination number must
- * match, too. Decorations rely on that: the round of a no-op must follow every round that any node had applied before the append began.
+ * Returns true if the committed entry belongs to this append. All no-ops have the same bytes, so for a no-op the coordination number must match,
+ * too. Otherwise, the append could claim a no-op that an earlier leader had committed. Decorations rely on the round of their no-op being later
+ * than every round that any node had applied before the append began.
  */
 function isOf({ entry, under }: PendingAppend, number: CoordNum, committed: Entry): boolean {
   return sameBytes(entry.bytes, committed.bytes) && (entry.kind !== 'noop' || sameCoordNum(under, number));

@@ -28,10 +28,10 @@ export class Proposer {
   readonly #queue: ProposalQueue;
   readonly #election: Election;
   readonly heartbeat: Heartbeat;
-  /** Called for each run that this leader commits. */
+  /** Called for each run (the entries of consecutive rounds) that this leader commits. */
   readonly #onCommitted: (run: Run) => void;
   readonly rejections: Rejections;
-  /** The last round that a linearizable read needs. */
+  /** The last round that must be committed before a waiting linearizable read can be answered. */
   #neededThrough: RoundNum = 0;
   /** This node bids for leadership until this round is committed, because a linearizable read needs it. */
   bidThrough: RoundNum = 0;
@@ -45,7 +45,7 @@ export class Proposer {
     this.rejections = new Rejections(shared, queue, election);
   }
 
-  /** True if the log cannot continue under the current mandate, because voters reject an entry. */
+  /** True if voters reject the entry of the next round, so that this leader must be elected again in order to replace the entry. */
   get isBlocked(): boolean {
     const { mandate } = this.#election;
     return mandate !== undefined && this.rejections.blocks(mandate);
@@ -62,7 +62,7 @@ export class Proposer {
     if (mustBid && !this.#election.leading) this.bidThrough = Math.max(this.bidThrough, through);
   }
 
-  /** True if a linearizable read needs rounds that this mandate does not cover yet. */
+  /** Returns true if a linearizable read waits for rounds in which this leader may not propose yet, because their voters have not promised. */
   isNeededBeyond({ horizon }: Mandate): boolean {
     return this.#neededThrough > Math.max(horizon, this.#shared.learner.committed);
   }
@@ -78,8 +78,8 @@ export class Proposer {
   }
 
   /**
-   * Returns the maximum total size of the open entries, in bytes. The leader's disk must keep up with these entries (H87), even though the
-   * other voters can commit without it.
+   * Returns the maximum total size of the proposed but uncommitted entries, in bytes. The limit shrinks by the backlog of the leader's own disk.
+   * The other voters can commit without the leader's write, so that backlog could otherwise grow without a bound (H87).
    */
   #openBytesMax(mandate: Mandate): number {
     const { settings, writes } = this.#shared;
@@ -92,13 +92,16 @@ export class Proposer {
     return Math.min(mandate.horizon, learner.committed + settings.tuning.acceptAheadMax);
   }
 
-  /** Moves `next` past rounds with an open proposal or a known entry, and returns it. */
+  /** Advances `mandate.next` past the rounds that are already proposed or committed, and returns the new value. */
   #skip(mandate: Mandate): RoundNum {
     mandate.next = mandate.taken.firstMissing(mandate.next);
     return mandate.next;
   }
 
-  /** Proposes the entries that promises have reported, in round order. No-ops are used only for real gaps (H14). */
+  /**
+   * Proposes the entries that voters have reported as accepted, in round order. A round gets a no-op only if there is no earlier
+   * entry to propose in it (H14).
+   */
   #placeReported(mandate: Mandate, opened: OpenRun[]): void {
     const { learner, settings, self } = this.#shared;
     mandate.fillThrough ??= Math.max(learner.greatest, this.#queue.placedThrough);
@@ -150,7 +153,8 @@ export class Proposer {
   }
 
   /**
-   * Proposes no-ops in the rounds before a membership change takes effect, so that the change does not wait for further appends.
+   * Proposes no-ops in the rounds before a membership change takes effect. A change applies only to rounds beyond the current window, so in an idle
+   * cluster it would otherwise wait for further appends.
    */
   #placeUpToChange(mandate: Mandate, opened: OpenRun[]): void {
     const { window } = this.#shared;
@@ -164,7 +168,10 @@ export class Proposer {
     }
   }
 
-  /** Opens a round with this entry. The round extends the last run in `opened` if possible. An entry that this node rejects gets its own run. */
+  /**
+   * Assigns `entry` to `round`, for the next `propose` message. Adds the round to the last run (batch of consecutive rounds) in `opened` if
+   * possible, and otherwise begins a new run. Returns that run. An entry that this node's own voter hook rejects gets a run of its own.
+   */
   #open(
     mandate: Mandate,
     round: RoundNum,
@@ -252,7 +259,7 @@ export class Proposer {
     const committed: OpenRun[] = [];
     const last = Math.min(to, window.reach);
     for (let first = Math.max(from, learner.committed + 1); first <= last; ) {
-      // The voters may change within a run.
+      // A membership change may take effect between `from` and `to`, so count the vote separately for each set of voters (epoch).
       const end = Math.min(last, window.epochEnd(first));
       const epoch = window.epochOf(first);
       for (const open of mandate.open.within(first, end))
@@ -278,8 +285,8 @@ export class Proposer {
   }
 
   /**
-   * Records that these rounds are committed. If this node does not vote in a round, or has rejected the entry, its storage does not
-   * have the entry yet, so the record contains the entry.
+   * Writes to the storage that the rounds of `run` are committed. If this node has not accepted an entry itself, because it does not vote in that
+   * round or has rejected the entry, the storage lacks the entry. The record then contains the entries in full.
    */
   #store(run: Run): void {
     const { acceptor, effects } = this.#shared;

@@ -3,15 +3,18 @@ import type { Fetcher } from '../follow/fetcher.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { sameCoordNum } from '../terms/coord-num.ts';
 
-/** Bids for leadership to complete rounds that would stay open in an idle cluster. */
+/**
+ * Decides when a node must start an election although no append is waiting. In an idle cluster, some rounds would otherwise never be committed:
+ * those that were undecided at a restart, and those before the first round in which a new voter votes.
+ */
 export class Recovery {
   readonly #shared: SharedState;
   readonly #fetcher: Fetcher;
   #at = Number.POSITIVE_INFINITY;
   #greatest: CoordNum | undefined;
   /**
-   * The last round in which this node had accepted an entry at the restart. Later rounds do not count: under load, some round is always open,
-   * although the leader is healthy.
+   * The last round in which this node had accepted an entry when it restarted. Only uncommitted rounds up to this one justify an election. Later
+   * ones do not, because under load some round is always uncommitted, although the leader is healthy.
    */
   #through: RoundNum | undefined;
   #wasUnconfirmed = false;
@@ -46,13 +49,15 @@ export class Recovery {
   }
 
   /**
-   * Completes the rounds in which this node has accepted an entry but has not seen a commit, unless another node leads by then. Otherwise,
-   * entries that were acknowledged before the restart would be missing from the state until the next append (H8, H42).
+   * Returns true if this node must start an election, because it accepted entries before its restart, has seen no commit for them, and no
+   * other node has tried to lead since. Without the election, entries that were acknowledged before the restart would be missing from the
+   * state until the next append (H8, H42).
    */
   #isDueAfterRestart(): boolean {
     if (this.#at === Number.POSITIVE_INFINITY) return false;
     const { acceptor, effects, isConfirmed, now, self, settings } = this.#shared;
-    // Peers may need some time to reconnect. Once they answer, this node gets time to fetch the commits that it has missed.
+    // The peers may need some time to reconnect and to confirm this process. After that, wait at least `retransmitMs`, so that this node can first
+    // fetch the commits that it has missed.
     if (this.#wasUnconfirmed) this.#at = Math.max(this.#at, now + settings.tuning.retransmitMs);
     this.#wasUnconfirmed = !isConfirmed;
     if (!isConfirmed) return false;
@@ -82,7 +87,7 @@ export class Recovery {
     }
     const { committed } = learner;
     if (this.#waiting?.committed !== committed) this.#waiting = { committed, since: now };
-    // A leader gives up after two attempts without answers.
+    // A leader steps down after twice `attemptMs` without answers. Wait longer than that, so as not to depose a leader that is still working.
     const waitMs = settings.tuning.attemptMs * 3;
     const dueAt = Math.max(this.#waiting.since, transferredAt) + waitMs;
     const isDue = now >= dueAt;

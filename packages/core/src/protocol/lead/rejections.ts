@@ -9,20 +9,22 @@ import { noQuorum } from './no-quorum.ts';
 import type { OpenRun } from './open-runs.ts';
 import type { ProposalQueue } from './proposal-queue.ts';
 
-/** The minimum time between two reports about one member, in milliseconds. */
+/** The minimum time between two `rejects` events about one member, in milliseconds. */
 const reportMs = 10_000;
 
 /** The number of reasons that are remembered for each member, and the number of bytes of each reason that are compared. */
 const reasonsMax = 16;
 const reasonBytesMax = 64;
 
-/** The reasons that were reported for one member. */
+/** The reasons for which one member has rejected entries, as far as `rejects` events have reported them, and the time of the last event. */
 interface ReportedReasons {
   readonly at: number;
   readonly reasons: readonly string[];
 }
 
-/** Tracks which proposals of this leader are rejected, so that they do not stop the log. */
+/**
+ * Tracks the proposals of this leader that voter hooks have rejected, and decides when such an entry must be replaced so that the log can continue.
+ */
 export class Rejections {
   readonly #shared: SharedState;
   readonly #queue: ProposalQueue;
@@ -35,7 +37,7 @@ export class Rejections {
     this.#election = election;
   }
 
-  /** Counts a rejection, even if it arrives late and concerns the previous mandate. */
+  /** Counts a voter's rejection of a proposal, even if it arrives late and concerns this node's previous leadership (`former`). */
   rejected(node: NodeId, { data, number, round }: RejectionMessage): void {
     const { former, mandate } = this.#election;
     const asked = [mandate, former].find((each) => sameCoordNum(each?.number, number));
@@ -47,14 +49,17 @@ export class Rejections {
     this.#report(node, data);
   }
 
-  /** Records a rejection of a run with one entry. */
+  /** Records that `node` has rejected the entry of `open`, which must contain only one round. */
   add(open: OpenRun, node: NodeId, data: Uint8Array): void {
     if (open.rejections.some((rejection) => rejection.node === node)) return;
     if (open.rejections.length === 0) open.rejectedAt = this.#shared.now;
     open.rejections.push({ node, data });
   }
 
-  /** Keeps the voters' reasons with this entry's append, in case a different entry is committed in the round. */
+  /**
+   * Attaches the voters' reasons to the append of a rejected entry. If a different entry is committed in the round, the append
+   * fails with these reasons.
+   */
   explain(asked: Mandate, { entries, from }: OpenRun): void {
     this.#queue.explain(from, entries[0] as Entry, noQuorum(this.#shared, asked, from));
   }
@@ -85,7 +90,7 @@ export class Rejections {
     return false;
   }
 
-  /** Reports each reason once per member, and at most one reason every `reportMs`. */
+  /** Emits a `rejects` event, unless this member's reason was reported before, or the last event about the member is less than `reportMs` old. */
   #report(node: NodeId, data: Uint8Array): void {
     const { effects, now } = this.#shared;
     const reason = data.subarray(0, reasonBytesMax).join();

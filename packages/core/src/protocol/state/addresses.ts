@@ -4,14 +4,20 @@ import { hashId } from '../terms/cluster-id.ts';
 /** The interval between two probes of a member's address, for each `Contact.phase`, in milliseconds. */
 const probeMs = { first: 250, searching: 1_000, found: 2_000 } as const;
 
-/** The search begins again if a member has not answered for this many milliseconds. It may have moved without this node noticing. */
+/**
+ * If a member has not answered for this many milliseconds, this node tries its other address again. The member may have moved
+ * without this node noticing.
+ */
 const silenceMs = 6_000;
 
-/** The minimum time for which each address is tried, in milliseconds. */
+/** The minimum time for which a member's address in the log, and its address in the options, is tried before the other one, in milliseconds. */
 const tryLoggedMs = 1_000;
 const tryOptionMs = 3_000;
 
-/** Later tries last up to this many milliseconds longer, at random. Otherwise, two nodes could miss each other forever. */
+/**
+ * After the first switch, each address is tried for up to this many milliseconds longer, at random. Otherwise, two nodes that switch addresses in
+ * the same rhythm could miss each other forever.
+ */
 const jitterMsMax = 3_000;
 
 /** A member whose address in the options differs from its address in the log. */
@@ -22,7 +28,7 @@ interface Contact {
   current: NodeInfo;
   /** `first`: the node tries the address in the log. `searching`: it alternates between both addresses. `found`: the member answers at `current`. */
   phase: keyof typeof probeMs;
-  /** The time at which the node gives up `current`; `undefined` before the first probe. */
+  /** The time at which the node switches from `current` to the other address, unless the member answers first; `undefined` before the first probe. */
   switchAt: number | undefined;
   probeAt: number;
 }

@@ -5,7 +5,7 @@ import { defaultTuning } from '../terms/settings.ts';
 import { Addresses } from './addresses.ts';
 import { WriteQueue } from './write-queue.ts';
 
-/** The longest that a record may wait for the next write, in milliseconds. */
+/** The longest that a record from `persistLater` may wait for the next write, in milliseconds. */
 const deferMsMax = 50;
 
 /** Collects the effects of one step. */
@@ -35,7 +35,9 @@ export class EffectBuffer {
     return to === effect.to ? effect : { ...effect, to };
   }
 
-  /** Makes records durable, and then carries out `effects`. Returns the ticket of the write. */
+  /**
+   * Makes records durable, and then carries out `effects`. Returns the ticket (sequence number) of the write, which the `persisted` input confirms.
+   */
   persist(records: readonly DurableRecord[], effects: readonly Effect[] = []): number {
     const all = this.#deferred.length === 0 ? records : [...this.#deferred, ...records];
     this.#deferred = [];
@@ -50,8 +52,8 @@ export class EffectBuffer {
   isProvisional = false;
 
   /**
-   * Keeps a record for the next write, so that it needs no sync of its own. Nothing is lost in a crash, because the node can fetch
-   * committed entries again.
+   * Keeps a record of committed entries for the next write, so that it needs no sync of its own. A crash may lose the record, but that is harmless,
+   * because the node can fetch committed entries again.
    */
   persistLater(record: CommitRecord | EntriesRecord): void {
     if (this.isProvisional) return;
@@ -87,7 +89,7 @@ export class EffectBuffer {
     else if (!this.#writes.isFull) this.persist([], [{ type: 'send', to: [to], message }]);
   }
 
-  /** Like `sendDurably`, but first starts to write the deferred records, so that the message waits for them, too. */
+  /** Sends a message once all records so far are durable. Unlike `sendDurably`, it also writes, and waits for, the records from `persistLater`. */
   sendStored(to: NodeInfo, message: Message): void {
     this.flushDeferred(true);
     this.sendDurably(to, message);
@@ -126,7 +128,10 @@ export class EffectBuffer {
     if (at < this.#wakeAt) this.#wakeAt = at;
   }
 
-  /** Begins a step. `woken` is true if the timer of the driver has fired. In that case, `end` must set it again. */
+  /**
+   * Begins a step. `woken` is true if the driver's timer has fired. No timer is set then, so `end` must request the next
+   * one with a `wakeAt` effect.
+   */
   begin(now: number, woken: boolean): void {
     this.now = Math.max(this.now, now);
     this.#wakeAt = Number.POSITIVE_INFINITY;

@@ -100,7 +100,7 @@ export class Learner {
     return true;
   }
 
-  /** Moves `committed` past `first`, and past the rounds that have waited for it. */
+  /** Advances `committed` to the round of `first`, and then through all consecutive rounds in `#ahead`, which were waiting behind the gap. */
   #advance(first: Proposal | undefined): void {
     for (let next = first; next !== undefined; next = this.#ahead.take(this.committed + 1)) {
       this.committed = next.round;
@@ -108,7 +108,7 @@ export class Learner {
     }
   }
 
-  /** Continues with a state that contains all rounds up to `round`. */
+  /** Continues from a state that contains all rounds up to `round`, such as that of a snapshot. The next entry to apply is that of `round + 1`. */
   orient(round: RoundNum): void {
     this.#next = round + 1;
     if (round <= this.committed) return;
@@ -126,8 +126,8 @@ export class Learner {
   }
 
   /**
-   * Passes on the entries that can be applied, and returns them. An outdated node applies nothing. It keeps the entries on disk, and holds
-   * them in memory only to serve peers.
+   * Emits an `apply` effect for the committed entries that are next in order, and returns them. For an outdated node, whose code cannot handle an
+   * entry, it only returns them. That node keeps the entries on disk, and holds them in memory only to serve peers.
    */
   flush(effects: EffectBuffer, applied: RoundNum, isOutdated = false): readonly Proposal[] {
     const proposals: Proposal[] = [];
@@ -139,7 +139,7 @@ export class Learner {
       this.#next += proposals.length;
       if (proposals.length > 0 && !isOutdated) effects.apply(proposals);
     }
-    // Entries that still have to be applied are neither dropped nor packed.
+    // `shrink` may drop or compact only the entries up to `done`, because later ones still have to be applied.
     const done =
       this.#next === undefined ? this.committed : Math.min(this.#next - 1, isOutdated ? this.committed : applied);
     this.#recent.shrink(this.#recentBytesMax, done);

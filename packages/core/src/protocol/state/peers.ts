@@ -27,8 +27,8 @@ export interface Peer {
   /** The latest vote that this node has received from the current incarnation of the peer. */
   seen: SeenVote | undefined;
   /**
-   * The life and the incarnation with which the peer last answered a challenge, and the time of the answer. `undefined` if another life has
-   * sent a message since then, because the peer may have lost its disk in between.
+   * The life (run of the process) and the incarnation with which the peer last answered a `challenge` message, and the time of the answer.
+   * `undefined` if another life of the peer has sent a message since then, because the peer may have lost its disk when it restarted.
    */
   proven: { readonly life: LifeId; readonly incarnation: IncarnationId; readonly at: number } | undefined;
 }
@@ -38,7 +38,7 @@ export class Peers {
   readonly #peers = new Map<NodeId, Peer>();
   readonly #isMember: (id: NodeId) => boolean;
 
-  /** `isMember` returns true if an id belongs to a known member. The table forgets only strangers. */
+  /** `isMember` returns true if an id belongs to a known member. A full table evicts only nodes that are not members. */
   constructor(isMember: (id: NodeId) => boolean) {
     this.#isMember = isMember;
   }
@@ -51,7 +51,9 @@ export class Peers {
     return this.#peers.values();
   }
 
-  /** Records that this life of a node has sent a message. Any proof from another life no longer counts. */
+  /**
+   * Records which life (run of the process) of a node has sent a message. If the node has restarted since it answered a challenge, clears `proven`.
+   */
   noteLife(id: NodeId, life: LifeId): void {
     const peer = this.#peers.get(id);
     if (peer?.proven !== undefined && peer.proven.life !== life) peer.proven = undefined;
@@ -93,7 +95,7 @@ export class Peers {
     return peer;
   }
 
-  /** Evicts the oldest stranger. The table is limited, because anyone on the bus can invent ids (H81). */
+  /** Evicts the oldest node that is not a member. The table is limited, because anyone on the bus can invent ids (H81). */
   #forgetStranger(): void {
     for (const id of this.#peers.keys()) {
       if (this.#isMember(id)) continue;

@@ -6,7 +6,10 @@ import { sameCoordNum } from '../terms/coord-num.ts';
 /** The estimated overhead of a proposal in memory, in bytes. */
 export const proposalBytes = 64;
 
-/** The maximum number of entries in a pack, and their maximum total size in bytes. A larger entry gets its own pack. */
+/**
+ * The limits of a pack, which is a byte array that holds several entries: their number, and their total size in bytes. A
+ * larger entry gets its own pack.
+ */
 const packEntriesMax = 256;
 const packBytesMax = 64 * 1_024;
 
@@ -28,7 +31,7 @@ export class RecentEntries {
   bytes = 0;
   readonly #read: (bytes: Uint8Array) => Entry;
   readonly #packs: Pack[] = [];
-  /** The pack that was read last. A peer that catches up reads one round after another. */
+  /** The pack that was read last. `get` tries it first, because a peer that catches up reads one round after another. */
   #lastRead: Pack | undefined;
   readonly #loose = new Fifo<Proposal>();
   readonly #byRound = new NumberMap<Proposal>();
@@ -66,7 +69,10 @@ export class RecentEntries {
     this.bytes += proposal.entry.bytes.length + proposalBytes;
   }
 
-  /** Removes the oldest entries until the rest take at most `bytesMax`, and packs the rest. Touches no round after `through`. */
+  /**
+   * Removes the oldest entries until the rest take at most `bytesMax`, and concatenates the remaining ones into packs. Entries of rounds after
+   * `through` are neither removed nor packed.
+   */
   shrink(bytesMax: number, through: RoundNum): void {
     while (this.bytes > bytesMax && this.#dropOldest(through));
     while ((this.#loose.at(packEntriesMax - 1)?.round ?? Number.POSITIVE_INFINITY) <= through) this.#pack();

@@ -25,10 +25,10 @@ import { Peers } from './peers.ts';
 import { Window } from './window.ts';
 import { WriteQueue } from './write-queue.ts';
 
-/** The minimum time between two reports about one peer, in milliseconds. */
+/** The minimum time between two `distrust` events about one peer, in milliseconds. */
 const reportMs = 10_000;
 
-/** The maximum number of reported peers, and of former members, to remember. */
+/** The maximum size of `#reportedAt` and of `departed`. A full table is cleared. */
 const reportedMax = 256;
 
 /** The state that the roles of one replica share. */
@@ -42,13 +42,13 @@ export class SharedState {
   readonly window: Window = new Window();
   readonly peers: Peers = new Peers((id) => this.knows(id));
   incarnation: IncarnationId;
-  /** True if this life may vote: a majority knows of no other life of its incarnation (rule P15). */
+  /** True if this process may vote: a majority has confirmed that it knows of no other running process with this incarnation (rule P15). */
   isConfirmed: boolean;
-  /** True once this life has voted. */
+  /** True once this process has voted since its start. */
   hasVoted = false;
-  /** The last round for which the storage had an entry when this life started. */
+  /** The last round for which the storage had an entry when this process started. */
   lastAtStart: RoundNum = 0;
-  /** Incarnations whose votes no longer count, because two of their lives have voted (rule P15). */
+  /** Incarnations whose votes no longer count, because two processes with copies of one storage have both voted (rule P15). */
   readonly finished: Set<IncarnationId> = new Set();
   /** Until this time, another process may be running under this node's id, so this node must neither receive state nor append. */
   heldBackUntil: number = Number.NEGATIVE_INFINITY;
@@ -57,7 +57,7 @@ export class SharedState {
   participation: Participation = { type: 'passive' };
   /** The entry at which this node has stopped applying entries, because its code does not handle the type. */
   outdated: UnknownEntry | undefined;
-  /** The other nodes to which this node sends: all members in the log, and all nodes that govern open rounds. */
+  /** The other nodes to which this node sends: all members in the log, and former members that still vote in unapplied rounds. */
   audience: readonly NodeInfo[];
   /**
    * The first round whose committed entry the storage may contain. Earlier entries were learned before the log listed this node, or
@@ -71,11 +71,11 @@ export class SharedState {
   transferredAt: number = Number.NEGATIVE_INFINITY;
   /** The storage has every entry up to this round, according to the last `checkStored`. */
   stored: RoundNum = 0;
-  /** Once this write is durable, the storage has every entry up to `committed`. */
+  /** The pending write of `checkStored`. Once the write with this `ticket` is durable, the storage has every entry up to `committed`. */
   #storing: { readonly ticket: number; readonly committed: RoundNum } | undefined;
   /** True once the bus has authenticated the id of a sender. From then on, only nodes that the log lists get entries (rule P14). */
   areIdsProven = false;
-  /** For each former member, the last round that it may still fetch. It needs that round to learn that it is no longer a voter. */
+  /** For each former member, the last round that it may still fetch. It needs the entries up to that round to learn that it is no longer a voter. */
   readonly departed: Map<NodeId, RoundNum> = new Map();
   /** The new members in entries that are committed but not applied yet (rule P14). */
   readonly named: Set<NodeId> = new Set();
@@ -131,8 +131,8 @@ export class SharedState {
   }
 
   /**
-   * Returns true if this id belongs to a member in the log, to a node that governs open rounds, or to a new member in a committed
-   * entry (rule P14).
+   * Returns true if this id belongs to a member in the log, to a former member that still votes in unapplied rounds, or to a new member in a
+   * committed entry that is not applied yet (rule P14).
    */
   knows(id: NodeId): boolean {
     return this.audience.some((node) => node.id === id) || this.named.has(id);
@@ -152,8 +152,9 @@ export class SharedState {
   }
 
   /**
-   * Checks a vote that a peer claims to have seen from this incarnation. If this storage has forgotten the vote, the storage was rolled
-   * back, and the node must not vote (H9). A peer can invent a vote, but cannot forge a life id created with this storage.
+   * Checks a vote that a peer claims to have seen from this node. If this storage has forgotten the vote, the storage was rolled back, and
+   * the node must not vote (H9). A faulty peer could invent a vote, so the claim counts only if it names a life id that this storage
+   * created. A peer cannot forge such an id.
    *
    * @throws `IdentityConflict` (`rolledBack`) if this storage has forgotten the vote.
    */
@@ -161,11 +162,13 @@ export class SharedState {
     const { promised } = this.acceptor;
     // After `forceActive`, a node may switch back to the incarnation that its storage created, so the votes of that incarnation matter, too.
     if (incarnation !== this.incarnation && !this.settings.createdIncarnation(incarnation)) return;
-    // An accepted proposal is kept until its round is known to be committed, or until a proposal with a greater number replaces it.
+    // The node still has the vote if it knows that the round is committed, or if it holds a proposal with at least this number in the round. An
+    // accepted proposal is dropped only for these two reasons.
     const held = this.acceptor.acceptedIn(accepted);
     const holds = this.learner.knows(accepted) || (held !== undefined && compareCoordNums(held.number, number) >= 0);
     const isKept = holds && promised !== undefined && compareCoordNums(promised, number) >= 0;
-    // Until this life has voted, the vote must have been in the storage at startup. Entries fetched since then must not hide a rollback.
+    // If this process has not voted yet, the vote is from before the restart, and so must have been in the storage at startup. Entries that were
+    // fetched since then must not hide a rollback.
     if (isKept && (this.hasVoted || accepted <= this.lastAtStart)) return;
     if (life === this.settings.life || !this.settings.createdLife(life)) {
       if (!isKept) this.distrust(peer, `the peer reports a vote that this node never cast, in life ${life}`);
@@ -197,7 +200,10 @@ export class SharedState {
     if (peer !== undefined) peer.transferredAt = this.now;
   }
 
-  /** Updates `stored` as soon as everything learned so far is durable. */
+  /**
+   * Starts a write of all deferred records. Once that write is durable, `stored` advances to the round that is committed now. Does nothing while
+   * part of the log is missing from the storage.
+   */
   checkStored(): void {
     if (this.isStorageWhole())
       this.#storing ??= { ticket: this.effects.persist([]), committed: this.learner.committed };
@@ -232,15 +238,15 @@ export class SharedState {
   }
 
   /**
-   * Returns true if the votes of this life count in the round. For a round beyond the window, assumes that the voters stay the
-   * same.
+   * Returns true if the votes of this process count in the round. For a round beyond the window, whose voters are not known yet, assumes
+   * that the voters stay the same.
    */
   mayVote(round: RoundNum): boolean {
     const { latest, reach } = this.window;
     return this.isConfirmed && this.isVoterIn(round > reach ? latest : this.window.epochOf(round));
   }
 
-  /** Returns the first round from `round` on in which the votes of this life count; `undefined` if there is no such round. */
+  /** Returns the first round from `round` on in which the votes of this process count; `undefined` if there is no such round. */
   votesFrom(round: RoundNum): RoundNum | undefined {
     const { window } = this;
     const first = window.epochs.find((epoch) => round <= window.epochEnd(epoch.from) && this.isVoterIn(epoch));
@@ -266,7 +272,7 @@ export class SharedState {
     this.addresses.setMembers(next);
   }
 
-  /** Challenges each member for which the log and the options name different addresses. */
+  /** Sends a `challenge` to each member for which the log and the options name different addresses, to find out at which address it answers. */
   probeAddresses(): void {
     const { addresses, effects, now, settings, window } = this;
     if (addresses.dueAt === Number.POSITIVE_INFINITY) return;
@@ -289,7 +295,8 @@ export class SharedState {
   #participation(): Participation {
     const first = this.window.epochs.find((epoch) => this.isVoterIn(epoch));
     if (first === undefined) return { type: 'passive' };
-    // An active node that loses its state stays active, because it keeps its promises.
+    // A node without a state (a disoriented one) does not become active. But if it was active when it lost its state, it stays active,
+    // because it still has its promises.
     const oriented = !this.learner.disoriented || this.participation.type === 'active';
     if (first.from <= this.learner.committed + 1 && oriented) return { type: 'active' };
     return { type: 'partiallyActive', from: first.from };

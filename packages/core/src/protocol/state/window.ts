@@ -15,8 +15,8 @@ import { hasAnswers } from '../terms/quorum.ts';
 import type { Epoch, LogFacts } from '../terms/snapshot-image.ts';
 
 /**
- * Derives the open rounds and their voters from the applied log, and from nothing else (rule P9; Reconfiguring a State Machine,
- * section 4.2).
+ * The window: the rounds after the last applied one in which a leader may propose, and the voters of these rounds. Both are derived from the
+ * applied log, and from nothing else, so all nodes agree on them (rule P9; Reconfiguring a State Machine, section 4.2).
  */
 export class Window {
   #reach = 0;
@@ -27,7 +27,7 @@ export class Window {
   #concurrency = 1;
   #isChanging = false;
 
-  /** The last round in which a leader may propose; 0 before the founding. */
+  /** The end of the window: the last round in which a leader may propose; 0 before the cluster is founded. */
   get reach(): RoundNum {
     return this.#reach;
   }
@@ -36,7 +36,7 @@ export class Window {
     return this.#applied;
   }
 
-  /** The epochs that govern the rounds after the last applied one. */
+  /** The voters of the rounds after the last applied one. Each epoch is a range of rounds with the same voters. */
   get epochs(): readonly Epoch[] {
     return this.#epochs;
   }
@@ -45,7 +45,7 @@ export class Window {
     return this.#concurrency;
   }
 
-  /** The members according to the log. Some of them may not govern any round yet. */
+  /** The members according to the log. A new member may not be a voter in any round yet. */
   get members(): readonly Member[] {
     return this.#members;
   }
@@ -60,7 +60,7 @@ export class Window {
     };
   }
 
-  /** The log's record of a node that is a member, or that still governs open rounds. */
+  /** Returns the log's record of a node that is a member, or that was removed but still votes in the last rounds of the window. */
   factOf(node: NodeId): MemberFact | undefined {
     return this.#nodes.get(node);
   }
@@ -74,7 +74,7 @@ export class Window {
     return this.#isChanging;
   }
 
-  /** The epoch that governs the last round of the window. */
+  /** The epoch (set of voters) of the last round in the window. */
   get latest(): Epoch | undefined {
     return this.#epochs.at(-1);
   }
@@ -101,7 +101,7 @@ export class Window {
     this.#refreshIsChanging();
   }
 
-  /** Returns the epoch of a round; `undefined` if the window does not cover the round yet, or no longer covers it. */
+  /** Returns the epoch (set of voters) of a round; `undefined` if the window does not cover the round yet, or no longer covers it. */
   epochOf(round: RoundNum): Epoch | undefined {
     if (round > this.#reach) return undefined;
     const epochs = this.#epochs;
@@ -112,14 +112,14 @@ export class Window {
     return undefined;
   }
 
-  /** Returns the last round before another epoch begins after this round; infinite if no such epoch is known. */
+  /** Returns the last round that has the same voters as `round`; infinite if no later change of the voters is known. */
   epochEnd(round: RoundNum): RoundNum {
     return (this.#epochs.find(({ from }) => from > round)?.from ?? Number.POSITIVE_INFINITY) - 1;
   }
 
   /**
-   * Applies a `rejoin` entry. If a later round has changed the node's membership or incarnation, the entry has no effect (rule
-   * P11).
+   * Applies a `rejoin` entry, which records a node's new incarnation. If a round after `since` has changed the node's membership or incarnation,
+   * the entry has no effect (rule P11).
    */
   rejoin(round: RoundNum, { node, incarnation, since }: Rejoin): void {
     if (this.#nodes.get(node)?.since === since) this.#nodes.set(node, { since: round, incarnation });
@@ -129,7 +129,7 @@ export class Window {
     this.#concurrency = concurrency;
   }
 
-  /** Replaces the members. A node that stays keeps its record, unless it gains or loses its vote. */
+  /** Replaces the members, as of the entry in `round`. A node that stays keeps its record in `#nodes`, unless it gains or loses its vote. */
   setMembers(round: RoundNum, members: readonly Member[]): void {
     const before = new Map(this.#members.map((member) => [member.id, member]));
     for (const { id, votes } of members) {
@@ -138,7 +138,8 @@ export class Window {
       if (same !== undefined && same.votes === votes) continue;
       this.#nodes.set(id, { since: round, incarnation: this.incarnationOf(id) });
     }
-    // The incarnation of a removed member is kept until the window covers a round that this member does not govern.
+    // A removed member still votes in the rounds of the current window. So its incarnation is kept until the window includes a
+    // round without that member.
     for (const id of before.keys()) this.#nodes.set(id, { since: round, incarnation: this.incarnationOf(id) });
     this.#members = members;
   }
@@ -188,8 +189,8 @@ export class Window {
   }
 
   /**
-   * Extends the window after all rounds up to `round` have been applied. The caller must first set the facts that the entry of `round`
-   * contains.
+   * Extends the window after all rounds up to `round` have been applied. If the entry of `round` changes the members, an incarnation or the window
+   * size, the caller must first pass that change to this object.
    */
   advance(round: RoundNum): void {
     invariant(round > this.#applied, 'P12: rounds are applied in order');

@@ -7,13 +7,13 @@ import type { ReplicaSettings } from '../terms/settings.ts';
 /** The estimated overhead of an entry, a record or a message that waits for the disk, in bytes. */
 const overheadBytes = 256;
 
-/** A write is allowed one extra millisecond per this many bytes before the disk counts as hung. */
+/** Large writes take longer, so the timeout after which the disk counts as hung grows by one millisecond per this many bytes of the write. */
 const bytesPerMsMin = 1_000;
 
 /** A slow disk must keep up for this many milliseconds before it is reported as recovered. */
 const calmMs = 10_000;
 
-/** A deferred write begins immediately if more than this many bytes of entries wait for it. */
+/** Deferred records are written immediately once their entries exceed this many bytes. */
 const deferredBytesMax = 1024 * 1024;
 
 type Limits = Pick<ReplicaSettings['tuning'], 'openBytesMax' | 'persistMsMax' | 'hangMs' | 'stuckMs'>;
@@ -29,7 +29,7 @@ interface Write {
 
 /** The writes that the storage has not confirmed yet. Their size is limited, so that a slow disk does not use up the memory (H87). */
 export class WriteQueue {
-  /** The last ticket known to be durable. */
+  /** The ticket (sequence number) of the last write that is known to be durable. */
   durable = 0;
   /** The greatest number whose promise has become durable since the start. */
   promised: CoordNum | undefined;
@@ -42,7 +42,7 @@ export class WriteQueue {
   #progressAt = 0;
   /** The time at which the storage became slow; `undefined` if it is not slow. */
   #slowSince: number | undefined;
-  /** The last time at which a write was late. */
+  /** The last time at which a pending write was found to be older than `persistMsMax`. */
   #lateAt = 0;
 
   constructor(tuning: Limits) {
@@ -75,7 +75,7 @@ export class WriteQueue {
     }
   }
 
-  /** The maximum total size of the entries that may wait for the next write, in bytes. */
+  /** The maximum total size of the entries in deferred records (see `persistLater`), in bytes. Beyond it, the records are written at once. */
   get deferredBytesMax(): number {
     return Math.min(deferredBytesMax, this.#tuning.openBytesMax);
   }
@@ -123,7 +123,8 @@ export class WriteQueue {
     const { first } = this.#writes;
     const waitingMs = first === undefined ? 0 : now - first.at;
     const wasSlow = this.#slowSince !== undefined;
-    // This uses the same sum as `reportAt`. A subtraction could round differently, and the timer would then fire again immediately.
+    // Compare `now` with a sum, as `reportAt` computes it, and do not use `waitingMs`. The subtraction could round differently, so that the write
+    // is not late yet when the timer fires, and the timer would fire again immediately.
     if (first !== undefined && now >= first.at + this.#tuning.persistMsMax) {
       this.#lateAt = now;
       this.#slowSince ??= now - waitingMs;

@@ -4,7 +4,7 @@ import type { ClusterId, Founding } from '../../contracts/index.ts';
  * Returns a 128-bit hash of a string, as 32 lower-case hexadecimal digits. The hash protects against accidental collisions, but
  * not against attacks.
  *
- * The protocol is synchronous and also runs in browsers, where the built-in hash functions are asynchronous.
+ * No built-in hash function is used, because the protocol is synchronous and also runs in browsers, where those functions are asynchronous.
  */
 export function hashId(text: string): string {
   let a = 0x9e3779b9;
@@ -18,7 +18,7 @@ export function hashId(text: string): string {
     c = d ^ Math.imul(c ^ unit, 0x38b34ae5);
     d = a ^ Math.imul(d ^ unit, 0xa1e38b93);
   }
-  // Mixes the lanes, so that each of them affects every digit of the result.
+  // Mixes the four 32-bit words, so that each of them affects every digit of the result.
   for (let pass = 0; pass < 2; pass += 1) {
     a = mixed(a, d, text.length);
     b = mixed(b, a, text.length);

@@ -21,7 +21,10 @@ export function greaterCoordNum(a: CoordNum | undefined, b: CoordNum | undefined
   return compareCoordNums(a, b) >= 0 ? a : b;
 }
 
-/** Returns a coordination number that is greater than `greatest`. No other life ever uses this number. */
+/**
+ * Returns a coordination number that is greater than `greatest`. It contains the id of this run of the process (`life`), so no other
+ * process ever uses the same number.
+ */
 export function nextCoordNum(greatest: CoordNum | undefined, node: NodeId, life: LifeId): CoordNum {
   return { counter: (greatest?.counter ?? 0) + 1, node, life };
 }

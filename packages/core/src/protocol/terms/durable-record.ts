@@ -10,8 +10,8 @@ import type {
 } from '../../contracts/index.ts';
 
 /**
- * The owner of the log. This is always the first record. A second one follows if an operator forces the node to vote under the
- * incarnation in the log, although the node has lost the promises of that incarnation.
+ * Names the node and the cluster to which this storage belongs. This is always the first record. A second one follows if an operator forces the
+ * node to vote under the incarnation in the log, although the node has lost the promises of that incarnation.
  */
 export interface IdentityRecord {
   readonly type: 'identity';
@@ -20,13 +20,13 @@ export interface IdentityRecord {
   readonly node: NodeId;
   readonly incarnation: IncarnationId;
   /**
-   * Used to mark the life ids created with this storage, so that the node can recognise its own ids even if the storage has forgotten them
-   * (H9). Never sent.
+   * A value from which the end of each life id (the id of one run of the process) is computed. With it, the node recognises the ids of its own
+   * earlier runs, even if a rolled-back storage has forgotten them (H9). Never sent.
    */
   readonly secret: string;
 }
 
-/** This node has bound itself to `founding`, and will never form another cluster (rule P10). */
+/** This node has decided to form a cluster with the initial configuration `founding`, and will never form another one (rule P10). */
 export interface BindRecord {
   readonly type: 'bind';
   readonly founding: Founding;

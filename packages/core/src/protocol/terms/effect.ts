@@ -48,8 +48,8 @@ export type AttemptFailure =
   | { readonly code: 'overloaded'; readonly effect: 'none'; readonly isDiskBusy: boolean };
 
 /**
- * The result of an attempt. After a failure with the effect `unknown`, a second settlement can follow, which says what happened to
- * the entry. There is no second settlement if the append was abandoned.
+ * The result of an attempt to append. If an attempt fails with the effect `unknown`, a second result can follow for the same append, which says
+ * whether the entry was committed. No second result follows if the caller has abandoned the append.
  */
 export type Settlement =
   | { readonly type: 'committed'; readonly round: RoundNum }
@@ -95,7 +95,7 @@ export type ReplicaEvent =
   | { readonly type: 'baseless'; readonly round: RoundNum }
   /** The list of founders that this node is waiting for has changed. `cluster` is the id of the cluster once it is founded. */
   | { readonly type: 'founding'; readonly waitingFor: readonly NodeId[]; readonly cluster: ClusterId | undefined }
-  /** This node's options differ from the log, which takes precedence. */
+  /** A mismatch for the operator: the options differ from the log, which takes precedence, or a node's id or membership is in doubt. */
   | { readonly type: 'difference'; readonly reason: string; readonly isHarmless?: true }
   /** The storage has become slow, or has recovered. */
   | ({ readonly type: 'disk' } & DiskReport)
@@ -114,7 +114,7 @@ export type ReplicaEvent =
 
 /** An action for the driver, which must carry out all effects in order. */
 export type Effect =
-  /** Makes the records durable. After that, carries out `then`, and feeds the ticket to the replica as `persisted`. */
+  /** Makes the records durable. The driver then carries out `then`, and passes the replica a `persisted` input with this `ticket`. */
   | {
       readonly type: 'persist';
       readonly ticket: number;
@@ -132,5 +132,5 @@ export type Effect =
   | { readonly type: 'emit'; readonly event: ReplicaEvent }
   /** Puts the id of this cluster into all later frames (rule P13). */
   | { readonly type: 'join'; readonly cluster: ClusterId }
-  /** Feeds `time` to the replica at this time or soon after. A later `wakeAt` replaces this one. */
+  /** Makes the driver pass the replica a `time` input at the time `at`, or soon after. A later `wakeAt` effect replaces this one. */
   | { readonly type: 'wakeAt'; readonly at: number };

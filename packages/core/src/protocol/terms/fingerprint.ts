@@ -1,4 +1,4 @@
-/** Returns the replacement for a part, or `undefined` to leave the part out. */
+/** Returns the value that `fingerprint` uses instead of a field or an object (`part`), or `undefined` to leave it out. */
 export type Replacer = (name: string, part: unknown) => unknown;
 
 /**
@@ -7,8 +7,9 @@ export type Replacer = (name: string, part: unknown) => unknown;
  *
  * A class with private fields must return them from `privateFields`, because no other code can read them.
  *
- * `replacer` can hide differences that do not matter to the caller. It receives each field with its name, which a private field has only if
- * `privateFields` gives it one. It also receives each object that has private fields, with the name of its class.
+ * `replacer` can hide differences that do not matter to the caller. It is called with the name and the value of each field. A private field has a
+ * name only if `privateFields` returns it as a property, and not in an array. For each object with private fields, `replacer` is also called with
+ * the name of the class and the object.
  */
 export function fingerprint(value: unknown, replacer?: Replacer): string {
   if (typeof value === 'string') return `${value.length}"${value}`;

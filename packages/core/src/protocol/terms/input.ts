@@ -20,8 +20,8 @@ export interface AppendRequest {
   /** If true, this append bids for leadership only if the `BidGuard` agrees. */
   readonly sparesLeader?: boolean;
   /**
-   * Identifies the appends of one caller. With `keepsOrder`, this append does not overtake an earlier large entry of the same sequence that is
-   * still being offered.
+   * Identifies the appends of one caller. With `keepsOrder`, this append does not overtake an earlier large entry of the same caller that is still
+   * being sent to the members.
    */
   readonly sequence?: string | undefined;
   readonly keepsOrder?: boolean;
@@ -50,9 +50,12 @@ export type Input =
   | { readonly type: 'abandon'; readonly key: number }
   /** Starts a group of linearizable reads. A `readable` effect with the same key signals when the state is recent enough. */
   | { readonly type: 'read'; readonly key: number }
-  /** Another member has begun a linearizable read after this node sent `query`, and has read the state of `round`. */
+  /**
+   * Another member began a linearizable read after this node sent the `readQuery` with the id `query`, and saw the state of `round`. So the reads
+   * of that query can proceed once `round` is applied.
+   */
   | { readonly type: 'readElsewhere'; readonly query: number; readonly round: RoundNum }
-  /** The records of this ticket and of all earlier ones are durable. */
+  /** The records of the `persist` effect with this ticket, and of all earlier ones, are durable. */
   | { readonly type: 'persisted'; readonly ticket: number }
   /**
    * All rounds up to `through` are applied. `reports` lists the rounds in which the application set the members or the window size. If this

@@ -2,8 +2,9 @@ import type { Entry, Proposal } from '../../contracts/index.ts';
 import type { EncodedProposalVote, VoterHooks } from './settings.ts';
 
 /**
- * Returns true if the voter hook may reject a proposal. A repeated entry may already be committed, so its round can only be completed with
- * this entry. System entries have no content that an application could judge, and the log needs them to continue.
+ * Returns true if the application's voter hook may reject a proposal. It must not reject an entry that a new leader proposes again (`isRepeated`),
+ * because that entry may already be committed, and no other one can take its round. Nor may it reject a system entry, which has no content that an
+ * application could judge, and which the log needs in order to continue.
  */
 export function mayReject(entry: Entry, isRepeated: boolean): boolean {
   return !isRepeated && entry.kind === 'application';

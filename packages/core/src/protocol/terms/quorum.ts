@@ -1,5 +1,6 @@
-// All majorities of the protocol are counted here. A *vote* depends on what its voter remembers, so it counts only under the incarnation that the
-// log lists (rules P6, P10). An *answer* shows only that a node is running or has some data, so the node's id is enough.
+// All majorities of the protocol are counted here. A *vote* is valid only while the voter's storage remembers it, so it counts only under
+// the incarnation (the identity of that storage) that the log lists (rules P6, P10). An *answer* shows only that a node is running or has
+// some data, so the node's id is enough.
 import type { IncarnationId, NodeId, NodeInfo } from '../../contracts/index.ts';
 import type { Epoch } from './snapshot-image.ts';
 
@@ -22,7 +23,10 @@ export function votesIn(epoch: Epoch, node: NodeId, incarnation: IncarnationId):
   return epoch.incarnations.get(node) === incarnation;
 }
 
-/** Adds a vote to a list, unless it does not count or is there already. Returns true if it was added, and the list is a majority. */
+/**
+ * Adds `node` to `votes`, unless it is already there, or its vote does not count in the epoch. Returns true if the node was added, and
+ * `votes` is now a majority.
+ */
 export function addVote(epoch: Epoch, votes: NodeId[], node: NodeId, incarnation: IncarnationId): boolean {
   if (!votesIn(epoch, node, incarnation) || votes.includes(node)) return false;
   return votes.push(node) >= majorityOf(epoch.members.length);
@@ -41,8 +45,8 @@ export function spareVotes(epoch: Epoch, hasVoted: HasVoted): number {
 }
 
 /**
- * Returns the best value that a majority supports; `undefined` without a majority. For `'least'`, that is the lowest value that the votes of a
- * majority do not exceed. For `'greatest'`, it is the highest value that they all reach.
+ * Returns a bound that holds for the values of a majority of the votes; `undefined` if no majority has voted. For `'least'`, the result is the
+ * lowest number that a majority's values do not exceed. For `'greatest'`, it is the highest number that a majority's values all reach.
  */
 export function valueOfMajority(
   epoch: Epoch,

@@ -7,8 +7,8 @@ interface Step {
 }
 
 /**
- * After the longest interval, the next one is shortened by this factor. With a constant interval, a link that fails at the same rhythm would
- * lose every resend.
+ * Once the interval between resends has reached `retransmitMsMax`, the next one is shortened by this factor, so that the interval keeps varying.
+ * With a constant interval, a link that fails at the same rhythm would lose every resend.
  */
 const shrinkFactor = 0.7;
 

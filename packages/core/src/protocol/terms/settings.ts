@@ -23,7 +23,7 @@ export type EncodedCandidateVote = { readonly vote: CandidateVote['vote']; reado
 /** The vote on a proposal, with encoded data. */
 export type EncodedProposalVote = { readonly vote: 'yea' | 'nay'; readonly data: Uint8Array };
 
-/** The application's voter. The driver wraps it, so that these functions never throw. */
+/** The application's hooks that vote on candidates and proposals. The driver wraps them, so that these functions never throw. */
 export interface VoterHooks {
   contemplateCandidate(candidacy: Candidacy): EncodedCandidateVote;
   /** If `mayReject` is false, a rejection (`nay`) counts as an acceptance (`yea`). */
@@ -82,7 +82,7 @@ export interface Tuning {
    */
   readonly persistMsMax: number;
   /**
-   * The time after which an incarnation that has not answered a challenge can be replaced, in milliseconds (rule P15).
+   * A node that has lost its disk may take over its former id once no process with the old disk has answered for this many milliseconds (rule P15).
    * @defaultValue 5,000
    */
   readonly challengeMs: number;
@@ -157,10 +157,13 @@ export interface ReplicaSettings {
   readonly cluster: string;
   readonly self: NodeInfo;
   readonly incarnation: IncarnationId;
-  /** True if the incarnation was created during this startup, and therefore cannot have another life. */
+  /** True if the incarnation was created during this startup, so that no other process can be running with a copy of it. */
   readonly isNewIncarnation: boolean;
   readonly life: LifeId;
-  /** A secret in this node's storage. The end of each life id is computed from it, so that the node can recognise its own ids. */
+  /**
+   * A secret in this node's storage. The end of each life id (the id of one run of the process) is computed from it, so that the node can recognise
+   * the ids of its own earlier runs.
+   */
   readonly secret: string;
   /** Returns true if this node created the given life id with this storage, even if the storage has forgotten that life (H9). */
   readonly createdLife: (life: LifeId) => boolean;
@@ -169,7 +172,10 @@ export interface ReplicaSettings {
   /** The only cluster that this node may join; `undefined` if it may join any cluster. */
   readonly clusterId: ClusterId | undefined;
   readonly origin: Origin;
-  /** The facts that a founder proposes. Any other node only uses `members`, as addresses at which it may find the cluster. */
+  /**
+   * The initial configuration that this node proposes if it is a founder. Any other node only uses `members`, as addresses
+   * at which it may find the cluster.
+   */
   readonly initial: {
     readonly members: readonly Member[];
     readonly concurrency: number | undefined;
@@ -181,8 +187,8 @@ export interface ReplicaSettings {
   readonly bidGuard?: BidGuard;
   readonly entries: SystemEntries;
   /**
-   * The driver may change the delays between two steps. `hangMs` is the time until a disk counts as hung (default: `persistMsMax`). `stuckMs` is
-   * the time until a leader with a full write queue stops sending heartbeats (default: half of `persistMsMax`).
+   * The delays and limits. The driver may change the delays between calls of `step`. `hangMs` is the time until a disk counts as hung (default:
+   * `persistMsMax`). `stuckMs` is the time until a leader with a full write queue stops sending heartbeats (default: half of `persistMsMax`).
    */
   readonly tuning: Tuning & { readonly hangMs?: number; readonly stuckMs?: number };
   /** Returns true if the replica must emit `vote` events. */

@@ -19,15 +19,15 @@ export interface Epoch {
   readonly incarnations: ReadonlyMap<NodeId, IncarnationId>;
 }
 
-/** The facts of the log that decide who governs which rounds (rule P9). */
+/** The data from the applied log that determines the voters of each round (rule P9). */
 export interface LogFacts {
   readonly members: readonly Member[];
   readonly concurrency: number;
-  /** The record of each node that is a member, or that still governs open rounds. */
+  /** The log's record of each node that is a member, or that was removed but still votes in the last rounds of the window. */
   readonly nodes: readonly (readonly [NodeId, MemberFact])[];
   /** The last round that the window covers. */
   readonly reach: RoundNum;
-  /** The epochs that govern the rounds above the last applied one, in order. */
+  /** The sets of voters for the rounds after the last applied one, in round order. */
   readonly epochs: readonly Epoch[];
 }
 
@@ -40,7 +40,7 @@ export interface SnapshotImage {
   readonly secret: string;
   /** The last round that the state includes. */
   readonly round: RoundNum;
-  /** True if the node took this snapshot when it stopped, and has therefore promised nothing since. */
+  /** True if the node took this snapshot when it stopped, so that the snapshot contains every promise that the node has made. */
   readonly final: boolean;
   /**
    * The highest application version that any entry in the state needs, according to the node's options.
@@ -57,7 +57,7 @@ export interface SnapshotImage {
    * @defaultValue false
    */
   readonly isCopy?: boolean;
-  /** True if only code of `version` or above can thaw the state. */
+  /** True if the application has migrated the state, so that only code of `version` or above can restore it. */
   readonly isMigrated?: boolean;
   readonly founding: Founding;
   readonly facts: LogFacts;
