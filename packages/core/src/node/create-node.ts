@@ -85,7 +85,8 @@ export function createNode<S extends AnyState>(
   options: Omit<NodeOptions<S>, 'members' | 'starting'> & NoInfer<LenientOptions<S>>,
 ): NodeBuilder<S, object> {
   const checked = checkedOptions(options as unknown as NodeOptions<AnyState>);
-  // Checks the names at once if the node can have no stored data, because only stored data could justify an ambiguous name.
+  // Throws at once for an ambiguous id or cluster name if the node has no storage and no snapshot. Otherwise, the check waits for the start, because
+  // stored data may show that such a name is right.
   if (!options.storage && checked.early === undefined && !('snapshot' in checked.starting)) withNames(checked, {});
   return new CoreNodeBuilder<S, object>(checked, []);
 }
@@ -134,7 +135,7 @@ class CoreNodeBuilder<S extends AnyState, Apis extends object> implements NodeBu
       const warning = unknownFlagsWarning(flags, names);
       if (warning !== undefined) core.whenStarted(() => core.hub.warn(warning));
       node = new ApplicationNode(core, earlyMembersOf(core)?.around(append) ?? append, read);
-      // A decoration may have the name of a deprecated getter.
+      // Adds each decoration's API to the node. An assignment would throw if a decoration has the name of a deprecated getter, such as `cluster`.
       Object.defineProperties(node, Object.getOwnPropertyDescriptors(apis));
     });
     return node as unknown as PaxakosNode<EntryOf<S>, S> & Apis;

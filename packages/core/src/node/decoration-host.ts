@@ -57,7 +57,7 @@ export interface DecorationLayer
   readonly read: ReadFunction;
 }
 
-/** The host of one decoration. Everything that the decoration starts through it ends when the node stops. */
+/** The `host` that one decoration gets as its interface to the node. Everything that the decoration starts through it ends when the node stops. */
 export class CoreDecorationHost implements DecorationHost {
   readonly #core: NodeCore;
   readonly #layer: DecorationLayer;
@@ -88,7 +88,7 @@ export class CoreDecorationHost implements DecorationHost {
     ({ clock: this.clock, random: this.random, codec: this.codec } = core.options);
     ({ aroundAppend: this.aroundAppend, aroundRoute: this.aroundRoute, aroundRead: this.aroundRead } = layer);
     core.stopHooks.listeners.add(() => this.#ending.abort(new StoppedError(layer.name)));
-    // Bound, so that a decoration can destructure its host: `install({ node, poll }) { … }`.
+    // Binds all methods, so that a decoration can destructure its host: `install({ node, poll }) { … }`.
     for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(CoreDecorationHost.prototype)))
       if (typeof value === 'function' && name !== 'constructor') Object.assign(this, { [name]: value.bind(this) });
   }

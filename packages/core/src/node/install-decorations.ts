@@ -81,7 +81,8 @@ export async function installDecorations(
   const off = new Set<string>();
   const { appends } = core;
   let append = appends.over(appends.local, true);
-  // A call above a wrapper makes one inner call for each attempt. Only one of the two layers may use the send queue: the one that issues the tickets.
+  // True if the next route's layer puts appends into the send queue. Above an `aroundAppend` wrapper, each attempt makes a second call below the
+  // wrapper. Only one of the two calls may use the queue: the one that issues the tickets.
   let hasQueue = true;
   let wrappers: AppendFunction | undefined;
   let read = readState(core);
@@ -145,13 +146,13 @@ function skipping(skips: (type: string) => boolean, below: LayerAppend, through:
 }
 
 /**
- * Converts unknown errors to a `DecorationAppendError`. Only a decoration can cause an error that is not an `AppendError`, an
- * `InvalidError` or a codec error.
+ * Wraps a decoration's `append`, and converts its unexpected errors to a `DecorationAppendError`. Core itself only throws an `AppendError`, an
+ * `InvalidError` or an error of the codec, so any other error comes from a decoration.
  */
 function wrapped(append: AppendFunction, { appends, entryCodec }: NodeCore): AppendFunction {
   // oxlint-disable-next-line typescript/no-useless-default-assignment -- users may leave the options out
   return async (entry, given = {}) => {
-    // Otherwise, a wrapper could let another node append an entry that this node cannot apply.
+    // Checks the entry's type before the wrapper runs, because a wrapper could let another node append an entry that this node cannot apply.
     const options = appends.check(entry, given === noOptions ? {} : given);
     try {
       return await append(entry, options);

@@ -1,9 +1,12 @@
 import { hashId } from '../protocol/index.ts';
 
-/** The length of an id's mark, in digits. The mark is derived from the rest of the id and the storage's secret. */
+/** The number of digits at the end of an id that form its mark: a hash of the other digits and of a secret that the node's storage holds. */
 const markDigits = 8;
 
-/** The kind of an id. The id of an incarnation is public, so it must not pass as the id of a life. */
+/**
+ * What an id identifies: one run of the process (a life), or the node with its stored promises (an incarnation). The kind is part of the hash,
+ * because the id of an incarnation is public, and must not be accepted as the id of a life.
+ */
 export type IdKind = 'life' | 'incarnation';
 
 /** Turns a random id into one that the node can recognise by the storage's secret, even if the storage has forgotten the id. */

@@ -226,8 +226,8 @@ export class NodeCore {
       applier: this.applier,
       driver: this.driver,
       isStopping: () => this.#stopped !== undefined,
-      // Checks the storage format before each snapshot. No message announces that an old member was removed, or that the
-      // stored versions of a silent member now apply.
+      // Updates the storage format before each snapshot, because two reasons to change it come without a message: a member with an old release was
+      // removed, or the stored format versions of a member that is down have begun to count.
       beforeSave: () => this.formats.updateStorageFormat(),
       onRecordsReplaced: () => this.formats.onRecordsReplaced(),
       emit: (event) => this.emit(event),
@@ -272,7 +272,7 @@ export class NodeCore {
     this.hub.emit(event);
   }
 
-  /** Emits a `trouble` event. Before the start, keeps the first reports, because no decoration listens yet. */
+  /** Emits a `trouble` event. Before the start, no decoration listens yet, so the first reports are kept, and emitted at the start. */
   reportTrouble(given: CommunicatorTrouble): void {
     const trouble =
       given.reason === undefined ? given : { ...given, reason: escapeText(given.reason, Number.POSITIVE_INFINITY) };
@@ -373,7 +373,7 @@ export class NodeCore {
     } else if (event.type === 'outdated') {
       this.whenStarted(() => this.emit(event));
     } else if (isTrouble(event)) {
-      // A test that advances fake timers makes each write look slow.
+      // Reports no slow disk under fake timers, because a test that advances them makes each write look slow.
       if (event.type !== 'disk' || !hasFakeTimers()) this.reportTrouble(troubleOf(event, this));
     } else if (this.hub.wants(event.type)) {
       this.emit(event);
@@ -394,7 +394,7 @@ export class NodeCore {
   #refreshStatus(): void {
     if (this.#status === 'failed' || this.#status === 'stopped' || !this.#started) return;
     const { status } = this.replica;
-    // A lagging node keeps its status, because it may still catch up from a minority.
+    // Only a leading or following node becomes `cutOff`. A lagging node keeps its status, because it can catch up without reaching a majority.
     this.#setStatus(this.#isCutOff && (status === 'leading' || status === 'following') ? 'cutOff' : status);
   }
 
@@ -434,7 +434,10 @@ export class NodeCore {
     this.readQueue.shut(refusal('none'));
   }
 
-  /** `entryType` is the type of the entry whose handler has thrown `reason`, if that is the cause. */
+  /**
+   * Discards the state, and emits an `eject` event. If the cause is that an `apply` handler has thrown `reason`, `entryType` is
+   * the type of its entry.
+   */
   eject(reason: unknown, entryType?: string): Promise<void> {
     const event = {
       type: 'eject',
@@ -446,7 +449,8 @@ export class NodeCore {
     this.applier.drop(new DisorientedError('unknown'));
     this.snapshots.ejected();
     this.members.fail();
-    // If a handler has thrown, no snapshot is advised, because the handler throws on every member. The node's errors explain that case.
+    // Warns that the node needs a snapshot, unless an `apply` handler has thrown. A handler throws on every member, so no member could provide a
+    // snapshot. The errors of the node's calls explain that case.
     if (entryType === undefined) this.whenStarted(() => this.missing.noteEjection(reason));
     if (!this.#started) {
       this.replica.disorient();
@@ -518,7 +522,7 @@ export class NodeCore {
     return await this.snapshots.storeFinal();
   }
 
-  /** Waits for the storage, but for at most `persistMsMax` (H47). */
+  /** Waits for the last write to the storage. Throws a `StorageError` if it takes longer than `persistMsMax` (H47). */
   async #written(): Promise<void> {
     const { clock, tuning } = this.options;
     const { written } = this.driver;

@@ -3,14 +3,14 @@ import { typeOf } from '../formats/entry.ts';
 import { readHistory } from './base/read-history.ts';
 import type { NodeCore } from './node-core.ts';
 
-/** See `DecorationHost.retainedFrom`. */
+/** Returns the first round whose entry this node still has, in memory or in its storage. See `DecorationHost.retainedFrom`. */
 export function retainedFrom({ driver, options, replica }: NodeCore): RoundNum {
   const { founding, learner } = replica.view;
   const afterBackup = (founding?.snapshot?.round ?? 0) + 1;
   return Math.min(learner.inMemoryFrom, Math.max(options.storage.retainedFrom, driver.readableFrom, afterBackup));
 }
 
-/** See `DecorationHost.readLog`. */
+/** Reads the committed entries of these rounds, from memory or else from the storage, up to about `bytesMax` bytes. See `DecorationHost.readLog`. */
 export async function readLog(core: NodeCore, rounds: RoundRange, bytesMax: number): Promise<readonly LoggedEntry[]> {
   const { learner } = core.replica.view;
   const { clock, storage } = core.options;

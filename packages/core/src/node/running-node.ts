@@ -37,7 +37,8 @@ import type { NodeCore } from './node-core.ts';
 import { snapshotBeforeFault } from './snapshots/rebuild-state.ts';
 
 /**
- * A running node, as an application or a decoration sees it. `append` and `read` belong to the highest layer below the caller.
+ * A running node, as an application or a decoration sees it. For the application, `append` and `read` pass through all decorations. For a decoration,
+ * they pass only through the decorations that were installed before it.
  */
 export class RunningNode implements PaxakosNode {
   readonly #core: NodeCore;
@@ -121,7 +122,8 @@ export class RunningNode implements PaxakosNode {
 
   async session(options: { readonly signal?: AbortSignal } = {}): Promise<Session> {
     checkNames('session', options, ['signal']);
-    // If this node is far behind, a session that began at its own round would count as expired.
+    // Begins the session at the cluster's current round, which a linearizable read provides. This node's own round may be far behind, and a session
+    // that begins at an old round can count as expired from the start.
     const since = await this.#read((_, round) => round, { ...options, consistency: 'linearizable' });
     return new TicketIssuer(this.#core.options.random, since, true);
   }

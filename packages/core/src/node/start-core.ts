@@ -20,11 +20,11 @@ import { checkedSource } from './snapshots/snapshots.ts';
 
 /** The number of records that are replayed at a time. */
 const replayBatch = 256;
-/** If a node has not joined after this many milliseconds, it reports which of its names it has cleaned. */
+/** If a node has not joined after this many milliseconds, it reports an id or a cluster name from which it has removed white space or quotes. */
 const hintMs = 5_000;
 /**
- * The remedy for a storage that belongs to another node. It covers a mistyped name too: that has the same symptom as a shared directory, and a
- * sole member would start empty in a new directory.
+ * The advice if a storage belongs to another node. The cause is a shared directory or a mistyped name, and both look the same. So the advice says to
+ * keep the data: after a typo, the only member of a cluster would start empty in a new directory.
  */
 const foreignRemedy = 'keep the data, and correct that option or the path; give each node a directory of its own';
 
@@ -34,10 +34,10 @@ export async function startCore(
   prepare: (core: NodeCore) => Promise<void>,
 ): Promise<NodeCore> {
   const { storage } = options;
-  // A start that is refused must leave the storage as it is.
+  // Lets the storage postpone its changes until the first write, because a start that is refused must leave the storage as it is.
   storage.deferChanges?.();
   if (options.codec === jsonCodec) storage.declareFormats?.(usableFormats(options));
-  // If the storage cannot be opened, another process may be using it, so it is not closed here.
+  // Opens the storage outside the `try` below, which closes it on failure. If `open` fails, another process may be using the storage.
   const log = await storage.open().catch((error: unknown) => {
     throw withAdvice(error, options);
   });
@@ -47,7 +47,7 @@ export async function startCore(
     core.storageHolders = log.holders;
     await core.open(core.replica.view.self);
     await prepare(core);
-    // The node must not answer from records that are not durable.
+    // An empty append makes the storage carry out its deferred changes. The node must not answer peers from records that are not durable yet.
     if (storage.deferChanges !== undefined) await storage.append([]);
     await core.snapshots.storeIfMissed();
     core.stopHooks.listeners.add(await core.formats.start());
@@ -75,8 +75,8 @@ function withAdvice(error: unknown, { id, members }: CheckedOptions): unknown {
 }
 
 /**
- * Suggests `literalNames` if the node is not admitted in time. A node without data cannot know whether its cluster was
- * founded under the names as typed.
+ * Suggests the option `literalNames` if the node has removed white space or quotes from a name, and is still not a member after `hintMs`. A node
+ * without data cannot know whether its cluster was founded under the uncleaned names.
  */
 function hintAtLiteralNames(core: NodeCore, typed: CheckedOptions): void {
   const hint = literalNamesHint(typed, core.options);
@@ -131,7 +131,8 @@ async function loadCore(options: CheckedOptions, log: StoredLog): Promise<NodeCo
   // The replayed log counts towards the next snapshot. Otherwise, a node that writes little between its restarts would never store one (H103).
   core.driver.bytesWritten += replayedBytes;
   checkCluster(options, core);
-  // A node that has never taken part may now run under the clean spelling of its names.
+  // Stores the identity again if the names have changed. That happens if the node has never taken part in a cluster, and the stored names still have
+  // white space or quotes around them.
   const owner = stored === undefined ? head.findLast(isIdentity) : undefined;
   if (owner !== undefined && (owner.node !== core.options.id || owner.cluster !== core.options.cluster))
     await storage.append([encodeRecord({ ...owner, cluster: core.options.cluster, node: core.options.id })]);
@@ -143,7 +144,7 @@ const isIdentity = (record: DurableRecord): record is IdentityRecord => record.t
 /** Returns true for the records that a node writes before it takes part in a cluster. */
 const isPreliminary = ({ type }: DurableRecord): boolean => type === 'identity' || type === 'late';
 
-/** Reads the preliminary records at the beginning of the log, and the one after them. */
+/** Reads the records that the node wrote before it took part in a cluster, at the beginning of the log, and the first record after them. */
 async function headOf(records: AsyncIterator<Uint8Array>): Promise<DurableRecord[]> {
   const head: DurableRecord[] = [];
   for (let next = await records.next(); next.done !== true; next = await records.next()) {
@@ -168,11 +169,12 @@ async function newCore(options: CheckedOptions): Promise<NodeCore> {
   const names =
     snapshot === undefined || isBackup ? {} : namesIn(snapshot.image, isResumed ? snapshot.image.node : undefined);
   const core = createCore(options, { ...identity, names, [isBackup ? 'backup' : 'restored']: snapshot });
-  // Refuses an async `freeze`, with which the node could never store a snapshot. A node that already has a log still starts,
-  // and reports the failed snapshots.
+  // Refuses an async `freeze`, with which the node could never store a snapshot. Only a new node is refused: a node that already has a log starts,
+  // and reports that its snapshots fail.
   if (hasStorage(storage) && Symbol.toStringTag in Object(Object(core.applier.state).freeze))
     throw asyncStateError('freeze');
-  // A resumed node stores its identity as part of the snapshot instead. An incarnation must never be stored without its promises.
+  // Stores the identity, unless the node resumes from a snapshot. That snapshot stores the identity together with the promises. If the identity were
+  // stored first, a crash could leave the node with its old identity but without its promises.
   if (!isResumed) await storage.append([encodeRecord(recordOf(core.options, identity))]);
   if (snapshot !== undefined && !isBackup) await core.snapshots.store();
   return core;
@@ -229,7 +231,10 @@ function recordOf({ cluster, id }: CheckedOptions, { incarnation, secret }: Iden
   return { type: 'identity', cluster, node: id, incarnation, secret };
 }
 
-/** Completes the options of a node whose state names the members. A backup names the founders of the cluster that is restored from it. */
+/**
+ * Fills in the members and the window size for a state of the early release, which provides them with `cluster()` and `concurrency()`. If the cluster
+ * is restored from a backup, they come from the backup's state.
+ */
 function earlyOptions(options: CheckedOptions, backup: unknown): CheckedOptions {
   if (options.early === undefined) return options;
   const { members, concurrency } = isEarlyState(backup) ? namedBy(backup) : options.early;
@@ -244,7 +249,8 @@ function createCore(
   const { clock, cluster, id, members, random, starting, state, transport } = options;
   const communicator = options.communicator ?? overTransport(transport as Transport, { cluster, clock });
   const address = options.address ?? members.find((member) => member.id === id)?.address;
-  // A founding names a round of its backup, so a backup from before the first entry counts as round 1.
+  // A backup from before the first entry counts as round 1, because the founding configuration must name a round of its backup,
+  // and rounds begin at 1.
   const round = backup === undefined ? (restored?.image.round ?? 0) : Math.max(backup.image.round, 1);
   const core = new NodeCore(options, communicator, {
     self: address === undefined ? { id } : { id, address },

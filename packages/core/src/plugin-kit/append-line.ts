@@ -28,9 +28,12 @@ export interface LinePlace {
   caller: LineCaller | undefined;
   /** When the last attempt was sent, and how many bytes of large entries were ahead of it. Set only for a large entry. */
   sent?: { readonly at: number; readonly bytesBefore: number } | undefined;
-  /** How often the queue had gone back when this append was last sent. If it has gone back again since, the attempt is expected to fail. */
+  /**
+   * The queue's count of setbacks when this append was last sent. A setback is a failure after which the queue resends from an earlier append. If the
+   * count has grown since, this append's attempt is expected to fail too, and is no new setback.
+   */
   setbacks: number;
-  /** True if this append has arrived before its predecessor. It is sent again only after all earlier appends have ended. */
+  /** True if this append has reached the members before its predecessor. It is then sent again only after all earlier appends have ended. */
   mustBeFirst: boolean;
   previous: LinePlace | undefined;
   next: LinePlace | undefined;
@@ -78,8 +81,8 @@ export class AppendLine {
   #largeOffset = 0;
   #setbacks = 0;
   /**
-   * The number of successes since the queue last went back. When it goes back again, the window shrinks to at most twice this number, so resends
-   * waste at most two attempts for each success.
+   * The number of successful appends since the last failure that made the queue resend. At the next such failure, the window shrinks to at most twice
+   * this number, so resends waste at most two attempts for each success.
    */
   #successes: number;
   #windowSize: number;
@@ -92,7 +95,7 @@ export class AppendLine {
     this.#windowSize = window.appendsMax;
   }
 
-  /** The oldest open append. All others wait for it, in this queue or on a member. */
+  /** The oldest open append. No later append can take effect before it: each one waits in this queue, or on a member. */
   get first(): LinePlace | undefined {
     return this.#first;
   }
@@ -146,8 +149,8 @@ export class AppendLine {
   }
 
   /**
-   * Records the success of an append that stays in the queue (see `KeptPlace`). The append may be waiting for another attempt, because an earlier
-   * attempt can succeed late.
+   * Records the success of an append that keeps its position in the queue (see `KeptPlace`), so that later appends may be sent. The append may be
+   * waiting for its next attempt at this moment, because an earlier attempt can succeed late.
    */
   finish(place: LinePlace): void {
     if (place.state === 'over') return;
@@ -202,7 +205,8 @@ export class AppendLine {
     number: number,
     previous: LinePlace | undefined,
   ): SessionTicket {
-    // No number up to `settled` can take effect any more. So an append that has failed cannot take effect after a later one.
+    // `settled` is the number before the oldest open append. Once this ticket has taken effect, the members skip all tickets up to that number. So an
+    // append that has failed cannot take effect after a later one.
     const settled = (this.#first?.number ?? number) - 1;
     if (previous === undefined) return { session, since, number, settled, keepsOutcome };
     return { session, since, number, settled, keepsOutcome, follows: number - previous.number };

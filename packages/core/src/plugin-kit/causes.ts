@@ -17,8 +17,8 @@ export function thrownText(error: unknown): string {
 }
 
 /**
- * Returns the direct causes of an error. A failed connection to a name with several addresses is an `AggregateError` without a message.
- * Not for plugins.
+ * Returns the direct causes of an error: its `cause`, and the `errors` of an `AggregateError`. For example, a failed connection to a host name with
+ * several addresses is an `AggregateError` whose own message is empty. Not for plugins.
  */
 export function causesOf(error: unknown): readonly unknown[] {
   try {

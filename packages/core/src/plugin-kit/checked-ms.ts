@@ -4,8 +4,8 @@ import { InvalidError, type OfState } from '../contracts/index.ts';
 const msMax = 2 ** 31 - 1;
 
 /**
- * The longest duration that an application may name, such as a time to live, in milliseconds: 100 years. `Clock.after` takes any delay.
- * Not for plugins.
+ * The longest duration that an application may name, such as a time to live, in milliseconds: 100 years. Unlike a platform timer, `Clock.after`
+ * accepts such a long delay. Not for plugins.
  */
 export const longMsMax: number = 36_525 * 86_400_000;
 

@@ -51,7 +51,10 @@ export function cleanClusterId<Value>(clusterId: Value): Value | string {
   return typeof clusterId === 'string' ? cleanSetting(clusterId).toLowerCase() : clusterId;
 }
 
-/** Returns the clean name. Throws an `InvalidError` if something remains that is probably not meant to be part of it. */
+/**
+ * Returns the name without white space and quotes around it. Throws an `InvalidError` if the rest is blank, or begins or ends with an invisible
+ * character or an unpaired quote.
+ */
 export function cleanName(where: string, typed: string): string {
   const name = cleanSetting(typed);
   const refuse = (remedy: string): never => {
@@ -63,7 +66,7 @@ export function cleanName(where: string, typed: string): string {
   return quote !== undefined && name.split(quote).length === 2 ? refuse('remove the single quotation mark') : name;
 }
 
-/** `'"a,b,c"'.split(',')` leaves one quote on the first id, and one on the last. */
+/** Removes the quotes that were around a whole list before it was split: `'"a,b,c"'.split(',')` leaves one on the first id, and one on the last. */
 export function withoutListQuotes(ids: readonly string[]): readonly string[] {
   if (ids.length < 2 || !ids.every((id) => typeof id === 'string')) return ids;
   const [first = '', last = ''] = [ids[0]?.trimStart(), ids.at(-1)?.trimEnd()];

@@ -1,4 +1,4 @@
-/** `add` removes unwanted items only if the queue has at least this many items. */
+/** The smallest queue size at which `add` purges the items for which `isWanted` returns false. */
 const sizeMaxLeast = 1_024;
 
 interface Entry<Item> {

@@ -2,8 +2,8 @@
 const keptMs = 60_000;
 
 /**
- * Estimates a duration from its last three measurements. All times are in milliseconds. Members read `host.pace`, which consists of such
- * estimates. A process without a replica, such as a client, keeps its own. Not for plugins.
+ * Estimates a duration from its last three measurements. All times are in milliseconds. On a member, a decoration can read such estimates from
+ * `host.pace`. A process that is not a member, such as a client, creates its own instances. Not for plugins.
  */
 export class Estimate {
   #last = 0;

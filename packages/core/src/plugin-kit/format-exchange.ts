@@ -3,8 +3,8 @@ import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { Clock, LifeId, NodeId, Sender } from '../contracts/index.ts';
 
 /**
- * The channel on which processes exchange their format versions. Older releases ignore it. It cannot clash with the channel of a decoration,
- * because those names contain a slash. Not for plugins.
+ * The channel on which processes exchange their format versions. Older releases ignore it. It cannot clash with the channel of a decoration, because
+ * the name of such a channel always contains a slash. Not for plugins.
  */
 export const formatsChannel = 'formats';
 
@@ -13,8 +13,8 @@ export const formatsMax = 64;
 export const formatNameBytesMax = 64;
 
 /**
- * The format that determines how a storage may lay out its data. Its only versions are 1 and 8. `formatVersionMax` limits all formats with one
- * number, and the value 7 must still allow a rollback to release 0.5. Not for plugins.
+ * The format that determines how a storage may lay out its data. Its only versions are 1 and 8. The second version is 8, not 2, because
+ * `formatVersionMax` limits all formats with one number, and a limit of 7 must still allow a rollback to release 0.5. Not for plugins.
  */
 export const storageFormat = { name: 'paxakos/storage', version: 8 } as const;
 
@@ -24,10 +24,16 @@ export const storageFormat = { name: 'paxakos/storage', version: 8 } as const;
  */
 export const ticketFormat = { name: 'paxakos/tickets', version: 9 } as const;
 
-/** The delay before a question is repeated, in milliseconds. It doubles, because an old peer never answers. */
+/**
+ * The first and the longest delay before a peer is asked for its formats again, in milliseconds. The delay doubles, because a
+ * peer with an old release never answers.
+ */
 const askMsMin = 150;
 const askMsMax = 10_000;
-/** A peer that keeps sending, but leaves this many questions unanswered, is from a release that reads only version 1. */
+/**
+ * A peer that keeps sending messages, but leaves more than this many questions about its formats unanswered, is assumed to run
+ * an old release that reads only version 1.
+ */
 const unansweredMax = 4;
 const noVersions: ReadonlyMap<string, number> = /* @__PURE__ */ new Map();
 
@@ -58,9 +64,9 @@ export function markedVersionOf(bytes: Uint8Array): number | undefined {
 /**
  * Learns which version of each format the peers can read, and answers the same question for them.
  *
- * Call `declare` for each own format, `receive` for each message on `formatsChannel`, and `note` for every other message. The class has no timer:
- * it repeats a question when the peer sends something else. An answer is valid for one life of the peer at most, because a restart can install
- * another release. Not for plugins.
+ * Call `declare` for each own format, `receive` for each message on `formatsChannel`, and `note` for every other message. The class has no timer: it
+ * repeats a question when the peer sends something else. An answer is valid only until the peer restarts, because a restart can install another
+ * release. Not for plugins.
  */
 export class FormatExchange {
   readonly #clock: Clock;
@@ -122,14 +128,17 @@ export class FormatExchange {
     return versions && (versions.get(name) ?? 1);
   }
 
-  /** Returns true if no question to this sender is due, so that the caller can skip `note`. */
+  /** Returns true if this sender need not be asked for its formats, so that the caller can skip `note`. */
   isSettled({ id, life }: Sender): boolean {
     if (this.#own.size === 0) return true;
     const peer = this.#peers.get(id);
     return peer?.life === life && !peer.isDue;
   }
 
-  /** Records any message from a peer. The caller must limit the number of peers, and `forget` former ones. */
+  /**
+   * Asks a peer that has just sent a message for its formats, if a question is due. The caller must limit the number of peers,
+   * and `forget` former ones.
+   */
   note(sender: Sender): void {
     if (this.isSettled(sender)) return;
     const peer = this.#peerOf(sender);
@@ -161,7 +170,10 @@ export class FormatExchange {
     return peer;
   }
 
-  /** Encodes this process's formats. The layout can never change, because it cannot be negotiated. A later release adds a format name instead. */
+  /**
+   * Encodes the format versions of this process. The layout of this message can never change, because it is the message that negotiates versions. To
+   * say something new, a later release adds another format name.
+   */
   #encoded(isQuestion: boolean): Uint8Array {
     const writer = new ByteWriter();
     writer.u8(isQuestion ? 1 : 0);

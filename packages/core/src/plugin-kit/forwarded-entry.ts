@@ -20,7 +20,8 @@ export function forwardedEntry(entryId: string, payload: Uint8Array, codec: Code
   // A string, an array or bytes must not be spread. Each character, item or byte would become a property of the entry.
   if (typeof rest !== 'object' || rest === null || Array.isArray(rest) || ArrayBuffer.isView(rest))
     throw new InvalidError('entry', rest, 'use the same codec in all processes', 'is not an object');
-  // If a new key followed the spread, V8 would create a hidden class for each entry.
+  // Puts `id` before the spread, and assigns it afterwards. With a new key after the spread, V8 would create a hidden class for
+  // each entry, which is slow.
   const entry = { id: '', ...(rest as Omit<AnyLogEntry, 'id'>) };
   entry.id = entryId;
   return entry;

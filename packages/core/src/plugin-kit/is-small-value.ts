@@ -1,4 +1,4 @@
-/** A larger state is never copied in one step, because that would block the event loop for too long. */
+/** A state above this size in bytes is never copied in one step, because that would block the event loop for too long. */
 const bytesMax = 128 * 1024;
 
 /** Returns true if a frozen state encodes to less than about 128 KiB. Gives up at that limit. Not for plugins. */

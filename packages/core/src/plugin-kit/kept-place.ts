@@ -1,7 +1,10 @@
 import type { AppendOptions } from '../contracts/index.ts';
 import type { AppendLine, LinePlace } from './append-line.ts';
 
-/** The key of a hidden append option, which wrappers pass on unseen. If a wrapper drops it, the append is queued like any other. */
+/**
+ * The key of an internal append option, which holds a `KeptPlace`, or `'none'` to bypass the send queue. An `aroundAppend` wrapper passes it on with
+ * the other options. If a wrapper drops it, the append is queued like any other.
+ */
 const placeKey: unique symbol = Symbol.for('paxakos.place') as never;
 
 type WithPlace = { readonly [placeKey]?: KeptPlace | 'none' };
@@ -23,8 +26,8 @@ export function isInLine(options: AppendOptions): boolean {
 }
 
 /**
- * Keeps the position of an append in the send queue while its caller repeats the append, for example during a reload. Later appends wait until
- * the append has succeeded, or until `release` is called. Not for plugins.
+ * Keeps the position of an append in the send queue while its caller repeats the append, for example while the members reload their code. Later
+ * appends wait until the append has succeeded, or until `release` is called. Not for plugins.
  */
 export class KeptPlace {
   #kept: { readonly line: AppendLine; readonly place: LinePlace } | undefined;
@@ -62,7 +65,7 @@ export class KeptPlace {
     else this.#kept?.line.interrupt(this.#kept.place, false);
   }
 
-  /** See `AppendLine.renumber`. */
+  /** Gives the append a new ticket number. Returns false if a later append has already entered the queue (see `AppendLine.renumber`). */
   renumber(): boolean {
     return this.#kept?.line.renumber(this.#kept.place) ?? true;
   }

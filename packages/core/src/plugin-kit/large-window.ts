@@ -1,6 +1,9 @@
-/** Other entries in flight may delay an entry by half of the time that it needs alone, plus this many milliseconds. */
+/** The acceptable delay of a large entry by other entries in flight is half of the time that it needs alone, plus this many milliseconds. */
 const slackMs = 250;
-/** An entry of at least this size gets its round only after it has been transferred. So its delay does not hold up other processes. */
+/**
+ * An entry of at least this many bytes gets its round only after it has been transferred. A slow transfer then does not hold up the entries of other
+ * processes, so only `tripMsMax` limits its delay.
+ */
 const offeredBytesMin = 256 * 1_024;
 /** The longest acceptable time for one entry, in milliseconds. It is well below the timeout of an append. */
 const tripMsMax = 10_000;

@@ -1,7 +1,10 @@
 import type { Clock } from '../contracts/index.ts';
 import { TimeLimit } from './time-limit.ts';
 
-/** A clock for the waits in a queue. Like a `TimeLimit`, it omits blocks of the event loop, but it needs only one timer for all waits. */
+/**
+ * Measures how long the items of a queue have waited. Like a `TimeLimit`, this clock does not count the time in which the event loop was blocked.
+ * Unlike a `TimeLimit` for each item, it needs only one timer.
+ */
 export class QueueClock {
   readonly #clock: Clock;
   readonly #waitMsMax: number;

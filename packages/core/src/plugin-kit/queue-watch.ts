@@ -28,7 +28,10 @@ export class QueueWatch {
     this.#warn = warn;
   }
 
-  /** The problem does not make the process unhealthy, because a restart by a liveness probe would only lose the waiting appends. */
+  /**
+   * Returns the problem for `health()` if an append has waited for too long. It does not make the process unhealthy, because a restart by a liveness
+   * probe would only lose the waiting appends.
+   */
   readonly problem = (): DecorationProblem | undefined => {
     const wait = this.#longest();
     const waitedMs = wait === undefined ? 0 : this.#clock.now() - wait.since;

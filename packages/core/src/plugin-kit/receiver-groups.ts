@@ -12,8 +12,8 @@ import type { NodeId } from '../contracts/index.ts';
 import { messageToNobody, multicastVersion, ReceiverLists, readMulticast } from './receiver-lists.ts';
 
 /**
- * A sender asks the receivers to join a group each time this many bytes and milliseconds have passed. At a lower rate, a
- * group would cost more than it saves.
+ * A sender asks a set of receivers to join their group once it has sent them `askBytes` bytes, and `askMs` milliseconds have passed, since it last
+ * asked. With less traffic, a group would cost more than it saves.
  */
 const askBytes = 16_384;
 const askMs = 1_000;
@@ -74,7 +74,10 @@ export class ReceiverGroups {
     this.greeting = Uint8Array.from([...messageToNobody, ...this.#self]);
   }
 
-  /** Returns the route of a frame of `bytes` for those of `ids` that can share a message. The others need their own copies. */
+  /**
+   * Returns the group over which a frame of `bytes` bytes can be published once, with those of `ids` that have joined it; `undefined` if fewer than
+   * two have. The caller must send each other receiver its own copy.
+   */
   routeOf(ids: readonly NodeId[], bytes: number): GroupRoute | undefined {
     if (ids.length < 2) return undefined;
     const now = this.#parts.now();
@@ -99,7 +102,8 @@ export class ReceiverGroups {
       const unknown = `a message has version ${version}, and this node reads up to version ${multicastVersion}: upgrade this node`;
       this.#parts.onUnreadable(version > multicastVersion ? unknown : 'a message has an unknown format');
     } else if (decoded !== 'others') return decoded;
-    // The greeting of an older release does not name its sender.
+    // A message without receivers is the greeting of a node that has just connected, so its `joined` answers are forgotten. The greeting of an older
+    // release does not name its sender, so the answers of all nodes are forgotten then.
     else if (receivers === 0) this.forget(this.#decoder.decode(message.subarray(2, controlBytesMax)) || undefined);
     return undefined;
   }
@@ -114,7 +118,7 @@ export class ReceiverGroups {
       if (group.name === name && group.joinedAt.has(id)) group.joinedAt.set(id, this.#parts.now());
   }
 
-  /** Forgets the answers of a node that has restarted, or of all nodes. */
+  /** Forgets the `joined` answers of a node that has restarted. Without `id`, forgets those of all nodes. */
   forget(id?: NodeId): void {
     if (id === undefined) this.#groups.clear();
     else

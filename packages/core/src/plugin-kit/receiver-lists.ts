@@ -4,7 +4,7 @@ import type { NodeId } from '../contracts/index.ts';
 // The format of a message for several nodes: a version byte, the number of receivers, the id of each receiver (preceded by its
 // length in one byte), and the frame. Nodes that are not listed drop the message.
 
-/** The newest version of that format that this node reads. */
+/** The newest version of the format of a message for several nodes that this node can read. */
 export const multicastVersion = 1;
 /** The maximum size of a list of receivers, in bytes. If the list is longer, the frame is sent to each receiver separately. */
 export const receiverListBytesMax = 1_024;

@@ -73,7 +73,7 @@ export function runSchema(
     return attempt(zod, value, parseAsync);
   } catch (error) {
     if (zodPromiseCount() === promises && Object(error).constructor?.name !== '$ZodAsyncError') throw error;
-    // A probe is not repeated, because a second run would repeat the side effects of the checks, such as requests to services.
+    // With `isProbe`, a Zod 3 schema is not run again, because that would repeat the side effects of its checks, such as requests to services.
     return isProbe && zod._zod === undefined ? Promise.resolve({ issues: [] }) : parseAsync();
   }
 }

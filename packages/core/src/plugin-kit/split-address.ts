@@ -16,7 +16,7 @@ export function splitAddress(
   const scheme = name.toLowerCase();
   // The address of a third party's bus can be a mere scheme, such as `udp:`.
   if (scheme !== '' && rest === '') return { scheme, rest };
-  // The pattern above also matches `host:port` and `user:password@host`.
+  // Refuses `host:port` and `user:password@host`, in which the pattern above has mistaken the first word for a scheme.
   if (scheme === 'memory' || !/^\d*\/?$|^(?!\/\/).*@/s.test(rest)) return { scheme, rest };
   throw malformedAddress(text, { option, remedy });
 }

@@ -2,7 +2,9 @@ import type { Random, RoundNum, Session, SessionTicket } from '../contracts/inde
 import { InvalidError } from '../contracts/index.ts';
 import { randomId } from './random-id.ts';
 
-/** A ticket counts as acknowledged once this many later ones exist. The nodes forget a used ticket much sooner. */
+/**
+ * A ticket that the caller never acknowledges counts as acknowledged once this many later tickets exist. The nodes forget a used ticket much sooner.
+ */
 const openMax = 1_048_576;
 
 /** Issues the tickets of a new session. Not for plugins. */

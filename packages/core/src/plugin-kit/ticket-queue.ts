@@ -3,7 +3,7 @@ import { AbortedError, AppendError, isPaxakosError } from '../contracts/index.ts
 import { QueueClock } from './queue-clock.ts';
 import { whenAborted } from './when-aborted.ts';
 
-/** The maximum number of open tickets. The nodes must remember every outcome that the caller may still ask for. */
+/** The maximum number of tickets whose appends have no result yet. It is limited because the nodes must store the outcome of each of them. */
 const openMax = 1_024;
 const stragglersMax = openMax / 4;
 /** The limits on waiting appends: how many may wait, and for how many milliseconds. */
@@ -119,9 +119,10 @@ export class TicketQueue {
       const now = this.#clock.now();
       const session = this.#session;
       if (session === undefined || (session.open.size === 0 && now - session.usedAt > idleMsMax)) return this.#renew();
-      // Counts from the first open ticket, because the nodes forget outcomes in the order of their numbers.
+      // The limit `openMax` applies to the distance from the oldest open ticket, not to the number of open tickets. The nodes forget outcomes in the
+      // order of the ticket numbers, so they keep all outcomes after that ticket.
       const [first = session.last + 1] = session.open;
-      // A few slow appends must not hold up all later ones. They keep their session, and the later ones get a new one.
+      // A few slow appends must not hold up all later ones. So if only a few are open, they keep this session, and later appends get a new session.
       if (session.last + 1 - first >= openMax) return session.open.size <= stragglersMax ? this.#renew() : undefined;
       if (this.#waits.now() - Math.max(next.since, this.#succeededAt) >= waitMsMax) next.refuse(overloaded());
       else next.begin(session);

@@ -5,11 +5,14 @@ import { shortMsMax } from '../platform/fake-time.ts';
 export const blockMsMin = 50;
 /** The maximum time that a process gets after a block to read the input that has arrived meanwhile, in milliseconds. */
 const catchUpMsMax = 250;
-/** A limit is divided into this many timers. So a block that makes no timer late uses up at most one such part of the limit. */
+/**
+ * A time limit runs as this many consecutive timers. A block of the event loop is noticed only if it makes a timer late, so an unnoticed block uses
+ * up at most one of these parts.
+ */
 const steps = 8;
 /**
- * A limit is extended for at most this many blocks, so that it ends even if the event loop keeps blocking. A write or a
- * handshake needs fewer turns of the loop.
+ * A time limit is extended for at most this many blocks of the event loop, so that it ends even if the loop keeps blocking. That is enough, because a
+ * write or a handshake completes in fewer turns of the loop.
  */
 const blocksMax = 16;
 
@@ -37,7 +40,7 @@ export class TimeLimit {
   constructor(clock: Clock, ms: number, onEnd: () => void) {
     this.#clock = clock;
     this.#onEnd = onEnd;
-    // A long limit uses a single timer, because only long timers follow when a test advances fake time.
+    // A limit above `shortMsMax` is not divided into steps. When a test advances fake time, only timers of that length fire early.
     this.#stepMs = ms > shortMsMax ? ms : Math.max(Math.ceil(ms / steps), blockMsMin);
     const now = clock.now();
     this.#endsAt = now + ms;

@@ -10,7 +10,7 @@ const otherReason = 'too many different reasons to list';
 const outagesMax = 8_192;
 /** The maximum number of different reasons to report for one outage. Refusals have their own limit of the same size. */
 const reasonsMax = 8;
-/** The maximum number of refused peers, because a stranger can invent ids. Further ones are not reported. */
+/** The maximum number of refused peers that are tracked. It is limited because an unknown sender can invent ids. Further peers are not reported. */
 const refusedMax = 256;
 /** A refusal counts as over if it has not recurred for this many milliseconds. */
 const refusalMs = 15_000;
@@ -109,7 +109,8 @@ export class TroubleReporter {
 
   #reportOnce(peer: NodeId | undefined, { reasons }: Outage, reason: string, isRefusal: boolean): void {
     const refusals = [...reasons.values()].filter(Boolean).length;
-    // After a refusal, its symptoms are not reported, so that the last report names the cause.
+    // Once a refusal has been reported, other reasons such as a closed connection are left out. They only follow from the refusal, and the last
+    // report should name the cause.
     if (reasons.has(reason) || (isRefusal ? refusals >= reasonsMax : refusals > 0 || reasons.size >= reasonsMax))
       return;
     reasons.set(reason, isRefusal);

@@ -3,7 +3,9 @@ import type { Clock } from '../contracts/index.ts';
 /** A chain of microtasks must yield to the event loop after this many milliseconds, or after this many microtasks if the clock stands still. */
 const turnMs = 4;
 const microtasksMax = 1_024;
-/** The guard sets its timer only after this many microtasks, so that occasional work needs no timer. */
+/**
+ * `TurnGuard` detects a turn of the event loop with a timer. It sets that timer only after this many microtasks, so that occasional work needs none.
+ */
 const microtasksMin = 32;
 
 /**

@@ -48,7 +48,7 @@ export class UnheardEvents {
 
   #print(level: 'error' | 'warn', text: string): void {
     try {
-      // A console would interpret a % in the text.
+      // Passes the text as an argument of `%s`, because the console would treat a % in its first argument as a placeholder.
       console[level]('%s', `paxakos ${level} [${this.#id}] ${text}`);
     } catch {
       // Some test runners install a console that throws. There is nowhere left to report that error.
@@ -60,7 +60,7 @@ export class UnheardEvents {
 function framesOf(error: unknown): string {
   try {
     const { stack, message } = Object(Object(error).cause instanceof Error ? Object(error).cause : error) as Error;
-    // The message may have lines that look like frames.
+    // Removes the message from the stack first, because the message may have lines that look like stack frames.
     const frames = stack?.replace(message, '').match(/^ +at .*/gm) ?? [];
     return frames
       .slice(0, framesMax)

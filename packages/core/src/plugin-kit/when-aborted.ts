@@ -51,7 +51,7 @@ function listenTo(signal: AbortSignal): SharedListener {
         errors.push(error);
       }
     }
-    // The platform reports this error, as it does for any listener. By then, the other calls have run.
+    // Rethrows the first error only after all callbacks have run. The platform then reports it, like the error of any event listener.
     if (errors.length > 0) throw errors[0];
   };
   const shared = { calls, onAbort };

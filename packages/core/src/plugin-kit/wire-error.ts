@@ -52,7 +52,7 @@ export interface WireRefusal {
   readonly data: Uint8Array | undefined;
 }
 
-/** Restores the error for each code. **A code is encoded as its position here**, so new codes belong at the end. */
+/** For each error code, the function that restores the error. **A code is encoded as its position here**, so new codes belong at the end. */
 const restorers: Readonly<Record<WireError['code'], (wire: WireError, codec: Codec) => AppendError | InvalidError>> = {
   PAXAKOS_CONVERGED: ({ effect, isCaughtUp }) => new ConvergedError(effect, isCaughtUp === true),
   PAXAKOS_LOST: ({ effect, leader }) => new LostError(effect, leader),
@@ -67,7 +67,7 @@ const restorers: Readonly<Record<WireError['code'], (wire: WireError, codec: Cod
   PAXAKOS_ABORTED: ({ effect }) => new AbortedError(effect, undefined),
   PAXAKOS_DECORATION: ({ effect }) => new DecorationAppendError(effect, undefined),
   PAXAKOS_SHUT_DOWN: ({ effect }) => new ShutDownError(effect),
-  // The original error message already names the missing founders.
+  // The list of missing founders can stay empty, because `errorOfWire` restores the original message, which names them.
   PAXAKOS_UNFOUNDED: () => new UnfoundedError([]),
   PAXAKOS_INVALID: ({ message }) => new InvalidError('entry', undefined, message),
   PAXAKOS_OUTDATED: ({ effect, entryType = '', round = 0 }) => new OutdatedError(effect, round, entryType),

@@ -1,6 +1,6 @@
 import type { Clock } from '../contracts/index.ts';
 
-/** The limits of one slice: a number of bytes, and a time in milliseconds. */
+/** Long-running work pauses after each slice. A slice ends after this many bytes, or after this many milliseconds. */
 const sliceBytes = 131_072;
 const sliceMs = 4;
 /** The time limit of a slice if the work is behind schedule, in milliseconds. Such a slice has no limit of bytes. */
@@ -11,7 +11,7 @@ const pauseMsMax = 8;
 const lateMs = 2;
 /** The length of each further pause while the event loop is busy, in milliseconds. */
 const busyPauseMs = 10;
-/** The time that each slice adds to the budget for further pauses, and the limit of this budget, in milliseconds. */
+/** The further pauses of a busy event loop are paid from a budget. Each slice adds `budgetPerSliceMs` to that budget, up to `budgetMsMax`. */
 const budgetPerSliceMs = 6;
 const budgetMsMax = 500;
 
@@ -76,7 +76,7 @@ export class WorkSlices {
     let pauseMs = isBehind ? 0 : Math.min(tookMs, pauseMsMax);
     await this.#pauses.pause(pauseMs);
     this.#budgetMs = Math.min(this.#budgetMs + budgetPerSliceMs, budgetMsMax);
-    // Timers have a resolution of 1 ms.
+    // Pauses again while the last pause has ended late, which shows a busy event loop. A pause counts as at least 1 ms, the resolution of timers.
     while (!isBehind && clock.now() - pausedAt > Math.max(pauseMs, 1) + lateMs && this.#budgetMs > 0) {
       pausedAt = clock.now();
       pauseMs = busyPauseMs;

@@ -97,7 +97,7 @@ function copyOfZod3(part: Part): Part {
   for (const name of ['refinement', 'transform'])
     if (effect?.[name] !== undefined) def['effect'] = { ...effect, [name]: handling(effect[name]) };
   const copy: Part = Object.create(part);
-  // Runs on the original if nothing was copied, because the copy lacks the original's private fields.
+  // Parses with the original part if it has no inner parts that were copied, because the copy lacks the original's private fields.
   const runner = isSame(def, original) ? part : copy;
   // Overrides the original's methods, which are bound to the original, and its cache, which holds the original shape.
   const { safeParse, safeParseAsync } = Object.getPrototypeOf(part);
@@ -106,8 +106,8 @@ function copyOfZod3(part: Part): Part {
 }
 
 /**
- * These fields are not read during the copy. A shape may contain its own schema, a default may differ on each read, and a
- * lazy part must fill its own cache.
+ * The fields of a Zod 4 definition that are not read while it is copied. A `shape` may contain its own schema, a `defaultValue` may differ on each
+ * read, and the copy of a lazy schema must fill its own `_cachedInner`.
  */
 const unreadKeys: readonly string[] = ['shape', 'defaultValue', '_cachedInner'];
 
@@ -139,7 +139,8 @@ function copyOfZod4(part: Part): Part {
   const { _zod: internals } = copy;
   // The registries of Zod find the metadata of a copy through its parent.
   internals.parent = part;
-  // Zod assigns some checks after their construction, such as those of `superRefine` and `instanceof`.
+  // Takes the check function from the original if the copy's constructor does not create it. Zod assigns some of them after the construction, such as
+  // those of `superRefine` and `instanceof`.
   const check = def['check'] === 'custom' ? original.check : (internals.check ?? original.check);
   if (check !== undefined) internals.check = rejecting(check);
   // Keeps the original `run` where possible. A subclass may have replaced it, and Zod's constructor would not repeat that.
@@ -149,7 +150,7 @@ function copyOfZod4(part: Part): Part {
   return copy;
 }
 
-/** Reads each shape of the copy, because Zod 4 treats a schema with an unread shape as recursive. */
+/** Returns a copy of the schema in which every `shape` getter has been read once. Zod 4 treats a schema with an unread shape as recursive. */
 function wholeCopyOf(schema: object): object {
   const copy = withCopies(schema) as object;
   zodPartsOf(copy, false);
@@ -166,7 +167,7 @@ function hasOwnCode({ _def, _zod }: Part): boolean {
 export function withHandledPromises<Schema extends object>(schema: Schema): Schema {
   if (!runnables.has(schema)) {
     const { parts, isWhole } = zodPartsOf(schema, false);
-    // Zod 4 adds a method to a schema at its first use, which a frozen schema refuses.
+    // A frozen schema is copied too, because Zod 4 adds a method to a schema at its first use, which fails if the schema is frozen.
     const needsCopy = !isWhole || !Object.isExtensible(schema) || parts.some(hasOwnCode);
     runnables.set(schema, needsCopy ? wholeCopyOf(schema) : schema);
   }

@@ -42,11 +42,13 @@ export interface CallContext {
   readonly pausing: Set<AppendCall>;
   /** The calls whose entries were forwarded to another node, by entry id. */
   readonly watching: Map<string, AppendCall>;
-  /** Set once the node stops or has failed. */
+  /** Creates the error with which appends fail once the node stops or has failed; `undefined` until then. */
   readonly refusal: ((effect: AppendEffect) => AppendError) | undefined;
   readonly leader: NodeId | undefined;
   readonly order: AppendOrder;
-  /** Returns true if every member reads tickets that name a predecessor; `undefined` if that is not known yet. */
+  /**
+   * Returns true if every member can read ordered tickets, which name the append that must take effect first; `undefined` if that is not known yet.
+   */
   readsOrder(): boolean | undefined;
   nextOrder(): number;
   /** Returns the session that issues the tickets of forwarded entries. Begins a new session if the current one is `expired`. */
@@ -55,8 +57,9 @@ export interface CallContext {
 }
 
 /**
- * Marks the retry policy of an inner call, which is one attempt of an outer call (see `wrapperRoute`). Normally, the outer call decides whether
- * to send the entry again. If the inner call issues the ticket, only it can resend safely, and it switches to the policy in the map's value.
+ * Marks the retry policies of inner calls. With an `aroundAppend` wrapper, each attempt of an outer call is an inner call of its own (see
+ * `wrapperRoute`). Normally, the outer call decides whether to send the entry again. But if the inner call has issued the ticket, only the inner call
+ * can resend the entry safely. It then replaces its policy, the key of this map, by the policy that is stored as the value.
  */
 export const innerPolicies: WeakMap<RetryPolicy, RetryPolicy> = new WeakMap();
 
@@ -98,11 +101,13 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   readonly #signal: AbortSignal | undefined;
   #retry: RetryPolicy;
   #entry: Entry;
-  /** The ticket that `#entry` contains. */
+  /** The ticket that is encoded in `#entry`. If `ticket` differs from it, the getter `entry` encodes the new ticket. */
   #entryTicket: SessionTicket | undefined;
   /** The session that issued the ticket; `undefined` if there is no ticket, or if the caller has passed one. */
   #session: Session | undefined;
-  /** This append's entry in the send queue; `undefined` if the append is unordered. If the queue uses tickets, it issues them. */
+  /**
+   * This append's entry in the send queue; `undefined` if the append is unordered. If the queue uses tickets, the queue issues this call's ticket.
+   */
   #queueEntry: LinePlace | undefined;
   #hasExpired = false;
   #watchedId: string | undefined;
@@ -162,7 +167,7 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
     return this.#doubt !== undefined;
   }
 
-  /** `ticket` is the one that the entry contains. */
+  /** Begins the first attempt, or queues the append if `keepsOrder` is true. `ticket` is the ticket that is already encoded in the entry. */
   start(keepsOrder: boolean, ticket: SessionTicket | undefined): void {
     const signal = this.#signal;
     const { order, refusal } = this.#context;
@@ -206,11 +211,13 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
 
   prepareToLeave(): void {
     this.#context.order.hasForwarded = true;
-    // An entry for particular rounds gets no ticket, because its outcome may have to wait for earlier rounds.
+    // Takes a ticket, so that the forwarded entry can be resent safely. An append with the option `round` gets no ticket: with one, it would resolve
+    // only once its entry is applied, which may have to wait for earlier rounds.
     if (this.ticket === undefined && this.rounds === undefined && this.value !== undefined) this.#takeTicket();
     if (this.#watchedId !== undefined) return;
     const { id } = this;
-    // An id must be unique while its append is in progress. If two appends share one, only the first looks for its entry in the log.
+    // An id must be unique while its append is in progress. If two appends share an id, only the first is registered to be
+    // completed when this node applies its entry.
     if (this.#context.watching.has(id)) return;
     this.#watchedId = id;
     this.#context.watching.set(id, this);
@@ -244,8 +251,8 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
       return this.fail(error.code === 'PAXAKOS_ABORTED' ? error : this.#abortError(error.effect));
     const { pausing, refusal } = this.#context;
     if (refusal !== undefined) return this.fail(error.code === 'PAXAKOS_SHUT_DOWN' ? error : refusal(error.effect));
-    // Reports the handler's error, because the handler may have thrown on this very entry. The earlier error in `#doubt`
-    // would only say that the leader is gone.
+    // The node has lost its state because an `apply` handler has thrown, possibly on this very entry. So the caller gets that error, instead of the
+    // earlier error in `#doubt`, which would only say that the leader is gone.
     if (this.isInDoubt && error.code === 'PAXAKOS_DISORIENTED' && 'entryType' in error)
       return this.fail(Object.assign(error, { effect: 'unknown' }));
     if (error.code === 'PAXAKOS_OUT_OF_TURN') return this.#onOutOfTurn(error);
@@ -253,7 +260,8 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
     const queueEntry = this.#hasQueueTicket ? this.#queueEntry : undefined;
     if (queueEntry !== undefined) this.#context.order.queue.interrupt(queueEntry, false);
     if (queueEntry !== undefined && asked !== undefined && error.code === 'PAXAKOS_SESSION_EXPIRED') {
-      // The session is internal, so its first expiry is retried without asking the caller's retry policy.
+      // The caller does not know of the send queue's session. So the first time that it expires, the append is resent without
+      // asking the retry policy.
       const isFirst = !this.#hasExpired;
       this.#hasExpired = true;
       if (isFirst) return this.#waitInQueue(queueEntry);
@@ -288,8 +296,8 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
 
   /** Ends the call with an error. If an earlier attempt may have taken effect, the error says so, even if the last attempt had no effect. */
   fail(error: unknown): void {
-    // A caller that owns its ticket may retry with a new one after `PAXAKOS_SESSION_EXPIRED`. So it must not get this code if
-    // an attempt may have used the ticket.
+    // A caller that has passed its own ticket may retry with a new ticket after `PAXAKOS_SESSION_EXPIRED`. If an earlier attempt may have taken
+    // effect, that retry could apply the entry twice. So the caller then gets the error of that earlier attempt instead.
     const isMisleading = isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED') && !this.#ownsTicket;
     const isTrue = this.#doubt === undefined || (isAppendError(error) && error.effect === 'unknown' && !isMisleading);
     const doubt = this.#signal?.aborted ? this.#abortError('unknown') : this.#doubt;
@@ -304,7 +312,8 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
   #begin(): void {
     if (this.ticket?.follows !== undefined) {
       const isRead = this.#context.readsOrder();
-      // Until the members have declared which ticket format they read, the appends are sent one at a time.
+      // It is not known yet whether all members can read a ticket that names a predecessor. The append fails as out of turn, so that it is sent again
+      // later, and the appends go out one at a time.
       if (isRead === undefined) return this.onFailure(new OutOfTurnError('none'));
       if (!isRead) this.ticket = withoutPredecessor(this.ticket);
     }
@@ -327,7 +336,8 @@ export class AppendCall implements RoutedAppend, AttemptListener, LineCaller {
       return new LostError('none', this.#context.leader);
     }
     this.doubt(error);
-    // The retry policy sees a failed route as a lost leader. If the policy gives up, the caller gets the original error.
+    // A policy would not retry an error that is not retryable, although the ticket makes a retry safe. So the policy gets a `LostError` in its place.
+    // If the policy gives up, the caller gets the original error.
     return error.isRetryable ? error : new LostError('unknown', this.#context.leader);
   }
 

@@ -4,8 +4,8 @@ import { unlessAborted } from '../../plugin-kit/index.ts';
 import type { SessionFilter } from '../apply/session-filter.ts';
 
 /**
- * If the ticket keeps the outcome, resolves to the commit of an append only once this node has that outcome. If the node gets the entry in
- * a snapshot, the outcome comes from the snapshot's sessions.
+ * Delays the result of `append` until this node has the entry's outcome, if the ticket in `options.session` has `keepsOutcome`. If the append or the
+ * wait fails, looks the ticket up in the session table, which also knows entries that this node got in a snapshot.
  */
 export function appendOnce(
   append: Promise<Commit<unknown>>,

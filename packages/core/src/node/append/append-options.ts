@@ -6,7 +6,7 @@ import { withoutImportance } from '../early/early-api.ts';
 const leaderships: ReadonlySet<unknown> = new Set(['acquire', 'require', 'check']);
 const optionNames: readonly string[] = ['round', 'leadership', 'retry', 'signal', 'ordered', 'session'];
 
-/** The default for absent options. It is recognised by identity, and skips the checks. */
+/** The options of an append whose caller has passed none. `checkedAppendOptions` recognises this object, and skips its checks. */
 export const noOptions: AppendOptions = Object.freeze({});
 
 /** Returns the options of an append, with deprecated names translated. Throws an `InvalidError` if an option is unknown or invalid. */

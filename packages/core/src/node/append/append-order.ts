@@ -11,8 +11,8 @@ import {
 } from '../../plugin-kit/index.ts';
 
 /**
- * The send window if tickets are used. Its length is limited because a ticket expires if 16,384 later ones take effect before it is acknowledged.
- * Its bytes are limited because a lock renewal cannot overtake entries in flight (H113).
+ * Limits the appends in flight if the send queue issues tickets. Their number is limited because a ticket expires if 16,384 later tickets take effect
+ * before it is acknowledged. Their bytes are limited because the renewal of a lock cannot overtake entries in flight (H113).
  */
 const ticketedWindow = { appendsMax: 8_000, bytesMax: 4 * 1_024 * 1_024 };
 const endlessWindow = { appendsMax: Number.POSITIVE_INFINITY, bytesMax: Number.POSITIVE_INFINITY };
@@ -27,11 +27,11 @@ export interface AppendOrderParts {
   readonly random: Random;
   readonly tuning: { readonly queuedBytesMax: number; readonly openBytesMax: number };
   committed(): RoundNum;
-  /** Returns the `OverloadedError` for this node's own queue. It names a slow disk if that is the cause. */
+  /** Returns the `OverloadedError` for an append that does not fit into this node's own queue. The error names a slow disk if that is the cause. */
   overloaded(): AppendError;
   /** Describes what the oldest append is waiting for, such as "a majority". */
   awaited(): string;
-  /** See `DecorationHost.overlapsLargeEntries`. */
+  /** Returns true if all members restore the order of appends that overtake a large entry. See `DecorationHost.overlapsLargeEntries`. */
   membersKeepOrder(): boolean;
   warn(this: void, reason: string): void;
 }
@@ -43,7 +43,10 @@ export interface AppendOrderParts {
 export class AppendOrder {
   queue: AppendLine;
   hasTickets = false;
-  /** True once an entry has gone to another node. Without a ticket, that node cannot restore the order. */
+  /**
+   * True once this node has forwarded an entry to another node. Without tickets, that node cannot restore the order of entries
+   * that arrive out of order.
+   */
   hasForwarded = false;
   readonly watch: QueueWatch;
   readonly #parts: AppendOrderParts;
@@ -66,7 +69,7 @@ export class AppendOrder {
     return this.hasTickets ? this.#parts.membersKeepOrder() : !this.hasForwarded;
   }
 
-  /** See `DecorationHost.keepOrder`. */
+  /** Makes the send queue issue tickets from now on, so that forwarded appends keep their order. See `DecorationHost.keepOrder`. */
   useTickets(forwardedBytesMax?: () => number | undefined): void {
     if (!this.hasTickets) this.queue = this.#queueWith(ticketedWindow);
     this.hasTickets = true;
@@ -74,8 +77,8 @@ export class AppendOrder {
   }
 
   /**
-   * Adds an append to the send queue. Throws an `OverloadedError` if the backlog is too large, by the limit and the accounting of the queue that
-   * would otherwise hold it: that of delegation, or that of the replica.
+   * Adds an append to the send queue. Throws an `OverloadedError` if too many bytes are waiting. If `#forwardedBytesMax` returns a number, the append
+   * will be forwarded, and that limit applies. Otherwise, `queuedBytesMax` applies, and the bytes are counted as the replica counts its own queue.
    */
   enter(bytes: number, kept: KeptPlace | undefined): LinePlace {
     const { queue } = this;
@@ -119,7 +122,7 @@ export class AppendOrder {
   }
 
   get #current(): SessionName {
-    // The outcomes need not be kept, because this node gets them by applying the entries.
+    // `keepsOutcome` is false: the session table need not store the outcomes, because this node gets them when it applies the entries.
     this.#session ??= { session: randomId(this.#parts.random), since: this.#parts.committed(), keepsOutcome: false };
     return this.#session;
   }
@@ -136,7 +139,10 @@ export class AppendOrder {
     return isBehind ? `an earlier append, which needs ${this.#parts.awaited()}` : undefined;
   }
 
-  /** Passes the failure of the oldest append on to the waiting ones, unless only its own entry or options have caused the failure. */
+  /**
+   * Passes the error of the oldest append on to the appends that wait behind it, so that they can give up too. Does nothing if the error concerns
+   * only the entry or the options of the oldest append.
+   */
   share(error: AppendError, queueEntry: LinePlace, mayBid: boolean): void {
     const isItsOwn = isPaxakosError(error, 'PAXAKOS_NO_QUORUM')
       ? error.rejections.length > 0

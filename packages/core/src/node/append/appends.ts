@@ -25,7 +25,10 @@ import { checkedAppendOptions, checkedRounds, noOptions } from './append-options
 import type { AppendOrder } from './append-order.ts';
 import type { LocalRoute } from './local-route.ts';
 
-/** The append function of a layer. `payload` is the entry's encoding, if the caller has it. A wrapper never passes it on. */
+/**
+ * The append function of one layer of decorations. `payload` is the encoded entry, if the caller already has it. An
+ * `aroundAppend` wrapper never passes `payload` on.
+ */
 export type LayerAppend = (...given: [...Parameters<AppendFunction>, payload?: Uint8Array]) => Promise<Commit<unknown>>;
 
 /** The dependencies of a node's appends. */
@@ -52,7 +55,7 @@ export class Appends implements CallContext {
   readonly local: LocalRoute;
   readonly order: AppendOrder;
   readonly readsOrder: AppendsParts['readsOrder'];
-  /** The route through all decorations. Changes of the members take it. */
+  /** The route that passes through all decorations. The entries that change the members are appended over this route. */
   outermost: Route;
   refusal: CallContext['refusal'];
   readonly #parts: AppendsParts;
@@ -85,7 +88,8 @@ export class Appends implements CallContext {
   }
 
   session(expired?: Session): Session {
-    // The outcomes need not be kept, because this node gets them by applying the entries.
+    // The last argument, `keepsOutcome`, is false: the session table need not store outcomes, because this node gets them when
+    // it applies the entries.
     if (this.#session === undefined || this.#session === expired)
       this.#session = new TicketIssuer(this.random, this.#parts.view.learner.committed, false);
     return this.#session;
@@ -99,8 +103,9 @@ export class Appends implements CallContext {
   }
 
   /**
-   * Returns the function that appends the application's entries over a route. An entry that cannot be encoded goes straight to `wrappers`, the
-   * layers below the route, which may still change it. If `hasQueue` is true, ordered appends enter the send queue in this layer.
+   * Returns a function that appends the application's entries over `route`. `wrappers` is the append function of the `aroundAppend` wrappers below
+   * the route. An entry that cannot be encoded is passed directly to them, because they may still change it. If `hasQueue` is true, ordered appends
+   * enter the send queue in this layer.
    */
   over(route: Route, hasQueue: boolean, wrappers?: AppendFunction): LayerAppend {
     // oxlint-disable-next-line typescript/no-useless-default-assignment -- users may leave the options out
@@ -129,7 +134,10 @@ export class Appends implements CallContext {
     });
   }
 
-  /** Checks an append from another node. An entry that cannot be decoded would make every node discard its state. */
+  /**
+   * Checks an append that another node has forwarded, and returns it in the form that a route takes. Throws if its entry cannot be decoded, because
+   * such an entry in the log would make every node discard its state.
+   */
   receive(append: TravellingAppend): RoutedAppend {
     const { kind, id, payload, ticket, rounds, leadership } = append;
     if (this.refusal !== undefined) throw this.refusal('none');
@@ -160,7 +168,10 @@ export class Appends implements CallContext {
     };
   }
 
-  /** Returns the call that is waiting for this applied entry. An earlier append may have had the same id. */
+  /**
+   * Returns the call that is waiting for this applied entry, if there is one. Compares the payloads too, because an earlier
+   * append may have had the same id.
+   */
   watcherOf(id: string, entry: Entry): AppendCall | undefined {
     const call = this.watching.get(id);
     return call !== undefined && sameBytes(call.payload, payloadOf(entry)) ? call : undefined;

@@ -28,7 +28,7 @@ import { type OpenSession, OpenTickets } from './open-tickets.ts';
 /** The maximum number of attempts that reach the replica in one turn of the event loop. A burst must not delay votes and heartbeats. */
 const attemptsOfTurnMax = 4_096;
 
-/** While entries are being applied, new attempts are held back for at most this many slices of the applier. */
+/** The applier works in slices of a few milliseconds. While it is busy, new attempts are held back for at most this many slices (see `#flush`). */
 const slicesMax = 4;
 
 /** The dependencies of the local route. */
@@ -84,8 +84,8 @@ export class LocalRoute implements Route {
   }
 
   readonly #flush = (): void => {
-    // Waits for the applier. It completes the appends of one batch in several slices. If the callers' next appends were submitted after each
-    // slice, the batches would keep shrinking, and each needs its own disk sync.
+    // Holds the new attempts back while the applier is busy. The applier completes the appends of one batch over several turns of the event loop. If
+    // the callers' next appends were submitted after each turn, the batches would keep shrinking, and each batch needs its own disk sync.
     if (this.#batch.length > 0 && this.#slices < slicesMax && this.parts.isApplying()) {
       this.#slices += 1;
       this.#cancelFlush = this.parts.clock.after(0, this.#flush);
@@ -102,8 +102,8 @@ export class LocalRoute implements Route {
   }
 
   /**
-   * Checks the versions of all open attempts again. Call it at the founding: until then, the versions of the other founders
-   * were not checked, and no entry had a round.
+   * Cancels each open attempt whose entry type is too new for the code of a member. Call it when the cluster has been founded: until then, the
+   * versions of the other founders were not checked, and no entry had a round.
    */
   checkAgain(): void {
     for (const attempt of this.open.values()) {
@@ -136,7 +136,10 @@ function withoutStack(create: () => AppendError): AppendError {
   }
 }
 
-/** One attempt. Once its entry has a round, it stays there until the committed entry of that round is known. */
+/**
+ * One attempt to append an entry through this node's replica. Once the entry has been assigned a round, it keeps that round until the replica knows
+ * which entry was committed there.
+ */
 class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
   readonly key: number;
   readonly entry: Entry;
@@ -151,8 +154,8 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
   readonly #ticket: SessionTicket | undefined;
   readonly #session: OpenSession | undefined;
   /**
-   * True if the caller is on this node, and the node has issued the ticket, not the application. Below a wrapper, such a
-   * ticket arrives in the option `session`.
+   * True if the caller is on this node, and the ticket was issued by the node, not by the application. The option `session` does not show who has
+   * issued it, because the node's own ticket passes through an `aroundAppend` wrapper in that option too.
    */
   readonly #isOwn: boolean;
   #phase: 'batched' | 'submitted' | 'applying' | 'ended' = 'batched';
@@ -186,14 +189,17 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
     this.#listener = listener;
   }
 
-  /** Returns false if the attempt has ended before the replica has seen it. */
+  /** Marks the attempt as passed to the replica. Returns false if the attempt has already ended, and must not be passed on. */
   submit(): boolean {
     if (this.#phase !== 'batched') return false;
     this.#phase = 'submitted';
     return true;
   }
 
-  /** A failure whose effect is unknown can be followed by another settlement. */
+  /**
+   * Handles the replica's report that the entry was committed, or that the attempt has failed. After a failure whose effect is unknown, the attempt
+   * may stay open, and the replica then reports again.
+   */
   settled(settlement: Settlement): void {
     const { parts } = this.#route;
     this.#cancelResume?.();
@@ -203,7 +209,8 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
     }
     if (settlement.type === 'committed') return this.#committed(parts.commitOf(settlement.round));
     const error = withoutStack(() => parts.errorOf(settlement.failure));
-    // After `converged`, there is no longer any way to tell whether the entry was committed.
+    // Ends the attempt if waiting cannot help: it has had no effect, or, after `converged`, the node can no longer tell whether
+    // the entry was committed.
     if (error.effect === 'none' || error.code === 'PAXAKOS_CONVERGED') return this.#fail(error);
     const delayMs = this.#listener.onStall(error);
     if (delayMs === undefined) {
@@ -218,7 +225,7 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
       this.#end();
       return this.#listener.onCommit(commit);
     }
-    // Until the entry is applied, the node cannot know whether an earlier round holds the same ticket.
+    // Waits until the entry is applied. Only then does the node know whether the entry is skipped, because an earlier round holds the same ticket.
     this.#route.open.take(this.key);
     this.#phase = 'applying';
     this.#round = commit.round;
@@ -247,7 +254,8 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
     if (this.#phase === 'batched') this.#fail(errorOf('none'));
     else if (this.#phase === 'applying') this.#fail(errorOf('unknown', `this node to apply round ${this.#round}`));
     else if (this.#phase === 'submitted' && this.#cancelError === undefined) {
-      // Only the protocol knows whether the entry has already been proposed.
+      // The attempt fails later, in `settled`. The error must state its effect, and only the replica knows whether the entry
+      // has already been proposed.
       this.#cancelError = errorOf;
       this.#route.parts.feed({ type: 'abandon', key: this.key });
     }
@@ -267,7 +275,7 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
     if (this.#end(true)) this.#listener.onFailure(error);
   }
 
-  /** Returns false if the attempt had already ended. */
+  /** Ends the attempt, and removes it from the route. Returns false if it had already ended. */
   #end(hasFailed = false): boolean {
     if (this.#phase === 'ended') return false;
     this.#phase = 'ended';

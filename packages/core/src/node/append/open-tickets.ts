@@ -3,14 +3,15 @@ import type { SessionTicket } from '../../contracts/index.ts';
 /** The attempts of one session that this node has begun, and whose results are not known yet. */
 export interface OpenSession {
   readonly id: string;
-  /** The greatest ticket number that has begun here, and has not failed. */
+  /** The greatest ticket number of an attempt that has begun on this node. If an attempt fails, the value drops below the number of its ticket. */
   last: number;
   attempts: number;
 }
 
 /**
- * Detects entries whose predecessor has not reached this node, for example because a schema has refused it. The state would skip such an entry,
- * so it is not proposed. This is only an optimisation: the session table guarantees the order, and a wrong result here costs one resend.
+ * Detects entries whose predecessor (the earlier append that their ticket names) has not reached this node, for example because a schema has refused
+ * it. The state would skip such an entry, so it is not proposed. This is only an optimisation: the session table guarantees the order, and a wrong
+ * result here costs one resend.
  */
 export class OpenTickets {
   readonly #sessions = new Map<string, OpenSession>();

@@ -13,8 +13,8 @@ import { outsideLine } from '../../plugin-kit/index.ts';
 import { innerPolicies, sparingPolicies } from './append-call.ts';
 
 /**
- * The route through the wrappers of `aroundAppend`. They take objects, so the entry is encoded again below them, and each attempt is a
- * call of its own. Changes of the members have no object, and take the route `below` the wrappers.
+ * Returns the route through the wrappers that decorations have added with `aroundAppend`. A wrapper takes the entry as an object. So each attempt is
+ * an `append` call of its own, which encodes the entry again. An entry that changes the members has no such object, and takes the route `below`.
  */
 export function wrapperRoute(wrapped: AppendFunction, below: Route): Route {
   return {
@@ -30,7 +30,7 @@ function attemptThrough(wrapped: AppendFunction, append: RoutedAppend, listener:
   const retry: RetryPolicy = (context) => (context.error.effect === 'none' ? undefined : askOuter(context));
   innerPolicies.set(retry, askOuter);
   if (append.sparesLeader) sparingPolicies.add(retry);
-  // If the caller is on this node, its own signal cancels the inner call.
+  // Only an append from another node needs a controller. If the caller is on this node, the signal in its options cancels the call of `wrapped`.
   const controller = append.options === undefined ? new AbortController() : undefined;
   const { leadership, rounds, ticket, value } = append;
   const given: AppendOptions = append.options ?? {
@@ -38,12 +38,12 @@ function attemptThrough(wrapped: AppendFunction, append: RoutedAppend, listener:
     signal: controller?.signal as AbortSignal,
     ...(rounds && { round: rounds }),
   };
-  // An append from another node bypasses this node's send queue, because the queue of its own node orders it.
+  // An append from another node bypasses this node's send queue, because the send queue of the node that has forwarded it already keeps the order.
   const inner = { ...(append.options ?? outsideLine(given)), retry, ...(ticket && { session: ticket }) };
   wrapped(value as NonNullable<typeof value>, inner).then(
     (commit) => isDropped || listener.onCommit(commit),
     (error: unknown) => {
-      // The abort error of the inner call does not mention earlier attempts, so the outer call builds its own.
+      // The abort error from `wrapped` knows only this attempt. If earlier attempts have failed, `cancelError` builds an error that mentions them.
       const isVague = isPaxakosError(error, 'PAXAKOS_ABORTED') && append.lastError !== undefined;
       if (!isDropped) listener.onFailure(isVague && cancelError ? cancelError(error.effect) : error);
     },

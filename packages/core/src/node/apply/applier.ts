@@ -34,13 +34,16 @@ const sliceMs = 4;
 export interface ApplierParts {
   readonly clock: Clock;
   readonly entryCodec: EntryCodec;
-  /** If set, a snapshot that would lose the maps of the state is refused. */
+  /** The factory of the state. If it is set, `freeze` refuses to take a snapshot that would lose the maps of the state. */
   readonly factory?: StateFactory<AnyState>;
   readonly hub: EventHub<AnyLogEntry>;
   readonly sessions: SessionFilter;
   readonly versions: Pick<MemberVersions, 'applied' | 'restored' | 'used'>;
   appends(): Pick<Appends, 'watching' | 'watcherOf'>;
-  /** `unknownType`: the type of the next entry if the state does not handle that type. Nothing is applied from then on. */
+  /**
+   * Called after entries have been applied, up to the round `through`. `unknownType` is the type of the next entry if the state does not handle that
+   * type. No further entry is applied in that case.
+   */
   onApplied(through: RoundNum, reports: readonly StateReport[], unknownType: string | undefined): void;
   /** Called if the state threw or an entry could not be decoded. The caller must then discard the state. */
   onFault(error: unknown, entryType: string): void;
@@ -64,7 +67,10 @@ export class Applier {
   #unknownType: string | undefined;
   /** The entry types that the most recent state handles. */
   #types: EntryTypes | undefined;
-  /** A frozen state that may still share objects with the live state. No entry is applied until it has been detached. */
+  /**
+   * The state that was frozen for a snapshot, while it may still share objects with the live state. An entry could change these objects, so no entry
+   * is applied until `detach` reports that nothing is shared any more.
+   */
   #frozen: FrozenState | undefined;
   /** The time that applying entries has taken so far, in milliseconds. */
   workMs = 0;
@@ -83,7 +89,7 @@ export class Applier {
     return this.#round;
   }
 
-  /** The versions that the applied entries need. */
+  /** Tracks the highest version of the application that any applied entry requires. */
   get versions(): ApplierParts['versions'] {
     return this.#parts.versions;
   }
@@ -96,7 +102,7 @@ export class Applier {
     return this.#running;
   }
 
-  /** True if the next slice begins with an entry whose outcome an append is waiting for. */
+  /** True if the applier has paused for a turn of the event loop, and an append is waiting for the outcome of the next entry. */
   get hasAwaitedSlice(): boolean {
     return this.#isBetweenSlices && this.#slots.get(this.#round + 1) !== undefined;
   }
@@ -115,8 +121,8 @@ export class Applier {
 
   /** Returns the current state in frozen form, which later entries do not affect. Throws a `SnapshotError` if it cannot be frozen. */
   freeze(state: AnyState): FrozenState {
-    // Shares the pending frozen state, because no entry was applied since. With a new copy for each caller, frequent calls
-    // could delay the entries for ever.
+    // Reuses the last frozen state if it is still being detached: no entry has been applied since, so it is current. Entries wait for each detaching,
+    // so with a new frozen state for each caller, frequent calls could delay them for ever.
     if (this.#frozen?.isDetached === false) return this.#frozen.share();
     const frozen = new FrozenState(state, this.#parts.entryCodec.application, this.#parts.factory);
     this.#frozen = frozen.isDetached ? undefined : frozen;
@@ -272,7 +278,8 @@ export class Applier {
     }
     this.#round = round;
     const slot = this.#slots.take(round);
-    // A slot for this round takes precedence over the lookup by id, which could find a later append with the same id.
+    // Passes the outcome to the append that waits for this round. Only if there is none, looks an append up by the entry's id, because that lookup
+    // could find a later append with the same id.
     if (slot !== undefined) slot.fill(ticket instanceof SkippedEntry ? ticket : copyForCaller(outcome));
     else if (this.#parts.appends().watching.size > 0) this.#find(proposal, id, outcome);
     if (hub.wants('apply')) hub.emit({ type: 'apply', round, entry, outcome, change: this.#change });

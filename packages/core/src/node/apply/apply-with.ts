@@ -11,8 +11,8 @@ type Fitting<E extends AnyLogEntry, Type> = E extends unknown ? (Type extends E[
 type WithoutId<E> = E extends unknown ? Omit<E, 'id'> & { readonly id?: string } : never;
 
 /**
- * The result of `applyWith`. A unit test may leave out the id of the entry, and all or a part of the context: the round is then 1, and the
- * functions do nothing. The result has the outcome's type for this very type of entry.
+ * The result of `applyWith`. A unit test may leave out the id of the entry, and all or a part of the context: the round is then 1, and the functions
+ * do nothing. The return type is the outcome type of the given entry, not the union of all outcomes.
  */
 export interface TestableApply<E extends AnyLogEntry, Change = unknown, Context = ApplyContext<Change>>
   extends ApplyFunction<E, Change> {
@@ -25,7 +25,7 @@ export interface TestableApply<E extends AnyLogEntry, Change = unknown, Context 
 const ignore = (): void => {};
 
 function completed<Change>(context: Partial<ApplyContext<Change>> | undefined): ApplyContext<Change> {
-  // A node passes a whole context, and must not pay for a copy.
+  // Returns a complete context as it is. A node always passes a complete one, and a copy for each entry would slow it down.
   if (context?.round !== undefined && context.change && context.setMembers && context.setConcurrency)
     return context as ApplyContext<Change>;
   return { round: 1, change: ignore, setMembers: ignore, setConcurrency: ignore, ...context };

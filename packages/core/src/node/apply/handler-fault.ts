@@ -3,7 +3,9 @@ import { type AppendEffect, DisorientedError, escapeText, type RoundNum, showTex
 export const faultRemedy =
   'correct the handler, so that it returns an outcome for this entry, and reload or restart the processes. The log has all data';
 
-/** The whole message must fit into the 1,000 characters that reach other processes. */
+/**
+ * The maximum lengths of the error's text and of its stack. The whole message must fit into the 1,000 characters that are sent to other processes.
+ */
 const textMax = 200;
 const stackMax = 450;
 

@@ -9,13 +9,19 @@ export interface AppliedAppend {
   outcome: Uint8Array | undefined;
 }
 
-/** The appends that one session remembers, in log order. Those that come in the order of their numbers need no index. */
+/**
+ * The appends that one session remembers, in log order. An index by ticket number is built only if `find` is asked for a number up to `last`, which
+ * does not happen while the tickets arrive in ascending order.
+ */
 export class SessionAppends {
   /** The greatest ticket number that has taken effect. A snapshot need not store it, because it follows from `settled` and the remembered appends. */
   last: number;
   readonly #inOrder = new Fifo<AppliedAppend>();
   #byNumber: Map<number, AppliedAppend> | undefined;
-  /** The number of removals until the index is dropped. So the cost of rebuilding the index is spread over as many removals. */
+  /**
+   * The number of calls of `removeOldest` until `#byNumber` is dropped. `find` sets it to the size of the index, so the cost of rebuilding the index
+   * is spread over that many removals.
+   */
   #indexedFor = 0;
 
   constructor(settled: number) {

@@ -32,7 +32,10 @@ export class SessionFilter {
     this.#codec = codec;
   }
 
-  /** Returns the ticket of an entry that takes effect in this round, or `undefined` if the entry has none. Changes nothing. */
+  /**
+   * Decides whether an entry takes effect in this round, without changing the table. Returns the entry's ticket if it does, a `SkippedEntry` if it
+   * does not, and `undefined` if the entry has no ticket.
+   */
   check(entry: Entry, round: RoundNum): SessionTicket | SkippedEntry | undefined {
     if (!openTicket(entry, this.#reader)) return undefined;
     try {

@@ -12,14 +12,15 @@ const appendsOfSessionMax = 16_384;
 const appendsMax = 131_072;
 
 /**
- * The maximum total size of the outcomes, in bytes. It never affects whether an entry takes effect, because outcomes may differ in size.
+ * The maximum total size of the outcomes, in bytes. Beyond it, the oldest outcomes are dropped. The limit never affects whether an entry takes
+ * effect, because the size of an outcome may differ between nodes.
  */
 export const outcomeBytesMax: number = 16 * 1_024 * 1_024;
 
 interface SessionRecord {
   readonly id: string;
   readonly since: RoundNum;
-  /** No append up to this number takes effect any more. */
+  /** An entry whose ticket number is at most this one can no longer take effect. */
   settled: number;
   readonly appends: SessionAppends;
 }
@@ -74,7 +75,8 @@ export class SessionTable {
     const record = this.#recordOf(session);
     // An id can occur twice if two processes have the same random numbers. The second session then counts as expired.
     if (record !== undefined) return record.since === since && number > record.settled && !record.appends.find(number);
-    // If a session could begin in the future, its expiry would keep all new sessions out until then.
+    // Refuses a session whose `since` is not an earlier round. When a session expires, `#sinceMin` moves past its `since`. A `since` in the future
+    // would therefore keep all new sessions out until the log reaches that round.
     return since >= this.#sinceMin && since < round;
   }
 
@@ -85,7 +87,7 @@ export class SessionTable {
     return number - follows <= last && last < number;
   }
 
-  /** Returns the greatest number of a session that has taken effect. */
+  /** Returns the greatest ticket number that has taken effect in a session; 0 if the table does not know the session. */
   lastOf(session: string): number {
     return this.#recordOf(session)?.appends.last ?? 0;
   }

@@ -4,7 +4,7 @@ import type { Member } from '../../contracts/index.ts';
 import { InvalidError } from '../../contracts/index.ts';
 import { checkedInteger } from '../../plugin-kit/index.ts';
 
-/** The maximum number of members. The limit leaves room for a snapshot to list former members alongside the current ones. */
+/** The maximum number of members. It is half of the longest list that a snapshot can hold, because a snapshot lists former members too. */
 const membersMax = itemsMax / 2;
 
 /** Returns whether `value` is a node id: 1 to 85 characters. */

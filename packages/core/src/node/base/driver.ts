@@ -60,7 +60,10 @@ export class Driver {
   #records: LogRecord[] = [];
   #afterWrite: Effect[] = [];
   #ticket = 0;
-  /** The number of bytes passed to the storage since the last snapshot, or infinity if some stored records are damaged. */
+  /**
+   * The number of bytes passed to the storage since the last snapshot. It is set to infinity if stored records are damaged, so
+   * that a snapshot is due.
+   */
   bytesWritten = 0;
   /** Resolves when the last write to the storage has succeeded or failed. */
   written: Promise<void> = Promise.resolve();
@@ -177,8 +180,8 @@ export class Driver {
   }
 
   /**
-   * Feeds the input `time` at `at`. On that input, the protocol times out disks and peers. So after a block of the event loop, the input is
-   * delayed until the waiting answers have been read.
+   * Feeds the input `time` to the replica at the time `at`. That input makes the protocol check its timeouts for disks and peers. If the event loop
+   * was blocked, their answers may be waiting unread. So a late timer delays the input a little longer, until those answers have been read.
    */
   #wakeAt(at: number): void {
     this.#cancelTimer?.();

@@ -34,9 +34,12 @@ export function eventForCaller<Event extends PaxakosEvent>(event: Event): Event 
 /** The maximum number of errors that are kept from before the start. Later ones are dropped, because the first ones name the cause. */
 const earlyErrorsMax = 16;
 
-/** Passes events to listeners and iterators. An event that nobody listens to costs almost nothing. A `hookError` is then printed. */
+/**
+ * Passes events to listeners and iterators. An event that nobody listens to costs almost nothing. A `hookError` that nobody
+ * listens to is printed to the console.
+ */
 export class EventHub<E extends AnyLogEntry> {
-  /** A list is replaced instead of changed, so that `emit` needs no copy. */
+  /** The listeners of each event type. A list is replaced instead of changed, so that `emit` can iterate over it without a copy. */
   readonly #listeners = new Map<Type, readonly { readonly listener: Listener }[]>();
   readonly #streams = new Set<EventStream<E>>();
   readonly #unheard: UnheardEvents;
@@ -54,7 +57,10 @@ export class EventHub<E extends AnyLogEntry> {
     for (const event of early) this.emit(event);
   }
 
-  /** Emits a warning about the options. Also prints it, unless a logger listens. A listener for `trouble` alone may be metrics, which only count. */
+  /**
+   * Emits a warning about the options as a `trouble` event. Also prints it, unless a logger seems to listen (see `print`). A listener for `trouble`
+   * alone does not count as a logger, because it may only count the events for metrics.
+   */
   warn(reason: string): void {
     this.print(reason);
     this.emit({ type: 'trouble', trouble: { type: 'warning', reason } });
@@ -77,7 +83,7 @@ export class EventHub<E extends AnyLogEntry> {
         type,
         `this event does not exist; the events are ${Object.keys(types).join(', ')}`,
       );
-    // If a listener is added twice, each registration can be removed separately.
+    // Wraps the listener in an object, so that if it is added twice, each registration can be removed separately.
     const own = { listener };
     this.#listeners.set(type, [...(this.#listeners.get(type) ?? []), own]);
     return () => {
@@ -110,7 +116,7 @@ export class EventHub<E extends AnyLogEntry> {
       if (event.type === 'hookError' && this.#streams.size === 0) this.#print(event);
       return;
     }
-    // Without `callHook`, which needs two closures, because some events occur for every entry.
+    // Does not use the helper `callHook`: it needs two closures for each call, and some events occur for every entry.
     for (const { listener } of listeners) {
       try {
         const result = listener(event);

@@ -2,7 +2,10 @@ import type { Clock } from '../../contracts/index.ts';
 import { hasFakeTimers } from '../../platform/real-time.ts';
 import { blockMsMin } from '../../plugin-kit/time-limit.ts';
 
-/** A block is remembered for this many milliseconds, which is longer than the measurements that it has distorted are kept. */
+/**
+ * A period in which the event loop was blocked is remembered for this many milliseconds. That is longer than the node keeps the measurements of
+ * writes and round trips that such a block may have distorted.
+ */
 const keptMs = 90_000;
 
 /** A period on the clock of a node. */
@@ -44,7 +47,10 @@ export class LoopWatch {
     this.#seenTo = this.clock.now();
   }
 
-  /** Returns the blocks that ended after `at`. A block may have begun earlier than its `from`, by up to the time between two timers. */
+  /**
+   * Returns the blocks of the event loop that ended after `at`. A block is noticed only once a timer is due, so it may have begun before its `from`,
+   * by up to the time between two timers.
+   */
   since(at: number): readonly Period[] {
     // Also checks the overdue timers, because the caller may run before the timers that a block has delayed.
     let dueAt = Number.POSITIVE_INFINITY;
@@ -64,7 +70,7 @@ export class LoopWatch {
     const to = this.clock.now();
     if (to - from < blockMsMin) return;
     this.#seenTo = to;
-    // A test that advances fake timers makes the clock jump.
+    // Records no block under fake timers. A test that advances them makes the clock jump, which only looks like a block.
     if (!hasFakeTimers()) this.#blocks = [...this.#blocks.filter((block) => block.to > to - keptMs), { from, to }];
   }
 }

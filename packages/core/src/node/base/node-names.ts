@@ -1,4 +1,5 @@
-// Decides under which names a node runs. Earlier releases took them literally, so data may exist under a name such as `"c\n"`.
+// Decides which ids and which cluster name a node uses. White space and quotes around a name are normally removed ("cleaned"). Earlier releases kept
+// them, so stored data may exist under a name such as `"c\n"`.
 import type { CommunicatorTrouble, Member, NodeId, Transport } from '../../contracts/index.ts';
 import { cleanSetting, InvalidError, isPaxakosError, showText } from '../../contracts/index.ts';
 import { cleanName, literalRemedy, lookAlikeOf, withoutListQuotes } from '../../plugin-kit/clean-names.ts';
@@ -15,12 +16,12 @@ export interface KnownNames {
   readonly members?: readonly Member[];
 }
 
-/** Returns true if a stored name is the one that an option means. */
+/** Returns true if a name from an option equals a stored name, apart from white space and quotes around them. */
 export function isSameName(typed: string, stored: string): boolean {
   return cleanSetting(typed) === cleanSetting(stored);
 }
 
-/** Returns the one of the known ids that `typed` means; `undefined` if it means none of them. */
+/** Returns the id in `known` that equals `typed`, apart from white space and quotes around them; `undefined` if there is none. */
 export function knownIdOf(typed: string, known: readonly NodeId[]): NodeId | undefined {
   const clean = cleanSetting(typed);
   return [typed, clean].find((id) => known.includes(id)) ?? known.find((id) => cleanSetting(id) === clean);
@@ -34,9 +35,11 @@ export function cleanAddress(transport: Transport | undefined, id: NodeId, typed
 }
 
 /**
- * Returns the options with clean names and addresses, except for those that the node's data has in another spelling.
+ * Returns the options without white space and quotes around names and addresses. If the node's stored data has a name or an address in an uncleaned
+ * spelling, that spelling is kept.
  *
- * Throws an `InvalidError` if an option is ambiguous. A node that has taken part in a cluster must still start, so it gets a warning.
+ * Throws an `InvalidError` if an option is ambiguous. A node that has taken part in a cluster must still start, so for such a
+ * node the error becomes a warning.
  */
 export function withNames(
   typed: Options,
@@ -126,7 +129,7 @@ function refuseLookAlike({ id, isStartingGiven, literalNames, members, starting 
   throw new InvalidError('id', id, `${remedy}; for a new node, set starting to { as: 'join' }`, problem);
 }
 
-/** Returns a report of the first name that `used` spells differently; `undefined` if there is none. */
+/** Compares the names as the user has typed them with the cleaned names in `used`. Returns a report of the first one that differs, or `undefined`. */
 export function literalNamesHint(typed: Options, used: Options): CommunicatorTrouble | undefined {
   const namesOf = ({ cluster, id, members }: Options): string[] => [id, cluster, ...members.map((member) => member.id)];
   const [given, read] = [namesOf(typed), namesOf(used)];

@@ -92,7 +92,7 @@ export interface NodeOptions<S extends AnyState> {
    */
   readonly formatVersionMax?: number;
   /**
-   * The other processes that could take the storage over. `startReplica` sets this option.
+   * The other processes that could take over this node's storage, and run the node in its place. `startReplica` sets this option.
    * @defaultValue none
    */
   readonly standbys?: Standbys;
@@ -108,7 +108,8 @@ export interface NodeOptions<S extends AnyState> {
    */
   readonly clusterId?: ClusterId;
   /**
-   * Takes `id`, `cluster` and the ids of members exactly as they are. It is needed only in a cluster that has a name such as `"c\n"`.
+   * Takes `id`, `cluster` and the ids of members exactly as they are. Without it, white space and quotes around them are removed. It is needed only
+   * in a cluster that was founded under a name such as `"c\n"`.
    * @defaultValue `false`
    */
   readonly literalNames?: boolean;
@@ -150,10 +151,10 @@ export interface NodeOptions<S extends AnyState> {
   /** Switches decorations on or off, by name. By default, every decoration that is not experimental is on. */
   readonly flags?: Readonly<Record<string, boolean>>;
   /**
-   * The node stores a snapshot each time its log has grown by this many bytes, on average. The threshold varies randomly by up to 50%, so
-   * that the nodes do not all store their snapshots at the same time. If a snapshot is more than four times this size, the next one waits
-   * until the log has grown by a quarter of that snapshot's size. A lagging node waits until it has caught up, or until its log has
-   * grown eight times as much. The log from before a restart counts.
+   * The node stores a snapshot each time its log has grown by this many bytes, on average. The threshold varies randomly by up to 50%, so that the
+   * nodes do not all store their snapshots at the same time. If a snapshot is more than four times this size, the next one waits until the log has
+   * grown by a quarter of that snapshot's size. A lagging node waits until it has caught up, or until its log has grown eight times as much. What the
+   * log has grown before a restart counts too.
    * @defaultValue the size of the last snapshot, within 2 MiB and 64 MiB; less if entries are tiny or slow to apply
    */
   readonly snapshotEveryBytes?: number;
@@ -195,7 +196,7 @@ export interface CheckedOptions extends Omit<Filled, 'entryVersions' | 'voter'> 
   readonly voter: Voter<AnyLogEntry>;
   readonly isStartingGiven: boolean;
   readonly tuning: Tuning;
-  /** The limits that the user has set. They do not follow the pace of the cluster. */
+  /** The part of `tuning` that the user has set. Unlike the defaults, these values are not raised on a slow cluster. */
   readonly givenTuning: Partial<Tuning>;
 }
 
@@ -365,7 +366,7 @@ function checkOption(name: string, value: unknown): void {
 function checkedTuning(tuning: Partial<Tuning> = {}): Tuning {
   checkNames('tuning', tuning, Object.keys(defaultTuning));
   for (const [name, value] of Object.entries(tuning)) {
-    // All other settings are numbers of bytes or rounds.
+    // A setting whose name ends in `Ms` or `MsMax` is a time. All others are numbers of bytes or rounds, and must be integers.
     const isTime = /Ms(Max)?$/.test(name);
     if (!(isTime ? Number.isFinite(value) : Number.isSafeInteger(value)) || value <= 0) {
       const remedy = isTime ? 'pass a finite number of milliseconds above 0' : 'pass an integer from 1 to 2^53 - 1';

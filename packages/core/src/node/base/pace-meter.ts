@@ -4,11 +4,14 @@ import { majorityOf, type Replica, sameCoordNum, type Tuning } from '../../proto
 import type { Period } from './loop-watch.ts';
 import type { CheckedOptions } from './node-options.ts';
 
-/** An attempt may take this many times as long as a round. It may need an election and a commit, which wait for three writes in sequence. */
+/**
+ * The timeout of an attempt is at least this many times the duration of a round. An attempt may need an election and a commit, which together wait
+ * for three disk writes in sequence.
+ */
 const roundsPerAttempt = 4;
 /** Longer measurements count as this many milliseconds, so that no limit grows without bound. */
 const measuredMsMax = 15_000;
-/** The number of recent bids that are remembered, so that late promises for them can be timed. */
+/** The number of this node's recent bids (attempts to become the leader) that are remembered, so that late answers to them can be timed. */
 const bidsMax = 8;
 
 /** Measures the speed of the cluster from this node's writes and messages, and raises the protocol's default timeouts on a slow cluster. */
@@ -20,13 +23,13 @@ export class PaceMeter implements Pace {
   readonly #sync = new Estimate();
   readonly #round = new Estimate();
   readonly #trips = new Map<NodeId, Estimate>();
-  /** The estimate in `#trips` that represents the cluster: that of the leader, or else that of the slowest voter in the fastest majority. */
+  /** The round trip that stands for the whole cluster: the one to the leader, or else the one to the slowest voter in the fastest majority. */
   #trip: Estimate | undefined;
   /** One write and one round are timed at a time, so that the cost does not grow with the load. */
   #timedWrite: { readonly ticket: number; readonly at: number } | undefined;
   #lastWrite: Period = { from: 0, to: 0 };
   #timedRound: { readonly number: CoordNum; readonly round: RoundNum; readonly at: number } | undefined;
-  /** This node's bids since a node last led. */
+  /** This node's bids (attempts to become the leader) since it last saw a leader propose entries, the newest first. */
   #bids: readonly { readonly number: CoordNum; readonly at: number }[] = [];
 
   constructor(options: CheckedOptions, replica: () => Replica) {
@@ -36,7 +39,7 @@ export class PaceMeter implements Pace {
     this.#tuning = { ...options.tuning, hangMs: options.tuning.persistMsMax, stuckMs: options.tuning.persistMsMax / 2 };
   }
 
-  /** The limits of the protocol. They change only in `retune`, which runs between its steps. */
+  /** The timeouts and limits that the replica uses. They change only in `retune`, which never runs while the replica processes an input. */
   get tuning(): Tuning {
     return this.#tuning;
   }
@@ -46,8 +49,8 @@ export class PaceMeter implements Pace {
   }
 
   /**
-   * The period of the last timed write, or of the pending write if that has taken longer. Unlike `syncMs`, `usualMs` ignores
-   * a single slow write that has ended.
+   * The start and end of the last measured write, or of the pending write if that has already taken longer than usual. `usualMs` is the usual
+   * duration of a write. Unlike `syncMs`, it ignores a single slow write that has ended.
    */
   get latestWrite(): Period & { readonly usualMs: number } {
     const now = this.#clock.now();
@@ -74,15 +77,15 @@ export class PaceMeter implements Pace {
   }
 
   /**
-   * Updates the timeouts that the user has not set. The resend interval depends only on the round trip: a lost message lengthens a round, and
-   * that must not delay the next resend.
+   * Updates the timeouts that the user has not set. The resend interval follows the network's round trip, not the duration of a round. A lost message
+   * lengthens a round, and must not also delay later resends.
    */
   retune(now: number): void {
     const { givenTuning, tuning } = this.#options;
     const resendMs = Math.min((this.#trip?.typicalMs(now) ?? 0) * 1.25, tuning.retransmitMsMax);
     this.#tuning.attemptMs = givenTuning.attemptMs ?? Math.max(tuning.attemptMs, this.#roundMs(now) * roundsPerAttempt);
     this.#tuning.retransmitMs = givenTuning.retransmitMs ?? Math.max(tuning.retransmitMs, resendMs);
-    // A write that begins a new file needs several syncs.
+    // Allows four times the usual duration of a write, because a write that begins a new file needs several disk syncs.
     const writesMs = Math.min(this.#sync.typicalMs(now), tuning.persistMsMax) * 4;
     this.#tuning.hangMs = givenTuning.persistMsMax ?? Math.max(tuning.persistMsMax, writesMs);
     this.#tuning.stuckMs = Math.max(tuning.persistMsMax / 2, writesMs);

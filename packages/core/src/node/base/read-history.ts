@@ -10,8 +10,9 @@ const recordsPerTurn = 64;
  * Reads committed entries of these rounds from the storage. Returns consecutive entries from the first round on, up to roughly `bytesMax`
  * bytes. Stops reading as soon as it has found them all.
  *
- * An entry counts only if a record says that it is committed. If a proposal was only accepted, a different entry may have
- * been committed. `acceptedBefore` are the proposals of a snapshot, which has replaced their records.
+ * An entry counts only if a record says that it is committed. If a proposal was only accepted, a different entry may have been
+ * committed. `acceptedBefore` are the accepted proposals that the stored snapshot contains. The log no longer has their
+ * records, but a later record may say that they are committed.
  */
 export async function readHistory(
   storage: Storage,

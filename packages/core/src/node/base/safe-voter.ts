@@ -29,7 +29,8 @@ export class SafeVoter<E extends AnyLogEntry> implements VoterHooks {
   /** Wraps the current voter in the voter of a decoration. */
   wrap(wrap: (next: Required<Voter<E>>) => Voter<E>): void {
     const inner = this.#voter;
-    // These functions throw if the inner vote is invalid. Otherwise, the decoration could mistake it for a yea.
+    // `next` lets the decoration call the wrapped voter. Its functions throw if that voter returns an invalid vote, which the decoration could
+    // otherwise mistake for a yea.
     const next: Required<Voter<E>> = {
       contemplateCandidate: (candidacy) =>
         inner.contemplateCandidate === undefined
@@ -38,13 +39,13 @@ export class SafeVoter<E extends AnyLogEntry> implements VoterHooks {
       contemplateProposal(proposal) {
         if (inner.contemplateProposal === undefined) return { vote: 'yea' };
         const vote = checkedVote('contemplateProposal', inner.contemplateProposal(proposal), 'nay');
-        // If a nay has no effect, the node accepts the proposal anyway, so the decoration sees a yea.
+        // If `mayReject` is false, the node accepts the proposal even after a nay. So the decoration sees a yea in that case.
         return vote.vote === 'yea' || proposal.mayReject ? vote : { vote: 'yea' };
       },
       observeCommit: (round, number) => inner.observeCommit?.(round, number),
     };
     const outer = wrap(next);
-    // A hook that no layer has stays absent, so that it costs nothing for each entry.
+    // If neither the decoration nor the wrapped voter has a hook, the result lacks it too. The node then skips that call for each entry.
     const hook = <Name extends keyof Voter<E>>(name: Name): Pick<Voter<E>, Name> => {
       const own = outer[name]?.bind(outer) ?? (inner[name] && next[name]);
       return (own === undefined ? {} : { [name]: own }) as Pick<Voter<E>, Name>;

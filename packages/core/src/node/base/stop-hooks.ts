@@ -2,7 +2,7 @@ import type { Clock } from '../../contracts/index.ts';
 import { TimeLimit } from '../../plugin-kit/index.ts';
 import { callHook } from './call-hook.ts';
 
-/** The maximum time that all preparations without a limit of their own may delay a stop, in milliseconds. */
+/** The time that the `beforeStop` hooks (preparations) may delay a stop in total, in milliseconds. A hook with its own `msMax` does not count. */
 const prepareMsMax = 5_000;
 
 interface Preparation {
@@ -11,13 +11,15 @@ interface Preparation {
   readonly msMax: number | undefined;
 }
 
-/** Resolves to the milliseconds that `run` has left over; to `undefined` if the time is up. */
+/**
+ * Calls `run`, and waits for at most `ms` milliseconds. Resolves to the time that remains when `run` ends, or to `undefined` if the time is up first.
+ */
 function runWithin(clock: Clock, ms: number, run: Preparation['run']): Promise<number | undefined> {
   return new Promise((resolve) => {
     const limit = new TimeLimit(clock, ms, () => resolve(undefined));
     const end = (): void => {
       limit.cancel();
-      // A block of the event loop extends the limit a little. The cap keeps these extensions from adding up over many preparations.
+      // A `TimeLimit` grows a little after a block of the event loop. Capping the result at `ms` keeps this growth from adding up over many calls.
       resolve(Math.min(ms, limit.leftMs));
     };
     // Deferred, because a preparation may itself call `stop`.

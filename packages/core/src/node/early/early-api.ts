@@ -23,8 +23,8 @@ export function withoutImportance(options: AppendOptions): AppendOptions {
   const leadership = leaderships.get(importance);
   if (leadership === undefined)
     throw new InvalidError('importance', importance, "pass 'gain', 'maintain' or 'inquire'");
-  // Keeps `importance` readable for decorations from the early release. It is not enumerable, so a copy of the options with
-  // another `leadership` drops it.
+  // Keeps `importance` readable for decorations from the early release. The property is not enumerable, so a spread of the options drops it.
+  // Otherwise, it would override a new `leadership` in the copy.
   return Object.defineProperty({ ...rest, leadership }, 'importance', { value: importance });
 }
 
@@ -35,21 +35,29 @@ export function withoutEarlySnapshot(source: SnapshotSource | EarlySnapshot): Sn
   return (isEarly && source.bytes instanceof Uint8Array ? source.bytes : source) as SnapshotSource;
 }
 
-/** Gives each epoch the property `memories`. It is not enumerable, so the protocol does not notice it. */
+/**
+ * Gives each epoch the property `memories`, the early release's name for `incarnations`. It is not enumerable, so the protocol does not notice it.
+ */
 export function withMemories(epochs: readonly GoverningCluster[]): readonly GoverningCluster[] {
   for (const epoch of epochs)
     if (epoch.memories === undefined) Object.defineProperty(epoch, 'memories', { value: epoch.incarnations });
   return epochs;
 }
 
-/** An early program expects an append to wait for missing founders, and to fail with a `NoQuorumError` if they never start. */
+/**
+ * Converts the failure `unfounded` to `noQuorum`. A program for the early release expects an append to wait for missing founders, and to fail with a
+ * `NoQuorumError` if they never start.
+ */
 export function earlyFailureOf(failure: AttemptFailure): AttemptFailure {
   if (failure.code !== 'unfounded' || failure.waitingFor.length === 0) return failure;
   const unreachable = failure.waitingFor.map((node) => ({ node, data: 'this founder has not started' }));
   return { code: 'noQuorum', effect: 'none', abstentions: [], rejections: [], discards: [], unreachable, voters: [] };
 }
 
-/** For each option: the methods that it had in the early release, one that it lacked, and the upgrade step. */
+/**
+ * Describes how to recognise a storage or a communicator that was written for the early release. Each item lists the methods that such an object has,
+ * a newer method that it lacks, and the advice for upgrading it.
+ */
 const contracts = {
   storage: [
     ['open', 'append', 'saveSnapshot', 'read', 'close'],
@@ -63,7 +71,7 @@ const contracts = {
   ],
 } as const;
 
-/** Throws an `InvalidError` if a storage or a communicator has the contract of the early release, with which a node is not safe. */
+/** Throws an `InvalidError` if a storage or a communicator implements the interface of the early release. A node is not safe with such a plugin. */
 export function refuseEarlyContracts(options: { readonly [Name in keyof typeof contracts]?: unknown }): void {
   for (const [name, [methods, added, step]] of Object.entries(contracts)) {
     const value = options[name as keyof typeof contracts] as Readonly<Record<string, unknown>> | undefined;

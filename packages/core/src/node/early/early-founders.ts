@@ -1,4 +1,4 @@
-// In the early release, the state named the members. If the `members` option is absent, it still names the founders.
+// In the early release, the method `cluster()` of the state returned the members. If the `members` option is absent, it still provides the founders.
 
 import type { CommunicatorTrouble, Member, NodeInfo, StateFactory } from '../../contracts/index.ts';
 import type { AnyState } from '../../formats/frozen-state.ts';
@@ -24,7 +24,7 @@ export function isEarlyState(state: unknown): state is EarlyState {
 /** Returns the members and the window size that the state reports. Throws an `InvalidError` if they are invalid. */
 export function namedBy(state: EarlyState): NamedCluster {
   const named = state.cluster();
-  // The early release had no learners, so a field `votes` is the application's own.
+  // Makes every member a voter. The early release had no learners, so a field `votes` on a member means something else to the application.
   const voters = Array.isArray(named) ? named.map((member: NodeInfo) => ({ ...member, votes: true })) : named;
   const rounds = state.concurrency?.();
   return {
@@ -40,8 +40,8 @@ export function initiallyNamed(factory: StateFactory<AnyState, never>): NamedClu
 }
 
 /**
- * Returns a warning if a node with the `members` option has a state with these methods. They are not called, because they may have another
- * purpose.
+ * Returns a warning that the state's `cluster()` and `concurrency()` are ignored because the `members` option is set; `undefined` if the state has no
+ * such `cluster()`. The methods are not called, because the application may use these names for another purpose.
  */
 export function ignoredMethods(state: unknown): CommunicatorTrouble | undefined {
   if (!isEarlyState(state) || state.cluster.length > 0) return undefined;

@@ -12,18 +12,22 @@ export function earlyMembersOf(core: NodeCore): EarlyMembers | undefined {
 }
 
 /**
- * Keeps the membership in step with a state of the early release, whose `cluster()` and `concurrency()` can change during an `apply`.
+ * Supports a state that was written for the early release. Such a state defines the members and the window size through its methods `cluster()` and
+ * `concurrency()`, whose results can change during an `apply`.
  *
- * Such a change has no effect by itself. The leader appends a membership entry for it, as `node.members` does. The two
- * methods may depend on constants that differ between nodes, or between a run and its replay. So nodes that took the members
- * directly from them could disagree on the voters (rule P9).
+ * A change of these results has no effect by itself. The leader appends a membership entry for it, as `node.members` does. The
+ * two methods may depend on constants that differ between nodes, or between a run and its replay. So nodes that took the
+ * members directly from them could disagree on the voters (rule P9).
  */
 export class EarlyMembers {
   readonly #core: NodeCore;
-  /** The members that entries have changed; `undefined` for a removed one. The log must follow the state for these ids only. */
+  /**
+   * The members that applied entries have added to or changed in `state.cluster()`; `undefined` for a removed one. The leader appends membership
+   * entries for these ids only.
+   */
   readonly #wanted = new Map<NodeId, Member | undefined>();
   #concurrency: number | undefined;
-  /** The state that was examined last, and its last valid results. */
+  /** The state that `#examine` has seen last, and the last valid results of its `cluster()` and `concurrency()`. */
   #state: AnyState | undefined;
   #named: NamedCluster | undefined;
   /** The last round in which the result of `cluster()` or `concurrency()` changed. */
@@ -32,21 +36,24 @@ export class EarlyMembers {
   #cancelPause = (): void => {};
   readonly #waiters = new Set<() => void>();
 
-  /** Follows the state of this node from now on. */
+  /** Creates the instance for this node. From now on, it watches `cluster()` and `concurrency()` of the node's state. */
   static install(core: NodeCore): void {
     followers.set(core, new EarlyMembers(core));
   }
 
   private constructor(core: NodeCore) {
     this.#core = core;
-    // The initial state contains no earlier changes, so it need not be examined.
+    // No entry has changed the initial state, so `#examine` need not search it for changes of the members.
     if (core.applier.round === 0) this.#state = core.applier.state;
     core.applier.applyTo = (state, entry, context) => this.#apply(state, entry, context);
     for (const type of ['apply', 'statusChange', 'install'] as const) core.hub.on(type, () => this.#schedule());
     core.stopHooks.listeners.add(this.#end);
   }
 
-  /** The members of the log, with the changes that it still lacks. Before the founding, the founders. */
+  /**
+   * The members that the log records, plus the changes of `state.cluster()` that no membership entry has recorded yet. Until the cluster is founded,
+   * the founders take the place of the log's members.
+   */
   get members(): readonly Member[] {
     this.#examine();
     const { members, options, replica } = this.#core;
@@ -59,7 +66,11 @@ export class EarlyMembers {
     return [...all.values()];
   }
 
-  /** Wraps `append`. If an entry changes the members, its `applied()` waits for the log to follow, for at most `tuning.attemptMs`. */
+  /**
+   * Wraps `append`, so that `commit.applied()` also waits for a change of the members. If the entry changes what `state.cluster()` or
+   * `state.concurrency()` returns, the leader records that change with further entries. `applied()` resolves once this node has applied those too,
+   * but waits for them for at most `tuning.attemptMs`.
+   */
   around(append: AppendFunction): AppendFunction {
     return async (entry, options) => {
       const commit = await append(entry, options);
@@ -84,7 +95,8 @@ export class EarlyMembers {
 
   #apply(state: AnyState, entry: never, context: ApplyContext<never>): unknown {
     this.#examine();
-    // Reads the results again before each entry. If they have changed between two entries, the cause is an edited constant, which must be ignored.
+    // Calls `cluster()` and `concurrency()` both before and after the entry, so that only changes by the entry count. A change between two entries
+    // comes from an edited constant, and must be ignored.
     const before = this.#read(state);
     const outcome = state.apply(entry, context);
     const after = this.#read(state, (error) => {
@@ -98,7 +110,7 @@ export class EarlyMembers {
     return outcome;
   }
 
-  /** Returns the results of the state. If they are invalid, returns the last valid ones. */
+  /** Returns what the state's `cluster()` and `concurrency()` report. If they throw or report something invalid, returns their last valid results. */
   #read(state: AnyState, onError?: (error: unknown) => void): NamedCluster | undefined {
     try {
       this.#named = namedBy(state as unknown as EarlyState);
@@ -114,8 +126,9 @@ export class EarlyMembers {
   }
 
   /**
-   * Finds the pending changes in a state from a snapshot, which may have been taken before the leader appended them. If a result differs from
-   * both the founding and the initial state, an entry must have changed it.
+   * Examines a state that comes from a snapshot. An entry may have changed `cluster()` or `concurrency()` before the snapshot was taken, and the
+   * leader may not have appended that change yet. If a value differs from both the cluster's founding configuration and a new initial state, an entry
+   * must have changed it, so it is recorded as wanted.
    */
   #examine(): void {
     const { applier, options, replica } = this.#core;
@@ -133,7 +146,9 @@ export class EarlyMembers {
     this.#want(named, changed, isResized && initial.concurrency !== named.concurrency);
   }
 
-  /** Returns the call that brings the log one step closer to the state; `undefined` if the log lacks nothing. */
+  /**
+   * Returns a function that appends the next change of the members or the window size that the state wants; `undefined` if the log has all of them.
+   */
   #nextChange(): (() => Promise<void>) | undefined {
     const { contacts, members, options, replica } = this.#core;
     const wanted = byId(this.members);
@@ -153,7 +168,7 @@ export class EarlyMembers {
       this.#wanted.size === 0 && this.#concurrency === undefined && this.#core.applier.state === this.#state;
     if (this.#isBusy || isQuiet) return;
     this.#isBusy = true;
-    // Deferred, because the log's members follow only after a slice of entries has been applied.
+    // Deferred, because this may run in the middle of a slice of entries, and the replica updates its members only after the whole slice.
     Promise.resolve()
       .then(() => this.#follow())
       .catch(() => this.#pause());
@@ -167,10 +182,10 @@ export class EarlyMembers {
     if (change === undefined) this.#release();
   }
 
-  /** Tries again later, because a change has failed or lost to another one. */
+  /** Tries again later, because a change of the members has failed, for example because another change came first. */
   #pause(): void {
     const { options, stopHooks } = this.#core;
-    // The node removes its stop listeners when it begins to stop.
+    // Sets no timer if the node is stopping. The node removes its stop listeners when it begins to stop, so a missing `#end` shows that.
     if (!stopHooks.listeners.has(this.#end)) return;
     this.#cancelPause = options.clock.after(options.tuning.retransmitMsMax, () => {
       this.#isBusy = false;

@@ -41,7 +41,7 @@ export class ClusterMembers implements Members {
   readonly #append: Append;
   readonly #describeWait: DescribeWait;
   readonly #canJoin: (node: NodeId) => boolean;
-  /** The results of `members` entries that were applied while a call was in progress. */
+  /** For each round in which a change of the members was applied during a call: the reason why it was refused, or `undefined` if it succeeded. */
   readonly #results = new Map<RoundNum, ChangeRefusal | undefined>();
   readonly #waiters = new Map<{ isMet(): boolean }, { resolve(): void; reject(error: unknown): void }>();
   #calls = 0;
@@ -97,7 +97,7 @@ export class ClusterMembers implements Members {
     const { signal } = checkedOptions('members.promote', options);
     const { node: id, force } = this.#named(node, options);
     if (!force) await this.#waitUntilCaughtUp(id, signal);
-    // The log may have recorded a new incarnation for the learner during the wait, so `since` is read again.
+    // Calls `#named` again, because the log's record of the learner may have changed during the wait, for example if the learner has lost its disk.
     await this.#changeAfterJoins(() => ({ type: 'promote', ...this.#named(id, options) }), options);
   }
 
@@ -155,8 +155,8 @@ export class ClusterMembers implements Members {
   }
 
   /**
-   * Makes a change that needs a majority of the resulting voters. A new member counts only once it has caught up. So if the change is
-   * refused while new members are on their way, this method waits for them, and tries again.
+   * Makes a change that the log refuses unless a majority of the resulting voters can vote. A new member counts only once it has caught up. So if the
+   * change is refused while new members are still catching up, this method waits for them, and tries again.
    */
   async #changeAfterJoins(change: () => MemberChange, options: MemberChangeOptions): Promise<void> {
     const { window } = this.#parts.view;
@@ -183,7 +183,8 @@ export class ClusterMembers implements Members {
       await this.#waitUntil(() => this.#results.has(commit.round), signal);
       const refusal = this.#results.get(commit.round);
       if (refusal !== undefined) throw new MemberChangeError('node' in change ? change.node : undefined, refusal);
-      // If another node leads, this one may miss the last commits before the change takes effect.
+      // Waits until the change has taken effect. Polls the members meanwhile, because a node that does not lead may miss the
+      // last commits before that.
       await this.#probeUntil(
         () => this.all.map(({ id }) => id),
         () => this.#governs,
@@ -196,7 +197,7 @@ export class ClusterMembers implements Members {
     }
   }
 
-  /** True if the latest voters already govern the next round, and no further change of the voters is pending. */
+  /** True if the latest set of voters already decides the next round, and no further change of the voters is pending. */
   get #governs(): boolean {
     const { learner, window } = this.#parts.view;
     return !window.isChanging && (window.latest?.from ?? 0) <= learner.committed + 1;
@@ -212,7 +213,7 @@ export class ClusterMembers implements Members {
     const startedAt = clock.now();
     const isMember = (id: NodeId): boolean => this.all.some((member) => member.id === id);
     const hasCaughtUp = (): boolean => {
-      // If the learner is no longer a member, the error surfaces when the change is appended.
+      // Stops waiting if either node is no longer a member. For a removed learner, the caller gets the error when it tries the promotion.
       if (node === view.self.id || !isMember(node) || !isMember(view.self.id)) return true;
       const { committed = 0, proven } = view.peers.get(node) ?? {};
       const isProven = proven !== undefined && proven.incarnation === view.window.incarnationOf(node);
@@ -220,14 +221,14 @@ export class ClusterMembers implements Members {
       return isProven && proven.at >= startedAt && behind <= view.window.concurrency;
     };
     await this.#probeUntil(() => [node], hasCaughtUp, signal);
-    // If this node was removed, it may still govern open rounds. Its append could then succeed although the learner was not
-    // checked.
+    // Throws if this node was removed, because the wait has then ended without checking the learner. The node may still vote in open rounds, so its
+    // append of the promotion could otherwise succeed.
     if (!isMember(view.self.id)) throw new ExiledError('none');
   }
 
   /**
-   * Waits until a majority of the current voters has stored every entry before the first round that they govern. From then on,
-   * the cluster does not need a removed node, even after a crash.
+   * Waits until a majority of the current voters has stored every entry before the first round that these voters decide. From then on, the cluster
+   * does not need a removed node, even after a crash.
    */
   async #waitUntilKnown(signal: AbortSignal | undefined): Promise<void> {
     const { view } = this.#parts;
@@ -291,7 +292,7 @@ export class ClusterMembers implements Members {
   refresh(): void {
     for (const [condition, waiter] of this.#waiters) if (condition.isMet()) waiter.resolve();
     const { outdated } = this.#parts.view;
-    // An outdated node applies no further change.
+    // Rejects the waiting calls if this node's code cannot apply the next entry, because the node then applies no further change of the members.
     if (outdated !== undefined && this.#waiters.size > 0)
       this.fail(new OutdatedError('unknown', outdated.round, outdated.entryType));
   }

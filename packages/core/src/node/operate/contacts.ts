@@ -24,10 +24,10 @@ export class Contacts {
   readonly #heardAt = new Map<NodeId, number>();
   /** The time of the last message from each member that has not joined the cluster yet. */
   readonly #askedAt = new Map<NodeId, number>();
-  /** By member. The key `undefined` stands for the bus. */
+  /** The last known reason why each member cannot be heard. The key `undefined` stands for the whole bus. */
   readonly #obstacles = new Map<NodeId | undefined, Obstacle>();
   readonly #startedAt: number;
-  /** The last member whose log did not list this node, and how far that log reached. */
+  /** Set if a member has reported that its log does not list this node: that member, and the last round that it knew to be committed. */
   #unlisted: { readonly by: NodeId; readonly committed: RoundNum } | undefined;
   #ledAt = Number.NEGATIVE_INFINITY;
   /** Called with the messages that answer a probe. A `response` proves that the member is running under its incarnation. */
@@ -48,7 +48,8 @@ export class Contacts {
     if (cluster === undefined) this.#askedAt.set(id, now);
     if (cluster !== clusterId) return;
     this.#heardAt.set(id, now);
-    // Before the founding, the protocol may have refused this very message.
+    // A message shows that the member can be heard again, but only once the cluster is founded. Before that, the protocol may
+    // have refused this message.
     if (clusterId !== undefined) this.#obstacles.delete(id);
     else if (message.type === 'rejoin') this.#obstacles.set(id, noFounder);
     if (message.type === 'founded' && message.committed >= (this.#unlisted?.committed ?? 0))
@@ -58,7 +59,10 @@ export class Contacts {
       for (const listener of this.answerListeners) listener(id, message);
   }
 
-  /** A member whose log is ahead of this node's, and no longer lists this node. This node may never receive the entry that removed it. */
+  /**
+   * A member whose log is ahead of this node's, and no longer lists this node; `undefined` if there is none. This shows that this node was removed,
+   * even if it never receives the entry that removed it.
+   */
   get unlistedBy(): NodeId | undefined {
     const { by, committed = 0 } = this.#unlisted ?? {};
     return committed > this.#replica.view.learner.committed ? by : undefined;

@@ -11,8 +11,8 @@ interface FormatsNote {
 
 const noteName = 'peer-formats';
 /**
- * After a start, the stored versions are ignored for this many milliseconds. That gives a running member time to declare its
- * own, because it may have been downgraded.
+ * After this node starts, the versions that it has stored for other members are ignored for this many milliseconds. A running member may have been
+ * downgraded meanwhile, and gets this time to declare its current versions.
  */
 const silenceMs = 1_000;
 
@@ -60,7 +60,7 @@ export class FormatMemory {
       if (!view.audience.some(({ id }) => id === known)) this.#members.delete(known);
     const members = Array.from(this.#members, ([id, each]) => [id, [...each]] as const);
     const note: FormatsNote = { version: 1, members };
-    // The error is ignored, because the writes of the log report a failing disk.
+    // A failed write of the note is ignored. If the disk is failing, the writes of the log report that.
     options.storage.writeNote?.(noteName, jsonCodec.encode(note)).catch(() => {});
   }
 }

@@ -39,7 +39,7 @@ export interface HealthCheckParts extends SlownessParts {
   readonly stopHooks: StopHooks;
 }
 
-/** Errors with these codes occur in normal operation. */
+/** Append errors with these codes occur in normal operation, so `health()` does not list them among the last errors. */
 const ordinary: ReadonlySet<string> = new Set(['PAXAKOS_LOST', 'PAXAKOS_CONVERGED', 'PAXAKOS_RAILROADED']);
 
 /** The time for which a refusal by the voters counts as a problem if the log does not advance, in milliseconds. */
@@ -117,8 +117,8 @@ export class HealthCheck {
   }
 
   /**
-   * Reports members that answer but do not vote. Waits until the failures have lasted for a while, because a single one may
-   * just be the end of an outage.
+   * Returns a problem if members answer, but do not vote. Does so only once attempts have failed for a while, because a single failure may just come
+   * from the end of an outage.
    */
   #unvotedProblem(now: number): HealthProblem | undefined {
     const last = this.#unvoted;
@@ -189,8 +189,8 @@ export class HealthCheck {
   }
 
   /**
-   * Returns true if a voter cannot help to commit further entries. A voter that needs a snapshot still votes, unless it lacks
-   * the entry that made it a voter.
+   * Returns true if a voter cannot help to commit further entries: it lags too far, or it needs a snapshot and lacks the entry that made it a voter.
+   * Needing a snapshot alone does not keep a voter from voting.
    */
   #cannotVote(id: NodeId): boolean {
     const { missing, replica } = this.#core;
@@ -277,8 +277,8 @@ export class HealthCheck {
       const onAnswer = (member: NodeId, message: Message): void => {
         if (message.type === 'response') answers.set(member, message.incarnation);
         else reported.add(member);
-        // A member reports its progress only after a disk write. So the check waits for that report only if the last one
-        // showed that the member cannot vote.
+        // Ends once every member has answered. A member also reports its progress, but only after a disk write. So the check waits for a new progress
+        // report only if the previous report showed that the member cannot vote.
         if (audience.every(({ id }) => answers.has(id) && (reported.has(id) || !this.#cannotVote(id)))) end();
       };
       const { cancel } = new TimeLimit(options.clock, waitMs, end);
@@ -307,7 +307,7 @@ export class HealthCheck {
     if (stranded !== undefined) return stranded;
     if (isMember === false) return problem('notMember', 'this node is not a member of the cluster');
     if (!writes.isSlow) return undefined;
-    // Determines the cause again, because the disk may hang after a block of the event loop has ended.
+    // Determines the cause of the slow writes again. At first, it may have been a blocked event loop, but by now the disk itself may hang.
     const { from, to } = pace.latestWrite;
     if (to - from >= options.tuning.persistMsMax) this.noteSlowStorage();
     const message =
@@ -326,7 +326,7 @@ export class HealthCheck {
     return isMember === false && wasMember ? 'was removed, and is not a member of the cluster' : undefined;
   }
 
-  /** Records that the storage has become slow, and returns the remedy. Later writes no longer show the cause. */
+  /** Determines and records why the writes are slow, and returns the remedy. The cause is recorded now, because later writes no longer show it. */
   noteSlowStorage(): string {
     this.writeDelay = writeDelayOf(this.#core);
     return remedies[this.writeDelay];
@@ -343,7 +343,8 @@ export class HealthCheck {
       const found = because('it is new or has lost its disk');
       const { incarnations } = this.#epoch;
       if (incarnations.size !== 2 || !incarnations.has(self.id)) return found;
-      // One of two voters cannot commit the entry with which the other one rejoins.
+      // A voter that has lost its disk votes again only after its `rejoin` entry is committed. With two voters, the other one
+      // cannot commit that alone.
       const remedy =
         'if its disk is lost, and the other voter runs with its data, call forceActive() or paxakos force-active';
       return { ...found, remedy };
@@ -352,7 +353,7 @@ export class HealthCheck {
     return this.#isBehind(self.id) ? because(`it is ${this.#lagOf(self.id)} rounds behind`) : undefined;
   }
 
-  /** Returns the reason why the log stands still although a majority answers: some of that majority cannot accept entries. */
+  /** Returns a problem if a majority answers, but some voters of that majority lag too far to accept entries, so that nothing is committed. */
   #lagProblem(answers: Answers, reported: ReadonlySet<NodeId>): HealthProblem | undefined {
     const { self } = this.#core.replica.view;
     const behind = [...this.#epoch.incarnations.keys()].filter((id) => reported.has(id) && this.#cannotVote(id));
@@ -403,7 +404,7 @@ export class HealthCheck {
       const found = problem('noMajority', causes.filter((cause) => cause !== undefined).join('; '));
       return { ...found, remedy: absent?.remedy ?? found.remedy };
     }
-    // A member that has sent other messages meanwhile is only busy.
+    // A member that has not answered the probe counts as down only if it has sent nothing else during the wait. Otherwise, it is only busy.
     const down = silent.filter((id) => contacts.silentMsOf([id]) >= waitedMs);
     if (down.length === 0 || driver.halted) return undefined;
     const margin = spare === 0 ? 'no further member may fail' : `only ${spare} more may fail`;
@@ -436,7 +437,7 @@ export class HealthCheck {
     });
   }
 
-  /** Returns the reason why the log stands still although a majority answers: the voters abstain. */
+  /** Returns a problem if a recent attempt found no majority because voter hooks abstained, and no entry has been applied since. */
   #refusal(now: number): HealthProblem | undefined {
     const last = this.#errors.get('PAXAKOS_NO_QUORUM');
     if (last?.round !== this.#core.applier.round || now > last.at + refusalMs) return undefined;

@@ -51,8 +51,8 @@ export const removedProblem = (code: 'notMember' | 'noMajority', message: string
 });
 
 /**
- * The node stays healthy, because it still serves calls, and the same code may throw on all members at once. Clients get the message too,
- * so it does not quote the error.
+ * Returns the problem that a `poll` or a `dueTimer` of a decoration has thrown, and no longer runs. The node still counts as healthy, because it
+ * serves calls, and the same code may throw on all members at once. The message does not quote the error, because clients get it too.
  */
 export function loopProblem(ended: ReadonlySet<string>): DecorationProblem | undefined {
   if (ended.size === 0) return undefined;

@@ -10,9 +10,9 @@ export class LeaderWatch implements LikelyLeader {
   readonly #replica: Replica;
   readonly #onHookError: (hook: string, error: unknown) => void;
   readonly #listeners: (() => void)[] = [];
-  /** The greatest number that this node has seen since it started. */
+  /** The greatest coordination number (ballot) that this node has seen since it started. */
   #greatest: CoordNum | undefined;
-  /** The time of the bid under that number; `undefined` once the candidate has led, or has probably failed. */
+  /** The time at which a candidate asked for votes under `#greatest`; `undefined` once that candidate has led, or has probably failed. */
   #bidAt: number | undefined;
 
   constructor(replica: Replica, onHookError: (hook: string, error: unknown) => void) {
@@ -34,7 +34,10 @@ export class LeaderWatch implements LikelyLeader {
     this.#bidAt = event.at;
   }
 
-  /** Records that a node has acted as the leader. If the last leader still does so after a bid, the bid has probably failed. */
+  /**
+   * Records that a node has acted as the leader under `number`. If the previous leader still acts after a candidate has asked for votes, that
+   * candidate has probably failed.
+   */
   #led(number: CoordNum, at: number): void {
     const order = this.#compare(number);
     if (order > 0) this.#greatest = number;
@@ -45,13 +48,16 @@ export class LeaderWatch implements LikelyLeader {
     return this.#greatest === undefined ? 1 : compareCoordNums(number, this.#greatest);
   }
 
-  /** A node that was removed may bid, but cannot lead. */
+  /** Returns true if the node is a member, or still votes in some rounds. A node that was removed may ask for votes, but cannot lead. */
   #canLead(node: NodeId): boolean {
     const { epochs, members } = this.#replica.view.window;
     return epochs.some(({ incarnations }) => incarnations.has(node)) || members.some(({ id }) => id === node);
   }
 
-  /** Must be called after each batch of inputs, and when the status or the detour changes. */
+  /**
+   * Computes the likely leader again, and calls the listeners if it has changed. Must be called after each batch of inputs, and
+   * when `status` or `detour` changes.
+   */
   refresh(status: Status, { detour }: Pick<LikelyLeader, 'detour'> = this): void {
     const { mandate } = this.#replica;
     if (mandate?.established) this.#led(mandate.number, mandate.open.committedAt);
@@ -70,8 +76,8 @@ export class LeaderWatch implements LikelyLeader {
     const greatest = this.#greatest;
     if (greatest !== undefined && this.#bidAt !== undefined && this.#canLead(greatest.node)) return greatest.node;
     if (leader === self.id) return status === 'leading' ? leader : undefined;
-    // A lagging node does not know the current members, so it cannot check the leader. Any other node names a leader only after it has seen a bid
-    // or a leader since its start.
+    // A lagging node does not know the current members, so it names the leader without checking `#canLead`. Any other node names a leader only if it
+    // has seen a candidate or a leader since its start.
     if (status === 'lagging') return leader;
     return greatest !== undefined && leader !== undefined && this.#canLead(leader) ? leader : undefined;
   }

@@ -17,7 +17,7 @@ import type { MemberVersions } from './member-versions.ts';
 import type { NodeParts } from './node-parts.ts';
 import { type OrderContext, OrderReaders } from './order-readers.ts';
 
-/** The application chooses the versions of these formats. So neither the usual maximum of 254 nor `formatVersionMax` applies to them. */
+/** The names of the formats whose versions the application chooses. Neither the usual maximum of 254 nor `formatVersionMax` applies to them. */
 const ofApplication: readonly string[] = ['version', 'memberVersion'];
 
 /**
@@ -27,8 +27,8 @@ const ofApplication: readonly string[] = ['version', 'memberVersion'];
 const overlapFormat = { name: 'paxakos/overlap', version: 2 } as const;
 
 /**
- * Tracks which version of each format this node and the other members can read. A member declares only the versions that all
- * its standbys can read too (H106).
+ * Tracks which version of each format this node and the other members can read. A member declares only the versions that all its standbys can read
+ * too (H106). A standby is a process that could take over the member's storage.
  */
 export class MemberFormats {
   readonly #parts: NodeParts;
@@ -36,18 +36,24 @@ export class MemberFormats {
   readonly #canApply: () => boolean;
   readonly #exchange: FormatExchange;
   readonly #memory: FormatMemory;
-  /** The formats of the log and of snapshots. Only these concern the standbys, because messages do not survive their process. */
+  /**
+   * The names of the formats of the log and of snapshots. Only these must be readable for a standby process that takes over the storage. It never
+   * reads the messages of an earlier process.
+   */
   readonly #stored: readonly string[];
   readonly #troubles: TroubleCounter;
-  /** The versions that this node's code can read. `formatVersionMax` does not lower these, only the ones that the node declares to its peers. */
+  /**
+   * The highest version of each format that this node's code can read. `formatVersionMax` lowers only the versions that the node declares to its
+   * peers, not the values in this map.
+   */
   readonly #readable = new Map<string, number>();
   /** The version that was last passed to `storage.useFormat`; 0 if none. It is `undefined` until `start` has taken the standbys into account. */
   #ofStorage: number | undefined;
   #reviewedEpoch: Epoch | undefined;
   readonly order: OrderReaders;
   /**
-   * True if this node stores the versions of its peers. It is false for the temporary founders of `paxakos restore --to`, whose stored versions
-   * would make the real members look old.
+   * True if this node stores the format versions of its peers. It is false for the temporary nodes with which `paxakos restore --to` founds a
+   * cluster. Versions that those nodes stored would later make the real members look old.
    */
   keepsNotes: boolean;
 
@@ -75,7 +81,10 @@ export class MemberFormats {
     if (communicator.afterTransfers !== undefined) this.declare(overlapFormat.name, overlapFormat.version);
   }
 
-  /** Call it once all formats are declared. Resolves to a function that ends the watch of the standbys. */
+  /**
+   * Loads the stored versions of the peers, sets the storage format, and begins to watch the standbys. Call it once all formats are declared.
+   * Resolves to a function that stops watching the standbys.
+   */
   async start(): Promise<() => void> {
     const { standbys } = this.#parts.options;
     const readByAll = (name: string): number =>
@@ -108,22 +117,28 @@ export class MemberFormats {
     const { options, view } = this.#parts;
     const versions = [view.self.id, ...this.#versions.started].map((id) => this.#versionOf(id, storageFormat.name));
     const lowest = Math.min(...versions.filter((version) => version !== undefined));
-    // Does not raise the format while a member is silent, or the format would flip at each restart. Nor while this code cannot apply the log,
-    // because it will be rolled back.
+    // Does not raise the format while the version of a member is unknown, because the format would then flip at each restart. Does not raise it
+    // either while this node's code cannot apply the log, because the node will then be rolled back to other code.
     const mustStay = lowest === storageFormat.version && (versions.includes(undefined) || !this.#canApply());
     if (mustStay || lowest === this.#ofStorage) return undefined;
     this.#ofStorage = lowest;
     return options.storage.useFormat?.(lowest);
   }
 
-  /** Returns the lowest option `version` of a member and its standbys; `undefined` if the member has not declared it. */
+  /**
+   * Returns the application version that a member has declared: the lowest `version` option among the member and its standby processes. Returns
+   * `undefined` if the member has declared none.
+   */
   declaredVersionOf(member: NodeId): number | undefined {
     return member === this.#parts.view.self.id
       ? this.#exchange.own('version')
       : this.#declaredBy(member)?.get('version');
   }
 
-  /** Call it after each batch of inputs. It detects the founding and changes of the members, which no message about formats announces. */
+  /**
+   * Updates `order` if the cluster has been founded, or its members have changed. No message of the format exchange announces that, so call this
+   * method after each batch of inputs.
+   */
   refresh(): void {
     const { latest } = this.#parts.view.window;
     if (latest === this.#reviewedEpoch) return;
@@ -141,7 +156,10 @@ export class MemberFormats {
     if (this.keepsNotes && this.#ofStorage !== undefined) this.order.review();
   }
 
-  /** False if a member is known to lack `overlapFormat`. A silent member is assumed to have it, because a wrong guess only causes resends. */
+  /**
+   * True if all members restore the order of appends that overtake a large entry (`overlapFormat`). A member that has not declared its formats is
+   * assumed to do so, because a wrong guess only causes resends.
+   */
   get restoresOrder(): boolean {
     const { name, version } = overlapFormat;
     return [this.#parts.view.self.id, ...this.#versions.started].every(
@@ -183,7 +201,7 @@ export class MemberFormats {
     const isMember = (node: NodeId): boolean => audience.some(({ id }) => id === node);
     const isPeer = sender.cluster === clusterId && isMember(sender.id);
     if (isPeer) this.#exchange.forget(isMember);
-    // A client may ask before it knows the id of the cluster.
+    // Also accepts a sender without a cluster id, because a client may ask for the formats before it knows that id.
     if (isOwn && (sender.cluster ?? clusterId) === clusterId) this.#exchange.receive(sender, message.bytes, isPeer);
     else if (isPeer) this.#exchange.note(sender);
     const declared = isPeer ? this.#exchange.versionsOf(sender.id) : undefined;

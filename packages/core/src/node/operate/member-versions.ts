@@ -2,7 +2,10 @@ import type { NodeId, Sender, Versions } from '../../contracts/index.ts';
 import { UpgradeError } from '../../contracts/index.ts';
 import type { NodeParts } from './node-parts.ts';
 
-/** The versions from the format exchange. Unlike the version in a frame, they also cover standbys, and members that are down. */
+/**
+ * The application versions that the members have declared in the format exchange. The version in a frame is only that of its sender. A declared
+ * version also covers the member's standby processes, and stays known while the member is down.
+ */
 interface Declarations {
   declaredVersionOf(member: NodeId): number | undefined;
   doubt(member: NodeId): void;
@@ -39,10 +42,13 @@ export class MemberVersions implements Versions {
     return new Map(started.map((id) => [id, id === this.#parts.view.self.id ? this.own : this.#heard.get(id)]));
   }
 
-  /** The members whose versions count. A member that has never started must not block new types of entries (H32). */
+  /**
+   * The members that have started at least once. Only their versions count, because a member that has never started must not
+   * block new types of entries (H32).
+   */
   get started(): readonly NodeId[] {
     const { founding, settings, window } = this.#parts.view;
-    // Before a node knows the log, nothing proves that any member has never started.
+    // Until this node knows the log, it cannot tell which members have never started. So all members from its options count.
     if (founding === undefined) return settings.initial.members.map(({ id }) => id);
     return window.members.map(({ id }) => id).filter((id) => window.incarnationOf(id) !== undefined);
   }
@@ -58,8 +64,8 @@ export class MemberVersions implements Versions {
   }
 
   /**
-   * The highest version required by any entry applied to the state. Entries that need this version or a lower one are no longer refused. A
-   * member with older code is outdated anyway, and a member that is down must not block entry types that were already allowed.
+   * The highest application version that any applied entry requires. Entry types up to this version are no longer refused. A member with older code
+   * already cannot apply the log, and a member that is down must not block types that are in use.
    */
   get used(): number {
     return this.#used;

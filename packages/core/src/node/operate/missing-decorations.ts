@@ -5,7 +5,10 @@ import type { AttemptFailure, Replica, ReplicaEvent } from '../../protocol/index
 import { problem, remedies } from './health-problem.ts';
 import { StrandedMembers } from './stranded-members.ts';
 
-/** Core closes most gaps by itself. One that stays open for this many milliseconds needs `autofill`. */
+/**
+ * A gap is an uncommitted round before a committed one. Core closes most gaps by itself. A gap that stays open for this many
+ * milliseconds needs the `autofill` decoration.
+ */
 const gapMs = 10_000;
 
 const fetching = 'wait until the catchUp decoration has fetched one, which only a member with this decoration serves';
@@ -97,7 +100,9 @@ export class MissingDecorations {
     return [...(cause === undefined ? [] : [problem('memberStranded', cause)]), ...(gap === undefined ? [] : [gap])];
   }
 
-  /** A lagging node reports no gap, because its missing rounds are committed, and it is fetching them. */
+  /**
+   * The problem of a gap that has stayed open for too long. A lagging node reports none: its missing rounds are committed, and it is fetching them.
+   */
   get #gapProblem(): HealthProblem | undefined {
     if (this.#gap?.isOverdue !== true || this.#replica.status === 'lagging') return undefined;
     return problem('gapOpen', `no entry is committed in round ${this.#gap.round}, so later entries wait`);

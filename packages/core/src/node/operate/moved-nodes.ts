@@ -6,7 +6,9 @@ import type { NodeParts } from './node-parts.ts';
 
 /** The channel on which a node announces its address. Releases that do not know the channel ignore it. */
 const channel = 'address';
-/** A node that has moved announces its address at this interval, in milliseconds, to each member that has been silent for as long. */
+/**
+ * A node that has moved announces its address at this interval, in milliseconds, to each member from which it has heard nothing during that interval.
+ */
 const noticeMs = 1_000;
 /** The minimum time between two reports that a member runs at another address, in milliseconds. */
 const reportMs = 10_000;

@@ -14,7 +14,7 @@ export interface OrderContext {
   replaceRecords(): void;
 }
 
-/** What the members have declared. */
+/** Tells which format versions the members have declared that they can read. */
 interface Declarations {
   readonly exchange: FormatExchange;
   /** Returns this node, and the members that have started. */
@@ -23,7 +23,7 @@ interface Declarations {
   versionOf(member: NodeId): number | undefined;
 }
 
-/** A node declares this format name to inform its peers that all members can read ordered tickets. */
+/** A node declares a format with this name to tell its peers that all members can read ordered tickets, which name the previous append. */
 const readByAllName = `${ticketFormat.name}/all`;
 
 /**
@@ -42,16 +42,16 @@ const downMs = 1_000;
  * counts. A restarted node gets that answer from the notes of its storage, from a peer, or from a marker record in its log,
  * which it writes if the storage has no notes.
  *
- * Without any of these, the member may run an older release, which could not apply such entries. Plain tickets would lose the order. So the
- * appends are sent one at a time, and the node emits a warning.
+ * If none of these three sources has an answer, the member may run an older release, which could not apply an entry with an ordered ticket. Plain
+ * tickets would not keep the order. So the appends are sent one at a time, and the node emits a warning.
  */
 export class OrderReaders {
   readonly #parts: NodeParts;
   readonly #context: OrderContext;
   readonly #declared: Declarations;
-  /** The members whose last answer, in this life of the node or an earlier one, was that they can read ordered tickets. */
+  /** The members that have last declared that they can read ordered tickets, either since this node started or before its restart. */
   readonly #readers = new Set<NodeId>();
-  /** Like `#readers`, but a member stays in this set if it seems old only because it does not answer. */
+  /** Like `#readers`, but keeps a member that is taken for an old release only because it does not answer the questions about its formats. */
   readonly #formerReaders = new Set<NodeId>();
   /** True if the log contains the record `mark` after the last snapshot. */
   #isMarked = false;
@@ -64,18 +64,24 @@ export class OrderReaders {
     this.#declared = declared;
   }
 
-  /** Call it with each record of the replay. */
+  /** Notices the marker record `mark`. Call it with each record of the log while the log is replayed. */
   replay(record: DurableRecord): void {
     this.#isMarked ||= record.type === 'entries' && record.entries.length === 0;
   }
 
-  /** Call it after the replay. `notedVersionOf` returns the ticket version that the storage's notes contain for a member. */
+  /**
+   * Restores which members can read ordered tickets. Call it after the replay of the log. `notedVersionOf` returns the ticket version that the
+   * storage's notes contain for a member.
+   */
   restore(notedVersionOf: (member: NodeId) => number | undefined): void {
     for (const id of this.#declared.members())
       if (this.#isMarked || (notedVersionOf(id) ?? 1) >= ticketFormat.version) this.#readers.add(id);
   }
 
-  /** Call it once a snapshot has been passed to the storage, and then call `review`. */
+  /**
+   * Records that a snapshot has replaced the log, including its marker record. Call it once the snapshot has been passed to the
+   * storage, and then call `review`.
+   */
   onRecordsReplaced(): void {
     this.#isMarked = false;
   }
@@ -96,7 +102,8 @@ export class OrderReaders {
       if (!this.#readers.has(id) && !exchange.isGuessed(id)) this.#formerReaders.delete(id);
     }
     const isReadByAll = members.every((id) => this.#readers.has(id));
-    // `declare` sends nothing, because a peer asks when it starts. Only a withdrawal must be sent to the peers.
+    // `declare` sends no message, which is enough, because a peer asks for the formats when it starts. But if not all members read ordered tickets
+    // any more, the peers must learn of that at once, so `revise` tells them.
     if (isReadByAll) exchange.declare(readByAllName, ticketFormat.version);
     else exchange.revise(new Map([[readByAllName, 1]]));
     const needsMark = isReadByAll && options.storage.writeNote === undefined && !this.#context.isProvisional();
@@ -107,14 +114,15 @@ export class OrderReaders {
   }
 
   /**
-   * Returns true if every member can read ordered tickets; `undefined` if that is not known. Once such tickets are in use, in this life or in the
-   * replayed log (`isInLog`), a member that restarts and stays silent does not change the result.
+   * Returns true if every member can read ordered tickets; `undefined` if that is not known. `isInLog` is true if the applied log contains such a
+   * ticket. Once such tickets are in use, in that log or since this node started, a member that restarts and stays silent does not change the result.
    */
   isReadByAll(isInLog: boolean): boolean | undefined {
     const at = this.#parts.clock.now();
     if (this.#cached !== undefined && at < this.#cached.at + cacheMs) return this.#cached.isRead;
     const members = this.#declared.members();
-    // A member whose answers were lost must not be mistaken for an old release, because plain tickets would lose the order.
+    // A member that does not answer is normally taken for an old release. If anything suggests that it reads ordered tickets, its version counts as
+    // unknown instead: its answers may only be lost, and plain tickets would not keep the order.
     const isUncertain = (id: NodeId): boolean =>
       this.#declared.exchange.isGuessed(id) && (isInLog || this.#formerReaders.has(id) || this.#isVouchedFor(members));
     const versions = members.map((id) => (isUncertain(id) ? undefined : this.#declared.versionOf(id)));
@@ -135,8 +143,8 @@ export class OrderReaders {
   }
 
   /**
-   * Returns true if an absent member is known to read ordered tickets. A running member must answer itself, because its
-   * restart may have been a rollback.
+   * Returns true if a member is down or has not been heard yet, and is known to read ordered tickets. A running member must declare that itself,
+   * because it may have restarted with an older release.
    */
   #isAbsentReader(member: NodeId, members: readonly NodeId[]): boolean {
     const { exchange } = this.#declared;

@@ -16,9 +16,9 @@ export interface SlownessParts {
 const slowWriteMs = 300;
 const slowTripMs = 400;
 const longBlockMs = 750;
-/** A block stays a problem for this many milliseconds. */
+/** `health()` reports a block of the event loop for this many milliseconds after its end. */
 const blockShownMs = 30_000;
-/** Short blocks are a problem if they fill most of this many milliseconds. */
+/** Short blocks of the event loop are reported as a problem if together they fill more than half of a period of this many milliseconds. */
 const busyMs = 5_000;
 
 export type WriteDelay = 'blockedLoop' | 'busyPool' | 'slowDisk';
@@ -29,9 +29,10 @@ const isStarved = (loop: LoopWatch, at: number): boolean => loop.explains({ from
 /** Returns what the latest write has mostly waited for. */
 export function writeDelayOf({ loop, options, pace }: SlownessParts): WriteDelay {
   const { from, to } = pace.latestWrite;
-  // Blocks are only detected by late timers, and a short write may overlap none. So a short write is also blamed on a starved event loop.
+  // A block of the event loop is detected only if it makes a timer late, and no timer may be due during a short write. So a short write is also
+  // blamed on the event loop if the loop was blocked for most of the last `busyMs`.
   if (loop.explains({ from, to }) || (to - from < busyMs && isStarved(loop, to))) return 'blockedLoop';
-  // A write passes through the thread pool up to six times. The pool is the cause if those waits make up more than half of the time.
+  // A write waits for libuv's thread pool up to six times. The pool is the cause if six such waits make up more than half of the write's time.
   return (options.storage.poolWaitMs ?? 0) * 12 > to - from ? 'busyPool' : 'slowDisk';
 }
 
@@ -45,7 +46,7 @@ export function adviceOnWrites(parts: SlownessParts): string | undefined {
 
 /** Returns the causes of delays. A blocked event loop lengthens every measurement, so the disk and the network are not blamed for it. */
 export function slownessOf(parts: SlownessParts): readonly HealthProblem[] {
-  // A test that advances fake timers makes each write and round trip look slow.
+  // Reports nothing under fake timers, because a test that advances them makes each write and round trip look slow.
   if (hasFakeTimers()) return [];
   const now = parts.options.clock.now();
   return [loopProblem(parts, now), writeProblem(parts), networkProblem(parts, now)].filter(

@@ -1,7 +1,10 @@
 import type { Clock, Message, NodeId, RoundNum } from '../../contracts/index.ts';
 import type { Replica } from '../../protocol/index.ts';
 
-/** Another member may still retain the round, so a peer counts as stranded only after it has lacked it for this many milliseconds. */
+/**
+ * A peer counts as stranded (in need of a snapshot) once it has lacked the same round for this many milliseconds. This node no longer retains that
+ * round, but another member may, so the peer gets this time to fetch it.
+ */
 const stalledMs = 3_000;
 
 /** A round that a peer lacks, and that this node no longer retains. */
@@ -25,7 +28,7 @@ export class StrandedMembers {
     this.#onFound = onFound;
   }
 
-  /** Records a `progress` message. Other messages are ignored, because followers send each other no others. */
+  /** Records how far a peer has got, according to its `progress` message. Ignores other types, because followers send each other only `progress`. */
   note(sender: NodeId, message: Message): void {
     if (message.type !== 'progress') return;
     const { audience, peers } = this.#replica.view;

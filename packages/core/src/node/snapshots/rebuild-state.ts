@@ -1,4 +1,5 @@
-// A handler that throws may leave its state half changed. For a backup, the state before that entry is built anew from the storage.
+// An `apply` handler that throws may leave the state half changed. To take a backup nevertheless, this file rebuilds the state as it was before that
+// entry, from the stored snapshot and the log.
 import { type ApplyContext, type Proposal, SnapshotError } from '../../contracts/index.ts';
 import { typeOf } from '../../formats/entry.ts';
 import { FrozenState, thawState } from '../../formats/frozen-state.ts';
@@ -13,10 +14,13 @@ import { LiveSnapshot } from './live-snapshot.ts';
 
 const batchBytes = 16 * 1024 * 1024;
 
-/** A context that ignores all calls. The protocol has already learned of these changes when the entries were first applied. */
+/** The context for entries that are applied a second time. It ignores all calls, because the node has already acted on them the first time. */
 const unheard: Omit<ApplyContext<never>, 'round'> = { change() {}, setMembers() {}, setConcurrency() {} };
 
-/** Resolves to a snapshot of the last round that a node with a `HandlerFault` has applied. It has no votes, so no node can resume from it. */
+/**
+ * Resolves to a snapshot of the state just before the entry whose `apply` handler has thrown. The snapshot contains no accepted proposals, so no node
+ * can start from it with `{ as: 'resume' }`.
+ */
 export async function snapshotBeforeFault(core: NodeCore): Promise<LiveSnapshot> {
   const { applier, entryCodec, options, snapshots } = core;
   const { fault, round } = applier;

@@ -28,12 +28,15 @@ export interface SnapshotsParts {
 }
 
 /**
- * While a snapshot is being stored, it must advance by this many bytes for each byte by which the log grows beyond
- * `paceSlackBytes`. So heavy writes cannot starve it.
+ * While a snapshot is being stored, it must advance by this many bytes for each byte by which the log grows beyond `paceSlackBytes`. If the snapshot
+ * falls behind this pace, it pauses less often, so that it completes even under heavy writes.
  */
 const paceFactor = 8;
 const paceSlackBytes = 4 * 1_024 * 1_024;
-/** A sole member with a long log may restart this many times before it must store a snapshot at the start instead of in the background. */
+/**
+ * The only member of a cluster starts at once even if its log is long, and stores the overdue snapshot in the background. After more than this many
+ * starts without a completed snapshot, it stores the snapshot before it starts.
+ */
 const livesMax = 2;
 
 /** A snapshot that the storage is saving. */
@@ -95,7 +98,8 @@ export class Snapshots {
     const frozen = applier.freeze(state);
     const taken = replica.image(applier.round, final);
     if (taken !== undefined && !driver.halted) driver.perform(taken.effects);
-    // If there are too many accepted or committed entries for a snapshot, the state must apply some of them first.
+    // Takes no snapshot now if it would have to list more accepted or committed entries than its format allows. The state must
+    // apply some of them first.
     if (taken === undefined || Math.max(taken.image.accepted.length, taken.image.committed.length) > itemsMax) {
       frozen.release();
       return undefined;
@@ -114,7 +118,7 @@ export class Snapshots {
     return { ...this.stateOrigin, ...versions, sessions: sessions.table.freeze() };
   }
 
-  /** Records that the state comes from this snapshot. */
+  /** Records whether the state from this snapshot is a copy, which means that it originally comes from another node. */
   noteOrigin({ isCopy, node }: SnapshotImage): void {
     this.stateOrigin.isCopy = isCopy === true || node !== this.#parts.replica.view.self.id;
   }
@@ -195,8 +199,8 @@ export class Snapshots {
   }
 
   /**
-   * The first round that this node offers to peers. Once the state is migrated, round 1 is withheld, so that a new member starts from a snapshot.
-   * That member may lack the code for the oldest entries (H109).
+   * The first round of its log that this node offers to peers. Once the state has been migrated to a newer version, round 1 is withheld, so that a
+   * new member cannot replay the log and starts from a snapshot. The code of that member may no longer handle the oldest entries (H109).
    */
   get offeredFrom(): RoundNum {
     const { applier, options } = this.#parts;
@@ -217,8 +221,8 @@ export class Snapshots {
   }
 
   /**
-   * Stores a snapshot before the node starts, if its earlier lives have missed one. A process that always ends soon after its start would
-   * never complete one in the background (H103).
+   * Stores a snapshot before the node starts, if one was already long overdue before the restart. A process that always ends soon after its start
+   * would never complete one in the background (H103).
    */
   async storeIfMissed(): Promise<void> {
     if (!this.#schedule.isMissed(this.#growth, this.#hasPeers || this.replayedPromises > livesMax)) return;
@@ -229,7 +233,7 @@ export class Snapshots {
       await this.store();
     } catch (error) {
       if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT')) throw error;
-      // The attempt is repeated after the next entry. By then, the application has added its listeners, and sees the error.
+      // Tries the snapshot again after the next entry. By then, the application has added its listeners, and sees the error if it recurs.
       this.#isOverdue = true;
     } finally {
       this.#isStoring = false;
@@ -245,7 +249,7 @@ export class Snapshots {
     if (!isOverdue && !this.#schedule.isDue(this.#growth, () => replica.status === 'lagging')) return;
     this.#isStoring = true;
     this.store()
-      // Nothing is lost, because the storage keeps the log. The node tries again once the log has grown further.
+      // A failed snapshot loses nothing, because the storage keeps the log. The node tries again once the log has grown further.
       .catch((error: unknown) => this.#reportFailure(error))
       .finally(() => {
         this.#isStoring = false;
