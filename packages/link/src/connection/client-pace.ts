@@ -5,7 +5,7 @@ import type { AppendRequest, QueryRequest } from '../wire/client-message.ts';
 /** Measurements above these limits, in milliseconds, are ignored, because they come from an outage or a pause. */
 const tripMsMax = 4_000;
 const callMsMax = 20_000;
-/** The number of recent checks (probes and tallies) whose send times are kept. */
+/** The number of recent checks whose send times are kept. A check (a probe or a tally) asks the member whether it still has the open requests. */
 const checksMax = 16;
 
 /** Measures how fast the cluster answers this client. The default timeouts adapt to the result. Safety never depends on it. */
@@ -13,7 +13,9 @@ export class ClientPace {
   readonly #clock: Clock;
   readonly #trip = new Estimate();
   readonly #calls = { append: new Estimate(), query: new Estimate() };
-  /** Calls that began before this time are not measured. So one delay counts once, however many calls it has affected. */
+  /**
+   * Calls that began before the last measured call ended are not measured. So one delay counts once, however many concurrent calls it has affected.
+   */
   readonly #measuredFrom = { append: Number.NEGATIVE_INFINITY, query: Number.NEGATIVE_INFINITY };
   /** The send times of the recent checks, by the id that their answers echo. */
   readonly #checks = new Map<number, number>();
@@ -52,7 +54,8 @@ export class ClientPace {
   noteCall(body: AppendRequest | QueryRequest, startedAt: number): void {
     const now = this.#clock.now();
     const ms = now - startedAt;
-    // A fast call ends before any check is sent, so the call itself serves as a measurement of the round trip.
+    // A fast call ends before the client sends any check that could measure the round trip. So a call that beats the estimate
+    // counts as a measurement.
     if (ms < this.roundTripMs) this.noteRoundTrip(startedAt);
     const needsMajority = body.type === 'append' || body.isLinearizable;
     if (!needsMajority || startedAt < this.#measuredFrom[body.type] || ms > callMsMax) return;

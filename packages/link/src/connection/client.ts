@@ -53,7 +53,7 @@ export interface ClientCalls<E extends AnyLogEntry = AnyLogEntry> {
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-/** A client without features. */
+/** A client with only the basic calls, without features such as locks and maps. */
 export interface LinkedClient<E extends AnyLogEntry = AnyLogEntry> extends ClientCalls<E> {
   readonly status: ClientStatus;
 
@@ -79,13 +79,15 @@ export interface LinkedClient<E extends AnyLogEntry = AnyLogEntry> extends Clien
 
 /** The features of a client. */
 export interface ClientFeatures<Apis> {
-  /** These become properties of the client. */
+  /** The APIs of the features, such as `locks`. Each becomes a property of the client. */
   readonly apis: Apis;
   /** Called when the client stops, while its calls still work. Must not reject. */
   handOver(this: void): Promise<void>;
 }
 
-/** Connects a client, with the features that `equip` builds on its link. Applications use `connect`, which lists the errors. */
+/**
+ * Connects a client. `equip` gets the connection, and returns the features to add, such as locks. Applications use `connect`, which lists the errors.
+ */
 export async function connectLink<Apis extends object, E extends AnyLogEntry = AnyLogEntry>(
   options: LinkOptions,
   equip: (link: ClusterLink) => ClientFeatures<Apis>,

@@ -66,7 +66,10 @@ const retry = backoff({ elapsedMsMax: callMsMax });
 const entryIdLengthMax = 1_024;
 
 const fewerCalls = 'make fewer calls at once';
-/** A queue counts as making progress if one of its calls has succeeded within this many milliseconds. A timeout is then reported as overload. */
+/**
+ * A queue of requests counts as making progress if one of its calls has succeeded within this many milliseconds. If a call times out unsent in such a
+ * queue, the error reports an overload instead of an outage.
+ */
 const progressMs = 2_000;
 const utf8 = new TextDecoder();
 
@@ -340,10 +343,12 @@ export class ClusterConnection implements ClusterLink {
   #send(call: Call): void {
     const { body } = call;
     const watch = watchOf(body);
-    // Calls that fail together leave the window one by one. So the window may admit a call that has already failed.
+    // Skips a call that has already failed. If several calls fail together, they leave the request window one by one, and each
+    // frees a slot for the next.
     if (call.hasFailed) return;
     if (body.type === 'append') call.effect = 'unknown';
-    // Restarts the timeout of a call that has waited in a moving queue. Otherwise, an append could time out in doubt just after it was sent.
+    // Restarts the timeout if the call has waited behind others that are succeeding. Otherwise, an append could time out just after it was sent, and
+    // its caller would not know whether it has taken effect.
     if (call.limit !== undefined && this.#isProgressing(call)) {
       call.limit.cancel();
       call.limit = undefined;
@@ -372,18 +377,21 @@ export class ClusterConnection implements ClusterLink {
         call.lastError = lastError;
         if (isRetryable !== true) return undefined;
         call.attempts += 1;
-        // The member has marked this failure as retryable. So the retry policy sees a failed route as a lost leader, as it does on a member.
+        // The member has said that a retry may succeed. If the error itself is not retryable, the retry policy gets a
+        // `LostError` in its place, as it does on a member.
         const asked = lastError.isRetryable ? lastError : new LostError(lastError.effect, undefined);
         const elapsedMs = call.limit === undefined ? this.clock.now() - call.startedAt : callMsMax - call.limit.leftMs;
         const delayMs = retry({ attempts: call.attempts, error: asked, elapsedMs, random: this.random });
-        // If no time is left for a retry, the call waits for its timeout. Otherwise, it would move from member to member without a pause.
+        // If no time is left for a retry, returns a delay so long that the call times out first. After `undefined`, the client would move from member
+        // to member without a pause.
         return delayMs ?? (isTransient(error) ? callMsMax : undefined);
       },
     });
   }
 
   #limitTime(call: Call): void {
-    // This method runs within one tick of the call's start. If more time has passed, the event loop was blocked, and that time does not count.
+    // Subtracts the time that the call has used so far, but at most `tickMs`. This method normally runs within that time of the call's start. If more
+    // time has passed, the event loop was blocked, and that time does not count.
     const spentMs = (call.ofApplication?.spentMs ?? 0) + Math.min(this.clock.now() - call.startedAt, tickMs);
     call.limit ??= new TimeLimit(this.clock, Math.max(callMsMax - spentMs, 0), () => this.#onTimeUp(call));
   }

@@ -20,11 +20,14 @@ import { fastPollTicks, faultTicks, idleTicks, tickMs } from './request-sender.t
 
 /** The time that `connect` waits for a member, in milliseconds. */
 const connectMsMax = 30_000;
-/** At these ticks, `connect` switches between the cleaned names and the names as typed. It begins and ends with the cleaned ones. */
+/**
+ * At these ticks of `tickMs` each, `connect` switches between two spellings of the cluster name and the member ids: without surrounding white space
+ * and quotes, and exactly as typed. It begins and ends with the first spelling.
+ */
 const respellTicks = [8, 16, 32, 48, 80, 104];
 /**
- * An outage is reported after this many ticks without success: during `connect`, and later. Starts, restarts and elections
- * cause shorter interruptions.
+ * An outage is reported after this many ticks without success: `connectingTicks` during `connect`, and `outageTicks` afterwards. The interruptions
+ * from starts, restarts and elections are shorter, so they are not reported.
  */
 const connectingTicks = 24;
 const outageTicks = 16;
@@ -125,13 +128,16 @@ export class ClusterMonitor {
     }
     if (this.failure !== undefined) throw this.failure;
     signal?.throwIfAborted();
-    // This first measurement may include the time that a member needed to start. The first calls correct it.
+    // Takes the time of `connect` as the first estimate of the round trip. It may include the start of a member, but the first calls correct it.
     sender.pace.noteRoundTrip(startedAt);
     this.#setStatus('connected');
     this.#checkLater();
   }
 
-  /** Ends the timers and the status events early. A stop takes a while, and members that stop meanwhile must not be reported as an outage. */
+  /**
+   * Sets the status to `'stopped'`, and ends the timers. Call it at the beginning of the client's stop: the stop takes a while, and members that stop
+   * meanwhile must not be reported as an outage.
+   */
   stop(): void {
     this.#end('stopped');
   }
@@ -239,7 +245,10 @@ export class ClusterMonitor {
     if (this.status !== 'connected') this.#suspectOutage();
   }
 
-  /** Observes the cluster until a majority answers, or until an outage is reported and no call waits for its end. */
+  /**
+   * Tests the cluster with a linearizable read, and reports an outage if no answer comes in time. The test ends once a majority answers, or once the
+   * outage has been reported and no other request is open.
+   */
   #suspectOutage(): void {
     if (this.#endSuspicion !== undefined || this.#isOver) return;
     const withdraw = this.#askMajority(() => this.#onRecovery());
@@ -273,7 +282,7 @@ export class ClusterMonitor {
     if (found === undefined) return;
     const mayMove = this.#options.clusterId === undefined;
     const error = new ClusterReplacedError(bus.clusterId as ClusterId, found.cluster, mayMove);
-    // No request for the former cluster may reach the new one.
+    // Fails all open calls before the client moves, because no request that was meant for the former cluster may reach the new one.
     this.onLoss(error);
     if (!mayMove) return;
     bus.moveTo(found.cluster, found.id, found.message);
@@ -287,7 +296,10 @@ export class ClusterMonitor {
     this.#setStatus(isAnswered(problem) ? 'noMajority' : 'disconnected', problem);
   }
 
-  /** Schedules the next check of an idle client: a hello asks whether its member still serves clients. A hello takes no client slot on the member. */
+  /**
+   * Schedules the next check of an idle client, which sends its member a `hello` to ask whether it still serves clients. Unlike a request, a `hello`
+   * does not count towards the member's limit of clients.
+   */
   #checkLater(): void {
     const { checkMs } = this.#options;
     const { choice, reports } = this.#bus;
@@ -305,8 +317,8 @@ export class ClusterMonitor {
   }
 
   /**
-   * Resolves once `condition` is true after a message, once the client has ended, or after `ms`. With `isTick`, uses a plain timer: a caller that
-   * counts ticks already ignores blocks of the event loop.
+   * Resolves once `condition` is true after a message, once the client has ended, or after `ms`. Time in which the event loop is blocked does not
+   * count, unless `isTick` is true. Such a caller counts its waits instead of measuring time, so a block costs it only one wait.
    */
   async #until(condition: () => boolean, ms: number, signal: AbortSignal | undefined, isTick = false): Promise<void> {
     let end = (): void => {};
@@ -370,7 +382,7 @@ function problemsIn(answer: Answer, member: NodeId): readonly DecorationProblem[
   }
 }
 
-/** Like `clock.after`, but a client that nobody has stopped must not keep its process alive just to check on its member. */
+/** Like `clock.after`, but the timer does not keep the process alive. A client that nobody has stopped must not do so just to check on its member. */
 function backgroundTimer(clock: Clock, delayMs: number, callback: () => void): () => void {
   if (clock !== systemClock) return clock.after(delayMs, callback);
   const timer = realTime.setTimeout(callback, delayMs);

@@ -20,23 +20,26 @@ export interface InvalidationFeed {
   readonly id: number;
   /** Receives the bytes of each read, which are valid only during the call. */
   onBytes: (bytes: Uint8Array) => void;
-  /** Passes all that the member has sent to `onBytes`, synchronously. Returns true if that member still runs, and holds its directory. */
+  /**
+   * Passes all bytes that the member has sent so far to `onBytes`, synchronously. Returns true if that member still runs, and
+   * still holds the lock on its data directory.
+   */
   catchUp(): boolean;
 }
 
 /** What a process knows about the member on its own machine. */
 export interface LocalMember {
-  /** The name by which that member can prove that this process has ended. */
+  /** A name for this process, by which the member on its machine can prove that the process has ended. */
   readonly lifeMark?: string | undefined;
   /** Returns the open feed, if there is one. Without this function, the client caches no keys. */
   readonly currentFeed?: (() => InvalidationFeed | undefined) | undefined;
-  /** Returns a more precise problem, which the client reports instead of the one that it has found. */
+  /** Takes the problem that the client has found, and returns the problem to report, which may be more precise. */
   explain(problem: ClientProblem): ClientProblem;
-  /** Sets the function that makes the client fail permanently. */
+  /** The client calls this with a function `fail`. A call of `fail` makes the client fail permanently. */
   onFailure(fail: (error: Error) => void): void;
 }
 
-/** The options of `connect` that concern no feature. */
+/** The options of `connect` that concern the connection, as opposed to features such as locks and maps. */
 export interface LinkOptions {
   /** The bus of the cluster. The client opens it, and closes it when it stops. */
   readonly transport: Transport;
@@ -136,7 +139,7 @@ export function checkedConnectOptions(typed: LinkOptions): CheckedConnectOptions
   const check = (name: keyof LinkOptions, isValid: boolean, remedy: string): void => {
     if (!isValid) throw new InvalidError(name, options[name], remedy);
   };
-  // The value is left out, because an address may contain a password.
+  // The error does not show the value, because it may be an address that contains a password.
   if (typeof transport?.open !== 'function')
     throw new InvalidError(
       'transport',
@@ -181,8 +184,8 @@ export function checkedConnectOptions(typed: LinkOptions): CheckedConnectOptions
 }
 
 /**
- * Returns a hint at `literalNames` if cleaning has changed a name; otherwise ''. A cluster from an earlier release may really
- * have the uncleaned name.
+ * Returns a hint at the option `literalNames` if white space or quotes were removed from a name; otherwise ''. A cluster that an earlier release has
+ * founded may really have the name as typed.
  */
 function namesHint(typed: LinkOptions, cluster: string, members: readonly NodeInfo[]): string {
   const used = [cluster, ...members.map(({ id }) => id)];

@@ -10,7 +10,7 @@ const finalCodes: readonly WireError['code'][] = [
   'PAXAKOS_OUT_OF_TURN',
 ];
 
-/** Returns true if another member, or a later attempt, may not fail in the same way. */
+/** Returns true if the request could succeed on another member, or in a later attempt. */
 export function isTransient({ code }: WireError): boolean {
   return !finalCodes.includes(code);
 }

@@ -1,6 +1,9 @@
 import type { NodeId } from '@paxakos/core/contracts';
 
-/** A client that writes asks who leads at this interval, in milliseconds. After each referral, the interval doubles, up to the maximum. */
+/**
+ * A client that appends asks its member who leads at this interval, in milliseconds. Each time that the member names another member, the interval
+ * doubles, up to `askMsMax`.
+ */
 const askMs = 1_000;
 const askMsMax = 60_000;
 
@@ -9,7 +12,10 @@ const askMsMax = 60_000;
  * moves only after the leader has confirmed that, so a client that cannot reach the leader stays where it is.
  */
 export class LeaderReferral {
-  /** Set if the leader has just invited this client. `stamp` is the leader's current stamp, which requests must carry. */
+  /**
+   * Set if the leader has just confirmed that this client may move to it. `stamp` is the leader's current timestamp, which the
+   * client's requests must echo.
+   */
   offer: { readonly leader: NodeId; readonly stamp: number } | undefined;
   #askAt = Number.NEGATIVE_INFINITY;
   #referredAt = Number.NEGATIVE_INFINITY;

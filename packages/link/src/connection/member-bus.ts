@@ -40,7 +40,7 @@ export class MemberBus {
   #names: ClusterNames;
   /** The other spelling of the names (cleaned or as typed), which the client tries next; `undefined` once a member has answered. */
   #otherNames: ClusterNames | undefined;
-  /** An unopened transport, from which a new one is created each time that the client switches to the other spelling. */
+  /** A transport that is never opened. It creates a new transport each time that the client tries another spelling of the cluster's name. */
   readonly #template: Transport | undefined;
   #communicator!: Communicator;
   /** Sends hellos without the id of the cluster, so that members of another cluster answer them too. */
@@ -92,7 +92,10 @@ export class MemberBus {
     return this.#otherNames !== undefined;
   }
 
-  /** Switches between the cleaned names and the names as typed. Earlier releases founded their clusters under the names as typed. */
+  /**
+   * Switches between two spellings of the cluster name and the member ids: without surrounding white space and quotes, and exactly as typed. Earlier
+   * releases founded their clusters under the names as typed.
+   */
   async respell(): Promise<void> {
     const [former, names] = [this.#names, this.#otherNames];
     if (names === undefined) return;
@@ -165,7 +168,7 @@ export class MemberBus {
     const member = trouble.peer === undefined ? undefined : this.choice.memberOf(trouble.peer);
     this.reports.noteTrouble(member?.id, trouble);
     this.#events.emit({ type: 'trouble', trouble });
-    // A member that has restarted must learn of this client again.
+    // Greets a member that has reconnected, because it may have restarted, and must then learn of this client again.
     if (trouble.type !== 'reconnected' || member === undefined || !this.#isOpen) return;
     this.send(member, { type: 'hello' });
     if (member.id === this.choice.current?.id) this.sender.onReconnect();
@@ -174,8 +177,8 @@ export class MemberBus {
   #receive(sender: Sender, received: Message): void {
     const { id, cluster } = sender;
     if (!this.#isOpen || received.type !== 'channel' || cluster === undefined) return;
-    // Ignores all senders but members. Other clients know the cluster's id too, and a false round from one of them would make
-    // every member look outdated.
+    // Ignores all senders but members. Other clients know the cluster's id too, and if one of them reported a round that is too high, every member
+    // would seem to lag behind.
     if (this.choice.memberOf(id) === undefined) return;
     const { bytes } = received;
     if (received.channel === formatsChannel && cluster === this.clusterId) {

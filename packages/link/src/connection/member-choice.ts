@@ -6,15 +6,18 @@ const silentTicksMax = 3;
 /** A member counts as stuck if it completes no call for this many ticks. The limit doubles after each move, until a call completes. */
 const stuckLimitTicksMin = 4;
 const stuckLimitTicksMax = 16;
-/** On a slow cluster, the limit for "gone" grows to this many round trips, and the limit for "stuck" to the time of this many calls. */
+/**
+ * On a slow cluster, the two limits above grow. A member then counts as gone only after this many round trips, and as stuck
+ * only after the time of this many calls.
+ */
 const paceFactor = 2;
 
 /**
- * Chooses the member that a client uses. The client looks for another member if the current one is silent, completes no calls, no longer serves,
- * or lags behind the others. It moves to the first fit member that answers its hello.
+ * Chooses the member that a client uses. The client looks for another member if the current one is silent, completes no calls, no longer serves, or
+ * lags behind the others. It then sends the others a `hello`, and moves to the first one that answers, serves clients, and does not lag.
  *
- * Time is counted in ticks, so a client that was paused does not blame its member. The choice only affects timing, because
- * every request is safe on every member.
+ * Time is counted in ticks, so a client whose process was paused does not mistake the pause for silence of its member. The choice only affects
+ * timing, because every request is safe on every member.
  */
 export class MemberChoice {
   #given: readonly NodeInfo[];
@@ -38,7 +41,7 @@ export class MemberChoice {
   #dueTicks = 0;
   #isUnfit = false;
   current: NodeInfo | undefined;
-  /** The last stamp from the current member. */
+  /** The last timestamp that the current member has sent. Requests echo it, so that the member can refuse old copies of an append. */
   stamp = 0;
   /** The greatest round that any member has reported. */
   round: RoundNum = 0;
@@ -77,8 +80,8 @@ export class MemberChoice {
   }
 
   /**
-   * Returns true if the client may leave a working member for this one. If the options list only some members, it does not
-   * leave those for an unlisted one.
+   * Returns true if the client may leave a working member for the member `id`. If the option `members` lists only some members, the client does not
+   * leave a listed member for an unlisted one.
    */
   mayPrefer(id: NodeId): boolean {
     const isGiven = (wanted: NodeId | undefined): boolean => this.#given.some((member) => member.id === wanted);
@@ -92,7 +95,7 @@ export class MemberChoice {
     this.#silentTicks = undefined;
   }
 
-  /** Replaces the members from the options by their other spelling. Called only before any member has answered. */
+  /** Replaces the members from the options by the same members with another spelling of their ids. Called only before any member has answered. */
   respell(members: readonly NodeInfo[]): void {
     this.#given = members;
     this.#members = members;
@@ -137,7 +140,10 @@ export class MemberChoice {
     return others[this.#witnessIndex % others.length] ?? this.current;
   }
 
-  /** `hasCalls` is true if a request is open that the member should complete without waiting for a change. */
+  /**
+   * Advances the counters that detect a silent or stuck member. `hasCalls` is true if a request other than a watch is open. `tripTicks` and
+   * `callTicks` are the usual durations of a round trip and of a call, in ticks.
+   */
   onTick(hasCalls: boolean, tripTicks: number, callTicks: number): void {
     this.#tripTicks = tripTicks;
     this.#callTicks = callTicks;

@@ -36,7 +36,7 @@ interface Report {
   foreign: ForeignAnswer | undefined;
   /** The last trouble with this member since its last message. */
   trouble: string | undefined;
-  /** The error of a member whose handler has thrown, until it serves again. */
+  /** The error message of a member whose `apply` handler has thrown. It is cleared when the member serves clients again. */
   fault?: string | undefined;
 }
 
@@ -79,7 +79,8 @@ export class MemberReports {
   /** `member` is `undefined` unless the trouble concerns a member. */
   noteTrouble(member: NodeId | undefined, { type, reason, isRefusal }: CommunicatorTrouble): void {
     const text = type === 'reconnected' ? undefined : reason;
-    // Dropped frames are the result of an outage, and their reason would hide its cause.
+    // A report of dropped frames does not replace an earlier reason. Frames are dropped as the result of an outage, and the
+    // earlier reason names its cause.
     const isWeak = type === 'dropped' && isRefusal !== true;
     if (member === undefined) this.#busTrouble = isWeak ? (this.#busTrouble ?? text) : text;
     else if (isWeak) this.#reportOf(member).trouble ??= text;
@@ -99,7 +100,10 @@ export class MemberReports {
     return this.hasAnswered(id, since) && this.#reports.get(id)?.isServing === true;
   }
 
-  /** Returns a member that serves another cluster, if more than half of the members have answered only for that cluster. */
+  /**
+   * Detects that another cluster has replaced the client's own. Returns the answer of a serving member if, since the time `since`, more than half of
+   * the members have answered only with the id of that other cluster.
+   */
   replacement(members: readonly NodeId[], since: number): (ForeignAnswer & { readonly id: NodeId }) | undefined {
     const answers = this.#foreignAnswers(members, since).filter(({ cluster }) => !this.#neighbours.has(cluster));
     return answers.find(
@@ -108,7 +112,7 @@ export class MemberReports {
     );
   }
 
-  /** Returns the problem of a member whose handler has thrown, unless another one serves. */
+  /** Returns a problem if the `apply` handler of a member has thrown, and no member serves clients. */
   faultOf(members: readonly NodeId[], since: number): ClientProblem | undefined {
     const id = members.find((each) => this.hasFault(each) && this.hasAnswered(each, since));
     if (id === undefined || members.some((each) => this.isServing(each, since))) return undefined;

@@ -3,15 +3,18 @@ import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { QueryRequest, WatchStanding } from '../wire/client-message.ts';
 import { type Answer, valueBytesOf } from '../wire/member-message.ts';
 
-/** The maximum number of different watches of one client. The remaining open requests are reserved for calls. */
+/** The maximum number of different watches of one client. It is below the client's limit of open requests, so that other calls still fit. */
 const watchesMax = 16_000;
-/** The maximum total size of their requests. It is below the member's limit, so that other clients can still watch. */
+/** The maximum total size of the requests of these watches, in bytes. It is below the member's limit, so that other clients can still watch. */
 const bytesMax = 60 * 1024 * 1024;
-/** Running watches may exceed the limits by this factor. Identical watches need separate requests while their readers have seen different values. */
+/**
+ * Watches that have already had an answer may exceed the two limits above by this factor. Identical watches normally share a request, but need
+ * separate ones while their readers have seen different values.
+ */
 const slack = 1.008;
 /**
- * At most this many bytes of shared answers are delivered in one turn of the event loop, so that lock renewals are not
- * delayed. Each copy counts `overheadBytes` more.
+ * If several watches share an answer, each gets a copy. At most `sliceBytes` of such copies are delivered in one turn of the event loop, so that lock
+ * renewals are not delayed. Each copy counts as its size plus `overheadBytes`.
  */
 const sliceBytes = 1024 * 1024;
 const overheadBytes = 1_024;
@@ -76,7 +79,7 @@ export class OpenWatches {
     this.#parts = parts;
   }
 
-  /** Queries with the same `key` are identical. */
+  /** Sends a waiting query, and resolves to its answer. Queries with the same `key` are identical, and share one request. */
   ask(body: QueryRequest, key: unknown, signal: AbortSignal | undefined): Promise<Success> {
     if (signal?.aborted) return Promise.reject(new AbortedError('none', signal.reason));
     const watch = (signal && this.#watches.get(signal)) ?? { number: ++this.#last, answers: 0 };
@@ -124,8 +127,8 @@ export class OpenWatches {
   }
 
   /**
-   * Refuses the newest watch. A running watch has no request while its reader is busy, and a newer watch may have filled the limit meanwhile. The
-   * newer one is then refused instead.
+   * Refuses the newest watch, because the request `latest` exceeds a limit. That is not always the watch of `latest`: an older watch has no request
+   * while its reader handles an answer, and a newer watch may have filled the limit meanwhile.
    */
   #refuseNewest(latest: SharedRequest): void {
     let newest = latest;

@@ -90,8 +90,8 @@ export class OrderedAppends {
   #isHalted = false;
   #usedAt = 0;
   /**
-   * The ticket number of the last append that has failed in doubt; 0 once a later append has succeeded. Until then, the session must be kept,
-   * because only a later ticket of the same session stops that append from taking effect late.
+   * The ticket number of the last append that has failed, but may still take effect; 0 once a later append has succeeded. Until then, the session
+   * must be kept, because only a later ticket of the same session stops the failed append from taking effect late.
    */
   #lastInDoubt = 0;
   /** The time on the `QueueClock` of the last progress: a session began, or an attempt ended for another reason than an outage. */
@@ -144,9 +144,10 @@ export class OrderedAppends {
   }
 
   /**
-   * Starts a new session after an idle time, because the cluster may have forgotten the old one. The old session is kept if it has an append in
-   * doubt. The query runs in that case too, because it refreshes the member's stamp. With an old stamp, the next append would be sent twice, and
-   * would be in doubt if its session has expired.
+   * Starts a new session after an idle time, because the cluster may have forgotten the old one. The old session is kept if one
+   * of its appends has failed, but may still take effect. Even then, the member is asked for its round, because the answer
+   * brings a fresh timestamp of the member. The member refuses an append with an old timestamp. So the next append would be
+   * sent twice, and its effect would be unknown if its session has expired.
    */
   #resumeAfterIdle(): void {
     if (this.#lastInDoubt === 0) this.#session = undefined;
@@ -165,7 +166,7 @@ export class OrderedAppends {
     const since = first?.next?.caller?.startedAt;
     if (first === undefined || since === undefined) return undefined;
     const earlier = `an earlier append of type ${showText(String(first.caller?.entryType))} with ${first.bytes} bytes`;
-    // An append rests in the queue between two attempts only while it waits for a reload (see `KeptPlace`).
+    // The state is `'resting'` only if the append keeps its position (see `KeptPlace`) while it waits for the members to reload their code.
     const need = first.state === 'resting' ? 'a reload of the members' : 'an answer from a member';
     return { since, awaited: `${earlier}, which needs ${need}` };
   }
@@ -213,7 +214,8 @@ export class OrderedAppends {
     const outage = this.#outage;
     if (outage !== undefined && waitedMs >= waitMsMax) return this.#fail(call, withEffect(outage, 'none'));
     const session = call.sessionInDoubt ?? (this.#session as SessionName);
-    // The timeout is shortened only by the time without progress. So an append that has waited behind successful ones gets its full time.
+    // `waitedMs` is subtracted from the timeout. It counts only the time since the queue last made progress, so an append that has waited behind
+    // successful ones gets its full timeout.
     call.append.send(this.#queue.ticketOf(session, call.queueEntry), waitedMs).then(
       (result) => {
         this.#noteResult(undefined);

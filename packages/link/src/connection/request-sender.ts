@@ -24,11 +24,11 @@ import type { MemberChoice } from './member-choice.ts';
 
 /** The interval at which a client with open requests checks on its member, in milliseconds. */
 export const tickMs = 250;
-/** If all open requests wait for a change, only every fourth tick sends messages. */
+/** If all open requests are watches, which wait for a change of the state, the client checks on its member only once in this many ticks. */
 export const idleTicks = 4;
 /**
- * A stalled client polls on every tick for this many ticks, and then only on every fourth. Its member may be overloaded, and the polls of all
- * clients would then delay the election of a leader.
+ * A client whose calls make no progress checks on its member at every tick for this many ticks, and then only at every fourth. The member may be
+ * overloaded, and the checks of all clients would then delay the election of a leader.
  */
 export const fastPollTicks = 6;
 /** The longest wait before a request is sent again, in ticks. The wait grows, because a large request or answer may still be on its way. */
@@ -40,20 +40,21 @@ const listedMax = 32;
 /** For an entry above this size in bytes, the member makes the retries instead of the client, so that the entry is transferred only once. */
 const attemptBytesMax = 1_024;
 /**
- * A call fails after this many ticks at a member whose `apply` handler has thrown, because only a fix of the code helps. The delay lets the
- * client find a member whose handler has not thrown, or lets its member fetch the state of such a one.
+ * A call fails after this many ticks at a member whose `apply` handler has thrown, because only a fix of the code helps. The delay lets the client
+ * find a member whose handler has not thrown, or lets the current member fetch the state from such a member.
  */
 export const faultTicks = 3;
 
 /**
- * A large request is resent with identical bytes, so that its transfer resumes instead of restarting. That ends when its
- * stamp is this many milliseconds old.
+ * A large request is resent with identical bytes, so that its transfer resumes instead of restarting. The bytes include the member's timestamp, which
+ * expires. So the request gets a new timestamp once the old one is this many milliseconds old.
  */
 const sameStampMs = 15_000;
 
 /**
- * Copies of a request whose stamps differ by less than this many milliseconds run at most once on a member. That holds because a member accepts a
- * stamp for 20 s, remembers a client for 30 s, and starts each life with a random stamp.
+ * Each copy of a request echoes the member's latest timestamp (stamp). If the stamps of two copies differ by less than this many milliseconds, the
+ * member runs at most one of them. That holds because a member accepts a stamp for 20 s, remembers a client for 30 s, and begins its stamps at a
+ * random number after each restart.
  */
 const sameCopyMs = 10_000;
 
@@ -66,7 +67,9 @@ export interface OpenRequest {
   readonly isWaiting: boolean;
   /** True for a request that only tests whether the cluster works. Its answer does not count as progress of the other calls. */
   readonly isTest?: boolean;
-  /** Called at the first tick of each attempt. Most requests end sooner, and need no timer of their own. */
+  /**
+   * Called if an attempt is still open at the sender's next tick. The caller can start its timeout here: most requests end sooner, and need no timer.
+   */
   onSlow?(): void;
   /** Called once, with the final answer. `isInDoubt` is true if another copy of the request may have taken effect. */
   onAnswer(answer: Answer, member: NodeId, isInDoubt: boolean): void;
@@ -85,7 +88,7 @@ interface Transmission {
   copies: number;
   /** The last copy that was counted in `copies`. */
   counted?: { readonly member: NodeId; readonly id: number; readonly stamp: number };
-  /** The number of attempts in a row that have failed because a handler has thrown. */
+  /** The number of attempts in a row that have failed because an `apply` handler has thrown on the member. */
   faults?: number;
   /** The header with which a large request was sent. A resend uses it again, so that the bytes stay identical. */
   head?: { readonly id: number; readonly floor: number; readonly stamp: number };
@@ -131,14 +134,14 @@ export class RequestSender {
   #stalledTicks = 0;
   /** The ids of the withdrawn requests that the member has not been informed of yet. */
   #withdrawn: number[] = [];
-  /** The digest of the open requests. */
+  /** A hash of the ids of the open requests. The member computes the same hash, so a difference shows that a request or an answer was lost. */
   #digest = 0;
-  /** The number of tallies since the last probe. */
+  /** The number of checks that have only compared digests (tallies) since the last check that listed all open ids (a probe). */
   #tallies = 0;
-  /** The digest that the member should return for the last tally. */
+  /** The digest that the member should return for the last check by digest (a tally), and the id of that check; `undefined` once it has matched. */
   #expected: { readonly last: number; digest: number } | undefined;
   #welcomedAt = 0;
-  /** The ids of the large answers that this client has not acknowledged yet, and their total weight. */
+  /** The ids of the large answers that this client has not acknowledged yet, and the bytes that they count in the member's send window. */
   #received: number[] = [];
   #receivedWeight = 0;
 
@@ -180,12 +183,13 @@ export class RequestSender {
       this.#welcomedAt = startedAt;
       this.#send(current, { type: 'hello' });
     }
-    // The question is sent in the same frame as the append. If the member itself leads, it does not answer.
+    // Asks the member who leads, so that the client can move to the leader. The question travels in the same frame as the append. If the member
+    // itself leads, it does not answer.
     if (request.body.type === 'append' && current !== undefined && this.#referral.shouldAsk(startedAt))
       this.#askForLeader(current);
     this.#outbox.pollLater();
     return () => {
-      // The list need not grow further. If it is full, the next check is a probe, which also cancels all unlisted requests.
+      // `#withdrawn` is limited to `openMax` ids. If it is full, the next check lists the open requests instead, and the member cancels all others.
       if (this.#leave(transmission) && this.#withdrawn.length < openMax) this.#withdrawn.push(transmission.id);
     };
   }
@@ -260,8 +264,8 @@ export class RequestSender {
   }
 
   /**
-   * Moves to a leader that has invited this client. Moves only while no append is open, so that none is sent twice or overtaken, and only if few
-   * watches must be sent again.
+   * Moves to the leader if it has confirmed that it accepts this client. Moves only while no append is open, so that no append is sent twice or
+   * overtaken. Moves only if few requests are open, because each watch must be sent again.
    */
   #moveToLeader(): void {
     const { offer } = this.#referral;
@@ -285,10 +289,12 @@ export class RequestSender {
     // A former member may still complete a request. Its failures do not count, because the current member may succeed.
     if (transmission === undefined || (answer.type === 'failure' && sender !== this.#choice.current?.id)) return;
     this.#leave(transmission);
-    // The member sent this answer before it computed its digest, so that digest will not include the request.
+    // A check by digest is still unanswered. The member sent this answer before it computed its digest, so the expected digest
+    // must not include this request.
     if (this.#expected !== undefined && id <= this.#expected.last)
       this.#expected.digest = toggled(this.#expected.digest, id);
-    // A member reports an expired ticket only if none of its own attempts can have used it.
+    // A copy that has certainly had no effect no longer counts. That includes an expired ticket: a member reports one only if none of its own
+    // attempts can have used the ticket.
     if (
       answer.type === 'failure' &&
       (answer.error.effect === 'none' || answer.error.code === 'PAXAKOS_SESSION_EXPIRED')
@@ -309,14 +315,14 @@ export class RequestSender {
     const delayMs = transmission.request.onFailure(failure, sender);
     if (delayMs === undefined && !isTransient(failure.error)) return false;
     const { body, isTest, isWaiting } = transmission.request;
-    // A new watch that is refused fails. Moving to another member would move all established watches too.
+    // If the member has too many watches, a new watch fails without a retry. A retry on another member would move all established watches there too.
     if (failure.error.code === 'PAXAKOS_OVERLOADED' && isNewWatch(body)) return false;
     transmission.faults = isHandlerFault(failure.error) && !isWaiting && !isTest ? (transmission.faults ?? 0) + 1 : 0;
     if (transmission.faults > faultTicks) return false;
     // The member remembers this answer, so the next attempt needs a new id.
     this.#enter(transmission);
-    // Without a delay, the next attempt is sent after a move or a probe. Once all members were tried in this tick, the client pauses instead,
-    // because further moves would only add to their load.
+    // Without a delay, the client looks for another member, and sends the next attempt when it moves there, or when a check finds the request
+    // missing. If it has tried all members in this tick, it pauses instead, because further moves would only add to their load.
     const hasTriedAll = this.#moves > this.#choice.members.length;
     if (delayMs === undefined && !hasTriedAll && transmission.faults === 0) this.#choice.onUnable();
     else transmission.cancelPause = this.#clock.after(delayMs ?? tickMs, () => this.#transmit(transmission));
@@ -349,7 +355,7 @@ export class RequestSender {
     return true;
   }
 
-  /** Called when a member has said which versions it reads. */
+  /** Sends the appends that have waited for the member's format versions. Called when a member has declared these versions. */
   onVersions(): void {
     const waiting = [...this.#unsent].flatMap((id) => this.#outbox.open.get(id) ?? []);
     this.#unsent.clear();
@@ -358,8 +364,8 @@ export class RequestSender {
 
   #transmit(transmission: Transmission): void {
     const { current, stamp } = this.#choice;
-    // A check that was sent during the pause will report this request as missing. That must not cause a resend, because a
-    // second copy would leave a failure in doubt.
+    // If the request has paused before this attempt, a check from that pause may still report it as missing. That report must not cause a resend:
+    // with two copies, a failure of one would not prove that the append has had no effect.
     if (transmission.cancelPause !== undefined)
       transmission.resendAt = Math.max(transmission.resendAt, this.#ticks + 1);
     endPause(transmission);
@@ -367,8 +373,8 @@ export class RequestSender {
     const { id, request } = transmission;
     const { body } = request;
     const version = this.#versionRead(current.id);
-    // Waits until a new member has declared its versions. Without its description, the entry could lose a field. Without its
-    // predecessor, it could lose its order.
+    // Holds the append back until the member has declared which format versions it reads. If the append were sent in the oldest format, it would lack
+    // the description of its schema and the predecessor in its ticket. The entry could then lose a field, or its order.
     if (version === 0 && body.type === 'append' && (body.description ?? body.ticket.follows) !== undefined)
       return void this.#unsent.add(id);
     this.#unsent.delete(id);
@@ -391,7 +397,7 @@ export class RequestSender {
           }
         : withoutUnknown(body, version);
     if (head !== undefined) return this.#send(current, { ...head, ...asked });
-    // If a literal began with its spread, V8 would create a hidden class for each request.
+    // The spread comes last, because V8 would create a hidden class for each request if the literal began with it. That is slow.
     this.#send(current, { id, floor: this.#outbox.floor, stamp, ...asked });
   }
 
@@ -432,7 +438,7 @@ export class RequestSender {
     if (this.#received.length > 0) this.#sendReceipt();
     // Iterates over a copy, because `onSlow` may let further requests through the window. Those must wait for the next tick.
     for (const request of Array.from(this.#fresh)) if (this.#fresh.delete(request)) request.onSlow?.();
-    // An invitation expires at the next tick, because the leader may have changed by the time that a slow append ends.
+    // Drops the leader's offer to accept this client. The client moves only after its appends have ended, and by then the leader may have changed.
     this.#referral.offer = undefined;
     choice.onTick(this.#calls > 0, this.pace.roundTripMs / tickMs, this.pace.callMs / tickMs);
     const isWaiting = this.#calls > 0 || (!isIdle && choice.isAwaitingAnswer);
@@ -440,7 +446,7 @@ export class RequestSender {
     const isCheck = !isIdle && this.#ticks % idleTicks === 0;
     if (this.#stalledTicks > 0 && this.#stalledTicks % fastPollTicks === 0) this.onStall();
     if (this.#stalledTicks > fastPollTicks && !isCheck) return;
-    // Sends a hello to a silent member. If the member now belongs to another cluster, it answers nothing else.
+    // A silent member gets a `hello` instead of a check. If the member now belongs to another cluster, a `hello` is the only message that it answers.
     if (choice.isGone && choice.current !== undefined && !isIdle) this.#send(choice.current, { type: 'hello' });
     else if (isCheck || isWaiting || this.#withdrawn.length > 0) this.#check();
     if (!isIdle && choice.isSearching) this.search();
@@ -453,17 +459,19 @@ export class RequestSender {
   }
 
   /**
-   * Checks whether a request or an answer was lost. Sends a tally if many requests are open. Sends a probe otherwise, and after a tally that did
-   * not match or got no answer.
+   * Checks whether a request or an answer was lost. If many requests are open, sends a tally, which asks for a digest of their ids. Otherwise, and
+   * after a tally that did not match or got no answer, sends a probe, which lists the ids.
    */
   #check(): void {
     const { current } = this.#choice;
     const { floor } = this.#outbox;
-    // Members of every release echo this id: as `last` of a digest, or as a missing request. So the answer measures the round trip.
+    // Reserves an id for this check. Members of every release echo that id, as `last` of a digest or as a missing request, so
+    // the answer measures the round trip.
     const last = this.#outbox.reserve();
     this.pace.onCheck(last);
     const withdrawn = this.#withdrawn;
-    // Different sets can have the same digest. So with n open requests, a probe lists them after at most n tallies.
+    // A digest can miss a loss, because different sets of ids can have the same digest. So with n open requests, a probe lists
+    // them after at most n tallies.
     const isShorter = this.#outbox.open.size > Math.max(listedMax + withdrawn.length, this.#tallies);
     const isTally = isShorter && this.#expected === undefined && this.#versionRead(current?.id ?? '') >= tallyVersion;
     this.#withdrawn = [];
@@ -472,7 +480,7 @@ export class RequestSender {
     if (current === undefined) return;
     this.#choice.onProbe();
     if (isTally) return this.#send(current, { type: 'tally', floor, last, withdrawn });
-    // With a test request, more requests can be open than one probe can list.
+    // A probe lists at most `openMax` ids. More can be open, because the monitor's test of the cluster bypasses the request window.
     const open = [...this.#outbox.open.keys(), last];
     const listedTo = open.length > openMax ? (open[openMax - 1] as number) : last;
     this.#send(current, { type: 'probe', floor, last: listedTo, open: open.slice(0, openMax) });
@@ -484,8 +492,8 @@ const withoutUnknown = (body: QueryRequest, version: number): QueryRequest =>
   body.watch === undefined || version >= flowVersion ? body : { ...body, watch: undefined };
 
 /**
- * Counts a copy that may take effect. A resend to the same member does not count, because the member runs it only once. Otherwise, a resend
- * during a long transfer would leave a definite failure in doubt.
+ * Counts a sent copy of a request, which may take effect. A resend to the same member does not count, because the member runs the request only once.
+ * If it counted, a definite failure after a resend during a long transfer would be reported with an unknown effect.
  */
 function countCopy(transmission: Transmission, member: NodeId, stamp: number): void {
   const { counted, id } = transmission;

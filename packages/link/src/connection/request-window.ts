@@ -1,11 +1,19 @@
 import { type AppendRequest, openMax, type QueryRequest } from '../wire/client-message.ts';
 import { blockBytesMin, weightOf, windowWeight } from '../wire/message-weight.ts';
 
-/** Requests wait while this many are open. The rest of `openMax` is reserved for quiet queues. */
+/**
+ * Requests wait while this many are open. The rest of `openMax` is reserved for the queues that have only a few open requests (see `quietOpenMax`).
+ */
 const sharedOpenMax = openMax - 128;
-/** A queue is quiet if it has fewer open requests than this. Its next request then waits for no other queue, unless it is as large as a block. */
+/**
+ * A queue with fewer open requests than this may send its next request even if the window is full, unless that request has
+ * `blockBytesMin` bytes or more.
+ */
 const quietOpenMax = 4;
-/** The weight that is assumed for an outcome until one of its entry type has been seen, and the number of entry types that are remembered. */
+/**
+ * The bytes of the window that an append reserves for its outcome until an outcome of its entry type has been seen. `typesMax` is the number of entry
+ * types whose outcome sizes are remembered.
+ */
 const unknownOutcomeWeight = windowWeight / 64;
 const typesMax = 1_024;
 
@@ -25,7 +33,7 @@ export interface WindowSlot {
   /** `undefined` for a query. */
   readonly entryType: string | undefined;
   readonly send: () => void;
-  /** The weight that counts towards the window. */
+  /** The bytes that this request counts towards the window (see `weightOf`). */
   weight: number;
   state: 'waiting' | 'open' | 'over';
 }
@@ -47,8 +55,8 @@ export class RequestWindow {
   /** The queues that have waiting requests, in round-robin order. */
   readonly #roundRobin = new Set<RequestQueue>();
   /**
-   * The weight of the last outcome of each entry type. An append reserves it in advance, because a member cannot postpone producing an outcome,
-   * and later renewals wait behind it.
+   * For each entry type, the bytes that its last outcome counted in the window. An append reserves that much before it is sent. The member cannot
+   * postpone producing an outcome, and later lock renewals would wait behind many large outcomes.
    */
   readonly #outcomeWeights = new Map<string, number>();
   #open = 0;
@@ -76,7 +84,10 @@ export class RequestWindow {
     this.#outcomeWeights.set(entryType, weightOf(bytes));
   }
 
-  /** Stops counting the weight of a request that has had enough time to arrive. Watches need this, because their answers may never come. */
+  /**
+   * Stops counting the bytes of a request that has had enough time to reach the member. A watch may never be answered, and
+   * would otherwise occupy the window for ever.
+   */
   unweigh(slot: WindowSlot): void {
     this.#weight -= slot.weight;
     slot.weight = 0;

@@ -12,8 +12,8 @@ export type TicketSource = <Result>(
 ) => Promise<Result>;
 
 /**
- * The appends of a client that have `ordered: false`. They wait only for the bandwidth of the client. Small entries, medium ones and blocks
- * each have a session of their own, because the requests of one session are sent in order.
+ * The appends of a client that have `ordered: false`. They wait only for the bandwidth of the client. Small, medium and large entries use three
+ * separate sessions. The requests of one session are sent in order, so a small entry would otherwise wait behind a large one.
  */
 export class UnorderedAppends {
   readonly watch: QueueWatch;

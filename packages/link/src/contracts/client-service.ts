@@ -44,7 +44,10 @@ export interface ClientAccess {
   readonly key?: string;
   /** True if the client reads, watches or deletes all keys that begin with `key`. */
   readonly isPrefix?: boolean;
-  /** Set if the access is to one item of a listing that was allowed. It is the prefix of that listing. A refusal leaves the item out. */
+  /**
+   * Set if the client was allowed to list items, and this access checks one of them. The value is the prefix of that listing. If this access is
+   * refused, the listing leaves the item out.
+   */
   readonly within?: string;
   /** The entry of an `'append'`. */
   readonly entry?: AnyLogEntry;
@@ -52,12 +55,15 @@ export interface ClientAccess {
   readonly argument?: unknown;
 }
 
-/** How the member definition of a client interprets an entry. */
+/** Tells the member how the client's own copy of the member definition (`defineMember`) interprets an entry. The two copies may differ. */
 export interface EntryDescription {
   readonly version: number;
-  /** The paths of the fields that its schema drops. */
+  /** The paths of the entry's fields that the client's schema drops. */
   readonly droppedFields: readonly string[];
-  /** Only on the client: returns the error of the append if its member reads no descriptions, and so would drop a field. */
+  /**
+   * Set only on the client, and called if `member` runs a release that cannot read descriptions. Returns the error with which the append then fails,
+   * because that member would drop a field.
+   */
   readonly refusalBy?: (member: NodeId) => WireError;
 }
 
@@ -94,7 +100,7 @@ export interface AnswerScreen {
     items: readonly Item[],
     accessesOf: (item: Item) => readonly ClientAccess[],
   ): Promise<readonly Item[]>;
-  /** Resolves to the unscreened answer to a further request, such as that for the next page. */
+  /** Sends the service a further request, such as one for the next page. Resolves to the full answer, from which no hidden item has been removed. */
   ask(this: void, request: unknown): Promise<unknown>;
 }
 
@@ -103,13 +109,16 @@ export interface ClientService {
   /** If true, requests and answers are bytes, and are not encoded. */
   readonly isBinary?: boolean;
   /**
-   * Checks a request, which may come from anyone on the bus. Returns a function that reads the answer from the state. If that function
-   * returns `undefined`, the query waits for a change of the state. `clients` always passes `wait`.
+   * Checks a request, which may come from anyone on the bus. Returns a function that reads the answer from the state. If that function returns
+   * `undefined`, the query waits for a change of the state. `wait` is optional in the type, but the `clients` decoration always passes it.
    */
   prepare(request: unknown, wait?: QueryWait): (state: unknown) => unknown;
   /** Returns true if an entry of this type can end the wait of a query. Without `changedKeys`, it wakes all queries of the service. */
   isAffectedBy(entryType: string): boolean;
-  /** Called right after such an entry, if queries wait. Only those that wait for one of the returned keys are woken. */
+  /**
+   * Called right after an entry for which `isAffectedBy` is true, if queries are waiting. Returns the keys that the entry has changed. Only the
+   * queries that wait for one of these keys are woken.
+   */
   changedKeys?(state: unknown): Iterable<string>;
   /**
    * Called before `prepare` if the caller is restricted. Resolves to the request that `prepare` gets.
@@ -122,13 +131,16 @@ export interface ClientService {
 
 /** A service whose answers take time, or do not come from the state. It may run twice for one query, so it should only read. */
 export interface AsyncService extends Pick<ClientService, 'authorize' | 'screen'> {
-  /** An `InvalidError` reaches the caller at once. After most other errors, a client tries the next member. */
+  /**
+   * Resolves to the answer to a request. If it rejects with an `InvalidError`, the caller gets that error at once. After most
+   * other errors, a client tries the next member.
+   */
   answer(request: unknown, signal: AbortSignal): Promise<unknown>;
 }
 
 /** Translates accesses to the locks or keys of a recipe into the recipe's own operations, which `authorize` then sees. */
 export interface AccessMeanings {
-  /** Returns `undefined` for an access that concerns other locks or keys. */
+  /** Returns the recipe's own operation for an access to one of its locks or keys; `undefined` for an access to any other lock or key. */
   meaningOf(access: ClientAccess): ClientAccess | undefined;
   /** The words for each operation in a refusal, such as `'join the group'`. */
   readonly verbs?: Readonly<Record<string, string>> | undefined;
@@ -152,7 +164,7 @@ export interface ClientServices {
   interpret?(meanings: AccessMeanings): void;
 }
 
-/** A decoration with these needs serves clients if `clients` was added first. */
+/** The `needs` of a decoration that can serve clients. The `clients` decoration is optional, and is available only if it was added first. */
 export type ClientsNeeds = { readonly clients: Need<ClientServices, true> };
 
 /** Throws an `InvalidError` unless a client's request is well-formed. */

@@ -6,12 +6,12 @@ export type RecipeMetric<Context = never> = { readonly help: string } & (
   | { readonly type: 'gauge'; read(context: Context): Promise<number | undefined> }
 );
 
-/** Several records of one counter or histogram. `label` is empty if the metric has none. */
+/** The sum and the number of several values that were recorded for one counter or histogram. `label` is empty if the metric has none. */
 export type Recorded = readonly [metric: string, label: string, sum: number, count: number];
 
 /** The request of the service `metrics/record`, with which a client adds to the metrics of its member. */
 export interface RecordBatch {
-  /** A random id of the client's life. */
+  /** A random id of the client's process, which changes with each restart. */
   readonly sender: string;
   /** Grows with each new batch of the sender. */
   readonly number: number;

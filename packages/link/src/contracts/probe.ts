@@ -13,7 +13,7 @@ export type ObservedOperation =
       readonly signal: AbortSignal;
     };
 
-/** Must call `work` once and at once, and settle as `work` does. */
+/** A function that times or traces an operation. It must call `work` exactly once, without delay, and settle as `work` does. */
 export type Observer = <Result>(operation: ObservedOperation, work: () => Promise<Result>) => Promise<Result>;
 
 /** Shows how full a limit is. */
@@ -22,12 +22,12 @@ export interface LimitUse {
   readonly max: number;
 }
 
-/** The figures of a decoration. Those that need the state are absent while the node has none. */
+/** The numbers that a decoration reports for metrics. The fields that are read from the state are absent while the node has no state. */
 export interface ProbeReading {
   readonly limits: Readonly<Record<string, LimitUse>>;
   /** The evictions that were reported to this member, by map. */
   readonly evictions?: ReadonlyMap<string, number>;
-  /** The ticks that got no run, in all schedules that the cluster stores. */
+  /** The number of due times at which a schedule did not run, summed over all schedules that the cluster stores. */
   readonly missedTicks?: number;
   /** The jobs of each kind by their state, and the runs that this member has counted, by their outcome. */
   readonly jobKinds?: readonly {
@@ -44,11 +44,11 @@ export interface ProbeReading {
  * observer need not load this package. Applications do not need this class.
  */
 export class Probe {
-  /** Takes the evictions that the clients of a member report. Only the maps of a member have it. */
+  /** Adds the evictions that a client has reported to the member's counts. Only the probe of a member's maps has this function. */
   countEvictions?: (map: string, count: number) => void;
-  /** On a member, resolves without a message to another node, so it also works in an outage. */
+  /** Resolves to the current numbers. On a member, that needs no message to another node, so it also works in an outage. */
   readonly read: () => Promise<ProbeReading>;
-  /** Takes the counts of runs that the clients of a member send for `jobKinds`. Only the schedules of a member have it. */
+  /** Adds the job runs that a client has reported to the counts in `jobKinds`. Only the probe of a member's schedules has this function. */
   countJobRuns?: (label: string, count: number) => void;
   #observer: Observer | undefined;
 
@@ -60,12 +60,12 @@ export class Probe {
     return this.#observer !== undefined;
   }
 
-  /** Returns `api`. */
+  /** Stores this probe on `api`, under `Symbol.for('paxakos.probe')`, and returns `api`. */
   attachTo<Api extends object>(api: Api): Api {
     return Object.defineProperty(api, Symbol.for('paxakos.probe'), { value: this });
   }
 
-  /** The observer that was added last runs first. */
+  /** Adds an observer around the existing ones. So the observer that was added last runs first. */
   addObserver(outer: Observer): void {
     const inner = this.#observer;
     this.#observer = inner ? (operation, work) => outer(operation, () => inner(operation, work)) : outer;

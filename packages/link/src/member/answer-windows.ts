@@ -6,16 +6,16 @@ import type { KnownClient } from './client-table.ts';
 
 const mebibyte = 1_024 * 1_024;
 /**
- * Limits on the weight (see `weightOf`) of unacknowledged answers. `weightMax` is for all clients together, and fits into the send buffer of each
- * bus and into the communicator's store of blocks. Above `sharedWeight`, each client gets one large answer at a time. A client below
- * `guaranteedWeight` never waits for other clients.
+ * Limits on the answers that were sent but not acknowledged, in bytes as `weightOf` counts them. `weightMax` is for all clients together, and fits
+ * into the send buffer of each bus and into the communicator's memory for large messages. While the total is above `sharedWeight`, each client gets
+ * one large answer at a time. A client below `guaranteedWeight` never waits for other clients.
  */
 const weightMax = 20 * mebibyte;
 const sharedWeight = 8 * mebibyte;
 const guaranteedWeight = 2 * receiptWeight;
 /**
- * The maximum size of the waiting answers. Beyond it, the answer to a query is discarded, and the query runs again when it can be sent. The
- * outcome of an append is lost.
+ * The maximum total size of the answers that wait to be sent, for queries and for appends. Beyond it, the answer to a query is discarded, and the
+ * query runs again when its answer can be sent. An append cannot run again, so its outcome is lost.
  */
 const keptBytesMax = { query: 32 * mebibyte, append: 256 * mebibyte };
 /** A waiting client checks on its member each second. If it is silent for this many milliseconds, its share of the window goes to other clients. */
@@ -23,8 +23,8 @@ const silenceMs = 1_500;
 /** An unacknowledged answer stops counting towards the window after this many milliseconds, even if its client is not silent. */
 const transitMsMax = 30_000;
 /**
- * A query that runs again keeps its reservation in the window for this many milliseconds. It may never answer: the change
- * that woke a watch can be undone meanwhile.
+ * If the answer to a query was discarded, the query runs again, and its space in the window is reserved for at most this many milliseconds. The query
+ * may never answer, because the change that woke a watch can be undone meanwhile.
  */
 const rerunMsMax = 1_000;
 const sweepMs = 250;
@@ -36,7 +36,7 @@ const lostOutcome = {
     'the entry was applied, but its outcome was dropped, because 256 MiB of outcomes wait for their callers: return less, or append fewer entries at once',
 } as const;
 
-/** A message that was sent, and the stamp in it. */
+/** An answer that was sent: the bytes of its message, and the member's timestamp in that message. */
 export interface SentAnswer {
   readonly bytes: Uint8Array;
   readonly stamp: number;
@@ -45,7 +45,7 @@ export interface SentAnswer {
 /** A request whose answer is ready. */
 export interface DueRequest {
   readonly id: number;
-  /** `undefined` for an append. */
+  /** The service that the query has asked; `undefined` for an append. */
   readonly service: string | undefined;
   readonly signal: AbortSignal;
   /** Runs the query again, and offers its new answer. */
@@ -62,7 +62,7 @@ interface Waiting {
 interface InTransit {
   readonly weight: number;
   readonly at: number;
-  /** `undefined` while the query runs again. */
+  /** The message that was sent; `undefined` while the query runs again because its first answer was discarded. */
   readonly sent: SentAnswer | undefined;
 }
 
@@ -112,7 +112,7 @@ export class AnswerWindows {
     return this.#windows.get(client)?.services.has(service) === true;
   }
 
-  /** Returns true if answers wait while this client has unconfirmed ones. */
+  /** Returns true if answers to any client are waiting, and this client could free space for them by acknowledging its own answers. */
   awaitsReceipt(client: KnownClient): boolean {
     return this.#roundRobin.size > 0 && (this.#windows.get(client)?.weight ?? 0) > 0;
   }
@@ -122,7 +122,8 @@ export class AnswerWindows {
     const bytes = valueBytesOf(answer);
     const weight = weightOf(bytes);
     const hasReservation = this.confirm(client, request.id) !== undefined;
-    // An older client sends no receipts, and acknowledges only four times a second. Its smaller reads bypass the window, which would slow them down.
+    // An older client sends no receipts, and acknowledges only four times a second. The window would slow it down, so the answers to its queries
+    // bypass the window unless they are very large.
     const isExempt = !client.sendsReceipts && request.service !== undefined && bytes < blockBytesMin;
     if (weight === 0 || isExempt) return void this.#send(client, request.id, answer);
     if (request.signal.aborted) return;
@@ -157,8 +158,8 @@ export class AnswerWindows {
   }
 
   /**
-   * For a client that sends no receipts, treats a new request as the receipt of the oldest answer. Most callers and all
-   * watches ask again at once.
+   * Treats a new request as the acknowledgement of the oldest answer, for an older client that sends no receipts. That is usually right, because most
+   * callers and all watches send their next request as soon as they have an answer.
    */
   presumeReceipt(client: KnownClient, stamp: number): void {
     const oldest = this.#windows.get(client)?.inTransit.entries().next().value;
@@ -208,7 +209,8 @@ export class AnswerWindows {
     const { id, service, signal } = request;
     const [bytes, kind] = [valueBytesOf(answer), kindOf(request)];
     const isKept = this.#keptBytes[kind] + bytes <= keptBytesMax[kind];
-    // Drops an outcome only if its client already has one waiting. Any other client has not caused the backlog.
+    // If too many outcomes are waiting, drops this one, but only if its client already has an outcome waiting. Other clients
+    // have not caused the backlog.
     if (!isKept && kind === 'append' && answer.type === 'value' && window.services.has(service))
       return void this.#send(window.client, id, { type: 'noOutcome', round: answer.round, error: lostOutcome });
     const unwatch = whenAborted(signal, () => this.#dequeue(window, waiting));

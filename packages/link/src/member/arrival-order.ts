@@ -4,7 +4,7 @@ import { CheckQueue } from '@paxakos/requests';
 /** Keeps the appends of a client in the order of their arrival, however long their checks and their retry delays take. */
 export class ArrivalOrder {
   readonly checks: CheckQueue = new CheckQueue();
-  /** For each session, a promise for the end of its last append that must be sent alone. */
+  /** For each session, a promise that resolves when the last append that was passed to `sendAlone` has ended. */
   readonly #alone = new Map<string, Promise<void>>();
   #retryAt = Number.NEGATIVE_INFINITY;
 
@@ -14,7 +14,7 @@ export class ArrivalOrder {
     return this.#retryAt - now;
   }
 
-  /** Makes the successors of an append wait until it has ended. */
+  /** Makes the later appends of the same session wait until `appending` has settled, so that they cannot overtake it. */
   sendAlone({ session }: SessionTicket, appending: Promise<unknown>): void {
     const forget = (): void => void (this.#alone.get(session) === ended && this.#alone.delete(session));
     const ended: Promise<void> = appending.then(forget, forget);

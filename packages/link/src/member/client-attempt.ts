@@ -36,8 +36,9 @@ export async function attemptFor(
   let isRetryable = false;
   let isOutage = false;
   const once: RetryPolicy = (context) => {
-    // The member retries in two further cases. If it gave up a stalled attempt, the client's retry would add a second copy to a cluster that is
-    // slow already. And without a majority, each attempt fails, so the client would resend its entry again and again.
+    // If the client has asked for a single attempt (`isAttempt`), the member still retries in two cases. If it gave up a stalled attempt, the
+    // client's retry would add a second copy to a cluster that is slow already. And without a majority, each attempt fails, so the client would
+    // resend its entry again and again.
     isOutage ||= context.error.code === 'PAXAKOS_NO_QUORUM' || host.node.status === 'cutOff';
     const delayMs = !isAttempt || context.isStalled || isOutage ? retryDefault(context) : undefined;
     isRetryable = isAttempt === true && delayMs === undefined && context.error.isRetryable;
@@ -46,7 +47,7 @@ export async function attemptFor(
   const ordered = isUnordered !== true;
   const options = { session: ticket, signal: caller.signal, retry: once, ordered };
   const appending = order.checks.run({
-    // The signal is left out: the checks listen to it themselves, and a further listener would slow down each append.
+    // These options lack `caller.signal`: the checks listen to that signal themselves, and a further listener would slow down each append.
     options: { session: ticket, ordered },
     value: order.afterPredecessors(
       ticket,
@@ -55,7 +56,7 @@ export async function attemptFor(
     pass: (entry) =>
       content.isIn(entry) ? host.appendEncoded(entry, payload, options) : host.node.append(entry, options),
   });
-  // An older leader does not restore the order, so the client's later appends could overtake this large one.
+  // Makes the client's later appends wait for this large one. They could overtake it, and a leader with an older release does not restore the order.
   if (payload.length >= largeBytesMin && !host.overlapsLargeEntries) order.sendAlone(ticket, appending);
   let commit: Commit<unknown>;
   try {

@@ -24,7 +24,10 @@ export interface ClientRequest extends ClientAccess {
   readonly client: NodeId;
   /** True if the bus has checked that the client owns the key or certificate of this id. Otherwise, anyone on the bus can use any id. */
   readonly isProven: boolean;
-  /** True for a replica that shares the directory of this member. It is also proven, because only its users can reach that socket. */
+  /**
+   * True for a replica that shares the directory of this member. `isProven` is then true as well, because only users with access to that directory
+   * can reach the member's local socket.
+   */
   readonly isLocal?: boolean;
 }
 
@@ -38,14 +41,17 @@ export type Authorize = (
   state?: unknown,
 ) => boolean | Promise<boolean>;
 
-/** A client whose answers can be screened. */
+/** A client, with the function `shown` that removes the items which it must not see from a listing. */
 export type ScreenedCaller = ClientCaller & Pick<AnswerScreen, 'shown'>;
 
 /** `authorize` is asked about this many items of a listing at once. */
 const itemsAtOnce = 64;
 const reasonLengthMax = 500;
 
-/** The entries of locks and maps. A client can append them only through a guard, because no application checks them. */
+/**
+ * The entries of locks and maps. A client can append one only if an `EntryGuard` of the locks or the maps has checked it, because the application's
+ * code does not check them.
+ */
 const guardedTypes =
   /^(?:lease\/(?:take|extend|release|end|clear|batch|revoke)|map\/(?:transact|expire|batch|tick)|coordination\/raise)$/;
 
@@ -85,7 +91,8 @@ export class ClientPolicy {
   }
 
   callerOf(sender: Sender, signal: AbortSignal): ScreenedCaller {
-    // A function that never returns must not delay the later appends of the client for ever.
+    // Ends the wait for `authorize` when the request is cancelled. If `authorize` never settles, it must not delay the client's
+    // later appends for ever.
     const bounded = <Result>(work: Promise<Result>): Promise<Result> =>
       unlessAborted(work, signal, (reason) => new AbortedError('none', reason));
     return {
@@ -97,7 +104,10 @@ export class ClientPolicy {
     };
   }
 
-  /** Returns the entry that the member appends for a client. Without a guard or `authorize`, that needs no promise and no queue. */
+  /**
+   * Returns the entry that the member appends for a client. Throws or rejects if the entry is refused. If no guard and no `authorize` applies,
+   * returns the entry without a promise, so that it need not wait in a queue.
+   */
   admit(entry: AnyLogEntry, caller: ClientCaller): AnyLogEntry | Promise<AnyLogEntry> {
     const { type } = entry;
     if (typeof type !== 'string') throw new InvalidError('entry.type', type, 'pass a string');
@@ -153,8 +163,8 @@ export class ClientPolicy {
       shown.push(...portion.filter((_, index) => results[index]));
     }
     if (screen.hasShownRefused) await this.#demand(sender, [listing]);
-    // Refuses a recipe's watch instead of hiding keys. The recipe would wait for ever for a hidden change, but after a
-    // refusal it can watch fewer keys.
+    // If a recipe watches keys and some of them are denied, refuses the whole watch instead of hiding those keys. The recipe would wait for ever for
+    // a hidden change, but after a refusal it can watch fewer keys.
     if (shown.length < items.length && listing.operation === 'watch' && this.#meaningOf(listing) !== listing)
       throw new ForbiddenError(textOf(listing, this.#verbs), 'some of these keys are denied, so watch the others');
     return shown;
@@ -168,7 +178,8 @@ export class ClientPolicy {
   async #allows(sender: Sender, access: ClientAccess, explain: (reason: string) => void = () => {}): Promise<boolean> {
     const authorize = this.#authorize;
     if (authorize === undefined) return true;
-    // A member without a state must not decide. Its error sends the client to another member.
+    // Reads the state for `authorize`. If the member has no state, and `authorize` takes the state as its third parameter, the member must not
+    // decide. It throws instead, which makes the client try another member.
     const { state } = await this.#host.node
       .read((current) => ({ state: current }), { consistency: 'stale' })
       .catch((error: unknown) => {

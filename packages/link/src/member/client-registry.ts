@@ -1,7 +1,7 @@
 import type { Clock, LifeId, NodeId, Sender } from '@paxakos/core/contracts';
 import type { TwinStatement } from '../wire/member-message.ts';
 
-/** The maximum number of ids. Beyond it, the client whose last hello is the oldest is forgotten. */
+/** The maximum number of client ids in the registry. Beyond it, the client whose last `hello` message is the oldest is forgotten. */
 const idsMax = 8_192;
 /**
  * A new process with a known client id waits, because the former process may still be running. It waits for `activeHoldMs` if the former one was
@@ -11,8 +11,8 @@ const idleHoldMs = 700;
 const activeHoldMs = 2_000;
 const activeMs = 5_000;
 /**
- * The former process counts as running if it keeps sending for this many milliseconds, in at least `proofsMin` bursts. Fewer
- * bursts could be delayed messages.
+ * After a new process has appeared with a client's id, the former process counts as still running if it keeps sending for `proofMs` milliseconds, in
+ * at least `proofsMin` bursts. Fewer bursts could be delayed messages.
  */
 const proofMs = 1_500;
 const proofsMin = 3;
@@ -44,7 +44,7 @@ interface RegisteredClient {
 /**
  * The clients that have contacted a member and have not said goodbye, however long they have been idle.
  *
- * The registry also detects two running processes with one id. If a new life appears under a known id, it is not served for a moment, and a roll
+ * The registry also detects two running processes with one id. If a new process appears under a known id, it is not served for a moment, and a roll
  * call asks the former process to answer. If that process is still running, the new one is refused. Otherwise, the new one takes over the id.
  */
 export class ClientRegistry {
@@ -63,7 +63,10 @@ export class ClientRegistry {
     return this.#clients.size === 0;
   }
 
-  /** Records a message. A hello has no `serial`. Returns the statement to send if another process may have the sender's id. */
+  /**
+   * Records a message from a client. `serial` is the id of its request or check, and `undefined` for a `hello`. If another process may have the
+   * sender's client id, returns the message (`rollCall` or `twin`) to send to that id.
+   */
   hear({ id, life }: Sender, serial: number | undefined): TwinStatement | undefined {
     const isHello = serial === undefined;
     const now = this.#clock.now();
@@ -95,8 +98,8 @@ export class ClientRegistry {
       listed.serial = Math.max(listed.serial, serial ?? 0);
       listed.heardAt = now;
     }
-    // The member decides by itself here. On some buses, only the process that connected or sent last receives messages, so
-    // nobody answers a roll call.
+    // The former process keeps sending, so the member refuses the new one without waiting for an answer to a roll call. On some buses, only the
+    // process that connected or sent last receives messages, so that answer would never come.
     if (listed.former?.isRunning) return { type: 'twin', life: listed.life, rival: listed.former.life, since: 0 };
     if (now >= listed.heldUntil && (known !== undefined || !isHello)) return undefined;
     if (now < listed.calledAt + rollCallMs) return undefined;
@@ -105,8 +108,8 @@ export class ClientRegistry {
   }
 
   /**
-   * Returns true while a new process must wait for the result of a roll call. It may also receive the welcomes that are meant
-   * for the former process.
+   * Returns true while the member waits to learn whether a former process with this id still runs. Messages to this id must not offer service
+   * meanwhile, because the new process may also receive those that are meant for the former one.
    */
   isHeld(id: NodeId): boolean {
     return this.#clock.now() < (this.#clients.get(id)?.heldUntil ?? Number.NEGATIVE_INFINITY);

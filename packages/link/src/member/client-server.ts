@@ -33,13 +33,16 @@ import type { Asker, QueryRunner } from './query-runner.ts';
 
 const servingStatuses: readonly Status[] = ['leading', 'following', 'lagging'];
 /**
- * The maximum age of the stamp of an append. A stamp expires before the member forgets a client, so a delayed copy of an append cannot run again
- * after its failure was reported.
+ * Each append echoes the last timestamp (stamp) that its client got from this member, and is refused if that is older than this many milliseconds. A
+ * stamp expires before the member forgets a client, so a delayed copy of an append cannot run again after its failure was reported.
  */
 const stampMsMax = clientIdleMs - 10_000;
 /** A change of members is announced again after this many milliseconds. The message may be lost, or a new member not ready yet. */
 const repeatMs = 2_000;
-/** A leader with this many clients invites no more. The others stay spread over the members, which share the work of their watches. */
+/**
+ * A leader with this many clients lets no further clients move to it. Those stay spread over the other members, which share the
+ * work of their watches.
+ */
 const referredMax = 256;
 
 const refusedWatch: Answer = {
@@ -59,8 +62,8 @@ export class ClientServer {
   readonly #registry: ClientRegistry;
   readonly #answers: AnswerWindows;
   /**
-   * The caller for queries that run again because their answers were discarded. They have a reservation in the window, so
-   * they must not wait for later answers.
+   * Stands in for the client when a query runs again because its first answer was discarded. Such a query already has space reserved in the send
+   * window, so it must not wait behind the client's later answers.
    */
   readonly #reruns: Asker = { queues: new Map(), isBackedUp: () => false };
   /** The members that were last announced to the registered clients, and the timer that announces a change. */
@@ -68,7 +71,10 @@ export class ClientServer {
   readonly #announcement: DueTimer;
   #repeatAt = Number.POSITIVE_INFINITY;
   #unlisten: (() => void) | undefined;
-  /** The stamps of each life begin at a random number, so that a restarted member does not accept the stamps of an earlier life. */
+  /**
+   * The difference between this member's timestamps and its clock. It is random, so that a restarted member refuses timestamps
+   * from before the restart.
+   */
   #stampOffset: number | undefined;
   #isStopping = false;
 
@@ -125,7 +131,7 @@ export class ClientServer {
       });
   }
 
-  /** Listens to `apply` events only while there are clients. */
+  /** Watches for changes of the members, to announce them to the clients. Listens to `apply` events only while there are clients. */
   #watchMembers(): void {
     const { node } = this.#host;
     if (this.#registry.isEmpty) {
@@ -180,8 +186,8 @@ export class ClientServer {
   }
 
   /**
-   * Answers `whoLeads`. The leader does not invite a client that it has served recently: that client either uses it already,
-   * or has left it for a reason.
+   * Tells a client who leads. The leader names itself only to invite the client to move to it. It does not invite a client that it has served
+   * recently: that client either uses the leader already, or has left it for a reason.
    */
   #refer(client: Sender): void {
     const { likelyLeader, node } = this.#host;
@@ -191,13 +197,14 @@ export class ClientServer {
       this.#send(client.id, { type: 'referral', leader }, this.#table.hasCapacityFor(client));
   }
 
-  /** Answers a probe or a tally. */
+  /** Answers a client's check for lost requests: a probe with the ids that this member lacks, and a tally with the digest of the running requests. */
   #check(client: KnownClient, message: ProbeMessage | TallyMessage): MemberStatement {
     const { running } = client;
     const { last } = message;
     if (message.type === 'tally') {
       for (const id of message.withdrawn) this.#table.withdraw(client, id);
-      // Sends a wrong digest on purpose if receipts are overdue. The client then sends a probe, which also acknowledges its answers.
+      // Sends a wrong digest on purpose if answers are waiting for this client's acknowledgements. After a wrong digest, the client lists its open
+      // requests in a probe. That acknowledges all answers to requests that are no longer listed.
       const digest = this.#answers.awaitsReceipt(client) ? toggled(client.digest, last) : client.digest;
       return { type: 'digest', last, digest };
     }

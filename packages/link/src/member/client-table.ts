@@ -13,14 +13,20 @@ import { type Cancellation, SpareSignals } from './spare-signals.ts';
 const clientsMax = 4_096;
 const requestsMax = 65_536;
 const bytesMax = 64 * 1024 * 1024;
-/** Established watches, and the small calls of clients that have few calls open, may use this multiple of the limits (H113). */
+/**
+ * Two kinds of request may use this multiple of the limits above (H113): watches that are already established, and the small
+ * calls of a client that has few calls open.
+ */
 const reserveFactor = 2;
 const smallAppendBytes = 4_096;
 const lightCalls = 16;
 const lightBytes = 512 * 1024;
 /** A client is forgotten if it sends nothing for this many milliseconds. */
 export const clientIdleMs = 30_000;
-/** The maximum number of goodbyes that are remembered, each for `clientIdleMs`. Beyond it, a client that stops keeps its slot until it expires. */
+/**
+ * The maximum number of stopped clients whose `goodbye` is remembered, each for `clientIdleMs`. Beyond it, a `goodbye` is ignored, and its client
+ * stays in the table until it expires.
+ */
 const goneMax = 131_072;
 
 /** The answer to an append that the client has given up. It is never sent. */
@@ -46,11 +52,11 @@ interface Usage {
   bytes: number;
 }
 
-/** One life of a client's process. */
+/** One process of a client. After a restart, the client gets a new record. */
 export interface KnownClient {
   readonly id: NodeId;
   readonly running: Map<number, RunningRequest>;
-  /** Lets each append run once. A query may run again, so its answer is not kept. */
+  /** Remembers the client's appends and their answers, so that each append runs once. A query may safely run again, so its answer is not kept. */
   readonly appends: RequestTable<Answer>;
   heardAt: number;
   /** The digest of the requests that have no answer yet. */
@@ -70,7 +76,10 @@ export class ClientTable {
   readonly #signals = new SpareSignals();
   /** The client that has been silent for the longest time comes first. */
   readonly #clients = new Map<string, KnownClient>();
-  /** The time of each goodbye, the oldest first. A late copy of an append must not run, because its answer is forgotten. */
+  /**
+   * The time at which each stopped client said `goodbye`, the oldest first. Later messages of such a client are ignored: the member has forgotten its
+   * answers, so a late copy of an append would run again.
+   */
   readonly #gone = new Map<string, number>();
   readonly #calls: Usage = { requests: 0, bytes: 0 };
   readonly #watches: Usage = { requests: 0, bytes: 0 };
@@ -126,7 +135,8 @@ export class ClientTable {
   admits(client: KnownClient, request: RequestMessage): boolean {
     const bytes = request.payload.length;
     if (isWatch(request)) return isBelow(this.#watches, isNewWatch(request) ? 1 : reserveFactor);
-    // Small appends get a further reserve, because lock renewals are among them. Reads and large entries cannot use it up.
+    // Small appends may exceed the limits further than other calls, because lock renewals are among them. Reads and large
+    // entries cannot use up that reserve.
     if (request.type === 'append' && bytes <= smallAppendBytes && isBelow(this.#calls, reserveFactor + 1)) return true;
     return this.#hasCapacityForCall(client, bytes);
   }
@@ -139,7 +149,7 @@ export class ClientTable {
 
   /** Records a message, and forgets the sender's appends below `floor`. Returns `undefined` if the sender is new and the table is full. */
   hear(sender: Sender, floor: number): KnownClient | undefined {
-    // The messages of a frame have one sender, which need not be looked up and moved for each of them.
+    // All messages of a frame share one `sender` object. So the client is looked up and moved to the end of `#clients` only for the first of them.
     const client = this.#newest?.sender === sender ? this.#newest.client : this.#makeNewest(sender);
     if (client === undefined) return undefined;
     client.heardAt = this.#clock.now();
@@ -187,7 +197,10 @@ export class ClientTable {
     return request;
   }
 
-  /** Ends a running request. For an append, the size of the answer counts from now on, instead of the size of the entry. */
+  /**
+   * Ends a running request. The answer to an append is remembered, so from now on its size counts towards the member's limit,
+   * instead of the entry's size.
+   */
   end(client: KnownClient, id: number, answer: Answer): void {
     const request = client.running.get(id) as RunningRequest;
     if (request.isWatch) client.watches -= 1;

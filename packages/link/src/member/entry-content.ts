@@ -1,6 +1,6 @@
 import type { AnyLogEntry } from '@paxakos/core/contracts';
 
-/** Deeper values do not count as plain. A codec may decode more levels than it encodes. */
+/** A value that is nested deeper than this does not count as plain data, because a codec may decode more levels than it can encode again. */
 const depthMax = 100;
 /** Markers for the start of an array, the start of an object, and the end of either. No plain value equals them. */
 const [arrayMark, objectMark, endMark] = [Symbol(), Symbol(), Symbol()];
@@ -17,7 +17,7 @@ export class EntryContent {
   readonly #parts: readonly unknown[] | undefined;
 
   constructor(entry: AnyLogEntry, payload: Uint8Array) {
-    // A codec with references can decode a few bytes to a huge tree.
+    // Limits the number of recorded keys and values, because a codec that supports references can decode a few bytes to a huge tree.
     this.#partsMax = 2 * payload.length + 16;
     this.#parts = this.#partsOf(entry)?.map((part) => (part instanceof Uint8Array ? new Uint8Array(part) : part));
   }

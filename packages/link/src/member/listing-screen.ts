@@ -18,14 +18,17 @@ const withSubject = (access: ClientAccess, subject: string): ClientAccess =>
  * Decides which items of an allowed listing are hidden. An item is hidden if `authorize` refuses it, but allows the same
  * operation on an unknown name.
  *
- * A refusal alone is not enough. A function may allow exactly one request, such as `listLocks` with the prefix `jobs/`, and refuse everything
- * else. It has then granted the whole listing, which must not become empty.
+ * A refusal of the item alone is not enough to hide it. An `authorize` function may allow exactly one request, such as `listLocks` with the prefix
+ * `jobs/`, and refuse everything else. It has then granted the whole listing, which must not become empty.
  */
 export class ListingScreen {
   readonly #policy: ItemPolicy;
   readonly #within: string;
   readonly #unknownResults = new Map<string, Promise<boolean>>();
-  /** True once a refused item was shown. The caller must then check the listing again, because the client may have lost all its rights meanwhile. */
+  /**
+   * True once an item was shown although `authorize` refused it, because `authorize` refuses unknown names too. The caller must then ask again
+   * whether the listing itself is allowed, because the client may have lost all its rights meanwhile.
+   */
   hasShownRefused = false;
 
   /** `within` is the prefix of the listing. */
@@ -38,7 +41,8 @@ export class ListingScreen {
     const meaning = this.#meaningOf(item);
     if (meaning === undefined) return true;
     if (await this.#policy.allows(meaning)) return false;
-    // The second unknown name begins with the prefix, for an `authorize` function that confines the client to that prefix.
+    // Asks about two unknown names. The second one begins with the listing's prefix, for an `authorize` function that confines
+    // the client to that prefix.
     const unknownItems = [
       withSubject(meaning, unknownName),
       this.#meaningOf(withSubject(item, this.#within + unknownName)),

@@ -29,12 +29,13 @@ export class MemberLink implements ClusterLink {
   readonly #host: DecorationHost;
   readonly #queries: QueryRunner;
   readonly #asker: Asker = { queues: new Map(), isBackedUp: () => false };
-  /** The greatest round of an answer. */
+  /** The greatest round from which a query was answered. Later queries see at least this round. */
   #round: RoundNum = 0;
 
   /**
-   * Returns the link of a node. The first call must happen during an `install`. The link is a property of `node.members`, which all layers
-   * share. So a second copy of this package finds it, and so does an observer that does not load this package.
+   * Returns the link of a node, and creates it at the first call, which must happen during an `install`. The link is stored on
+   * `node.members`, because all decorations share that object. So a second copy of this package finds the link, and so does an
+   * observer that does not load this package.
    */
   static of(host: DecorationHost): MemberLink {
     const { members } = host.node;
@@ -97,12 +98,12 @@ export class MemberLink implements ClusterLink {
   }
 }
 
-/** If an append reports an expired ticket, none of its attempts has used that ticket. */
+/** Rethrows the error, with the effect `'none'` for an expired ticket. `node.append` reports an expired ticket only if no attempt has used it. */
 function markUnused(error: unknown): never {
   throw isPaxakosError(error, 'PAXAKOS_SESSION_EXPIRED') ? withEffect(error, 'none') : error;
 }
 
-/** For plain data, this is several times as fast as `structuredClone`. */
+/** Returns a deep copy. For plain data, this function is several times as fast as `structuredClone`. */
 function copyOf(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(copyOf);

@@ -3,7 +3,10 @@ import { encodeWithin } from '@paxakos/core/plugin-kit';
 
 /** The limit of an outcome, in bytes. The members keep no larger one for a repeated append. */
 const outcomeBytesMax = 16 * 1024 * 1024;
-/** Of several concurrent appends, one may have an outcome as large as a message allows. Release 0.4 and earlier delivered such outcomes. */
+/**
+ * Of several concurrent appends, one may exceed `outcomeBytesMax`, up to this size, which is about as much as a message can carry. The exception
+ * exists because release 0.4 and earlier delivered such outcomes.
+ */
 const loneBytesMax = 63 * 1024 * 1024;
 
 /** Encodes outcomes for clients. Stops encoding an outcome as soon as it exceeds the size limit (H114). */
@@ -20,7 +23,10 @@ export class OutcomeEncoder {
     return this.#excesses;
   }
 
-  /** `excessesBefore` is the value of `excesses` at the arrival of the append. Throws an `InvalidError` if the outcome is too large. */
+  /**
+   * Encodes an outcome. `excessesBefore` is the value of `excesses` when the append arrived. If it has grown since, a concurrent append has used the
+   * higher limit `loneBytesMax`, so `outcomeBytesMax` applies. Throws an `InvalidError` if the outcome is too large.
+   */
   encode(outcome: unknown, excessesBefore: number): Uint8Array | undefined {
     if (outcome === undefined) return undefined;
     const isLone = this.#excesses === excessesBefore;

@@ -42,7 +42,7 @@ export interface Query<Result> {
   /** If true, the query waits while the node has no state, or has not reached `minRound`. It is false for a client, which can try another member. */
   readonly isPatient: boolean;
   readonly signal: AbortSignal | undefined;
-  /** Called while the state is read, so it must copy the value. */
+  /** Converts the service's answer to the result. The answer may contain objects of the live state, so this function must copy or encode it. */
   finish(value: unknown, round: RoundNum): Result;
 }
 
@@ -148,7 +148,7 @@ export class QueryRunner {
     let isListening = false;
     const { clock } = this.#host;
     const queue = queueOf(asked);
-    // Most queries never wait, and need no listeners.
+    // Prepares the query to be woken later. The listeners are added only here, because most queries never wait.
     const wait = (among?: Set<RunningQuery>): undefined => {
       among?.add(query);
       if (isListening) return;
@@ -160,7 +160,8 @@ export class QueryRunner {
     const read = (state: unknown, round: RoundNum): Result | undefined => {
       query.isSeen = true;
       if (!this.scheduler.admits(queue, query)) return wait();
-      // After an ejection, the node may install an earlier snapshot, and pass through former states again.
+      // Waits until the node is back at the last round that this query has seen. A node that has discarded its state may install an older snapshot,
+      // and pass through former states again.
       if (isPatient && round < seenRound) return wait(this.#early);
       seenRound = round;
       const startedAt = clock.now();

@@ -5,8 +5,8 @@ import type { RunningQuery } from './running-query.ts';
 const sliceBytes = 4 * 1024 * 1024;
 const bytesPauseMs = 10;
 /**
- * It also pauses after queries have run for this many milliseconds. A longer slice causes a longer pause, because a lock
- * renewal needs several turns of the event loop.
+ * A member also pauses its queries after they have run for `sliceMs` milliseconds. If they have run longer, the pause grows, up to `pauseMsMax`,
+ * because a lock renewal needs several turns of the event loop.
  */
 const sliceMs = 10;
 const pauseMsMax = 100;
@@ -81,7 +81,7 @@ export class QueryScheduler {
       if (this.#roundRobin.delete(queue)) this.#roundRobin.add(queue);
       query.isScheduled = true;
       query.wake();
-      // Lets the woken query run, because it may use up the slice.
+      // Lets the woken query run before the next one is chosen, because it may use up the time slice and cause a pause.
       await Promise.resolve();
     }
     this.#isServing = false;

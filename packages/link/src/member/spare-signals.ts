@@ -1,7 +1,10 @@
 import { whenAborted } from '@paxakos/core/plugin-kit';
 
 const sparesMax = 1_024;
-/** A signal is reused at most this many times. A guard may leave a listener on it for each append, and Node.js warns above ten listeners. */
+/**
+ * A signal is reused at most this many times. An `EntryGuard` may leave a listener on the signal for each append, and Node.js
+ * warns above ten listeners.
+ */
 const usesMax = 8;
 
 /** Cancels one request. */

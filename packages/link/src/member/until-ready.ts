@@ -1,7 +1,10 @@
 import { type DecorationHost, isPaxakosError } from '@paxakos/core/contracts';
 import { pause } from '@paxakos/core/plugin-kit';
 
-/** The pause between two attempts, and the time for which a call waits for the founders, in milliseconds. A client's timeout is the same. */
+/**
+ * The pause between two attempts, and the time for which a call waits for the founders, in milliseconds. The second value
+ * equals the timeout of a client's call.
+ */
 const repeatMs = 100;
 const foundingMsMax = 30_000;
 

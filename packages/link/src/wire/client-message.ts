@@ -18,13 +18,13 @@ export const tallyVersion = 3;
 export const attemptVersion = 4;
 /** The version that introduced referrals to the leader. */
 export const referralVersion = 5;
-/** The version that introduced descriptions of entries. They follow the payload. */
+/** The version in which an append can carry an `EntryDescription`. The description is encoded after the payload. */
 export const descriptionVersion = 6;
 /** The version that introduced receipts, and that distinguishes watches from other queries. */
 export const flowVersion = 7;
 /** The version that lets the request of a query be as long as an entry. */
 export const longQueryVersion = 8;
-/** The version that introduced unordered appends. Such a member also restores the order of appends that overtake a large entry. */
+/** The version that introduced unordered appends. A member that reads this version also restores the order of appends that overtake a large entry. */
 export const orderVersion = 9;
 /** The name of the channel within the `clients` decoration. */
 export const channelName = 'calls';
@@ -41,21 +41,30 @@ export interface AppendRequest {
   readonly entryId: string;
   /** The entry without its id, encoded by the application's codec. */
   readonly payload: Uint8Array;
-  /** True if the member should make one attempt. Without it, the member retries, because older clients make no pauses. */
+  /**
+   * True if the member should make only one attempt, and leave the retries to the client. Otherwise, the member retries,
+   * because older clients would retry without pauses.
+   */
   readonly isAttempt?: boolean;
   readonly description?: EntryDescription | undefined;
-  /** True if the checks of this append and of the others of its session need not wait for each other. */
+  /**
+   * True for an append with `ordered: false`. On the member, it does not wait while other appends of its session are checked, such as by `authorize`,
+   * and they do not wait for it.
+   */
   readonly isUnordered?: boolean;
 }
 
-/** The number of answers that a watch has received. After its first answer, a wait that lasts for a tick also counts as one. */
+/**
+ * Counts the answers that a watch has received, which shows whether it is established (see `establishedAnswers`). After the first answer, a request
+ * that the member has held until the client's next tick also counts as an answer.
+ */
 export interface WatchStanding {
   answers: number;
 }
 
 /**
- * A watch counts as established after this many answers. The first answer comes at once, so it does not prove that the member
- * can hold a waiting watch.
+ * A watch counts as established after this many answers, and a member at its limit then prefers it to new watches. One answer is not enough: the
+ * first comes at once, so it does not prove that the member can hold a waiting watch.
  */
 export const establishedAnswers = 2;
 
@@ -73,12 +82,14 @@ export interface QueryRequest {
   readonly payload: Uint8Array;
 }
 
-/** A request message. A client numbers its requests from a random start, so that answers to an earlier life of the client match none of them. */
+/**
+ * A request message. A client numbers its requests from a random start, so that answers that were meant for it before a restart match none of them.
+ */
 export type RequestMessage = (AppendRequest | QueryRequest) & {
   readonly id: number;
   /** The client no longer waits for any append with a lower id. */
   readonly floor: number;
-  /** The last stamp that the client has received from this member. */
+  /** The last timestamp that the client has received from this member. The member refuses an append whose timestamp is old. */
   readonly stamp: number;
 };
 
@@ -107,16 +118,21 @@ export interface ReceiptMessage {
   readonly received: readonly number[];
 }
 
-/** Adds an id to the digest of a set of requests, or takes it out again. The empty set has 0. */
+/**
+ * Returns the digest (a hash of a set of request ids) with `id` added, or with `id` removed if the set contained it. The empty set has the digest 0.
+ */
 export function toggled(digest: number, id: number): number {
-  // Without mixing, different sets would often have the same digest.
+  // Scrambles the id first. With a plain XOR of the ids, different sets would often have the same digest.
   let hash = Math.imul(id ^ 0x5bd1e995, 0x9e3779b1);
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   // Each id flips the lowest bit, so a single missing id always changes the digest.
   return (digest ^ ((hash ^ (hash >>> 13)) | 1)) >>> 0;
 }
 
-/** Answers the roll call for the process `rival`: the sender has the same client id, and has used it since the wall-clock time `since`. */
+/**
+ * Answers a `rollCall`, with which a member looks for other processes that have the client id of the process `rival`. The sender has that id too, and
+ * has used it since the wall-clock time `since`.
+ */
 export interface PresentMessage {
   readonly type: 'present';
   readonly rival: LifeId;

@@ -13,7 +13,10 @@ import { decodeWith, readAll } from './client-message.ts';
 export interface MemberCondition {
   /** The last round that the member has applied. */
   readonly applied: RoundNum;
-  /** Identifies this life of the member and its current time. Clients echo it, and the member refuses appends whose stamp is old. */
+  /**
+   * The member's time in milliseconds, plus a random offset that changes with each restart. Clients echo it, and the member refuses an append whose
+   * stamp is old, or from before a restart.
+   */
   readonly stamp: number;
   /** False if clients should use another member. */
   readonly isServing: boolean;
@@ -28,14 +31,17 @@ export type Answer =
 
 export const valueBytesOf = (answer: Answer): number => (answer.type === 'value' ? (answer.value?.length ?? 0) : 0);
 
-/** A failure with the code `PAXAKOS_INVALID` and this `entryType` is a `ForbiddenError`. So it is final for clients of every release. */
+/**
+ * A `ForbiddenError` is sent with the code `PAXAKOS_INVALID`, and with this value as its `entryType`. Clients of every release
+ * know that code, and do not retry it.
+ */
 export const forbiddenMark = 'forbidden';
 
 /** The messages that detect two processes with the same client id. Both processes receive them. */
 export type TwinStatement =
-  /** Asks every process with this client id, except `life`, to answer. */
+  /** Asks every process with this client id, except the process `life`, to answer. */
   | { readonly type: 'rollCall'; readonly life: LifeId }
-  /** Informs `life` that the process `rival` has the same id. `since` is 0 if the member itself knows that `rival` came first. */
+  /** Informs the process `life` that the process `rival` has the same id. `since` is 0 if the member itself knows that `rival` came first. */
   | { readonly type: 'twin'; readonly life: LifeId; readonly rival: LifeId; readonly since: number };
 
 export type MemberStatement =
@@ -45,7 +51,7 @@ export type MemberStatement =
   | { readonly type: 'status'; readonly missing: readonly number[] }
   /** Answers `whoLeads`. A leader names itself only to invite the client. */
   | { readonly type: 'referral'; readonly leader: NodeId }
-  /** Answers a tally. */
+  /** Answers a `tally` message with a hash of the ids of the client's requests that the member is working on. */
   | { readonly type: 'digest'; readonly last: number; readonly digest: number }
   | { readonly type: 'answer'; readonly id: number; readonly answer: Answer };
 
@@ -73,7 +79,9 @@ const laterVersions: Partial<Record<(typeof types)[number], number>> = {
   referral: 5,
 };
 
-/** Short messages share this writer. The buffer of a new one lies outside the heap, and costs more than a copy of the message. */
+/**
+ * Short messages share this writer, and are copied out of it. A new writer allocates its buffer outside the heap, which costs more than that copy.
+ */
 const shortWriter = new ByteWriter();
 const shortValueBytesMax = 128;
 

@@ -10,8 +10,9 @@ export const windowWeight: number = 4 * 1_024 * 1_024;
 export const receiptWeight: number = 64 * 1_024;
 
 /**
- * Returns the weight of a payload: the bytes that it counts in a window. A payload below the size of a block counts twice, because a lock renewal
- * cannot overtake it. So a window also holds at most 16 blocks, which is half of what a receiver fetches from one peer at once.
+ * Returns the weight of a payload: the bytes that it counts in a send window. A payload below `blockBytesMin` counts twice, because a lock renewal
+ * cannot overtake it. A larger payload travels as a block, and counts as at least a sixteenth of the window. So a window holds at most 16 blocks,
+ * which is half of what a receiver fetches from one peer at once.
  */
 export function weightOf(bytes: number): number {
   return bytes < weighedBytesMin ? 0 : Math.max(bytes, Math.min(2 * bytes, windowWeight / 16));
