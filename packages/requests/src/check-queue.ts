@@ -10,7 +10,7 @@ import { isInLine, type LongestWait, QueueWatch, whenAborted } from '@paxakos/co
 /** The parts of a node or a client that a queue needs to end its waits, and to report long ones. */
 export interface CheckQueueParts extends Pick<DecorationHost, 'problems'> {
   readonly clock: Clock;
-  /** Aborted at the stop. */
+  /** Aborted when the node or the client stops. */
   readonly signal: AbortSignal;
   reportTrouble?(trouble: { readonly type: 'warning'; readonly reason: string }): void;
 }
@@ -32,7 +32,10 @@ interface Waiting {
   proceed: (() => void) | undefined;
 }
 
-/** The waiting appends of one caller, in order. One iterator is used throughout, because each new one would have to skip all deleted items. */
+/**
+ * The waiting appends of one caller, in order. `first` keeps using one iterator, because each new iterator of the `Set` would have to skip all
+ * deleted items, which is slow.
+ */
 class Sequence {
   readonly all = new Set<Waiting>();
   readonly #rest = this.all.values();

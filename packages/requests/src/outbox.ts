@@ -16,7 +16,10 @@ export interface OutboxParts<Request> {
   isRemembered?(request: Request): boolean;
 }
 
-/** The sending end of a link. Numbers the requests, holds them until they have a result, and times the polls that find lost ones. */
+/**
+ * The sender's side of requests over a connection that can lose messages. Numbers the requests, holds them until they have a result, and schedules
+ * the polls that find lost ones.
+ */
 export class Outbox<Request> {
   readonly #parts: OutboxParts<Request>;
   readonly #open = new Map<number, Request>();
@@ -43,7 +46,7 @@ export class Outbox<Request> {
 
   /** The lowest id whose answer the sender may still need. Pass it to `RequestTable.release` at the receiver. */
   get floor(): number {
-    // The floor passes each id once, so its cost does not depend on the number of open requests.
+    // Continues from the last result, and so visits each id only once. The cost of a read therefore does not depend on the number of open requests.
     for (; this.#floor <= this.#last; this.#floor += 1) {
       const request = this.#open.get(this.#floor);
       if (request !== undefined && this.#parts.isRemembered?.(request) !== false) break;

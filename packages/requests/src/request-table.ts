@@ -19,9 +19,9 @@ interface RequestRecord<Answer> {
 }
 
 /**
- * The receiving end of a link. Remembers the requests of one sender, so that each one is handled at most once. Copies may arrive at any
- * time and in any order. The table holds at most `requestsMax` requests, and keeps each answer for `rememberMs`. Once it has forgotten a
- * request, it refuses that request, along with any earlier ones that it does not remember.
+ * The receiver's side of requests over a connection that can lose and repeat messages. Remembers the requests of one sender, so that each one is
+ * handled at most once. Copies may arrive at any time and in any order. The table holds at most `requestsMax` requests, and keeps each answer for
+ * `rememberMs`. Once it has forgotten a request, it refuses that request, along with any earlier ones that it does not remember.
  */
 export class RequestTable<Answer> {
   readonly #requestsMax: number;
@@ -90,8 +90,8 @@ export class RequestTable<Answer> {
   }
 
   /**
-   * Forgets the answers below `floor`, because the sender no longer needs them. Calls `onPassed` for each request in progress that the
-   * floor passes. From time to time, also forgets the answers that are older than `rememberMs`.
+   * Forgets the answers below `floor`, because the sender no longer needs them. Calls `onPassed` for each request that is still in progress, and
+   * whose id has just fallen below `floor`. From time to time, also forgets the answers that are older than `rememberMs`.
    */
   release(floor: number, now: number, onPassed?: (id: number) => void): void {
     if (floor > this.#floor) this.#raiseFloor(floor, onPassed);

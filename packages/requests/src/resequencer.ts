@@ -10,7 +10,10 @@ interface HeldAppend {
 }
 
 interface Sequence {
-  /** The greatest ticket number that was passed on. If an append fails, this drops below its number, because the sender then resends from there. */
+  /**
+   * The greatest ticket number that was passed on. If an append fails, the value drops below that append's number, because the sender then resends
+   * that append and all later ones.
+   */
   passed: number;
   /** The held appends, by the ticket number of their predecessor. After an abort, two appends can name the same predecessor. */
   readonly successors: Map<number, HeldAppend[]>;
@@ -30,7 +33,10 @@ export class Resequencer {
   readonly #afterTransfers: (peer: NodeId, callback: () => void) => void;
   readonly #sequences = new Map<string, Sequence>();
 
-  /** Pass `host.afterTransfers` of a `DecorationHost`. */
+  /**
+   * `afterTransfers` must call back once the large messages that a peer has begun to send have arrived. Pass
+   * `host.afterTransfers` of a `DecorationHost`.
+   */
   constructor(afterTransfers: (peer: NodeId, callback: () => void) => void) {
     this.#afterTransfers = afterTransfers;
   }
