@@ -78,7 +78,7 @@ export async function connect<
 >(
   options: ConnectOptions<Values, Inputs> & { readonly decorations?: D },
 ): Promise<ManagedClient<Values, E, Inputs> & QueryCalls & RecipeApis<D>>;
-/** Connects a client whose recipes the compiler does not know. */
+/** Like the overload above, but for options whose `decorations` the compiler does not know. The result's type then lacks their APIs. */
 export async function connect<Values extends object = object, E extends AnyLogEntry = AnyLogEntry, Inputs = object>(
   options: ConnectOptions<Values, Inputs>,
 ): Promise<ManagedClient<Values, E, Inputs>>;
@@ -95,7 +95,7 @@ export async function connect(options: ConnectOptions): Promise<object> {
   const { presence, schedules = false, ...others } = options;
   if (typeof schedules !== 'boolean') throw new InvalidError('schedules', schedules, 'pass true or false');
   if (typeof (presence ?? true) !== 'boolean') throw new InvalidError('presence', presence, 'pass true or false');
-  // Loaded on demand, because a member without locks and maps needs only the decoration from this package.
+  // Imports the coordination package only here. A member imports this package too, and without locks and maps it needs only the `clients` decoration.
   const coordination = await import('@paxakos/coordination');
   const remedy = `pass schedules: true to ${options.localMember === undefined ? 'connect' : 'startReplica'}()`;
   const refuse = (): Promise<never> => Promise.reject(new InvalidError('schedules', false, remedy));
