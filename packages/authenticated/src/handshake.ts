@@ -11,7 +11,7 @@ export interface Handshake {
   readonly challenge?: Uint8Array;
   /** The challenge that `from` has received, and now sends back. */
   readonly response?: Uint8Array;
-  /** The newest version of sealed frames that `from` reads. Without it, that is version 1. */
+  /** The newest version of the encrypted frame format that the node `from` can read. If the field is absent, that version is 1. */
   readonly newestVersion?: number;
 }
 
@@ -22,8 +22,8 @@ const versionShift = 4;
  * Encodes a handshake. The result begins with the flags, the challenge and the response. The sender, the receiver and the sender's address
  * follow, each prefixed with its 16-bit length. The flags show which optional fields exist.
  *
- * The upper four bits of the flags are the newest version minus 1. Every release ignores flags that it does not know, so a node can
- * announce a newer version to any peer. Further fields may follow, but only to a peer that has announced a newer version itself.
+ * The upper four bits of the flags hold `newestVersion - 1`. Every release ignores flags that it does not know, so a node can announce a newer
+ * version to any peer. A future version may add fields, but may send them only to a peer that has announced a newer version itself.
  */
 export function encodeHandshake({ from, to, challenge, response, newestVersion = 1 }: Handshake): Uint8Array {
   const { id, address } = from;

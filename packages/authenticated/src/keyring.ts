@@ -16,7 +16,7 @@ export interface Keyring {
 /** Creates the keyring for a node in a cluster. */
 export type KeyringFactory = (self: NodeId, cluster: string) => Keyring;
 
-/** The keys of a whole cluster. The first one seals frames, and all of them open frames. */
+/** The keys that all nodes of a cluster share. The first key encrypts outgoing frames, and any of the keys can decrypt incoming frames. */
 export class ClusterKeys implements Keyring {
   readonly receiversMax: number = receiversMax;
   readonly #sealing: SharedKey | undefined;

@@ -10,7 +10,7 @@ export type PublicKeys = Readonly<Record<NodeId, KeyMaterial>>;
 
 interface Agreed {
   readonly material: KeyMaterial;
-  /** Undefined if the material is not a key. */
+  /** The key that this node shares with the peer; undefined if `material` is not a valid public key. */
   readonly key: SharedKey | undefined;
 }
 

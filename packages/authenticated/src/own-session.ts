@@ -2,7 +2,10 @@ import type { KeyObject } from 'node:crypto';
 import { sealContent } from './sealed-frame.ts';
 import type { SharedKey } from './shared-key.ts';
 
-/** A session in which this process seals frames. It has its own key, and ends after a maximum number of frames. */
+/**
+ * A session in which this process seals (encrypts and authenticates) its frames. Each session has its own key, and ends after a maximum number of
+ * frames.
+ */
 export class OwnSession {
   readonly #keyId: number;
   readonly #session: Uint8Array;

@@ -11,14 +11,14 @@ const challengeMsMax = 10_000;
 const responsesMax = 8;
 const responseMs = 25;
 
-/** A session that claims to belong to a peer. */
+/** A session in which frames arrive. Its handshake names `peer` as the sender, which is unproven until the peer answers a challenge. */
 export interface PeerSession {
   readonly name: string;
   readonly key: KeyObject;
   /** The id of the shared key from which `key` is derived. */
   readonly keyId: number;
   readonly peer: PeerState;
-  /** Set once the session is proven to belong to a running peer process. */
+  /** Detects frames that arrive twice. It is set once the session is proven to belong to a running peer process. */
   window?: ReplayWindow;
 }
 
@@ -76,7 +76,10 @@ export class PeerState {
     return true;
   }
 
-  /** Returns true if another response may be sent. The limit is 40 responses per second, in bursts of up to 8. */
+  /**
+   * Returns true if this node may answer another challenge of this peer, and counts that response. The limit is 40 responses per second, in bursts of
+   * up to 8.
+   */
   mayRespond(now: number): boolean {
     const earned = Math.floor((now - this.#respondedAt) / responseMs);
     this.#responses = Math.min(responsesMax, this.#responses + earned);
@@ -108,7 +111,10 @@ export class PeerState {
     return { frames, gone: held.length - frames.length };
   }
 
-  /** The memory that the waiting frames take. A single larger frame counts as the limit, because all of its receivers share it. */
+  /**
+   * The memory that the waiting frames take, in bytes. A frame above `heldBytesMax` counts only as `heldBytesMax`, because the queues of all its
+   * receivers share one copy of it.
+   */
   get heldBytes(): number {
     return Math.min(this.#heldBytes, heldBytesMax);
   }

@@ -3,7 +3,7 @@ import type { NodeId, NodeInfo } from '@paxakos/core/contracts';
 import { type PeerSession, PeerState } from './peer-state.ts';
 import { ReplayWindow } from './replay-window.ts';
 
-/** Twice the maximum number of clients of a member. */
+/** The maximum number of peers in the table. It is twice the number of clients that a member can serve. */
 const peersMax = 8_192;
 /** The maximum size of the frames that wait for all peers together. Beyond it, the peer that has waited longest loses its frames. */
 const heldBytesMax = 64 * 1024 * 1024;
@@ -69,8 +69,8 @@ export class PeerTable {
   }
 
   /**
-   * Replaces a peer's previous session with a proven one. Frames whose counter is at most `floor` are refused, because they were sealed
-   * before the proof.
+   * Makes `session` the proven session of its peer, and forgets the previous one. `floor` is the counter of the frame that has proven the session.
+   * Frames with a counter up to `floor` are refused, because they are not newer than that proof.
    */
   adopt(session: PeerSession, floor: number): void {
     const { peer } = session;

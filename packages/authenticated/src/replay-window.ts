@@ -1,5 +1,8 @@
 const wordBits = 32;
-/** The window has one additional word, so that the newest word never contains bits of the oldest numbers. */
+/**
+ * The number of 32-bit words in the ring buffer of seen numbers. That is one more than the window needs, so that the newest and the oldest numbers
+ * never share a word.
+ */
 const words = 257;
 /** The size of the window. A number is too old if it is at least this far below the newest number. */
 export const windowSize: number = (words - 1) * wordBits;

@@ -29,10 +29,13 @@ const gcm = { authTagLength: tagBytes };
 /** The maximum number of bytes that sealing adds to a data frame. */
 export const overheadBytes: number = headBytes + 1 + receiversMax * receiverBytes + tagBytes;
 
-/** The first byte of a frame of core. No version of a sealed frame begins with it. */
+/** The first byte of a plain frame, as `@paxakos/core` sends it without this wrapper. No version of a sealed frame begins with this byte. */
 const unsealedStart = 0x50;
 
-/** Returns the version of a frame that a newer release has sealed, `'unsealed'` for a frame of core, and otherwise `undefined`. */
+/**
+ * Identifies a frame that this node cannot read. Returns its version if a newer release has sealed it, `'unsealed'` if it is a plain frame without
+ * encryption, and otherwise `undefined`.
+ */
 export function otherFormatOf([first = 0]: Uint8Array): number | 'unsealed' | undefined {
   if (first === unsealedStart) return 'unsealed';
   const kind = 0x10 | (first & 0x0f);

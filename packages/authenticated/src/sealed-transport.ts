@@ -91,7 +91,8 @@ export class SealedTransport implements AuthenticatedTransport {
     this.#parts = parts;
     inner.onTrouble?.((trouble) => {
       if (trouble.isUnprotected === true) return;
-      // A new connection also clears a refusal that this wrapper has reported. If the refusal recurs, it is reported again.
+      // A new connection of the inner transport also clears the `refused` trouble that this wrapper has reported for the peer. If the wrapper refuses
+      // the peer again, it reports that again.
       if (trouble.type !== 'reconnected' || !this.#trouble.reconnected(trouble.peer)) this.#trouble.report(trouble);
     });
   }
@@ -317,7 +318,10 @@ export class SealedTransport implements AuthenticatedTransport {
     this.#setReady(peer, now);
   }
 
-  /** Called when the peer knows this node's session, or will know it from the handshake that this node has just sent. */
+  /**
+   * Marks the peer as ready, and sends the frames that were queued for it. Call this when the peer knows this node's session, or will know it from
+   * the handshake that this node has just sent.
+   */
   #setReady(peer: PeerState, now: number): void {
     peer.isReady = true;
     for (const frame of this.#peers.takeHeld(peer, now)) this.#sendSealed([peer], frame);
@@ -348,7 +352,7 @@ export class SealedTransport implements AuthenticatedTransport {
 interface Opened {
   readonly key: KeyObject;
   readonly session: PeerSession | undefined;
-  /** The sender, if it is proven. */
+  /** The id of the sender, if a key that only two nodes share or the inner transport proves it. */
   readonly sender: NodeId | undefined;
 }
 

@@ -29,7 +29,8 @@ export class SharedKey {
     this.#secret = secret;
     this.#scope = createHash('sha256').update(scope).digest();
     this.id = this.#derive('id', '', 4).readUInt32BE();
-    // Each MAC is a single block, so AES is a sufficient pseudorandom function. Chaining would have no benefit.
+    // This cipher computes the MAC in a session id. Its input is always a single block, so plain AES (ECB) is a sufficient pseudorandom function.
+    // Chaining blocks would have no benefit.
     this.#mac = createCipheriv('aes-256-ecb', this.#derive('mark', '', 32), null).setAutoPadding(false);
   }
 

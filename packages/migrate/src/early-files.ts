@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { StorageError } from '@paxakos/core/contracts';
 
-// Segments have the layout in docs/format.md of storage-fs. A snapshot has no blocks, and the checksum in its header also covers its data.
+// Reads the files of the early storage format, which `migrate` converts. Segments have the layout in docs/format.md of storage-fs. Snapshots differ
+// from that layout: they have no blocks, and the checksum in the header also covers the data.
 
 /** The content of a directory: its latest snapshot, and the records that follow it. */
 export interface EarlyFiles {

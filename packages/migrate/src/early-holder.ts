@@ -63,8 +63,8 @@ function exists(pid: number): boolean {
 }
 
 /**
- * Returns true if a process has locked the file `lock`. A node did so if the program `flock` was installed. This also detects a node in another
- * container.
+ * Returns true if a process has locked the file `lock` in the directory. A node of the early release held that lock if the program `flock` was
+ * installed. Unlike a process id, the lock also reveals a node in another container.
  */
 async function isLocked(directory: string): Promise<boolean> {
   const file = await open(join(directory, 'lock'), 'r').catch(() => undefined);

@@ -8,7 +8,7 @@ interface EarlyClaim {
   token?: number;
 }
 
-/** The frozen early table. */
+/** The lease table as the early release stored it in a snapshot. */
 export interface EarlyFrozenLeases {
   readonly last: number;
   readonly claims: readonly EarlyClaim[];
@@ -36,7 +36,7 @@ export interface EarlyLeaseEntry extends EarlyClaim {
 
 export const leaseTypes: readonly string[] = ['lease/take', 'lease/extend', 'lease/release', 'lease/clear'];
 
-/** The fields with which a lease entry of any type has no effect on today's table. */
+/** The fields that make a lease entry of any type a no-op on today's lease table. */
 export const noEffect: object = { session: '', claims: [], renewal: 0 };
 
 const claimsMax = 65_536;
@@ -61,7 +61,7 @@ export class EarlyLeases {
     return this.#claims.size;
   }
 
-  /** Applies an entry. Returns the fields with which an entry of the same type has the same effect on today's table. */
+  /** Applies an early lease entry to this table. Returns the fields that an entry of the same type needs to have the same effect on today's table. */
   apply(entry: EarlyLeaseEntry): object {
     const leaseQueue = this.#queues.get(entry.name) ?? [];
     if (entry.type === 'lease/take') return this.#take(entry, leaseQueue);
@@ -76,7 +76,9 @@ export class EarlyLeases {
     return fields;
   }
 
-  /** Returns the content in today's format. The new cluster counts each duration from its start, so no lease ends early. */
+  /**
+   * Returns this table in today's format. The new cluster counts the full duration of each lease from the cluster's start, so no lease ends early.
+   */
   freeze(): FrozenLeases {
     const all = [...this.#claims.values()];
     const sessions = all.map(({ session, holder, durationMs, extension }) => ({
@@ -111,7 +113,8 @@ export class EarlyLeases {
   }
 
   #add(early: EarlyClaim): Claim {
-    // The table never uses a number twice. The id of an early claim had to be unique only for its lease.
+    // The extension number makes a unique session id, because the table never uses a number twice. An early claim's id was unique only within its
+    // lease, so if the id is taken, the claim uses the session id instead.
     const session = `early/${early.extension}`;
     const claim = { ...early, session, id: this.#claims.has(early.claim) ? session : early.claim };
     const leaseQueue = this.#queues.get(claim.name) ?? [];

@@ -19,7 +19,7 @@ export interface EarlySnapshot {
   readonly round: RoundNum;
   readonly state: Uint8Array;
   readonly incarnations: Incarnations;
-  /** The last round that may be proposed. */
+  /** The last round that a leader could propose after applying the log up to `round`. */
   readonly reach: RoundNum;
   readonly epochs: readonly Epoch[];
 }
@@ -53,7 +53,7 @@ export class EarlyNode {
   cluster = '';
   id: NodeId = '';
   incarnation = '';
-  /** Undefined if the node has never learned of a founding. */
+  /** The members with which the cluster was founded; undefined if the node has never learned of the founding. */
   founding: Founding | undefined;
   snapshot: EarlySnapshot | undefined;
   /** The last vote in each round after the snapshot. */
@@ -92,7 +92,8 @@ export class EarlyNode {
     const incarnations = this.#incarnations();
     const reach = reader.varint();
     const epochs = this.#list(() => ({ from: reader.round(), ...this.#founding() }));
-    // Participation, the promise and the greatest number no longer matter, because the old cluster never runs again.
+    // Skip the node's participation, its promise and its greatest coordination number. They no longer matter, because the old cluster never runs
+    // again.
     if (reader.u8() === 2) reader.round();
     for (let left = 2; left > 0; left -= 1) if (reader.boolean()) this.#number();
     this.#list(() =>

@@ -28,7 +28,7 @@ export interface EarlyStateFactory {
   thaw(frozen: never): EarlyState;
 }
 
-/** Today's lease table refuses to open more sessions than this, but can be restored with more. */
+/** Today's lease table refuses entries that would open more sessions than this. A table that is restored from a frozen one may have more. */
 const sessionsMax = 4_096;
 const tableRemedy =
   "freeze() must contain the result of the table's freeze(), in plain objects or arrays, and thaw() must restore it";
@@ -38,7 +38,10 @@ export class ReplayedState {
   readonly #factory: EarlyStateFactory;
   readonly #tables: ReadonlyMap<TablePath, EarlyLeases>;
   #state: EarlyState;
-  /** True if today's table lags behind the early one, because it could not take all claims. */
+  /**
+   * True if the lease table in `#state` lacks entries, because the early table has had more claims than `sessionsMax`. `#catchUp` then replaces that
+   * table.
+   */
   #isBehind = false;
   members: readonly NodeInfo[] = [];
   concurrency = 0;

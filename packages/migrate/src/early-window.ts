@@ -14,7 +14,7 @@ export class EarlyWindow {
     this.#reach = reach;
   }
 
-  /** The epochs of all rounds that may have been proposed after the last applied one. The first one governs the next round. */
+  /** The sets of voters for all rounds that may have been proposed after the last applied one. The first set votes in the next round. */
   get epochs(): readonly Epoch[] {
     return this.#epochs;
   }
@@ -38,7 +38,7 @@ export class EarlyWindow {
     while ((this.#epochs[1]?.from ?? Number.POSITIVE_INFINITY) <= round + 1) this.#epochs.shift();
   }
 
-  /** Returns the members that have ever started. Until these are a majority of `members`, the previous voters remain. */
+  /** Returns the voters: those of `members` that have ever started. If they are no majority of `members`, returns the previous voters instead. */
   votersAmong(members: readonly NodeInfo[]): readonly NodeInfo[] {
     const met = members.filter(({ id }) => this.#incarnations.has(id));
     return met.length >= majorityOf(members.length) ? met : (this.#epochs.at(-1) as Epoch).members;

@@ -5,8 +5,8 @@ import type { RecoveredState } from './recover-state.ts';
 const sectionTypes = { image: 1, state: 4, end: 5 } as const;
 
 /**
- * Yields a backup from which founders continue. It has version 1 of the snapshot format, which every later release reads. Founders take only
- * the name of the cluster, the round and the state from a backup, so the other fields are blank.
+ * Yields a backup from which the founders of the new cluster start. It has version 1 of the snapshot format, which every later release reads.
+ * Founders take only the name of the cluster, the round and the state from a backup, so the other fields are blank.
  */
 export function* encodeBackup({ cluster, round, parts }: RecoveredState): Generator<Uint8Array> {
   yield Uint8Array.of(0x50, 0x58, 0x53, 0x97, 1);

@@ -18,7 +18,10 @@ import type { RecoveredState } from './recover-state.ts';
 
 type NameMembers = LogEntry<'paxakos/migrate', { members: readonly NodeInfo[] }>;
 
-/** A placeholder for the application's state. The codec supplies the encoded state, so that the founders share one copy of it. */
+/**
+ * An empty placeholder for the application's state. When a founder stores a snapshot, its codec returns the already encoded state instead, so all
+ * founders share one copy of that state.
+ */
 interface Carrier {
   apply(entry: NameMembers, context: ApplyContext): void;
   freeze(): null;
@@ -26,7 +29,10 @@ interface Carrier {
 
 type Founder = PaxakosNode<NameMembers, Carrier>;
 
-/** The nodes run in this process, so only a disk that hangs can make a step take this long. */
+/**
+ * The time limit for each step of the founding, in milliseconds. The nodes run in this process, so only a disk that hangs can make a step take this
+ * long.
+ */
 const stepMsMax = 600_000;
 
 /** Founds a cluster with a state, and stops it again. Each voter then has a directory with a snapshot of the state. */
@@ -37,7 +43,7 @@ export async function foundCluster(recovered: RecoveredState, directoryOf: (id: 
   try {
     for (const { id } of voters) nodes.push(await startFounder(recovered, id, network, directoryOf(id)));
     await until(nodes, (node) => node.participation.type === 'active' && node.round >= round);
-    // Add the remaining members now. A member that has never started must not count for majorities, so it could not be a founder.
+    // Add the members that have never started now. They could not be founders, because such a member must not count for majorities.
     if (JSON.stringify(members) !== JSON.stringify(voters)) {
       const commit = await (nodes[0] as Founder).append({ id: 'members', type: 'paxakos/migrate', members });
       await until(nodes, (node) => node.round >= commit.round);

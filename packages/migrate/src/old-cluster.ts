@@ -9,22 +9,34 @@ import {
   type Vote,
 } from './early-node.ts';
 
-/** The entry that the migration applies in a round. `entry` is undefined if no directory has one. */
+/**
+ * The entry that the migration applies in a round. `entry` is undefined if no directory has one. `isRecorded` is true if a directory records its
+ * commit.
+ */
 export interface Choice {
   readonly entry: Uint8Array | undefined;
   readonly isRecorded: boolean;
 }
 
-/** The directories of one cluster. Together, they replace the promises that a new leader would collect (rule P5). */
+/**
+ * The directories of the old cluster. The migration reads the votes in them as a new Paxos leader reads the promises of the voters, to find every
+ * entry that may be committed (rule P5).
+ */
 export class OldCluster {
   readonly name: string;
   readonly founding: Founding;
-  /** The latest snapshot. Every directory still has all its votes for later rounds. */
+  /**
+   * The latest snapshot in any directory. No directory has compacted a later round, so each still has all its votes for the rounds after this
+   * snapshot.
+   */
   readonly snapshot: EarlySnapshot | undefined;
   /** The last round of which any directory has an entry, or 0. */
   readonly lastRound: RoundNum = 0;
   readonly #nodes: readonly EarlyNode[];
-  /** All nodes, including those that know no founding. Such a node has never voted, so it counts as a voter that has accepted nothing. */
+  /**
+   * All nodes, including those that never learned of the cluster's founding. Such a node has never voted, so it counts as a voter that has accepted
+   * nothing.
+   */
   readonly #witnesses: readonly EarlyNode[];
   readonly #covered = new Set<Epoch>();
 
@@ -54,7 +66,10 @@ export class OldCluster {
     }
   }
 
-  /** Returns the entry of a round. If any entry was committed in this round, it is this one, even if no directory records the commit. */
+  /**
+   * Returns the entry of a round: the one whose commit a directory records, or else the accepted entry with the highest number. If the old cluster
+   * committed any entry in this round, the result is that entry.
+   */
   choose(round: RoundNum, epoch: Epoch): Choice {
     let committed: Uint8Array | undefined;
     let highest: Vote | undefined;
@@ -73,7 +88,10 @@ export class OldCluster {
     return { entry: highest?.entry, isRecorded: false };
   }
 
-  /** Throws if the missing voters of an epoch are a majority. They could have committed entries that none of the given directories contains. */
+  /**
+   * Throws if the voters of `epoch` whose directories are missing form a majority. They could have committed entries that none of the given
+   * directories contains.
+   */
   checkCovered(round: RoundNum, epoch: Epoch): void {
     if (this.#covered.has(epoch)) return;
     const voters = epoch.members.map(({ id }) => id);
@@ -97,7 +115,7 @@ export class OldCluster {
   }
 }
 
-/** The incarnations of the founders are random, so they identify a cluster. */
+/** Returns a text that identifies a node's cluster: its name, and the incarnations of its founders, which are random ids. */
 function identityOf({ cluster, founding }: EarlyNode): string {
   return JSON.stringify([cluster, [...(founding?.incarnations.values() ?? [])].sort()]);
 }

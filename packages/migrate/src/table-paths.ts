@@ -21,7 +21,10 @@ export function valueAt(frozen: unknown, path: TablePath): unknown {
   return path.reduce((value: unknown, key) => (isObject(value) ? value[key] : undefined), frozen);
 }
 
-/** Returns a copy in which the object at `path` has these fields. Its other fields stay, because `freeze` may have added its own. */
+/**
+ * Returns a copy of `frozen` in which `fields` are assigned to the object at the path. That object's other fields stay, because the application's
+ * `freeze` may have added its own.
+ */
 export function withFields(frozen: unknown, [key, ...rest]: TablePath, fields: object): unknown {
   if (key === undefined) return { ...(frozen as object), ...fields };
   const copy = Array.isArray(frozen) ? [...(frozen as unknown[])] : { ...(frozen as object) };

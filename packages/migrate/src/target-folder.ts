@@ -32,7 +32,10 @@ export class TargetFolder {
     return new TargetFolder(path, from[0]);
   }
 
-  /** Lets `write` fill the folder, unless an earlier run has done so with the same `receipt`. Resolves to false in that case. */
+  /**
+   * Lets `write` fill the folder, and resolves to true. `receipt` describes the result, and is stored in the folder. If an earlier run has stored the
+   * same receipt, writes nothing, and resolves to false.
+   */
   async fill(receipt: string, write: (folder: string) => Promise<void>): Promise<boolean> {
     const parent = dirname(this.path);
     await makeDirectory(parent);

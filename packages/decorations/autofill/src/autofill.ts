@@ -122,9 +122,10 @@ class GapFiller implements Autofill {
     const first = this.#gaps[0]?.from;
     this.#gaps = gaps;
     if (gaps.length === 0 || this.#isFilling) return;
-    // Failed attempts lengthen the wait beyond one delay. A change in the first gap cuts that longer wait short.
+    // Keep the scheduled check if there were gaps already. The exception: failed attempts have lengthened the wait beyond one delay, and the first
+    // gap has now changed. The longer wait is then cut short.
     if (first !== undefined && (this.#delays <= 1 || gaps[0]?.from === first)) return;
-    // Waits for the end of the burst, so that all gaps of the burst are filled together.
+    // Gaps often appear in bursts. Wait briefly for further gaps, so that all of them are filled together.
     this.#before = undefined;
     this.#wait(burstShare);
   }

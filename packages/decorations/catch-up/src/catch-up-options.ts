@@ -60,7 +60,7 @@ export interface CatchUpOptions<S = never> {
   readonly snapshotBytesMax?: number;
 }
 
-/** The options with every default filled in. `given` names those that the user has set. */
+/** The options with every default filled in. `given` lists the names of the options that the user has set. */
 export type CheckedCatchUpOptions = Required<CatchUpOptions<never>> & { readonly given: readonly string[] };
 
 /** The names of the duration options. */

@@ -78,8 +78,8 @@ function install(host: Host, options: CheckedCatchUpOptions): CatchUp {
   const { signal, uses } = host;
   const exchange = new SnapshotExchange(host, options);
   const { verify } = uses;
-  // The state must be confirmed in a round after the snapshot's, because it could have been damaged between its last comparison and the
-  // snapshot.
+  // Serve a snapshot only once `verify` has compared this node's state in a round after the snapshot's round. An earlier comparison is not enough,
+  // because the state could have been damaged between that comparison and the snapshot.
   if (verify !== undefined) exchange.vet(({ round }) => verify.mayServe?.(round) ?? verify.confirms(round + 1));
   return {
     get isCatchingUp() {

@@ -28,7 +28,7 @@ export class KnownPeers {
     }
   }
 
-  /** Remembers the current members: a member that is removed later may still have a state. */
+  /** Remembers the current members, because a member that is removed later may still be able to serve a snapshot. */
   addMembers(): void {
     const { all } = this.#node.members;
     if (this.#members === all) return;
@@ -40,7 +40,8 @@ export class KnownPeers {
     const all = new Map<NodeId, NodeInfo>(this.#others);
     const { id: self, leader, members } = this.#node;
     if (leader !== undefined && !all.has(leader)) all.set(leader, { id: leader });
-    // Prefers the address in the log, because an address from a message may be outdated. But the log may lack an address.
+    // Prefer a member's address in the log, because an address from a message may be outdated. If the log has no address for the member, keep the one
+    // from the message.
     for (const member of members.all)
       if (member.address !== undefined || !all.has(member.id)) all.set(member.id, member);
     all.delete(self);

@@ -101,7 +101,8 @@ export class SnapshotExchange {
     this.#snapshotNeed.check();
     this.#knownPeers.addMembers();
     void this.#startIfNeeded();
-    // Evaluates all duration options while there is a state, so that their latest values remain available if the state is lost.
+    // An option that is a function of the state keeps its last value if the state is lost. So evaluate all duration options at each check, to keep
+    // these values up to date.
     for (const time of Object.values(this.#times)) time();
     return this.#times.checkMs();
   }

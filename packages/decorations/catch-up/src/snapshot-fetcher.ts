@@ -16,14 +16,14 @@ import { isWorthLeaving, TransferPace } from './transfer-pace.ts';
 
 /** If this many requests in a row go unanswered, the node asks another peer. */
 const silencesMax = 4;
-/** After this many `pending` answers, the node asks another peer. */
+/** A peer answers `pending` while it prepares a snapshot. After this many such answers, the node asks another peer. */
 const pendingMax = 30;
 /**
- * The same limit for a peer whose speed is only being measured. It is low, because the transfer pauses meanwhile. The snapshot may be ready at the
- * next measurement.
+ * Replaces `pendingMax` if this node asks a peer for a snapshot only to measure that peer's speed. The limit is low, because the running transfer
+ * pauses meanwhile. The peer's snapshot may be ready at the next measurement.
  */
 const comparedPendingMax = 2;
-/** An answer to `find` that takes longer than this many milliseconds is not counted as a round trip. */
+/** If a peer takes longer than this many milliseconds to answer a `find` request, the answer is left out of the round-trip estimate. */
 const tripMsMax = 5_000;
 
 /** The progress of a snapshot transfer. */
@@ -86,8 +86,8 @@ export class SnapshotFetcher {
   readonly #blamed = new Set<NodeId>();
   #nonce = 0;
   /**
-   * The recent `find` requests, for measuring round trips. `host.pace` is not enough: the only peer with a state may be the slowest peer, or may
-   * not be a member.
+   * The recent `find` requests and their send times, from which this class measures round trips. The node's general estimate (`host.pace`) is not
+   * enough: the only peer with a state may be the slowest peer, or may not be a member.
    */
   #searches: readonly { readonly nonce: number; readonly at: number }[] = [];
   readonly #trip = new Estimate();
@@ -126,7 +126,10 @@ export class SnapshotFetcher {
     this.#transfer = undefined;
   }
 
-  /** Asks all known nodes once, and tries up to three offers. Returns true if a snapshot was installed. */
+  /**
+   * Asks all known nodes once whether they can serve a snapshot, and tries to fetch it from up to three of them. Returns true if a snapshot was
+   * installed.
+   */
   async attempt(): Promise<boolean> {
     const offers = await this.#offers();
     for (const offer of offers.slice(0, 3)) {
@@ -141,8 +144,8 @@ export class SnapshotFetcher {
   }
 
   /**
-   * Returns the offers, the best one first. Peers that hold the partly fetched snapshot come first, followed by those with the latest
-   * rounds.
+   * Asks all known peers for a snapshot, and returns their offers, the best one first. Peers that hold the partly fetched snapshot come first,
+   * followed by the peers with the latest rounds.
    */
   async #offers(): Promise<readonly Offer[]> {
     const { knownPeers, answerMs, host, mailbox, neededRound, send } = this.#parts;
@@ -179,7 +182,8 @@ export class SnapshotFetcher {
     const fit = offers.filter(({ peer }) => !this.#blamed.has(peer.id));
     if (fit.length === 0) this.#blamed.clear();
     const transfer = this.#transfer;
-    // After a restart, a peer no longer mentions this snapshot in its offer, but may still have it in its storage.
+    // The peer of the unfinished transfer counts as having its snapshot. After a restart, that peer no longer mentions the snapshot in its offer, but
+    // may still have it in its storage.
     const has = ({ held, peer }: Offer): boolean =>
       sameName(held, transfer?.incoming.name) || peer.id === transfer?.peer;
     return (fit.length > 0 ? fit : offers)
@@ -212,7 +216,9 @@ export class SnapshotFetcher {
     return undefined;
   }
 
-  /** Returns `undefined` if this node cannot use the snapshot. */
+  /**
+   * Returns the source that a peer's `opened` message describes, or `undefined` if the snapshot is too old or empty, or has an invalid chunk size.
+   */
   #sourceOf(
     peer: NodeInfo,
     { chunkBytes, name }: Extract<CatchUpMessage, { type: 'opened' }>,
@@ -257,8 +263,9 @@ export class SnapshotFetcher {
   }
 
   /**
-   * Fetches the missing chunks. Returns true once the snapshot is installed, false if that fails, or a much faster source. If the peer has
-   * stopped answering, the transfer can be continued later.
+   * Fetches the missing chunks from `source`. Returns true once the snapshot is installed, and false if the transfer or the installation fails. If
+   * another peer turns out to be much faster, returns that peer's source instead. If the peer has only stopped answering, a later call can continue
+   * the transfer.
    */
   async #fetch(source: Source): Promise<Source | boolean> {
     const { answerMs, chunksInFlightMax, host, mailbox, onProgress, send } = this.#parts;
@@ -315,7 +322,10 @@ export class SnapshotFetcher {
     return this.#isInstalled(peer, transfer);
   }
 
-  /** Measures up to two other peers, and returns one that is much faster. The current transfer keeps its progress meanwhile. */
+  /**
+   * Measures the speed of up to two other peers. Returns the source of one that is much faster than `present`, or `undefined`. The current transfer
+   * keeps its progress meanwhile.
+   */
   async #fasterSource(present: Source, rate: number, bytesLeft: number): Promise<Source | undefined> {
     const others = (await this.#offers()).filter(({ peer }) => peer.id !== present.peer.id);
     for (const { peer } of others.slice(0, 2)) {
@@ -326,15 +336,16 @@ export class SnapshotFetcher {
       if (source === undefined) continue;
       const other = { rate: await this.#rateOf(source), bytesLeft: source.name.length };
       if (!isWorthLeaving({ rate, bytesLeft }, other)) continue;
-      // A measurement discards its chunks, while a transfer also thaws them. This node may be the bottleneck, so measure the current peer in the
-      // same way.
+      // `rate` comes from the real transfer, in which this node also decodes the chunks, and may itself be the bottleneck. `#rateOf` only discards
+      // them. For a fair comparison, measure the current peer with `#rateOf` too.
       if (isWorthLeaving({ rate: await this.#rateOf(present), bytesLeft }, other)) return source;
     }
     return undefined;
   }
 
   /**
-   * Measures a peer: fetches and discards 1, 2, 4, … chunks, and returns the best rate. A full window at once would clog a slow link of this node.
+   * Returns the best rate that a peer achieves, in bytes per millisecond. Fetches and discards 1, 2, 4, … chunks, because `chunksInFlightMax` chunks
+   * at once would clog this node's link if that link is slow.
    */
   async #rateOf({ chunkBytes, name, peer }: Source): Promise<number> {
     const { answerMs, chunksInFlightMax, host, send } = this.#parts;

@@ -5,8 +5,8 @@ import type { SnapshotName } from './catch-up-message.ts';
 const sampleBytes = 512;
 
 /**
- * Returns the name of a snapshot. The name depends only on the beginning and the end of the snapshot. That is enough, because the
- * beginning identifies the node that took the snapshot, and the end contains a checksum of all its bytes.
+ * Returns the `SnapshotName` that identifies a snapshot: its round, its length and a hash. The hash covers only the beginning and the end of the
+ * snapshot. That is enough, because the beginning identifies the node that took the snapshot, and the end contains a checksum of all its bytes.
  */
 export async function snapshotName(snapshot: StoredSnapshot): Promise<SnapshotName> {
   const { bytesLength, round } = snapshot;

@@ -9,8 +9,8 @@ export class SnapshotNeed {
   readonly #stalledMs: () => number;
   #listener = (): void => {};
   /**
-   * `round`: a round whose entry this node lacks and no peer retains. `retained`: the first round whose entry a peer still
-   * retains.
+   * Set by the last `stranded` event. `round` is a round whose entry this node lacks and no peer retains. `retained` is the first round whose entry a
+   * peer still retains.
    */
   #stranded: { readonly round: RoundNum; readonly retained: RoundNum } | undefined;
   #stalledIn: RoundNum | undefined;

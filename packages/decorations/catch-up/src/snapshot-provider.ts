@@ -97,7 +97,8 @@ export class SnapshotProvider {
     if (!this.#canServe(atLeast)) return this.#refuse(peer, nonce);
     const held = this.#suitable(atLeast, resume);
     if (held !== undefined) return this.#offer(peer, nonce, held);
-    // Even if this peer is refused, a snapshot is still prepared below, because all the waiting peers may be gone by now.
+    // If too many peers are waiting, refuse this one. Still prepare a snapshot below, because that empties `#waiting`, whose peers may all be gone by
+    // now.
     if (this.#waiting.size >= peersMax && !this.#waiting.has(peer.id)) this.#refuse(peer, nonce);
     else {
       this.#waiting.set(peer.id, { peer, nonce, atLeast });
@@ -121,8 +122,8 @@ export class SnapshotProvider {
   /** Returns true if this node is as up to date as it can get, so that it can serve snapshots. */
   #canServe(atLeast: number): boolean {
     const { node, signal } = this.#parts.host;
-    // A node that is cut off or stalled serves too, because it may have the only state from which a majority can recover. A stalled node may need
-    // that majority to fill its gap.
+    // A node that is cut off, or that lags without making progress (stalled), serves too. It may have the only state from which a majority can
+    // recover. A stalled node may itself need that majority to fill the gap in its log.
     const isUpToDate = ['following', 'leading', 'cutOff'].includes(node.status) || this.#parts.isStalled?.() === true;
     return isUpToDate && node.round >= atLeast && !signal.aborted;
   }

@@ -1,13 +1,13 @@
 /** The speed of a transfer is first checked after this many milliseconds. No other peer is tried if the transfer will end within twice this time. */
 const patienceMs = 5_000;
-/** Another peer must be this many times as fast. A smaller difference may be noise. */
+/** A transfer switches to another peer only if that peer is more than this many times as fast. A smaller difference may be noise. */
 const fasterMin = 3;
 
 /** Decides when a slow transfer should measure the speed of other peers. Rates are bytes per millisecond. */
 export class TransferPace {
   /**
-   * The time until the next measurement. It doubles each time, so that measurements cost little, and a transfer ends even if the fastest peer keeps
-   * changing.
+   * The waiting time after which the speed is checked next. It doubles with each measurement of other peers, so that these measurements cost little,
+   * and a transfer ends even if the fastest peer keeps changing.
    */
   #patienceMs = patienceMs;
   #waitedMs = 0;

@@ -39,8 +39,9 @@ export class AppendRouter {
     this.onChange(() => {
       if (host.likelyLeader.lastBid === this.lastBid) return;
       this.lastBid = host.likelyLeader.lastBid;
-      // Local appends that still wait would make this node depose the new leader. After `stepDown`, they go to that leader instead. The call is
-      // deferred, because new appends reach the protocol only in a microtask.
+      // Another node may have bid for leadership. Appends that still wait on this node would make it bid too, and depose the new leader. `stepDown`
+      // ends their attempts, so that they go to that leader instead. The call is deferred, because new appends reach the protocol only in a
+      // microtask.
       realTime.queueMicrotask(() => {
         if (this.#localAttempts > 0 && choose === undefined && !this.isLocal) host.stepDown();
       });
@@ -61,7 +62,8 @@ export class AppendRouter {
   get isLocal(): boolean {
     const { status } = this.#host.node;
     if (status === 'failed' || status === 'stopped' || this.#host.isExiled === true) return true;
-    // The likely leader does not show this node's own bid, so `leader` may name a candidate that has already lost to this node.
+    // Check this node's own bid first. `host.likelyLeader` does not reflect that bid, so `leader` may name a candidate that has already lost to this
+    // node.
     return this.#choose === undefined && (this.#leadsOrBids || this.leader === undefined);
   }
 
@@ -99,8 +101,9 @@ export class AppendRouter {
   }
 
   /**
-   * Returns any other member if this node has just restarted, and has not seen the leader yet. That member appends the entry or names the
-   * leader. If this node appended the entry itself, it would depose a healthy leader.
+   * Guesses a destination if this node has just restarted, and has not seen the leader yet. Returns the other members in round robin, or `undefined`
+   * if no guess is needed. The chosen member appends the entry or names the leader. If this node appended the entry itself, it would depose a healthy
+   * leader.
    */
   #guess(): Destination | undefined {
     if (!this.#mayGuess) return undefined;

@@ -1,7 +1,7 @@
 import type { AppendError, Clock } from '@paxakos/core/contracts';
 import { DueQueue } from '@paxakos/core/plugin-kit';
 
-/** The number of attempts that may begin after an attempt was interrupted. */
+/** The size to which the window shrinks when an attempt is interrupted, usually by a change of leader. Only this many new attempts may then begin. */
 const attemptsMin = 128;
 
 /** The estimated memory that a waiting append takes in addition to its entry, in bytes. */
@@ -20,7 +20,7 @@ export interface WaitingAppend {
   fail(error: AppendError): void;
 }
 
-/** The end of an attempt. It is `'interrupted'` if the append needs another attempt, usually because the leader has changed. */
+/** The way in which an attempt has ended. It is `'interrupted'` if the append needs another attempt, usually because the leader has changed. */
 export type AttemptEnd = 'committed' | 'interrupted' | 'refused';
 
 /**
@@ -36,7 +36,10 @@ export class AttemptWindow {
   readonly #stallMs: () => number;
   /** The waiting appends, each with the time at which it began to wait. */
   readonly #waiting = new Map<WaitingAppend, number>();
-  /** The waiting appends, the oldest first. A session ticket would expire if too many later appends took effect before it. */
+  /**
+   * The waiting appends, the oldest first. They are admitted in this order, because an append's session ticket, which prevents duplicates, expires if
+   * too many later appends take effect before that append.
+   */
   readonly #byAge = new DueQueue<WaitingAppend>((append) => this.#waiting.has(append));
   #free = Number.POSITIVE_INFINITY;
   /**
@@ -68,7 +71,7 @@ export class AttemptWindow {
     return this.#generation;
   }
 
-  /** Queues an append that could not enter. Returns a function that removes it from the queue. */
+  /** Queues an append for which `enter` has returned `undefined`. Returns a function that removes the append from the queue. */
   wait(append: WaitingAppend): () => void {
     this.#waiting.set(append, this.#clock.now());
     this.#byAge.add(append.order, append);

@@ -9,12 +9,21 @@ import {
 import { isAppendError, realTime } from '@paxakos/core/plugin-kit';
 import { overheadBytes } from './attempt-window.ts';
 
-/** Entries of at least `bulkyBytesMin` bytes wait while those in flight weigh `weightMax` (see `weightOf`). */
+/**
+ * An entry of at least `bulkyBytesMin` bytes is large. It waits while the entries in flight have a total weight of `weightMax` or more. `weightOf`
+ * derives an entry's weight from its size.
+ */
 const bulkyBytesMin = 4 * 1024;
 const weightMax = 8 * 1024 * 1024;
-/** Once this many attempts are open, small entries without a ticket pass through the gate too. The same number of small entries fills `weightMax`. */
+/**
+ * Once this many attempts are in flight or waiting, the gate also controls small entries that have no session ticket yet. Each small entry weighs at
+ * least `weightMax / busyAttemptsMin`, so this many of them close the gate.
+ */
 const busyAttemptsMin = 4_096;
-/** At most this many later appends may overtake a waiting one, because a ticket expires if 16,384 later ones take effect before it. */
+/**
+ * At most this many later appends of a session may overtake a waiting append. The reason is that the session ticket of the waiting append expires if
+ * 16,384 later appends take effect before it.
+ */
 const overtakingMax = 8_192;
 
 /** A failure with one of these codes does not indicate an outage. */
@@ -55,9 +64,12 @@ export class BulkGate implements Route {
   readonly #limits: GateLimits;
   readonly #load: GateLoad;
   readonly #waiting = new Set<GatedAppend>();
-  /** The waiting appends of each session. Without a ticket, the ordered appends count as one session, and so do the others. */
+  /**
+   * The waiting appends, by the session of their ticket. Appends without a ticket form two groups: `undefined` for the ordered appends, and
+   * `'unordered'` for the others.
+   */
   readonly #waitingOf = new Map<string | undefined, Set<GatedAppend>>();
-  /** The `dueOrder` of each scheduled call of `#advance`. A batch of commits schedules only one call. */
+  /** The arguments (`dueOrder`) of the scheduled calls of `#advance`. They prevent duplicates, so that a batch of commits schedules only one call. */
   readonly #planned = new Set<number>();
   #weight = 0;
   /** The total size of the gated entries that are waiting or in flight. */
@@ -79,10 +91,10 @@ export class BulkGate implements Route {
     const { attempts, entry, leadership, options, rounds, ticket, value } = append;
     const isOrdered = options?.ordered !== false;
     const session = ticket?.session ?? (isOrdered ? undefined : 'unordered');
-    // An append without a ticket gets one only after the gate.
+    // Only an append that has a session ticket can expire while it waits. The other appends get their tickets after the gate.
     const earlier = ticket && this.#waitingOf.get(ticket.session);
     if (earlier !== undefined) this.#releaseSession(earlier, append.order - overtakingMax);
-    // The entries of one caller keep their order. No-ops and changes of members have no value.
+    // An ordered append waits behind the waiting appends of its session. No-ops and changes of members, which have no `value`, are exempt.
     const isBehind = isOrdered && this.#waitingOf.has(session) && value !== undefined;
     const isBusy = this.#load.window.attempts >= busyAttemptsMin && ticket === undefined && value !== undefined;
     if (
@@ -119,8 +131,8 @@ export class BulkGate implements Route {
   }
 
   /**
-   * Throws an `OverloadedError` if the backlog is too large. Uses the limit and the accounting of the queue that would hold
-   * the backlog without this gate.
+   * Throws an `OverloadedError` if an entry of `bytes` bytes would make the backlog too large. Applies the limit of the queue that would hold the
+   * backlog without this gate: the queue of delegation while appends go to another node, and otherwise the append queue of core.
    */
   #checkBacklog(bytes: number): void {
     if (this.#waiting.size === 0) return;
@@ -143,7 +155,7 @@ export class BulkGate implements Route {
     if (ofSession.size === 0) this.#waitingOf.delete(gated.session);
   }
 
-  /** Throws if the attempt fails at once. */
+  /** Lets an append through the gate, and begins its attempt. Throws if the attempt fails at once. */
   #begin(gated: GatedAppend): void {
     const { append, listener } = gated;
     gated.state = 'begun';
@@ -203,8 +215,8 @@ export class BulkGate implements Route {
   }
 
   /**
-   * Begins the waiting attempts of one session up to `dueOrder`, before their tickets can expire. Each also releases the oldest waiting append,
-   * so that a busy session does not starve the others.
+   * Begins the waiting appends of one session whose `order` is at most `dueOrder`, before their session tickets can expire. With each of them, the
+   * oldest waiting append of any session begins too, so that a busy session does not starve the others.
    */
   #releaseSession(ofSession: ReadonlySet<GatedAppend>, dueOrder: number): void {
     for (const gated of ofSession) {
@@ -224,13 +236,17 @@ export class BulkGate implements Route {
   }
 }
 
-/** Recognises the entries of locks by their type. On a member, they have no session that distinguishes them from the application's entries. */
+/**
+ * Returns true if the append carries an entry of a lock. Only the entry's type shows that: on a member, lock entries have no session of their own
+ * that distinguishes them from the application's entries.
+ */
 const isOfLock = ({ value }: RoutedAppend): boolean => String(value?.type).startsWith('lease/');
 
 /**
- * Returns the bytes that an entry counts towards `weightMax`. An entry below the size of a block counts four times, because
- * no message can overtake it. A block counts at least 1/16 of the limit, since a peer fetches only 32 blocks at once. A huge
- * entry counts at most a quarter, so that others can pass.
+ * Returns the bytes that an entry counts towards `weightMax`. The weight depends on how the entry travels. A small entry is sent in order with other
+ * messages, which cannot overtake it, so it counts four times its size. A larger entry is sent as a block, which the peer fetches separately. A peer
+ * fetches only 32 blocks at once, so a block counts at least 1/16 of the limit. A huge entry counts at most a quarter of the limit, so that other
+ * entries can pass.
  */
 function weightOf({ payload: { length } }: RoutedAppend): number {
   return Math.min(Math.max(4 * length, weightMax / busyAttemptsMin), Math.max(length, weightMax / 16), weightMax / 4);

@@ -39,11 +39,13 @@ export interface AttemptContext {
   readonly self: NodeId;
   readonly router: AppendRouter;
   readonly window: AttemptWindow;
-  /** Set only if the application has a `delegatee` function, which is the only user of these counts. */
+  /**
+   * The failed attempts for each session ticket. Set only if the application has a `delegatee` function, because only that function uses the counts.
+   */
   readonly failures: TicketFailures | undefined;
   /** The route to this node's own replica. */
   readonly local: Route;
-  /** The limit for the memory of the appends that wait for the window, in bytes. */
+  /** The limit for the memory of the appends that wait in `window`, in bytes. */
   readonly queuedBytesMax: number;
   /** Returns false if a node has recently failed to answer, or if the append cannot be sent to it. */
   reaches(peer: NodeId, append: RoutedAppend): boolean;
@@ -54,7 +56,7 @@ export interface AttemptContext {
   commitOf(round: number): Commit<unknown>;
 }
 
-/** The next step of an attempt: another hop, which is local if `destination` is `undefined`, or the error with which the attempt ends. */
+/** The next step of an attempt: the node to try next (this node if `destination` is `undefined`), or the error with which the attempt ends. */
 type NextStep = { readonly destination: Destination | undefined } | { readonly error: unknown };
 
 /**
@@ -74,9 +76,12 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
   #hasLeaderStopped = false;
   #cancelError: CancelError | undefined;
   #redirects = 0;
-  /** The delegatees that have named another leader, each with the last bid at that time. */
+  /** The nodes that have refused this append and named another leader. Each maps to the value of `router.lastBid` at the time of its refusal. */
   #refused: Map<NodeId, CoordNum | undefined> | undefined;
-  /** The generation of the window in which the current hop has begun; `undefined` if the hop does not count towards the window. */
+  /**
+   * The value that `AttemptWindow.enter` has returned for the current hop, and that `leave` needs; `undefined` if the hop does not count towards the
+   * window.
+   */
   #generation: number | undefined;
 
   /** Begins the attempt. Throws if it fails at once. */
@@ -194,8 +199,8 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
       this.#generation = generation;
       this.#soon(() => {
         if (this.#cancelError !== undefined) throw this.#cancelError('none');
-        // Keeps the redirect's destination unless it is outdated. Without a new bid, the router would choose the node that
-        // has just refused this append.
+        // After a redirect, keep its destination, unless a new bid or a failed attempt has made it outdated. Without a new bid, the router would
+        // again choose the node that has just refused this append.
         const isOutdated = router.lastBid !== lastBid || append.attempts !== attempts;
         this.#beginHop(isRedirected && !isOutdated ? destination : this.#choose(append.lastError));
       });
@@ -238,29 +243,38 @@ export class DelegatedAttempt implements Attempt, AttemptListener, ResultListene
     return isRefusal ? this.#redirect(destination, error) : { error };
   }
 
-  /** Returns the next destination after the previous one has ceased to be the likely leader. */
+  /**
+   * Returns the next step after the previous destination has ceased to be the likely leader: a new destination, or an error after too many redirects.
+   */
   #move(): NextStep {
     const destination = this.#choose(undefined);
     if (destination === undefined || this.#hasRefused(destination.peer)) return { destination: undefined };
     this.#redirects += 1;
-    // If the leader changes this often, a bid of this node would only make matters worse.
+    // After `redirectsMax` changes of leader, fail instead of appending on this node. A local append would start yet another election.
     if (this.#redirects <= redirectsMax) return { destination };
     return { error: new LostError(this.#append.isInDoubt ? 'unknown' : 'none', destination.peer) };
   }
 
-  /** Returns true if a delegatee has named another leader, and no node has bid since. It would only name that leader again. */
+  /**
+   * Returns true if `peer` has refused this append and named another leader, and no node has bid since. If asked again, `peer` would only name the
+   * same leader.
+   */
   #hasRefused(peer: NodeId): boolean {
     return this.#refused?.has(peer) === true && this.#refused.get(peer) === this.#context.router.lastBid;
   }
 
-  /** If the delegatee does not lead or cannot append, returns the next destination. Otherwise, returns the error of the attempt. */
+  /**
+   * Handles a refusal by `peer`. Returns the next destination if `peer` does not lead or cannot append. Otherwise, returns the error that ends the
+   * attempt.
+   */
   #redirect({ peer }: Destination, error: AppendError): NextStep {
     const { router, self } = this.#context;
     this.#hasLeaderStopped = error.code === 'PAXAKOS_SHUT_DOWN' && peer === router.leader;
     if (unable.has(error.code)) return { destination: undefined };
     if (error.code !== 'PAXAKOS_LOST') return { error };
     const named = (error as LostError).leader;
-    // The delegatee names the node that seems to lead. If it knows of none, or names this node, then this node's own view counts.
+    // The error names the node that `peer` takes for the leader. If it names no node, `peer` itself or this node, use the leader that this node
+    // knows.
     const leader = named === undefined || named === peer || named === self ? router.leader : named;
     this.#redirects += 1;
     if (leader === undefined || leader === self || leader === peer || this.#hasRefused(leader))

@@ -37,8 +37,8 @@ export interface DelegateeSessionParts {
 }
 
 /**
- * The maximum number of requests in flight; further ones wait in the session. And the maximum size of a message: a larger one would be sent as a
- * block, which later messages overtake.
+ * `openMax` is the maximum number of requests in flight. Further requests wait in the session. `messageBytesMax` is the maximum size of a message
+ * with several requests. Core would send a larger message as a separate block, which later messages can overtake.
  */
 const openMax = 8_192;
 const messageBytesMax = 120 * 1024;
@@ -49,7 +49,7 @@ const messageBytesMax = 120 * 1024;
 const loneBytesMin = 64 * 1024;
 /** The maximum number of times that a small request is resent. For larger requests, the limit grows in proportion to their size. */
 const resendsMax = 8;
-/** A request that was reported missing more than once is resent with each poll. One poll resends at most this many bytes. */
+/** If the peer has reported a request as missing more than once, each poll resends that request. One poll resends at most this many bytes. */
 const repeatedBytesMax = 16 * 1024;
 /** The polling interval for a large request doubles each time the request is resent, up to this many times. */
 const doublingsMax = 4;
@@ -78,12 +78,12 @@ export class DelegateeSession {
   #heardAt: number;
   /** The time at which the current wait for an answer from the peer began; `undefined` if no answer is due. */
   #awaitedSince: number | undefined;
-  /** The time until which the peer counts as gone. `#wasSilent` stays true until the peer answers. */
+  /** The time until which the peer counts as gone, because it has not answered. `#wasSilent` stays true beyond that time, until the peer answers. */
   #goneUntil = 0;
   #wasSilent = false;
   /**
-   * True from the submission of a membership change until the peer's next answer. Such a change has no ticket and cannot be
-   * resent, so it must not go to a dead peer.
+   * True from the submission of a membership change until the peer's next answer. Meanwhile, no request is sent. A membership change has no session
+   * ticket that prevents duplicates, so it cannot be sent to another node later, and must not go to a dead peer.
    */
   #mustHear = false;
 
@@ -132,7 +132,7 @@ export class DelegateeSession {
     this.#flushSoon();
   }
 
-  /** Drops a request whose appender already has the result. */
+  /** Drops a request without reporting a result, because the caller of `append` already has one. */
   forget(request: Request): void {
     request.phase = 'finished';
     this.#outbox.delete(request.id);
@@ -223,7 +223,7 @@ export class DelegateeSession {
     this.#cancels.push(request);
   }
 
-  /** The requests that were cancelled in this turn. The peer is informed at the end of the turn. */
+  /** The requests that were cancelled in this turn of the event loop. `#flush` informs the peer at the end of the turn. */
   #cancels: Request[] = [];
 
   #markInDoubt(request: Request, error: AppendError): void {
@@ -233,7 +233,10 @@ export class DelegateeSession {
     request.endsAt = this.#parts.clock.now() + this.#parts.times.cancelMs();
   }
 
-  /** Stops waiting for a request if its ticket makes another attempt safe. Returns false if the request must wait for its result. */
+  /**
+   * Ends a request with the result `'left'`, so that the entry can be sent again, and returns true. That is safe only if a session ticket prevents a
+   * duplicate. Without a ticket, or if the caller has aborted the append, returns false, and the request must wait for its result.
+   */
   #leave(request: Request, error: AppendError): boolean {
     if (request.item.ticket === undefined || request.error?.code === 'PAXAKOS_ABORTED') return false;
     this.#finish(request, { type: 'left', error });
@@ -270,7 +273,10 @@ export class DelegateeSession {
     else if (this.#awaitedSince === undefined) this.#send([]);
   }
 
-  /** Returns true if the peer may be dead. If a request were sent now, its effect could stay unknown for a long time. */
+  /**
+   * Returns true if the peer may be dead. New requests are then held back, because the effect of a request to a dead peer stays unknown for a long
+   * time.
+   */
   #isSuspect(): boolean {
     if (this.#mustHear) return true;
     const now = this.#parts.clock.now();
@@ -356,8 +362,8 @@ export class DelegateeSession {
   }
 
   /**
-   * Extends all time limits by `lateMs`, the time by which a tick is late. This process was suspended or busy for that time, so
-   * it may not have read all answers from the peer yet.
+   * Extends all time limits by `lateMs`, the time by which the poll timer has fired late. This process was suspended or busy for that time, so it may
+   * not have read all answers from the peer yet.
    */
   #extendDeadlines(lateMs: number): void {
     if (lateMs <= 0) return;
@@ -385,14 +391,15 @@ export class DelegateeSession {
       const doublings = item.payload.length < loneBytesMin ? 0 : Math.min(resends, doublingsMax);
       if (phase === 'cancelling') items.push({ type: 'cancel', id });
       if (phase !== 'sent' || now - sentAt < resendMs * 2 ** doublings) continue;
-      // Sends the request along with the poll. A flapping link can deliver each poll, and lose each resend that follows one round trip later.
+      // Resend a request that was lost repeatedly now, without waiting for the peer to report it as missing. A flapping link can deliver each poll,
+      // and lose each resend that follows one round trip later.
       if (resends > 1 && item.payload.length + 64 <= bytesLeft) {
         bytesLeft -= item.payload.length + 64;
         repeated.push(item);
       }
       items.push({ type: 'again', id });
     }
-    // The requests go in a separate message, because the peer answers a poll at once only if it contains no request.
+    // The resent requests go in a message of their own, because the peer answers a message at once only if it contains no append.
     if (repeated.length > 0) this.#send(repeated);
     if (items.length > 0 || this.#waiting.size > 0) this.#send(items);
   }

@@ -32,14 +32,14 @@ type Answer =
   | { readonly type: 'committed'; readonly round: number }
   | { readonly type: 'failed'; readonly error: WireError };
 
-/** The requests of one appender. The session ends when the appender or this node restarts. */
+/** The requests of one appender, which is a node that sends its appends here. The session ends when the appender or this node restarts. */
 interface AppenderSession {
   readonly token: string;
   readonly nonce: string;
   peer: NodeInfo;
   readonly table: RequestTable<Answer>;
   readonly work: Map<number, Work>;
-  /** The answers to send at the end of this turn; `undefined` if there is no message to send. */
+  /** The answers to send at the end of this turn of the event loop; `undefined` if no message is scheduled. */
   unsentAnswers: AnswerItem[] | undefined;
 }
 
@@ -135,7 +135,7 @@ export class Delegatee {
       case 'forgotten':
         this.#answerSoon(session, { type: state.type, id });
         break;
-      // The request is treated as lost. The peer will ask about it, and send it again.
+      // The table of requests is full, so this request is treated as lost. The peer will ask about it, and send it again.
       case 'full':
         break;
     }
@@ -188,8 +188,8 @@ export class Delegatee {
   }
 
   /**
-   * Returns true if the peer may send appends. A removed node may while it still votes in open rounds, because a refusal
-   * would only make it bid for leadership.
+   * Returns true if the peer may send this append. A member always may. A removed node may send entries, but no change of members, while it still
+   * votes in open rounds. If this node refused those entries, the removed node would only bid for leadership itself.
    */
   #mayAppend(peer: NodeInfo, isChange: boolean): boolean {
     const { node, openRounds } = this.#host;
@@ -199,8 +199,8 @@ export class Delegatee {
   }
 
   /**
-   * Makes a `LostError` name the candidate that has deposed this node. Core names a node only once it leads. Without a name, the appender
-   * would bid for leadership itself, and depose that candidate.
+   * Returns the error to send to the peer. If it is a `LostError`, the result names the candidate that has deposed this node, because core names a
+   * node only once it leads. Without a name, the peer would bid for leadership itself, and depose that candidate.
    */
   #withSuccessor(error: unknown): unknown {
     if (!isPaxakosError(error, 'PAXAKOS_LOST')) return error;
@@ -211,13 +211,13 @@ export class Delegatee {
 
   #leadershipOf({ leadership, mustLead }: AppendItem): AppendLeadership {
     const { node, isBidding } = this.#host;
-    // An append that was meant for the leader may start a bid here only if no other node is known to lead. It waits for a bid that is in
-    // progress, because its sender would otherwise send it back and forth, or depose this node.
+    // An append that was meant for the leader may start a bid here only if no other node is known to lead. If this node is already bidding, the
+    // append waits for that bid. After a refusal, the sender would send the append back and forth, or depose this node.
     const mayAcquire = !mustLead || isBidding() || (node.leader === node.id && this.#router.leader === undefined);
     return leadership === 'acquire' && !mayAcquire ? 'require' : leadership;
   }
 
-  /** Sends an answer at the end of this turn, together with all other answers of the turn. */
+  /** Sends an answer at the end of this turn of the event loop, in one message with the other answers of the turn. */
   #answerSoon(session: AppenderSession, item?: AnswerItem): void {
     if (session.unsentAnswers === undefined) {
       session.unsentAnswers = [];
@@ -238,10 +238,13 @@ export class Delegatee {
   }
 }
 
-/** The single attempt that a request gets. Its sender decides whether to try again. */
+/** This node's only attempt to append the entry of a peer's request. If the attempt fails, the peer decides whether to try again. */
 class Work implements AttemptListener {
   attempt: Attempt | undefined;
-  /** A request is `'held'` while it waits for its predecessor. It becomes `'cancelled'` only if it is cancelled during that wait. */
+  /**
+   * A request is `'held'` while it waits for the previous append of its session, which may arrive later. It becomes `'cancelled'` only if it is
+   * cancelled during that wait.
+   */
   phase: 'held' | 'begun' | 'cancelled' = 'held';
   readonly #host: DecorationHost;
   readonly #doubtMs: () => number;
@@ -268,7 +271,10 @@ class Work implements AttemptListener {
     this.#end(round);
   }
 
-  /** The entry may still be committed. So the attempt waits for `doubtMs`, but does not retry. */
+  /**
+   * Called if the attempt makes no progress. The entry may still be committed, so the attempt waits for `doubtMs`, and is then cancelled. The
+   * infinite delay that this method returns prevents a retry.
+   */
   onStall(error: AppendError): number {
     this.#stall = error;
     this.#cancelTimer ??= this.#host.clock.after(this.#doubtMs(), () => {
@@ -281,7 +287,7 @@ class Work implements AttemptListener {
   onFailure(error: unknown): void {
     this.#cancelTimer?.();
     const isStalled = this.#isOverdue && isAppendError(error) && error.effect === 'unknown';
-    // Deferred, because this node may be about to learn who has deposed it.
+    // End the request in a microtask, because this node may be about to learn who has deposed it, and the answer should name that node.
     realTime.queueMicrotask(() => this.#end(undefined, isStalled ? this.#stall : error));
   }
 }

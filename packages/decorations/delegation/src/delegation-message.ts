@@ -13,7 +13,7 @@ export interface AppendItem {
   readonly ticket: SessionTicket | undefined;
   readonly entryId: string;
   readonly payload: Uint8Array;
-  /** True for a change of the members. Only version 2 has such items. */
+  /** True if the item changes the members of the cluster. Only version 2 of the message format has such items. */
   readonly isChange: boolean;
 }
 
@@ -37,7 +37,7 @@ export type AnswerItem =
 export type DelegationMessage =
   /** Asks for a session. */
   | { readonly type: 'hello'; readonly nonce: string }
-  /** Opens a session, which lasts no longer than the delegatee's current life. */
+  /** Answers `hello`, and opens a session. The session ends at the latest when the delegatee restarts. */
   | { readonly type: 'welcome'; readonly nonce: string; readonly session: string }
   /** Carries a batch of request items. The appender already has the results of all requests below `floor`. */
   | {
@@ -47,5 +47,5 @@ export type DelegationMessage =
       readonly items: readonly RequestItem[];
     }
   | { readonly type: 'answers'; readonly session: string; readonly items: readonly AnswerItem[] }
-  /** The session does not exist. No further requests from this session will be appended. */
+  /** The delegatee does not know this session, and will append no further request from it. */
   | { readonly type: 'unknownSession'; readonly session: string };

@@ -87,7 +87,10 @@ export class Delegator implements Route, AttemptContext {
     });
   }
 
-  /** Local attempts take this route too, so that they can move if another node turns out to be the leader. */
+  /**
+   * Begins an attempt. Even an attempt on this node passes through the gate and `DelegatedAttempt`, so that it can move if another node turns out to
+   * be the leader.
+   */
   begin(append: RoutedAppend, listener: AttemptListener): Attempt {
     return this.#isOver ? this.local.begin(append, listener) : this.gate.begin(append, listener);
   }
@@ -170,8 +173,8 @@ export class Delegator implements Route, AttemptContext {
 }
 
 /**
- * A request that counts as in flight until it finishes or is dropped. One object is both `Request` and `Attempt`, to save
- * memory in a burst of thousands.
+ * A request that counts towards the delegator's `inFlight` until it finishes or is dropped. One object is both `Request` and `Attempt`, to save
+ * memory in a burst of thousands of appends.
  */
 class CountedRequest implements Request, Attempt {
   readonly item: Request['item'];

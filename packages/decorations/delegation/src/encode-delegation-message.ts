@@ -2,7 +2,10 @@ import type { SessionTicket } from '@paxakos/core/contracts';
 import { ByteWriter, writeCodeUnits, writeTicket, writeWireError } from '@paxakos/core/plugin-kit';
 import type { AnswerItem, AppendItem, DelegationMessage, RequestItem } from './delegation-message.ts';
 
-/** The version that added changes of the members. Every message begins with its version, which is 1 unless it contains such a change. */
+/**
+ * The version of the message format that added changes of the members. Every message begins with its version, which is 1 unless the message contains
+ * such a change.
+ */
 export const changesVersion = 2;
 /** The highest version that this release reads. */
 export const wireVersion = 2;
@@ -12,7 +15,10 @@ export const messageTypes = ['hello', 'welcome', 'requests', 'answers', 'unknown
 export const requestTypes = ['append', 'again', 'cancel', 'change'] as const;
 export const answerTypes = ['committed', 'failed', 'missing', 'forgotten'] as const;
 export const leaderships = ['acquire', 'require', 'check'] as const;
-/** `next` stands for the ticket of the previous item, with the next number. */
+/**
+ * The ways to encode an item's session ticket: no ticket, the whole ticket, or `next`. `next` stands for the previous item's ticket with its `number`
+ * increased by 1.
+ */
 export const ticketForms = ['none', 'whole', 'next'] as const;
 
 export function encodeDelegationMessage(message: DelegationMessage): Uint8Array {

@@ -1,7 +1,10 @@
 import type { Channel, DecorationHost, Format, NodeId, NodeInfo } from '@paxakos/core/contracts';
 import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
 
-/** The version of the format `delegation` that adds the envelope. The message inside has an earlier version. */
+/**
+ * The version of the message format `delegation` that adds the `Envelope` for relayed messages. The message inside an envelope has an earlier
+ * version.
+ */
 export const relayVersion = 3;
 const pathMax = 16;
 const idBytesMax = 1_024;
@@ -35,8 +38,8 @@ function decodeEnvelope(bytes: Uint8Array): Envelope | undefined {
 }
 
 /**
- * The channel of delegation. If the link to the leader is cut, other members relay the messages. They store nothing, so a session continues when
- * its path changes. Votes are never relayed.
+ * The channel for the messages of delegation. If the link to the leader is cut, other members relay the messages. Those members store nothing, so a
+ * session between two nodes continues when its path changes. Votes are never relayed.
  */
 export class Relay implements Channel {
   readonly #host: DecorationHost;

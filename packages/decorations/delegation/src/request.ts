@@ -32,7 +32,10 @@ export interface Request {
   /** The time at which the request was last sent. Polling for the result does not change this time. */
   sentAt: number;
   resends: number;
-  /** The `floor` of the message in which the request was first sent. Repeated messages contain the same value. */
+  /**
+   * The `floor` of the message that first carried this request: all requests with lower ids had their results by then. A resent message has the same
+   * `floor`.
+   */
   floor: number;
   /** The error with which the request fails at `endsAt`, unless its result is known by then. */
   error: AppendError | undefined;

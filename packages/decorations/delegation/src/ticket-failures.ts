@@ -13,7 +13,10 @@ const appendsMax = 4_096;
 export class TicketFailures {
   readonly #failures = new Map<string, Failures>();
 
-  /** Returns the failures of all calls with this append's ticket; `undefined` if there are no more than this call has counted itself. */
+  /**
+   * Returns the failed attempts of all `append` calls that had the same ticket as `append`. Returns `undefined` if `append.attempts` already includes
+   * all of them.
+   */
   of(append: RoutedAppend): Failures | undefined {
     const failures = this.#failures.get(keyOf(append) ?? '');
     return failures !== undefined && failures.attempts > append.attempts ? failures : undefined;

@@ -1,19 +1,28 @@
 import type { NodeId, RoundNum } from '@paxakos/core/contracts';
 import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
 
-/** The version of the format `ensureLeadership` that has these messages. Version 1 has only the empty request for a heartbeat. */
+/**
+ * The version of the message format `ensureLeadership` that added the messages in this file. Version 1 has only one message: an empty request for a
+ * heartbeat.
+ */
 export const canvassVersion = 2;
 /** The maximum number of members on a path to the leader. */
 export const hopsMax = 8;
 export const idBytesMax = 1_024;
 
-/** Asks the voters for the leader. */
+/** Asks the voters whether there is a working leader, and through which members it can be reached. */
 export interface Question {
   readonly type: 'question';
   readonly id: number;
-  /** `'first'`: only the leader answers. `'again'`: every voter does. `'overdue'`: every voter also asks the leader itself. */
+  /**
+   * Decides who answers. `'first'`: only the leader. `'again'`: every voter. `'overdue'`: every voter, and each of them also checks that it reaches
+   * the leader.
+   */
   readonly urgency: 'first' | 'again' | 'overdue';
-  /** The member that should pass on the entries after `committed`, because the sender does not reach the leader; or the empty string. */
+  /**
+   * If the sender cannot reach the leader, the member that should forward the entries after the round `committed` to the sender. Otherwise, the empty
+   * string.
+   */
   readonly via: NodeId;
   readonly committed: RoundNum;
 }
@@ -23,15 +32,17 @@ export interface Answer {
   /** The id of the question. */
   readonly id: number;
   /**
-   * The number of the sender's questions that the leader has not answered, from 0 to 3. The value 4 means three misses and no bid in progress, so
-   * nobody needs to wait for the sender's last bid.
+   * The number of questions in a row that the sender has asked without an answer from the leader, from 0 to 3. The value 4 means 3, and also that the
+   * sender is not bidding for leadership. No node then needs to wait for the result of the sender's last bid.
    */
   readonly misses: number;
-  /** The members from the sender to the leader, both included; empty if the sender does not know that it reaches one. */
+  /** The members on the path from the sender to the leader, both included; empty if the sender knows no such path. */
   readonly path: readonly NodeId[];
 }
 
-/** `'read'` asks for a linearizable read, and `'seen'` names the round that this read has seen. */
+/**
+ * `'read'` asks another member to perform a linearizable read. That member answers with `'seen'`, whose `round` is the round at which it has read.
+ */
 export interface ReadMessage {
   readonly type: 'read' | 'seen';
   readonly id: number;
@@ -40,7 +51,7 @@ export interface ReadMessage {
 
 type CanvassMessage = Question | Answer | ReadMessage;
 
-/** The index of a kind is its code. Each message has an id, one more number, and a list of members. */
+/** The kinds of messages. Each kind is encoded as its index in this list, followed by the message's id, one more number, and a list of members. */
 const kinds = ['first', 'again', 'overdue', 'answer', 'read', 'seen'] as const;
 
 function fieldsOf(message: CanvassMessage): readonly [(typeof kinds)[number], number, readonly NodeId[]] {

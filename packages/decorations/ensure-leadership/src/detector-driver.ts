@@ -28,7 +28,7 @@ export interface DetectorDriverParts extends GivenTimes {
   readonly entry: (() => AnyLogEntry) | undefined;
 }
 
-/** The number of recent questions whose send times are kept. Answers to older questions are ignored. */
+/** The number of recent questions to the leader and the voters whose send times are kept. Answers to older questions are ignored. */
 const sentMax = 128;
 const applied: DetectorInput = { type: 'applied' };
 
@@ -108,7 +108,7 @@ export class DetectorDriver {
     });
     for (const type of ['init', 'install'] as const)
       onEvent(type, () => this.#step({ type: 'started', draw: random() }));
-    // The times at which this node checks the leader depend on the voters, which are unknown before the founding.
+    // The times at which this node checks the leader depend on the voters, which are unknown until the cluster is founded. So set the timer again.
     onEvent('activate', () => this.#timer.arm());
     onEvent('statusChange', ({ from }) => {
       if (from === 'leading') this.#timer.arm();
@@ -120,8 +120,8 @@ export class DetectorDriver {
   }
 
   /**
-   * Asks the detector whether core may bid. An effect of the detector can cause this call, but the detector is not re-entered: effects run after
-   * its step has returned.
+   * Asks the detector whether this node may bid for leadership, and returns its verdict. An effect of the detector can cause this call, but the
+   * detector is not re-entered: effects run only after `step` has returned.
    */
   #guard(since: number, hasAnswered: (member: NodeId) => boolean): BidVerdict {
     for (const effect of this.#detector.step({ type: 'mayBid', since, hasAnswered }, this.#host.clock.now())) {

@@ -11,7 +11,10 @@ export interface Inquiry {
   readonly leader: NodeId | undefined;
   /** The last answer of each other voter, and the time at which it arrived. */
   readonly answers: Map<NodeId, Answer & { readonly at: number }>;
-  /** How often this process was paused, and when the last pause ended. The leader's silence counts only from then on. */
+  /**
+   * The number of times that this process was paused during the inquiry, and the end of the last pause. The leader's silence counts only from that
+   * end.
+   */
   pauses: number;
   resumedAt: number;
   hadDetour: boolean;
@@ -26,20 +29,20 @@ export type Contact =
   | { readonly name: 'asking'; readonly inquiry: Inquiry; readonly path?: undefined }
   /** The leader does not answer, but another voter reaches it. */
   | { readonly name: 'detour'; readonly inquiry: Inquiry; readonly path: readonly NodeId[] }
-  /** Core has been allowed to bid, because a majority misses the leader. A minority may still offer a path. */
+  /** This node may bid for leadership, because a majority gets no answer from the leader. Another voter may still offer a `path` to the leader. */
   | { readonly name: 'vacant'; readonly inquiry: Inquiry; readonly path: readonly NodeId[] | undefined };
 
 export const following: Contact = { name: 'following' };
 
-/** Returns the state of a node whose question is open. */
+/** Returns the `Contact` of a node that is still waiting for the leader's answer: `vacant`, `detour` or `asking`. */
 export function inquiring(inquiry: Inquiry, path: readonly NodeId[] | undefined, isVacant: boolean): Contact {
   if (isVacant) return { name: 'vacant', inquiry, path };
   return path === undefined ? { name: 'asking', inquiry } : { name: 'detour', inquiry, path };
 }
 
 /**
- * A period without entries, in which the nodes take turns to check the leader. Each applied entry restarts the period, so the object is mutated to
- * avoid an allocation.
+ * A period without entries, in which the nodes take turns to check the leader. Each applied entry restarts the period. That happens very often, so
+ * the object is mutated instead of replaced.
  */
 export interface QuietPeriod {
   since: number;
@@ -54,5 +57,5 @@ export type Turn =
   | { readonly name: 'waiting'; readonly quiet: QuietPeriod }
   /** This node has asked for the leader, and waits for an answer, a heartbeat or a commit. */
   | { readonly name: 'checking'; readonly quiet: QuietPeriod }
-  /** The leader has stayed silent, so this node appends an entry. Core bids for leadership once the `Contact` is `vacant`. */
+  /** The leader has stayed silent, so this node appends an entry. That append starts a bid for leadership once a majority misses the leader too. */
   | { readonly name: 'appending' };

@@ -17,25 +17,30 @@ export interface NodeView extends Timing {
   readonly leader: NodeId | undefined;
   readonly committed: RoundNum;
   readonly hasMandate: boolean;
-  /** True while the status is `leading`. A leader that is cut off has a mandate, but checks for a leader as a follower does. */
+  /**
+   * True while the status is `leading`. A leader that is cut off still has `hasMandate`, but not `isLeading`, so it checks for a leader as a follower
+   * does.
+   */
   readonly isLeading: boolean;
   readonly isBidding: boolean;
   /** True if this node has never voted, and knows of no commit. */
   readonly isNew: boolean;
-  /** False for a node that has failed, or that is no member. */
+  /** True if this node may ask the voters for the leader. False for a node that has failed, or that is no member. */
   readonly mayAsk: boolean;
   /** False for a node whose appends would all fail, such as a learner or a node without a state. */
   readonly mayAppend: boolean;
   /** The voters of the next round, who decide an election. */
   readonly voters: readonly NodeInfo[];
-  /** The voters of the last round of the window. They take turns to check the leader. */
+  /** The voters of the last round that may be proposed now, so the newest known set of voters. They take turns to check the leader. */
   readonly latestVoters: readonly NodeInfo[];
-  /** Returns true if a member is not known to answer questions. A leader of such a release answers only with a heartbeat. */
+  /**
+   * Returns true if a member may run an older release, which does not answer a `Question`. If such a member leads, it answers only with a heartbeat.
+   */
   isOlder(member: NodeId): boolean;
   readsProbes(member: NodeId): boolean;
 }
 
-/** The results of the `LinkSurvey` that the failure detector uses. */
+/** The results of the `LinkSurvey`, which measures packet loss between the voters, as far as the failure detector uses them. */
 export interface SurveyResults {
   /** Returns true while this node must not bid, because it has given up the leadership for a node with better links. */
   isStandingAside(now: number): boolean;
@@ -60,11 +65,13 @@ export type DetectorInput =
   | { readonly type: 'question'; readonly from: NodeInfo; readonly question: Question }
   /** `askedAt` is the time of the question that is answered. */
   | { readonly type: 'answer'; readonly from: NodeId; readonly answer: Answer; readonly askedAt: number }
-  /** Core wants to bid, and passes the arguments of a `BidGuard`. The last effect is the verdict. */
+  /**
+   * Core asks whether this node may bid for leadership. The fields are the arguments of a `BidGuard`. The last effect of this step is the `verdict`.
+   */
   | { readonly type: 'mayBid'; readonly since: number; readonly hasAnswered: (member: NodeId) => boolean };
 
 export type DetectorEffect =
-  /** Asks all voters, because this node may not know yet that another node leads. */
+  /** Sends a `Question` to all voters, and not only to the known leader, because this node may not know yet that another node leads. */
   | { readonly type: 'ask'; readonly urgency: Question['urgency']; readonly via: NodeId }
   | { readonly type: 'answer'; readonly to: NodeInfo; readonly answer: Answer }
   /** Passes the commits after the round `committed` on to a member, for `forMs` milliseconds. */
@@ -74,10 +81,13 @@ export type DetectorEffect =
   | { readonly type: 'warn'; readonly path: readonly NodeId[] }
   /** Appends an entry, which makes core try to bid for leadership. */
   | { readonly type: 'append' }
-  /** Starts a survey of the links, because messages seem to get lost. */
+  /** Starts a measurement of the packet loss between the voters (`LinkSurvey`), because messages seem to get lost. */
   | { readonly type: 'survey' }
   /** Makes core send `mayBid` again, if it has a bid waiting for permission. */
   | { readonly type: 'reconsider' }
   | { readonly type: 'verdict'; readonly verdict: BidVerdict }
-  /** `dueAt` may have moved earlier. With `isLazy`, the timer is set only after the entries that are being applied. */
+  /**
+   * Sets the timer again, because the detector's `dueAt` may have moved earlier. With `isLazy`, the timer is set only after the current batch of
+   * entries has been applied.
+   */
   | { readonly type: 'wake'; readonly isLazy?: true };

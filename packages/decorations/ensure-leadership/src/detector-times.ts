@@ -9,7 +9,10 @@ export const longAgo: number = Number.NEGATIVE_INFINITY;
 export const questions = 3;
 /** The longest time between two questions on a fast network, so that a long interval does not delay the calls that wait for a leader. */
 export const stepMsMax = 100;
-/** After this long without an answer, a node asks less often, and reports its detour. */
+/**
+ * If the leader has not answered for this long, a node asks less often. If the node reaches the leader only through other members, it also warns the
+ * operator.
+ */
 const lastingMs = 3_000;
 /**
  * A pause of this process restarts the leader's timeout, but at most this many times in a row. Without a limit, a busy process would never start an
@@ -31,13 +34,13 @@ export const bidsMax = 3;
  * fails.
  */
 const electionMsMax = 500;
-/** The fraction of the interval over which the nodes' first checks of the leader are spread. */
+/** After the last entry, the nodes check the leader one after another. Their first checks are spread over this fraction of the interval. */
 const spread = 0.75;
 
 /** The time that a check waits for the leader. After that, the node appends an entry to start an election. */
 export const checkMs = ({ intervalMs }: Timing): number => intervalMs / 2;
 
-/** The time without an answer that counts as one missed question. All `questions` fit into `checkMs`. */
+/** The time without an answer from the leader that counts as one missed question. `questions` such steps fit into `checkMs`. */
 export const stepMs = (timing: Timing): number => Math.min(checkMs(timing) / questions, stepMsMax);
 
 /**
@@ -47,20 +50,26 @@ export const stepMs = (timing: Timing): number => Math.min(checkMs(timing) / que
 export const missesIn = (timing: Timing, silenceMs: number): number =>
   Math.min(Math.max(Math.floor(silenceMs / stepMs(timing) + 0.25), 0), questions);
 
-/** Returns the time from a question at `askedAt` to the next one. On a slow network, about eight questions are on their way at once. */
+/**
+ * Returns the time from a question at `askedAt` to the next one. `since` is the time of the first question. On a slow network, the gap grows, so that
+ * about eight questions are in flight at once.
+ */
 export const gapMs = (timing: Timing, since: number, askedAt: number): number =>
   Math.max(stepMs(timing) * (askedAt > since + lastingMs ? questions : 1), timing.answerMs / 8);
 
 /**
- * The time until another node's question or answer is considered stale. It allows for that node asking at its slowest rate, and losing two
- * messages.
+ * The time after which another node's question or answer counts as stale. It is long enough even if that node asks at its slowest rate, and two of
+ * its messages are lost.
  */
 export const freshMs = ({ answerMs }: Timing): number => Math.max(stepMsMax * questions, answerMs / 8) * questions;
 
-/** Returns the time at which a detour has lasted long enough for a warning, if the first question was asked at `since`. */
+/**
+ * Returns the time at which to warn that this node reaches the leader only through other members. `since` is the time of the first unanswered
+ * question.
+ */
 export const warnAt = ({ answerMs }: Timing, since: number): number => since + answerMs * 4 + lastingMs;
 
-/** A timer that is later than this shows that the process was paused. */
+/** If a timer fires more than this long after it was due, the process counts as having been paused. */
 export const pauseMs = ({ intervalMs }: Timing): number => intervalMs / 4;
 
 /** The time between two checks of the leader by one node in an idle cluster. A node in a busy cluster asks no more often. */
@@ -73,35 +82,48 @@ export const cycleMs = ({ intervalMs }: Pick<Timing, 'intervalMs'>): number => i
 export const electionMs = ({ commitMs, intervalMs }: Timing): number =>
   Math.max(Math.min(intervalMs / 6, electionMsMax), commitMs * 3);
 
-/** The time between two probes. The 32 probes over which losses are counted then span 1.3 s. */
+/**
+ * The time between two probes, which are the numbered messages that measure packet loss. Losses are counted over the last 32 probes, which span 1.3
+ * s.
+ */
 export const probeMs = 40;
 /**
- * The time for which a node sends probes after another node has invited it to. It is longer than the window of counted probes, so no old counts
- * remain.
+ * The time for which a node sends probes after another node has invited it to. It is longer than the 32 probes over which losses are counted, so no
+ * count from an earlier measurement remains.
  */
 export const invitedMs = 1_500;
-/** The time for which a node's probes carry an invitation. Several probes carry it, so one lost probe does not matter. */
+/**
+ * The time for which a node's probes invite their receivers to send probes too. Several probes carry the invitation, so one lost probe does not
+ * matter.
+ */
 export const invitingMs = 200;
 /** A link counts as silent this long after its last probe. Even a link that loses 90 % of its messages rarely stays silent for longer. */
 export const heardMs = 2_000;
-/** The cool-down after a survey. Signs of loss start no new survey during it, so that probes do not flood a network with a few losses. */
+/**
+ * The cool-down after a measurement of packet loss (a survey). Signs of loss start no new survey during it, so that probes do not flood a network
+ * with a few losses.
+ */
 export const restMs = 3_000;
-/** The time between two surveys of a node with lossy links. */
+/** The time after which a node with lossy links measures their packet loss again. */
 export const recheckMs = 10_000;
 /**
- * The longest time for which a node does not bid after it has stepped down because of lossy links. The master leases of the other nodes must end
- * within it, and the successor may first need a snapshot, which takes many round trips over the lossy links.
+ * The longest time for which a node does not bid after it has stepped down because of lossy links. It must give a successor enough time to win. The
+ * master leases that the other nodes have granted must expire first. The successor may also need a snapshot, which takes many round trips over the
+ * lossy links.
  */
 export const holdMs = ({ answerMs }: Timing): number => Math.max(30_000, answerMs * 30);
-/** If a node has not stepped down for this long, `proofMs` starts again from its lowest value. */
+/** `proofMs` doubles with each step-down of a node. If the node has not stepped down for this long, `proofMs` starts again from its lowest value. */
 export const yieldsKeptMs = 600_000;
-/** The upper limit of the extra wait for packet loss, so that a dead leader is replaced on any network. */
+/**
+ * The upper limit of `lossMs`, the extra time to wait for the leader on a lossy network. The limit ensures that a dead leader is replaced on any
+ * network.
+ */
 const lossMsMax = 8_000;
 
 /**
- * Returns how long a leader's links must stay much worse than another voter's before the leader steps down. The time exceeds the window of counted
- * probes, so one short outage is not enough. It doubles with each recent step-down, up to five times: if the load of leading causes the losses,
- * each successor would step down too.
+ * Returns how long a leader's links must stay much worse than another voter's before the leader steps down. The time is longer than the 32 probes
+ * over which losses are counted, so one short outage is not enough. It doubles with each recent step-down of this node (`yields`), up to five times.
+ * The reason: if the load of leading causes the losses, each successor would step down too.
  */
 export const proofMs = ({ answerMs }: Timing, yields: number): number =>
   (invitedMs + answerMs * 2) * 2 ** Math.min(yields, 5);
@@ -110,7 +132,7 @@ export const proofMs = ({ answerMs }: Timing, yields: number): number =>
 export const lossMs = (timing: Timing, share: number): number =>
   Math.min((stepMs(timing) * Math.log(1e-4)) / Math.log(1 - (1 - share) ** 2), lossMsMax);
 
-/** The inputs that determine when a node's turns occur. */
+/** The inputs that determine when it is a node's turn to check the leader. */
 interface TurnParts {
   readonly node: Pick<PaxakosNode, 'id' | 'leader'>;
   readonly voters: readonly NodeInfo[];

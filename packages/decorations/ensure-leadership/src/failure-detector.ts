@@ -46,11 +46,14 @@ export class FailureDetector {
   /** The last answer from a leader. `isOlder` marks a leader of an older release, which accepts no calls that a peer forwards. */
   #reached: { readonly leader: NodeId; readonly at: number; readonly isOlder: boolean } | undefined;
   /**
-   * The period in which other nodes have said that the leader is overdue. This node offers them a path only if the leader has answered it during
-   * this period.
+   * The period in which other nodes have reported that the leader's answer is overdue. This node offers to relay their messages to the leader only if
+   * the leader has answered this node during that period.
    */
   #doubted = { from: longAgo, until: longAgo };
-  /** The time and the effects of the current step. Most steps are for an applied entry, have no effect, and must allocate nothing. */
+  /**
+   * The time and the effects of the current call of `step`. `#effects` is created lazily, because most steps only note an applied entry, have no
+   * effect, and must allocate nothing.
+   */
   #now = longAgo;
   #effects: DetectorEffect[] | undefined;
 
@@ -113,7 +116,10 @@ export class FailureDetector {
     }
   }
 
-  /** Handles a due question before a due check. `#askAgain` detects a pause of this process, and such a pause extends the timeout of the check. */
+  /**
+   * Handles the timer. Repeats the question to the leader first, and only then looks at the timeout of the check. The order matters: `#askAgain`
+   * detects a pause of this process, and such a pause extends that timeout.
+   */
   #onTime(armedFor: number): void {
     const questionDueAt = this.#questionDueAt;
     if (this.#now >= questionDueAt) this.#askAgain(Math.max(questionDueAt, armedFor));
@@ -162,14 +168,15 @@ export class FailureDetector {
   }
 
   /**
-   * Returns true if this node and a majority of the voters miss the leader. A voter of an older release cannot report that, so it counts if it is
-   * reachable.
+   * Returns true if a majority of the voters, this node among them, gets no answer from the leader. A voter of an older release cannot report that,
+   * so it counts towards the majority if `hasAnswered` shows that it is reachable.
    */
   #isVacant(hasAnswered: (member: NodeId) => boolean): boolean {
     const node = this.#node;
     const { voters } = node;
     const { inquiry } = this.contact;
-    // During a detour, the voters ask the leader constantly, so some question will get lost. One miss is then not enough.
+    // If this node has had to reach the leader through other voters, those voters ask the leader constantly, so some question will get lost. One
+    // missed answer is then not enough.
     const needed = inquiry?.hadDetour ? questions : 1;
     const missing = voters.filter(({ id }) => {
       const answer = inquiry?.answers.get(id);
@@ -179,13 +186,13 @@ export class FailureDetector {
     return isAlone || (missing.length * 2 > voters.length && this.#misses >= needed);
   }
 
-  /** Returns the value of `misses` for this node's answer to a member. */
+  /** Returns the number of missed questions that this node reports to `member`. One more than `questions` also says that this node is not bidding. */
   #missesFor(member: NodeId): number {
     const misses = this.#misses;
     // If a majority has approved this node's bid, report no misses, so that no rival starts another election.
     if (this.#node.isBidding) return this.contact.name === 'vacant' ? 0 : misses;
-    // Answers to the last candidate ignore the grace period of its own bid. That candidate may be waiting for an earlier bid of this node, and must
-    // learn that this bid is over.
+    // `#misses` stays 0 for a while after another node's bid. Ignore that delay in an answer to the candidate itself. The candidate may be waiting
+    // for an earlier bid of this node, and must learn that this earlier bid is over.
     const isCandidate = member === this.#signs.candidate;
     const isIdle = (isCandidate ? missesIn(this.#node, this.#now - this.#overdueAt) : misses) === questions;
     return isIdle ? questions + 1 : misses;
@@ -200,7 +207,7 @@ export class FailureDetector {
     this.#emit({ type: 'wake' });
   }
 
-  /** Starts a new quiet period, which restarts the schedule of this node's checks. */
+  /** Restarts the period without entries (`turn.quiet`), from whose beginning this node's checks of the leader are scheduled. */
   #rest(): void {
     const { turn } = this;
     if (turn.name !== 'waiting' && turn.name !== 'checking') return;
@@ -257,8 +264,8 @@ export class FailureDetector {
     }
     this.#chooseDetour(inquiry);
     this.#ask(this.#unanswered > 0 ? 'overdue' : 'again');
-    // Suspect packet loss if the leader's messages arrive, but three questions went unanswered, and no voter offers a detour. Also measure again
-    // while losses lengthen the timeout, because they may have ended.
+    // Start measuring packet loss if the leader's messages arrive, but three questions went unanswered, and no voter offers a path to the leader.
+    // Also measure again while earlier losses lengthen the timeout, because these losses may have ended.
     const isHeard = this.#signs.heardAt > inquiry.since && this.#node.leader === inquiry.leader;
     const isLossy = isHeard && this.#unanswered === questions && this.contact.path === undefined;
     if (isLossy || this.#survey.lossMs(this.#now) > 0) this.#emit({ type: 'survey' });
@@ -292,7 +299,8 @@ export class FailureDetector {
   }
 
   #onReached(leader: NodeId, isOlder: boolean): void {
-    // A leader sends a heartbeat with its answer. If `#signs` did not accept that heartbeat, the leader is stuck or has been replaced.
+    // A leader sends a heartbeat with its answer. If that heartbeat has not updated `aliveAt`, the leader commits nothing or has been replaced, so
+    // its answer does not count.
     if (this.#signs.aliveAt < this.#now - stepMs(this.#node)) return;
     this.#reached = { leader, at: this.#now, isOlder };
     this.#follow();
@@ -305,8 +313,9 @@ export class FailureDetector {
     const { inquiry, path } = this.contact;
     const isVacant = this.#isVacant(hasAnswered) && !this.#survey.isStandingAside(this.#now);
     if (inquiry !== undefined) this.#enter(inquiring(inquiry, path, isVacant));
-    // `'vacant'` requires a majority without voters of older releases. Such a voter cannot report misses, and may still follow a working leader,
-    // which this node must not lock out with a promise (H56).
+    // Both verdicts allow the bid, but `'vacant'` requires a majority that does not rely on voters of older releases. Such a voter cannot report that
+    // it misses the leader, and may still follow a working one. This node must then not promise its own bid early, which would make it reject that
+    // leader (H56).
     if (isVacant) return this.#isVacant(nobody) ? 'vacant' : 'free';
     this.#inquire();
     const isLed = path !== undefined || (this.#signs.aliveAt >= since && node.leader !== node.id);
@@ -325,8 +334,8 @@ export class FailureDetector {
     this.#rest();
     if (this.contact.name !== 'following' || now < this.#askedAt + cycleMs(node)) return;
     this.#askedAt = now;
-    // In a busy cluster, ask only if the leader itself has been silent, or if commits are slow. The answer then shows whether the network is the
-    // cause.
+    // In a busy cluster, ask only if the leader itself has been silent, or if commits are slow. The round trip of the answer then shows whether the
+    // network is the cause of the slow commits.
     if (this.#signs.aliveAt < now - node.intervalMs || node.commitMs > stepMsMax) this.#inquire();
   }
 
@@ -366,7 +375,8 @@ export class FailureDetector {
   #onAnswer({ answer, askedAt, from }: InputOf<'answer'>): void {
     if (answer.misses > questions) this.#signs.noteIdle(from, askedAt);
     if (answer.path.length === 1 && from === this.#node.leader) {
-      // The leader answers every question. This answer is to a repeated question, so the first question or its answer was lost.
+      // The leader answers every question, but this answer is to a repeated one. So the first question or its answer was lost: measure the packet
+      // loss.
       const open = this.contact.inquiry;
       if (open?.leader === from && askedAt > open.since) this.#emit({ type: 'survey' });
       this.#onReached(from, false);

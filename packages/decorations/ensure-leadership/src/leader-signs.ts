@@ -8,10 +8,10 @@ const isSame = (a: CoordNum, b: CoordNum | undefined): boolean => a.counter === 
 export class LeaderSigns {
   /** The time of the last commit, or of the last heartbeat of a leader that is not stuck. */
   aliveAt: number = longAgo;
-  /** The time of the leader's last message. Even a message that shows no progress renews a master lease. */
+  /** The time of the leader's last message, even if that message shows no progress. Such a message still renews the leader's master lease. */
   heardAt: number = longAgo;
   readonly #node: NodeView;
-  /** The first proposal since the last commit. */
+  /** The leader's first proposal since its last commit. If it stays uncommitted for too long, the leader counts as stuck. */
   #open: { readonly number: CoordNum; readonly round: RoundNum; readonly at: number } | undefined;
   #patience = patienceMin;
   /** The last bid of another node. */
@@ -42,7 +42,7 @@ export class LeaderSigns {
       this.#bid = number;
       return;
     }
-    // Ignore a former leader. If it hears only a minority, it may not know that it has been replaced.
+    // Ignore a message from a former leader. A former leader that hears only a minority may not know that it has been replaced.
     if (number.node !== node.leader) return;
     this.heardAt = at;
     const open = this.#open;

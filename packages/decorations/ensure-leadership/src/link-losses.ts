@@ -12,9 +12,12 @@ interface Peer {
 
 /** How the links of a node compare with those of the others. A *loss* is the number of lost probes of a link, in both directions together. */
 export interface Comparison {
-  /** The loss of the worst link that this node needs to reach a majority over its best links; `undefined` if no other voter sends probes. */
+  /**
+   * This node's loss on the way to a majority: the worst loss among the best links that are enough to reach one. `undefined` if no other voter sends
+   * probes.
+   */
   readonly own: number | undefined;
-  /** Like `own`, but a silent link counts as losing all probes. */
+  /** Like `own`, but a link over which no probe arrives counts as losing all probes. In `own`, it counts like the worst measured link. */
   readonly ownMax: number;
   /** The other voter that reaches a majority with the least loss; `undefined` if no other voter is known to reach a majority. */
   readonly best: { readonly id: NodeId; readonly loss: number } | undefined;
@@ -47,7 +50,7 @@ export class LinkLosses {
     return this.#peers.has(id);
   }
 
-  /** Returns the `lost` of this node's next probe, and forgets the nodes that no longer vote. */
+  /** Returns, for each voter that was heard recently, how many of its last probes have not arrived. Also forgets the nodes that no longer vote. */
   count(voters: readonly NodeId[], now: number): ReadonlyMap<NodeId, number> {
     const lost = new Map<NodeId, number>();
     for (const [id, { at, gaps }] of this.#peers) {
@@ -57,7 +60,7 @@ export class LinkLosses {
     return lost;
   }
 
-  /** Compares the links. `lost` is the result of `count`. */
+  /** Compares this node's links with those of the other voters. `lost` is the result of `count`. */
   compare(self: NodeId, voters: readonly NodeId[], lost: ReadonlyMap<NodeId, number>): Comparison {
     const lostAt = (to: NodeId, from: NodeId): number | undefined =>
       to === self ? lost.get(from) : lost.has(to) ? this.#peers.get(to)?.probe.lost.get(from) : undefined;

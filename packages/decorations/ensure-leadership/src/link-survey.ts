@@ -17,7 +17,7 @@ import {
 import { type Comparison, LinkLosses } from './link-losses.ts';
 import { type Probe, probesCounted } from './probe-message.ts';
 
-/** The values that a survey reads from its node. */
+/** The values that `LinkSurvey` reads from its node. */
 export type SurveyView = Pick<
   NodeView,
   'id' | 'leader' | 'hasMandate' | 'mayAppend' | 'voters' | 'answerMs' | 'intervalMs' | 'commitMs' | 'readsProbes'
@@ -32,7 +32,10 @@ export type SurveyInput =
 
 export type SurveyEffect =
   | { readonly type: 'probe'; readonly to: readonly NodeInfo[]; readonly probe: Probe }
-  /** Ends this node's leadership. The shares of lost messages are from 0 to 1. */
+  /**
+   * Makes this node step down. `share` is the fraction of messages that its links lose, from 0 to 1. `betterShare` is that fraction for the voter
+   * `better`.
+   */
   | { readonly type: 'yield'; readonly share: number; readonly better: NodeId; readonly betterShare: number };
 
 interface Probing {
@@ -70,8 +73,9 @@ const shareOf = (loss: number): number => loss / (probesCounted * 2);
 
 /**
  * Finds out whether a leader loses far more messages than another voter would. The failure detector cannot tell, because each message that gets
- * through resets its timeout. After a sign of loss, all voters exchange probes for a while, and a much worse leader steps down by itself. So no
- * voter has to break the promise of a master lease. The survey is pure: it takes an input and returns effects.
+ * through resets its timeout. After a sign of loss, all voters exchange probes for a while, and a leader with much worse links steps down by itself.
+ * The voters do not depose it, because that would break the master leases that they have granted. The survey is pure: it takes an input and returns
+ * effects.
  */
 export class LinkSurvey {
   standing: LinkQuality = 'sound';
@@ -98,8 +102,8 @@ export class LinkSurvey {
   }
 
   /**
-   * Returns true while this node refrains from bidding, so that a node with better links can win. That node may be unable to lead, so the time is
-   * limited.
+   * Returns true while this node refrains from bidding after its step-down, so that a node with better links can win. The time is limited, because
+   * that node may be unable to lead.
    */
   isStandingAside(now: number): boolean {
     const hasYielded = this.standing === 'yielded' && this.#node.leader === this.#node.id;
@@ -118,8 +122,8 @@ export class LinkSurvey {
     if (input.type === 'probe') {
       if (!node.voters.some(({ id }) => id === input.from)) return [];
       this.#losses.note(input.from, input.probe, now);
-      // A leader with bad links loses most invitations in both directions. So the leader joins on any probe, and the other voters repeat its
-      // invitations.
+      // A leader with bad links misses most invitations to send probes, and most of its own invitations are lost too. So the leader starts probing
+      // when any probe arrives, and the other voters repeat the leader's invitations.
       const { isInviting } = input.probe;
       if (isInviting && input.from === node.leader) this.#invite(now);
       else if (isInviting || node.hasMandate) this.#join(now);
@@ -161,7 +165,8 @@ export class LinkSurvey {
     const node = this.#node;
     const wasLastLeader = node.leader === node.id;
     if (least !== undefined) this.#least = { loss: least, at: now };
-    // If the better nodes went silent before `holdsUntil`, they had no fair chance to lead. So this node may step down again when they return.
+    // If the nodes with better links went silent while this node was still refraining from bids, they had no fair chance to lead. So this node may
+    // step down again when they return.
     const wasCutShort = this.#outdoneAt + heardMs < Math.min(now, this.#yields.holdsUntil);
     if (this.standing === 'yielded' && (!wasLastLeader || wasCutShort)) this.standing = 'lossy';
     if (own === undefined || best === undefined || own < badLoss + best.loss * muchWorse) {
@@ -171,8 +176,8 @@ export class LinkSurvey {
     }
     this.#outdoneAt = now;
     probing.worseMs += probeMs;
-    // Keep inviting until the survey has a result. If this node has stepped down and was elected again, no other node can lead, so it stays the
-    // leader.
+    // Keep inviting the others to send probes until the survey has a result. A node steps down only once (`'yielded'`): if it is then elected again,
+    // no other node can lead, so it stays the leader.
     const mayYield = wasLastLeader && this.standing !== 'yielded';
     if (this.standing === 'sound' || mayYield || this.isStandingAside(now)) this.#invite(now);
     const count = now < this.#yields.at + yieldsKeptMs ? this.#yields.count : 0;

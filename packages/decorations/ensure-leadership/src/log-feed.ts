@@ -19,8 +19,8 @@ export class LogFeed {
     const { clock, node } = this.#host;
     if (!node.members.all.some(({ id }) => id === member.id)) return;
     if (this.#readers.size === 0) this.#sent = node.committed;
-    // For a member that is already being fed, earlier entries may be in flight, so send only the last entry. If they were lost, the member sees the
-    // gap, and fetches them.
+    // If the member already gets commits from this node, earlier entries may be in flight, so send only the last entry. If the earlier entries were
+    // lost, the member sees the gap, and fetches them.
     const from = this.#readers.has(member.id) ? node.committed : committed + 1;
     this.#readers.set(member.id, { member, until: clock.now() + forMs });
     if (committed < node.committed) this.#bids.shareLog(member, from);

@@ -12,7 +12,9 @@ export interface GivenTimes {
 /** The statuses in which every append fails. */
 const unable: ReadonlySet<Status> = new Set(['disoriented', 'outdated', 'failed']);
 
-/** Returns a view that reads each value from the node when the detector needs it, so that a step pays only for what it reads. */
+/**
+ * Returns the failure detector's view of this node. Each property is a getter, so that a step of the detector computes only the values that it reads.
+ */
 export function viewOf(host: DecorationHost, format: Format, times: GivenTimes): NodeView {
   const { isBidding, mandate, node, openRounds, pace } = host;
   return {

@@ -2,9 +2,11 @@ import type { NodeId } from '@paxakos/core/contracts';
 import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
 import { idBytesMax } from './canvass-message.ts';
 
-/** The version of the format `ensureLeadership` that adds probes. The messages in `canvass-message.ts` keep their version. */
+/** The version of the message format `ensureLeadership` that adds probes. The messages in `canvass-message.ts` still carry their earlier version. */
 export const probeVersion = 3;
-/** The number of a sender's last probes from which its losses are counted. They are the bits of one integer. */
+/**
+ * A receiver counts the losses among this many of a sender's last probes. It is 32, because the receiver records each probe as one bit of an integer.
+ */
 export const probesCounted = 32;
 
 /** Measures packet loss: the receiver counts the gaps in the sequence numbers. Unlike a timeout, this does not mistake a delay for a loss. */
@@ -13,7 +15,7 @@ export interface Probe {
   readonly number: number;
   /** True if the receivers should send probes too. */
   readonly isInviting: boolean;
-  /** For each voter that the sender hears, how many of its last `probesCounted` probes have not arrived. */
+  /** For each voter whose probes reach the sender, how many of that voter's last `probesCounted` probes the sender has missed. */
   readonly lost: ReadonlyMap<NodeId, number>;
 }
 
@@ -30,7 +32,7 @@ export function encodeProbe({ isInviting, lost, number }: Probe): Uint8Array {
 }
 
 const reader: ByteReader = /* @__PURE__ */ new ByteReader();
-/** A probe that names more voters is malformed. */
+/** The maximum number of voters in a probe's `lost`. A probe that names more is malformed. */
 const votersMax = 256;
 
 /** Returns `undefined` if the bytes are malformed. */

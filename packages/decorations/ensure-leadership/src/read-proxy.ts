@@ -14,7 +14,10 @@ export class ReadProxy {
   readonly #send: (member: NodeInfo, message: ReadMessage) => void;
   /** The requests in progress, so that a repeated one starts no further read. */
   readonly #reads = new Set<string>();
-  /** The highest read query so far. A query goes to the proxy only when core repeats it, because the first attempt got no majority. */
+  /**
+   * The highest id of a read query so far. It shows whether core is repeating a query, which core does if the first attempt got no majority. Only a
+   * repeated query goes to another member.
+   */
   #lastQuery = 0;
 
   constructor(host: DecorationHost, bids: GuardedBids, send: (member: NodeInfo, message: ReadMessage) => void) {

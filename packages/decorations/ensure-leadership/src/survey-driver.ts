@@ -4,7 +4,7 @@ import { decodeProbe, encodeProbe } from './probe-message.ts';
 
 const percent = (share: number): string => `${Math.round(share * 100)} %`;
 
-/** Feeds a survey with the probes and the timer of a node, and carries out its effects. */
+/** Connects a `LinkSurvey` to a node: passes it the arriving probes and the timer events, and carries out its effects. */
 export class SurveyDriver {
   readonly #host: DecorationHost;
   readonly #survey: LinkSurvey;

@@ -8,7 +8,7 @@ import { isEntryRefusal, never, TimeLimit } from '@paxakos/core/plugin-kit';
  */
 export type MajoritySearchResult = 'found' | 'none' | 'unclear';
 
-/** The number of requests that a non-leader sends. There are several, so that a single lost message does not matter. */
+/** The number of requests that a non-leader sends in one search for a majority. There are several, so that a single lost message does not matter. */
 const asks = 3;
 
 const foundBy: ReadonlySet<string> = new Set(['PAXAKOS_LOST', 'PAXAKOS_CONVERGED']);
@@ -19,7 +19,7 @@ const foundBy: ReadonlySet<string> = new Set(['PAXAKOS_LOST', 'PAXAKOS_CONVERGED
 const missedBy: ReadonlySet<string> = new Set(['PAXAKOS_NO_QUORUM', 'PAXAKOS_ABORTED', 'PAXAKOS_OVERLOADED']);
 
 /**
- * Tries for up to `limitMs`, a limit that may grow meanwhile, to reach a majority. If the node leads, it appends `entry`, or a no-op. Otherwise, it
+ * Tries to reach a majority for up to `limitMs()`, which may grow during the search. If the node leads, it appends `entry`, or a no-op. Otherwise, it
  * only asks the other nodes for their progress. The append is not retried and starts no election. Resolves immediately if the node stops.
  */
 export function findMajority(
@@ -28,7 +28,7 @@ export function findMajority(
   entry: (() => AnyLogEntry) | undefined,
 ): Promise<MajoritySearchResult> {
   const { clock, node, signal } = host;
-  // The status of a leader that is cut off is not `leading`.
+  // A leader that is cut off no longer has the status `leading`, but still has its mandate, so check both.
   const wasLeading = node.status === 'leading' || host.mandate() !== undefined;
   const times = wasLeading ? 1 : asks;
   const ending = new AbortController();

@@ -39,7 +39,9 @@ export class HeartbeatSender {
   readonly #connectivity: Connectivity;
   readonly #parts: HeartbeatSenderParts;
   readonly #timer: DueTimer;
-  /** The time of the last search, initially the node's start time; infinite until the node starts. */
+  /**
+   * The time at which the last search for a majority began. Before the first search, it is the node's start time, and infinite until the node starts.
+   */
   #searchedAt = never;
   /** The time of the last heartbeat that this node has sent. */
   #beatAt = Number.NEGATIVE_INFINITY;
@@ -53,8 +55,8 @@ export class HeartbeatSender {
   #proposedAt = never;
   #isSearching = false;
   /**
-   * True if this node led when the last search began, and the search had no clear result. Another node may already be leading, even though
-   * this node's status has not changed yet.
+   * True if this node led when its last search for a majority began, and the search had no clear result. Another node may already be leading, even
+   * though this node's status has not changed yet.
    */
   #isLeadershipUnclear = false;
 
@@ -175,7 +177,8 @@ export class HeartbeatSender {
     const { entry, interval, pace } = this.#parts;
     const from = clock.now();
     this.#isSearching = true;
-    // The leader's no-op gets extra time for slow disks, but only if a majority answers this heartbeat, which shows that the network works.
+    // With slow disks, a leader's no-op may need longer than the usual limit. It gets extra time only if a majority answers this heartbeat, which
+    // shows that the network works.
     if (pace.roundMs * 3 > interval() * searchMax) this.#host.sendHeartbeat();
     const isSupported = (): boolean => (this.#host.mandate()?.supportedAt ?? Number.NEGATIVE_INFINITY) >= from;
     const answerMs = (): number => (isSupported() ? pace.roundMs : this.#tripMs);

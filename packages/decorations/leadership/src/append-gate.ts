@@ -11,7 +11,7 @@ import type {
 import { LostError } from '@paxakos/core/contracts';
 import { waitUntil } from './wait-until.ts';
 
-/** Holds back new attempts to append during a transfer. Otherwise, they would take the leadership back. */
+/** Holds back this node's new appends while it transfers the leadership. Otherwise, these appends would make it bid, and take the leadership back. */
 export class AppendGate {
   readonly #host: DecorationHost;
   /** `undefined` while the gate is open. */
@@ -48,7 +48,10 @@ export class AppendGate {
     await waitUntil(this.#host, { isMet: () => this.#inFlight === 0, subscribe, limitMs });
   }
 
-  /** If another node leads now, the held attempts fail, so that `delegation` sends their entries there. */
+  /**
+   * Opens the gate. If this node still leads, the held attempts proceed. Otherwise, they fail, so that `delegation` sends their entries to the new
+   * leader.
+   */
   open(): void {
     const { id, leader } = this.#host.node;
     const held = this.#held ?? [];
@@ -69,7 +72,7 @@ class GatedAttempt implements Attempt, AttemptListener {
   readonly #next: Route;
   readonly #append: RoutedAppend;
   readonly #listener: AttemptListener;
-  /** `change` is the change in the number of attempts that are in flight behind the gate. */
+  /** Called with 1 when the attempt passes the gate, with -1 when it ends after that, and with 0 if it ends without having passed. */
   readonly #onChange: (attempt: GatedAttempt, change: number) => void;
   #passed: Attempt | undefined;
   #hasEnded = false;

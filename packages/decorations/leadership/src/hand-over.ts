@@ -5,7 +5,7 @@ import { AppendGate } from './append-gate.ts';
 import type { Successors } from './successors.ts';
 import { waitUntil } from './wait-until.ts';
 
-/** Carries out the transfers of a leader, one at a time. */
+/** Transfers the leadership from this node to another voter. Only one transfer runs at a time. */
 export class HandOver {
   readonly #host: DecorationHost;
   readonly #successors: Successors;
@@ -54,7 +54,7 @@ export class HandOver {
   async #run(candidates: readonly NodeInfo[], answerMs: number): Promise<NodeId> {
     const { node } = this.#host;
     if (candidates.length === 0) throw new TransferError('there is no other voter');
-    // Appends continue until a successor has answered, so a dead successor costs nothing.
+    // Look for a successor before closing the gate for appends. A dead candidate then delays no append.
     const successor = await this.#successors.find(candidates, answerMs);
     if (successor === undefined) {
       const names = candidates.map(({ id }) => id).join(', ');
@@ -65,7 +65,8 @@ export class HandOver {
     try {
       await this.#gate.close(this.#stepMs());
       this.#checkLeading();
-      // The successor may have been removed meanwhile. It would then never bid, and this node would refuse all other candidates until the timeout.
+      // The successor may have been removed from the voters meanwhile. It would then never bid, and this node would refuse all other candidates until
+      // the timeout.
       if (!this.#successors.voters.some(({ id }) => id === successor.id))
         throw new TransferError(`"${successor.id}" is no longer a voter`);
       await this.#appoint(successor);
@@ -82,7 +83,7 @@ export class HandOver {
     const { node, stepDown } = this.#host;
     const limitMs = this.#stepMs() + this.#leaseMs();
     this.#successors.appointed = successor.id;
-    // A leader with master leases would otherwise renew the leases, and the voters would never elect the successor.
+    // Step down first. Otherwise, a leader with master leases would keep renewing them, and the voters would never elect the successor.
     stepDown();
     await waitUntil(this.#host, {
       isMet: () => node.leader !== node.id,

@@ -90,7 +90,8 @@ export function leadership<S = unknown>(
       return { transfer: (to) => handOver.transfer(to, stepMs()) };
     },
   });
-  // The released type does not list `ensureLeadership`, and no type that lists it could be assigned to that one.
+  // The released return type does not list `ensureLeadership` among the needs, and must not change. A type that lists it is not assignable to the
+  // released type, hence the cast.
   return decoration as unknown as ReturnType<typeof leadership>;
 }
 

@@ -33,7 +33,7 @@ export class Successors {
     });
   }
 
-  /** The other nodes that vote in the last round of the window. */
+  /** The other voters, according to the last round that may be proposed now. That round has the newest known set of voters. */
   get voters(): readonly NodeInfo[] {
     const { node, openRounds } = this.#host;
     return (
@@ -59,7 +59,10 @@ export class Successors {
     return found;
   }
 
-  /** Asks a node once. Resolves to true if it is ready, and considers itself the preferred leader. Otherwise, waits for `limitMs`. */
+  /**
+   * Asks the node `preferred` once whether it wants to lead. Resolves to true if it is ready, and considers itself the preferred leader. Otherwise,
+   * resolves to false after `limitMs`.
+   */
   wantsToLead(preferred: NodeId, limitMs: number): Promise<boolean> {
     let wants = false;
     const answered = waitUntil(this.#host, {

@@ -76,7 +76,9 @@ export interface TakeLeaseOptions {
    * work, and to release the lease. With this option, `graceMs` may be an hour.
    */
   readonly onGraceEnd?: (lease: Lease) => void;
-  /** Ends the lease once it is held, as a stop of the node does. */
+  /**
+   * If this signal is aborted, the held lease ends as it does when the node stops, with the same `graceMs`. Has no effect while the call waits.
+   */
   readonly endSignal?: AbortSignal;
   /**
    * Ends the lease once it has been held for this many milliseconds, as `endSignal` does.
@@ -140,7 +142,7 @@ const takeLeaseNames: readonly string[] = [
   'label',
 ];
 const graceMsMax = 60_000;
-/** The limit of `graceMs` with `onGraceEnd`. */
+/** The maximum value of `graceMs` if the call also passes `onGraceEnd`. */
 export const longGraceMsMax = 3_600_000;
 
 /** Returns the names as a list. Throws an `InvalidError` if an argument of `takeLease` is invalid. */

@@ -168,7 +168,8 @@ class Leaser implements LeaserApi {
     onEvent('eject', ({ reason }) => this.#each((session) => session.onEject(reason)));
     onEvent('install', () => this.#onInstall());
     onEvent('failure', ({ error }) => this.#close({ ...leaseEnds.failed, cause: error }));
-    // The grace timers of the holders end the wait. The limit passed here only guards against a bug in those timers.
+    // The stop waits for the lease holders, each of which has a timer for its grace period. The limit passed here only guards against a bug in those
+    // timers.
     host.beforeStop(() => this.#grace.run(() => [...this.#sessions.values()], leaseEnds.nodeStops), 2 * longGraceMsMax);
     signal.addEventListener('abort', () => this.#close(leaseEnds.nodeStops), { once: true });
   }
@@ -186,7 +187,7 @@ class Leaser implements LeaserApi {
           keeper = this.#begin(durationMs, suffix);
           return keeper;
         });
-        // Throws if the lease has already ended. Its release may then be in flight, so it must not be handed to the caller.
+        // Throws if the lease has already ended. The entry that releases it may then be in flight, so the caller must not get the lease.
         lease.check();
         keeper.abandon();
         return { session: keeper.session, token: lease.token };

@@ -25,8 +25,8 @@ export interface PortableLeases {
   /** Frees the lease, if it still exists. Rejects with the errors of `node.append`. */
   release(id: string, signal?: AbortSignal): Promise<void>;
   /**
-   * Frees the leases of the client whose `RemoteLeaser` has this `lifeMark`, apart from those with `outlivesProcess`. The caller must have
-   * proof that its process is dead (H26). Rejects with the errors of `node.read` and `node.append`.
+   * Frees the leases of a dead client, apart from those that were taken with `outlivesProcess`. `lifeMark` is the value that the client passed to its
+   * `RemoteLeaser`. The caller must have proof that the client's process is dead (H26). Rejects with the errors of `node.read` and `node.append`.
    */
   endAllOf?(lifeMark: string, signal?: AbortSignal): Promise<void>;
 }
@@ -39,7 +39,10 @@ interface PortableParts {
   takeAlone(name: string, options: TakeLeaseOptions, suffix: string): Promise<{ session: string; token: number }>;
 }
 
-/** Marks portable sessions. Callers may renew or end only these: if a caller ended a node's own session, the node would not notice in time. */
+/**
+ * The end of the id of each session that holds a portable lease. Callers may renew or end only these sessions: if a caller ended a node's own
+ * session, the node would not notice in time.
+ */
 const suffix = '@portable';
 /**
  * The limit of portable sessions, so that half of the table's sessions remain for members and clients. Beyond it, `take` rejects with a
@@ -72,8 +75,8 @@ export function portableLeases({ node }: DecorationHost<AnyLogEntry>, parts: Por
     async renew(id, signal) {
       const { session, token } = partsOf(id);
       await apply('lease/extend', session, signal);
-      // If the table shows no revocation now, any revocation comes after this renewal in the log. Its countdown then ends after the validity that
-      // is returned here (H26).
+      // Check for a revocation after the renewal is applied. If there is none, any revocation comes later in the log than this renewal. A revoked
+      // claim is kept for a full duration after its revocation, so it survives the validity that is returned here (H26).
       const table = parts.table();
       if (table?.revokedOf(session) !== undefined) return 'revoked';
       const [claim = ''] = table?.claimsOf(session) ?? [];

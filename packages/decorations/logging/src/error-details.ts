@@ -1,7 +1,10 @@
 import { escapeText } from '@paxakos/core/contracts';
 import { causesOf, thrownText } from '@paxakos/core/plugin-kit';
 
-/** The details of an error have at most this many errors. Each has at most this many characters of its message, and of its stack. */
+/**
+ * `detailsOf` shows at most `errorsMax` errors of a chain of causes. It clips the message and the stack of each error to `detailLengthMax`
+ * characters.
+ */
 const errorsMax = 16;
 const detailLengthMax = 16_384;
 

@@ -9,7 +9,10 @@ interface Watched {
   readonly ended: string;
 }
 
-/** The problems that this watch logs. The other problems are logged at once, from events. */
+/**
+ * The problems of `node.health()` that `HealthWatch` logs. `ended` is the message for the end of a problem. The other problems are logged at once,
+ * from events.
+ */
 const watched: Readonly<Partial<Record<HealthProblemCode, Watched>>> = {
   noStorage: { graceMs: 0, ended: '' },
   unfounded: { graceMs: 7_000, ended: 'all founders have met' },
@@ -36,12 +39,15 @@ const watched: Readonly<Partial<Record<HealthProblemCode, Watched>>> = {
 /** While one of these problems is open, `health()` does not show whether single members are down. */
 const hiding: ReadonlySet<HealthProblemCode> = new Set(['unfounded', 'unjoined', 'occupied', 'noMajority']);
 
-/** The intervals of the watch, in milliseconds. A check sends one message to each member, so it is rare while nothing seems wrong. */
+/**
+ * The times of `HealthWatch`, in milliseconds. Every `lookMs`, it decides whether a health check is due. A check sends one message to each member, so
+ * it runs only every `calmCheckMs` while nothing seems wrong.
+ */
 const lookMs = 500;
 const calmCheckMs = 15_000;
 const slowCheckMs = 4_000;
 const answerMs = 1_000;
-/** Checks are more frequent if a round takes this many milliseconds, or if the watch's timer is this late. */
+/** Health checks run every `slowCheckMs` if a round takes this many milliseconds, or if the timer of `HealthWatch` fires this late. */
 const slowMs = 300;
 /** A problem that lasts is logged again after this many milliseconds. */
 const remindMs = 600_000;

@@ -44,25 +44,27 @@ function over(levels: readonly Level[], write: (level: Level, fields: Fields, me
   return Object.fromEntries(methods) as Logger;
 }
 
-/** Formats a line for a logger that takes no fields. The text includes a job's error, which would otherwise be lost. */
+/**
+ * Formats a line for a logger that takes no fields. If a job has thrown `err`, the text includes its stack and causes, which would otherwise be lost.
+ */
 const plainTextOf = ({ node, err, isThrown }: Fields, message: string): string =>
   `[${node}] ${message}${isThrown ? detailsOf(err) : ''}`;
 
-/** The line is passed through `%s`, because a console would interpret a % in it. */
+/** Adapts a console to `Logger`. Each line is passed as the argument of `%s`, because a console would interpret a % in its first argument. */
 const overConsole = (consoleOf: () => Console, levels: readonly Level[]): Logger =>
   over(levels, (level, fields, message) =>
     consoleOf()[level]('%s', `paxakos ${level} ${plainTextOf(fields, message)}`),
   );
 
 /**
- * Passes one object, because with two arguments winston drops the fields if the message has a %. The stack is added, because winston's JSON omits a
- * nested error.
+ * Adapts a winston logger to `Logger`. Passes the fields and the message as one object, because with two arguments winston drops the fields if the
+ * message has a %. Adds the error's stack as a field, because winston's JSON omits a nested error.
  */
 const overWinston = (logger: Winston): Logger =>
   over(allLevels, (level, fields, message) =>
     logger[level]?.({ ...fields, message, ...(fields.err instanceof Error && { stack: fields.err.stack }) }),
   );
 
-/** Passes only the text, because NestJS treats a further argument as a context, or as another message. */
+/** Adapts a NestJS logger to `Logger`. Passes only the text, because NestJS treats a further argument as a context, or as another message. */
 const overNest = (logger: Nest): Logger =>
   over(allLevels, (level, fields, message) => logger[level === 'info' ? 'log' : level]?.(plainTextOf(fields, message)));

@@ -7,7 +7,10 @@ import { type Logger, type LoggerOption, loggerOf } from './logger.ts';
 const repeatMs = 60_000;
 /** The maximum number of lines of one level within `repeatMs`. Anyone on the bus can cause distinct lines by inventing ids. */
 const linesMax = 60;
-/** The same limit for the actions of operators. They are counted separately, so that neither kind of line can suppress the other. */
+/**
+ * The maximum number of lines about operators' actions, for each level, within `repeatMs`. They do not count towards `linesMax`, so that neither kind
+ * of line can suppress the other.
+ */
 const actionsMax = 600;
 /** The maximum length of a line, in characters. */
 const lineLengthMax = 2_000;
@@ -25,7 +28,7 @@ export interface LogDetails {
 
 interface Period {
   readonly endsAt: number;
-  /** The lines of the period, without their numbers. */
+  /** The lines that were logged in this period. Their numbers are masked, so that lines that differ only in numbers count as repeats. */
   readonly logged: Set<string | symbol>;
   /** The number of lines that were left out since the last one. */
   omitted: number;
@@ -62,7 +65,10 @@ export class ProblemLog {
     if (suffix !== undefined) this.always(level, message + suffix, { code: 'action' });
   }
 
-  /** Returns `undefined` if a line must be left out, and otherwise the text to add to it. */
+  /**
+   * Applies the rate limit to a line. Returns `undefined` if the line must be left out. Otherwise, returns a suffix for it, which counts the lines
+   * that were left out before, or is empty.
+   */
   #admit(lane: string, max: number, key: string | symbol): string | undefined {
     const now = this.#clock.now();
     const last = this.#periods.get(lane);

@@ -9,12 +9,12 @@ export interface ClockSample {
 const granularityMs = 2;
 
 /**
- * Samples are compared over several spans: the longest span, divided by each of these numbers. A new fault first becomes visible
- * over a short span.
+ * Samples of a clock are compared over several time spans. Each span is the longest span divided by one of these numbers. A clock that has just begun
+ * to run too fast shows first over a short span.
  */
 const parts = [1, 8, 64, 512];
 
-/** The sample with which later ones are compared. After `spanMs`, a newer sample replaces it. */
+/** Holds the sample (`anchor`) with which later samples are compared. After `spanMs`, a newer sample replaces it. */
 class Baseline {
   readonly #spanMs: number;
   #middle: ClockSample | undefined;
@@ -25,7 +25,10 @@ class Baseline {
     this.anchor = anchor;
   }
 
-  /** Replaces an old `anchor`, so that a new fault becomes visible even if the clock was correct for a long time. */
+  /**
+   * Takes note of a new sample, and replaces `anchor` if it is older than `spanMs`. A new fault then becomes visible even if the clock was correct
+   * for a long time.
+   */
   pass(sample: ClockSample): void {
     const least = sample.earliest - this.anchor.latest;
     if (least > this.#spanMs) {

@@ -9,7 +9,7 @@ export interface Moment {
 /** A moment before all others. */
 export const distantPast: Moment = { own: Number.NEGATIVE_INFINITY, wall: Number.NEGATIVE_INFINITY };
 
-/** The maximum number of recorded moments. They are spread over the longest duration of a lease. */
+/** The maximum number of moments that `DualClock.keep` records. They are spread over the longest duration of a lease. */
 const keptMax = 64;
 
 /**
@@ -46,7 +46,7 @@ export class DualClock {
     return { own, wall: this.#wall };
   }
 
-  /** Records the current moment. `at` uses it to determine the wall time of later moments. */
+  /** Records the current readings of both clocks. From these records, `at` later derives the wall time for a reading of the node's clock. */
   keep(): void {
     if (this.#wallClock === undefined) return;
     const last = this.#kept.at(-1)?.own ?? Number.NEGATIVE_INFINITY;

@@ -5,11 +5,11 @@ export interface Grant {
   readonly forMs: number;
   /** The time of the promise on the member's clock, in milliseconds. */
   readonly at: number;
-  /** A number that differs for each process. */
+  /** A random number that identifies the member's process. It changes with a restart, which may reset the member's clock. */
   readonly life: number;
 }
 
-/** The data of a vote. `data` is what the voter hook of the layer below returned. */
+/** The data that a voter attaches to its vote: its lease grant, and the `data` that the wrapped voter hook has returned. */
 export interface GrantingData {
   readonly masterLease?: Grant;
   readonly data?: unknown;
@@ -25,7 +25,7 @@ export function grantOf(data: unknown): Grant | undefined {
   return { forMs, at, life };
 }
 
-/** Throws an `InvalidError` if the codec cannot encode grants. With such a codec, every vote with a grant would become a nay. */
+/** Throws an `InvalidError` if the codec cannot encode grants. With such a codec, every vote that carries a grant would turn into a rejection. */
 export function checkCodec(codec: Codec): void {
   const forMs = 1_000.5;
   const data: GrantingData = { masterLease: { forMs, at: 0, life: 0.5 } };

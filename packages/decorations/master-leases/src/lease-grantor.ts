@@ -33,8 +33,8 @@ export class LeaseGrantor {
   readonly #life: number;
   readonly #leaseMs: () => number;
   /**
-   * The leases that this node has granted, one for each life of a leader. Several leases can exist at once, because a clone or an
-   * earlier process of a leader may still read under its own lease.
+   * The leases that this node has granted, one for each process of a leader. Several leases can exist at once, because a clone or an earlier process
+   * of a leader may still read under its own lease.
    */
   readonly #leases = new Map<string, GrantedLease>();
 
@@ -44,7 +44,10 @@ export class LeaseGrantor {
     this.#leaseMs = leaseMs;
   }
 
-  /** Returns the longest-lasting promise, ignoring any made to the process that uses this coordination number (H27). */
+  /**
+   * Returns the promise that forbids a vote for the candidate with this `number` for the longest time, or `undefined` if none does. A promise to the
+   * candidate's own process does not count (H27).
+   */
   blockingLease(number: CoordNum): BlockingLease | undefined {
     const now = this.#time.now();
     let longest: BlockingLease | undefined;

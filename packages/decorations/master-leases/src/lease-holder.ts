@@ -19,7 +19,7 @@ export interface LeaseHolderParts {
   readonly time: DualClock;
   /** The maximum rate of a grantor's clock relative to this node's clock. */
   readonly ratioMax: number;
-  /** If true, a grantor's promise counts only once its clock is known to stay within `ratioMax`. */
+  /** If true, a voter's lease grant counts only once measurements show that the voter's clock stays within `ratioMax`. */
   readonly measures: boolean;
 }
 
@@ -49,7 +49,10 @@ export class LeaseHolder {
     this.#parts = parts;
   }
 
-  /** If a vote contains a promise, records it. The promise is valid from the moment just before the request was sent. */
+  /**
+   * Records the lease grant in a vote, if it has one. The lease is counted from just before this node sent the request, because the voter cannot have
+   * granted it earlier.
+   */
   onVote({ kind, voter, incarnation, number, data, requestedAt }: VoteSeen): void {
     const grant = kind === 'acceptance' || kind === 'support' ? grantOf(data) : undefined;
     if (grant === undefined) return;
@@ -79,8 +82,9 @@ export class LeaseHolder {
   }
 
   /**
-   * Returns how much longer a majority will refuse to vote for other candidates, in milliseconds; 0 or less if there is no such majority. A
-   * majority is needed in every cluster that governs an open round. If `isLax` is true, only the cluster of the next round counts.
+   * Returns how much longer a majority will refuse to vote for other candidates, in milliseconds; 0 or less if there is no such majority. During a
+   * change of members, the open rounds have different sets of voters, and each set needs such a majority. If `isLax` is true, only the voters of the
+   * next round count.
    */
   forMs({ number }: MandateSeen, { clusters }: OpenRounds, isLax: boolean): number {
     const held = sameNumber(number, this.#number) ? this.#held : none;
@@ -98,7 +102,7 @@ export class LeaseHolder {
     for (const { id } of members) {
       const incarnation = incarnations.get(id) as IncarnationId;
       const promise = held.get(id);
-      // This node's promise to itself never expires, because its mandate ends the moment it makes a promise to another leader.
+      // This node's own vote counts without a time limit, because this node stops leading the moment it votes for another candidate.
       if (id === self.id && incarnation === self.incarnation) all.push(Number.POSITIVE_INFINITY);
       else if (promise?.incarnation === incarnation && (promise.rateMonitor.isWithinLimit || !measures))
         all.push(Math.min(promise.until.own - now.own, promise.until.wall - now.wall));

@@ -51,7 +51,8 @@ export class LeaseReader {
     const mandate = this.#host.mandate();
     if (mandate === undefined || this.#host.node.status !== 'leading') return 'notLeading';
     const open = this.#host.openRounds();
-    // In rounds that the mandate does not cover, earlier leaders may have committed entries that this node has not seen.
+    // This node's election may not cover all open rounds yet. In the later rounds, earlier leaders may have committed entries that this node has not
+    // seen.
     if (mandate.holdsThrough < open.to) return 'behind';
     return {
       forMs: this.#leaseHolder.forMs(mandate, open, isLax),
@@ -104,7 +105,7 @@ export class LeaseReader {
   }
 
   /**
-   * Waits for any event that can change the result: an applied entry, a snapshot, a new status, the end of the lease, or an abort.
+   * Waits for any event that can change whether a read may proceed: an applied entry, a snapshot, a new status, the end of the lease, or an abort.
    */
   #change(forMs: number, signal: AbortSignal | undefined): Promise<void> {
     const { node, clock } = this.#host;

@@ -11,7 +11,7 @@ export class LeaseRenewal {
     for (const type of ['statusChange', 'activate'] as const) host.onEvent(type, () => this.onAnswer());
   }
 
-  /** Rechecks the waiting calls when a voter answers, or when this node may have stopped leading. */
+  /** Lets each waiting `renew` call check whether it is done. Called when a voter answers, or when this node may have stopped leading. */
   onAnswer(): void {
     for (const look of this.#waiting) look();
   }

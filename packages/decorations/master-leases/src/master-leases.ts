@@ -124,7 +124,8 @@ function leasingVoter(
 ): Voter<AnyLogEntry> {
   const { incarnation } = node;
   const formerUntil = momentAfter(time.now(), formerMs);
-  // If this incarnation has never voted, it has granted no lease. The promises of a lost incarnation do not bind this one (rule P10).
+  // A node that has never voted with its current storage (its incarnation) has granted no lease. Promises that it made with a lost storage do not
+  // bind it (rule P10).
   const isNew = promised === undefined;
   /** Returns how much longer a promise made before the restart may remain valid, in milliseconds (H25). */
   const former = (): number => (isNew && node.incarnation === incarnation ? 0 : msUntil(formerUntil, time.now()));
@@ -148,8 +149,8 @@ function leasingVoter(
       const vote = next.contemplateProposal(proposal);
       if (vote.vote === 'nay') return vote;
       if (proposal.leader === node.id) {
-        // The proposal is sent immediately after this call. `DualClock.at` needs this moment to determine when the promises of the
-        // voters began.
+        // Record the current time on both clocks, because the proposal is sent right after this call. The voters' leases count from this moment, and
+        // `DualClock.at` needs the record to find its wall time.
         time.keep();
         ownUntil = momentAfter(time.now(), leaseMsMax);
         return vote;
@@ -183,7 +184,7 @@ function leasingRead(
     try {
       return await reader.read(next, fn, options, consistency === 'laxLease');
     } catch (error) {
-      // The layer below rejects this read, because the node has stopped.
+      // The node has stopped. Pass the read on to `next`, which rejects it with the error of a stopped node.
       if (node.status === 'stopped') return next(fn, { ...options, consistency: 'stale' });
       if (!(error instanceof LeaseError) || fallback === 'refuse') throw error;
       // If this node leads, the heartbeat renews the leases for the next reads.

@@ -28,7 +28,10 @@ export class AppendMeter implements Route {
   /** The number of open attempts, and the size of their entries. */
   count = 0;
   bytes = 0;
-  /** False until `metrics` is installed, which a flag may prevent. */
+  /**
+   * False until the `metrics` decoration is installed, which never happens if that decoration is switched off. While it is false, nothing is
+   * measured.
+   */
   isOn = false;
   readonly #clock: Clock;
   readonly #host: DecorationHost;
@@ -45,7 +48,10 @@ export class AppendMeter implements Route {
     });
   }
 
-  /** Caches the time until the next microtask. Appends begin and end in bursts, and reading the clock costs more than the rest of the measurement. */
+  /**
+   * Returns the current time, which is cached until the next microtask. Appends begin and end in bursts, and reading the clock costs more than the
+   * rest of the measurement.
+   */
   now(): number {
     if (this.#now !== undefined) return this.#now;
     void settled.then(this.#forgetTime);
@@ -87,7 +93,7 @@ class TimedAttempt implements Attempt, AttemptListener {
   readonly #startedAt: number;
   readonly #bytes: number;
   #isOpen = true;
-  /** The error of the stall that has ended the attempt. `onFailure` receives the same error, which must not be counted twice. */
+  /** The error that `onStall` has counted, if the retry policy then gave up. `onFailure` receives the same error, which must not be counted twice. */
   #lastStall: unknown;
 
   constructor(meter: AppendMeter, append: RoutedAppend, listener: AttemptListener) {
@@ -139,7 +145,7 @@ class TimedAttempt implements Attempt, AttemptListener {
     if (this.#close()) this.#meter.durations.add(this.#meter.now() - this.#startedAt);
   }
 
-  /** Returns false if the attempt had already ended. */
+  /** Marks the attempt as ended, and removes it from the meter's open attempts. Returns false if it had already ended. */
   #close(): boolean {
     if (!this.#isOpen) return false;
     this.#isOpen = false;

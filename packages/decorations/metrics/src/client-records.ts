@@ -4,7 +4,10 @@ import type { AsyncService, RecordBatch, Recorded } from '@paxakos/link';
 /** Adds `count` records, whose amounts add up to `sum`, to one metric. `label` is empty if the metric has none. */
 export type Recorder = (sum: number, label: string, count: number) => void;
 
-/** Twice the number of clients that a member can serve. Beyond it, the member forgets the sender that has been silent longest. */
+/**
+ * The maximum number of senders whose last batch number is kept: twice the number of clients that a member can serve. Beyond it, the member forgets
+ * the sender that has been silent longest.
+ */
 const sendersMax = 8_192;
 const batchLengthMax = 1_024;
 
@@ -18,11 +21,12 @@ const isRecorded = (record: Recorded): boolean =>
   Number.isSafeInteger(record[3]) &&
   record[3] > 0;
 
-/** Returns the service through which clients and replicas add to the metrics of their member. They can add no metric. */
+/** Returns the service through which clients and replicas add their measurements to the metrics of their member. They cannot create new metrics. */
 export function recordService(recorders: ReadonlyMap<string, Recorder>): AsyncService {
   const lastNumbers = new Map<string, number>();
   return {
-    // Every client may send metrics. Otherwise, rules of `authorize` that do not mention metrics would leave them at 0.
+    // Every client may send metrics. Otherwise, an application's `authorize` rules that do not mention metrics would refuse them, and the metrics
+    // would stay at 0.
     authorize: async (request) => request,
     async answer(request) {
       const { sender, number, records } = (request ?? {}) as RecordBatch;
@@ -34,7 +38,7 @@ export function recordService(recorders: ReadonlyMap<string, Recorder>): AsyncSe
       lastNumbers.delete(sender);
       lastNumbers.set(sender, number);
       if (lastNumbers.size > sendersMax) lastNumbers.delete(lastNumbers.keys().next().value as string);
-      // Another version of a recipe may have other metrics.
+      // Ignore an unknown metric. The sender may run another version of a recipe, which has other metrics.
       for (const [metric, label, sum, count] of records.filter(isRecorded)) recorders.get(metric)?.(sum, label, count);
       return null;
     },

@@ -36,7 +36,7 @@ export class ClusterMeter {
       has_majority: single(hasQuorum),
       spare_members: single(hasQuorum ? spare : 0),
       voters: single(voters),
-      // `leader` is the node that last led, which may be dead.
+      // `leader` is the node that last led, which may be dead. So it counts only if it has answered this scrape.
       has_leader: single(isLeader || (hasQuorum && answered.includes(leader as NodeId))),
       is_leader: single(isLeader),
       leader_changes_total: single(this.#leaderChanges),
@@ -50,7 +50,10 @@ export class ClusterMeter {
     };
   }
 
-  /** Counts the voters of the next round. `spare` is how many more of them have answered than a majority needs. Learners do not count. */
+  /**
+   * Counts the voters of the next round. `spare` is the number of answering voters beyond a majority, so the number that may still fail. Learners do
+   * not count.
+   */
   #votes(answered: readonly NodeId[]): { readonly voters: number; readonly spare: number } {
     const { node, openRounds } = this.#host;
     const cluster = openRounds().clusters.findLast(({ from }) => from <= node.committed + 1);

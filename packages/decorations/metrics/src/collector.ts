@@ -33,7 +33,10 @@ export function addFamilies(registry: AnyRegistry, added: Readonly<Record<string
   }
 }
 
-/** The nodes of one registry. A registry allows each name only once, so each metric serves all of them. */
+/**
+ * Collects the samples of all nodes that share one registry. A registry allows each metric name only once, so one metric object serves all these
+ * nodes.
+ */
 class Collector {
   readonly #sources = new Map<string, Source>();
   readonly #metrics = new Map<string, Metric>();
@@ -60,7 +63,7 @@ class Collector {
     const metric = {
       ...fields,
       reset(): void {},
-      // For OpenMetrics, the registry changes the `name` of a counter.
+      // Read `metric.name` at each scrape, because for the OpenMetrics format the registry changes the name of a counter.
       get: async (): Promise<object> => ({ ...fields, name: metric.name, values: await this.#valuesOf(family) }),
     };
     if (!this.#metrics.has(family)) this.#metrics.set(family, metric as unknown as Metric);

@@ -29,7 +29,7 @@ export class CoordinationMeter {
     (clients as ClientServices | undefined)?.serve('metrics/record', recordService(this.#recorders));
   }
 
-  /** Resolves to the number of evictions by map. */
+  /** Resolves to the number of evicted values for each map, by the name of the map. */
   async evictions(): Promise<Iterable<readonly [string, number]>> {
     return (await probeOf(this.#host.uses.maps)?.read())?.evictions ?? [];
   }

@@ -12,8 +12,8 @@ export interface Metrics {
 }
 
 /**
- * `metrics` measures these decorations if they were added before it. It finds recipes in any order, so `schedules` is listed only for
- * compatibility.
+ * The decorations that `metrics` measures if they were added before it. Recipes, such as `schedules`, are measured even if they are added later, so
+ * `schedules` is listed only for compatibility.
  */
 export type MetricsNeeds = Readonly<
   Record<'appendMeter' | 'delegation' | 'clients' | 'locks' | 'maps' | 'schedules', Need<object, true>>

@@ -12,7 +12,7 @@ const mebibyte = 1_024 * 1_024;
 /** The bytes that the queue of a node charges for each entry, beyond its size. */
 const entryOverheadBytes = 1_024;
 
-/** The parts of other decorations that are read here. */
+/** The parts of other decorations that `NodeMeter` reads. */
 interface Neighbours {
   readonly appendMeter?: object;
   readonly delegation?: { readonly inFlight: number; readonly inFlightBytes: number };
@@ -43,7 +43,7 @@ export class NodeMeter {
     });
   }
 
-  /** Resolves within `waitMs`, and never rejects: one node must not spoil the scrape of a whole application. */
+  /** Resolves to all samples of the node within `waitMs`. Never rejects, because one node must not spoil the scrape of a whole application. */
   async read(): Promise<Samples> {
     if (!this.#hasStarted) return {};
     try {
@@ -82,7 +82,8 @@ export class NodeMeter {
     const { clients, delegation } = this.#host.uses as Neighbours;
     const { limits = {} } = this.#options;
     const { queuedBytesMax = 64 * mebibyte, openBytesMax = 32 * mebibyte, delegatedBytesMax = 64 * mebibyte } = limits;
-    // This is an estimate. It includes entries that already have a round, and omits the size of entries that other members have sent.
+    // Estimate the bytes in core's append queue. The estimate also includes entries that have left the queue and been proposed, and omits the size of
+    // entries that other members have sent.
     const ownBytes = Math.max(0, this.#appends.bytes - (delegation?.inFlightBytes ?? 0));
     const queuedBytes = queuedAppends === 0 ? 0 : ownBytes + queuedAppends * entryOverheadBytes;
     return {

@@ -9,12 +9,12 @@ import { Tally } from './tally.ts';
 /** A scrape waits this many milliseconds for the gauge of a recipe. */
 const gaugeMsMax = 1_000;
 
-/** Returns the recipes of a node, as `MemberLink.of` would find them. */
+/** Returns the recipes that are installed on a node. It reads the hidden property that `MemberLink.of` uses too. */
 export function recipesOf({ node }: DecorationHost): readonly InstalledRecipe[] {
   return (Reflect.get(node.members, Symbol.for('paxakos.link')) as MemberLink | undefined)?.recipes ?? [];
 }
 
-/** Throws an `InvalidError` if a metric of the recipe has the name of a built-in one. */
+/** Returns the type and the help text of each metric of a recipe. Throws an `InvalidError` if one has the name of a built-in metric. */
 export function familiesOf({ name, metrics }: InstalledRecipe): Readonly<Record<string, Family>> {
   const taken = Object.keys(metrics).find((metric) => Object.hasOwn(families, metric));
   if (taken !== undefined)

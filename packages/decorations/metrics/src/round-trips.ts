@@ -2,7 +2,7 @@ import type { Channel, DecorationHost, NodeId } from '@paxakos/core/contracts';
 import { Durations } from './durations.ts';
 import type { Sample } from './families.ts';
 
-/** A message is its kind, followed by a nonce that the answer repeats. Messages of other kinds are ignored. */
+/** A message has one byte for its kind, `ping` or `pong`, and then a nonce that the answer repeats. Messages of other kinds are ignored. */
 const ping = 1;
 const pong = 2;
 const messageBytes = 5;

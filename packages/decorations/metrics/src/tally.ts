@@ -1,7 +1,7 @@
 import { isPaxakosError } from '@paxakos/core/contracts';
 import { labelled, type Sample } from './families.ts';
 
-/** The maximum number of values of a label. Plugins can invent codes and types, so further ones count as `other`. */
+/** The maximum number of distinct values of a label. Plugins can invent error codes and trouble types, so further values are counted as `other`. */
 const valuesMax = 64;
 
 /** Counts events by the value of one label. */
@@ -9,7 +9,9 @@ export class Tally {
   readonly #label: string;
   readonly #counts: Map<string, number>;
 
-  /** The `expected` values begin at 0, because Prometheus sees no increase in the first sample of a series. */
+  /**
+   * The counts of the `expected` label values are exported as 0 from the start, because Prometheus sees no increase in the first sample of a series.
+   */
   constructor(label: string, expected: readonly string[]) {
     this.#label = label;
     this.#counts = new Map(expected.map((value) => [value, 0]));

@@ -2,7 +2,7 @@ import type { Storage } from '@paxakos/core/contracts';
 import { realTime } from '@paxakos/core/plugin-kit';
 import { Durations } from './durations.ts';
 
-/** The write times of each result of `timedStorage`. */
+/** The histogram of write times for each storage that `timedStorage` has returned. */
 export const writeTimes: WeakMap<Storage, Durations> = new WeakMap();
 
 /** Returns a storage that times its writes. Pass it both to `createNode` and to `metrics`. */
@@ -15,7 +15,7 @@ export function timedStorage(storage: Storage): Storage {
     written.then(() => durations.add(realTime.now() - startedAt), ignore);
     return written;
   };
-  // A proxy also forwards the optional members, whichever of them the storage has.
+  // Use a proxy, so that the result has exactly the optional methods and properties that `storage` has.
   const timed = new Proxy({} as Storage, {
     has: (_, name) => name in storage,
     get: (_, name) => {

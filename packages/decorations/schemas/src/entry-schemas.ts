@@ -52,7 +52,8 @@ export function validated(
   };
   const entryOf = (result: FieldsResult<object>): AnyLogEntry => {
     if (result.issues !== undefined) return refuse(issuesText(result.issues));
-    // If the literal began with the spread, V8 would create a hidden class for each entry.
+    // The literal begins with `id`, because V8 would create a hidden class for each entry if it began with the spread. The spread may overwrite `id`,
+    // so it is set again.
     const entry = { id, ...result.value, type };
     entry.id = id;
     return entry;

@@ -76,7 +76,10 @@ export class Spans {
   }
 }
 
-/** The messages with these codes contain only names and numbers. Any other message of the library may quote a value. */
+/**
+ * A span shows the message of a paxakos error only if the error has one of these codes. Their messages contain only names and numbers, while any
+ * other message may quote the application's data.
+ */
 const plainCodes = /^PAXAKOS_(NO_QUORUM|OVERLOADED|PASSIVE|STOPPED|UNFOUNDED|UPGRADE|LEASE_TIMEOUT)$/;
 
 function recordFailure(span: Span, error: unknown, runsUserCode: boolean): void {

@@ -54,7 +54,8 @@ export function tracing(options: TracingOptions = {}): Decoration<'tracing', obj
 }
 
 /**
- * Makes the same spans for a client. Call it once for each client. Returns the client.
+ * Makes a client create OpenTelemetry spans for its appends, locks and scheduled runs, as `tracing` does for a node. Call it once for each client.
+ * Returns the client.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
  */
@@ -72,7 +73,8 @@ function observe(provider: TracerProvider, id: NodeId, apis: readonly (object | 
 
 function providerOf(options: TracingOptions): TracerProvider {
   checkNames('tracing', options, ['tracerProvider']);
-  // `trace` finds the present global provider. Its proxy would miss one that another copy of the API registers later.
+  // The default is `trace`, which looks up the global provider at each call. The proxy from `trace.getTracerProvider()` would miss a provider that
+  // another copy of the OpenTelemetry API registers later.
   const { tracerProvider = trace } = options;
   if (typeof tracerProvider?.getTracer === 'function') return tracerProvider;
   throw new InvalidError('tracing.tracerProvider', tracerProvider, 'pass a TracerProvider of OpenTelemetry');

@@ -67,7 +67,9 @@ export class LeadershipRanges {
     return true;
   }
 
-  /** Returns the ranges. `clusters` are those that govern the open rounds. */
+  /**
+   * Returns the ranges in ascending order. `clusters` are the sets of voters of the open rounds: a range ends where its leader is no longer a member.
+   */
   list(clusters: readonly GoverningCluster[]): LeaderRange[] {
     const list: LeaderRange[] = [];
     for (let index = 0; index < this.#ranges.length; index += 1) {

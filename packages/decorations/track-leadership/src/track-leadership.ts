@@ -70,7 +70,7 @@ class Tracker {
   /** The coordination number under which this node led last. */
   #own: CoordNum | undefined;
   #committedUnder: CoordNum | undefined;
-  /** The members at the last refresh, if one cluster governed all open rounds. */
+  /** The voters at the last call of `#refresh`; `undefined` unless all open rounds had the same voters. */
   #members: object | undefined;
 
   constructor(host: DecorationHost, rangesMax: number) {
@@ -86,7 +86,8 @@ class Tracker {
     host.onEvent('statusChange', (event) => this.#onStatusChange(event));
     host.onEvent('directive', (event) => this.#onDirective(event));
     host.onEvent('commit', (event) => this.#onCommit(event));
-    // The clusters of the open rounds are known only after all entries of this turn of the event loop have been applied.
+    // Refresh in a microtask, because the voters of the open rounds are known only after all entries of this turn of the event loop have been
+    // applied.
     host.onEvent('apply', () => this.#refreshSoon());
   }
 
@@ -116,7 +117,8 @@ class Tracker {
       this.#own = number;
       this.#note(number, node.committed + 1, node.committed, clock.now());
     } else if (own !== undefined && (from === 'leading' || from === 'cutOff') && to !== 'cutOff') {
-      // A leader that is cut off keeps its mandate, and may lead under the same number again.
+      // This node has stopped leading, so end its range. The status `cutOff` does not end the range, because a leader that is cut off keeps its
+      // mandate, and may lead under the same number again.
       for (const view of [this.lax, this.strict]) view.end(own, node.committed);
     }
     this.#refresh();

@@ -8,7 +8,7 @@ export interface TrackedViewParts {
   isSuspended(): boolean;
 }
 
-/** One view, which notifies its listeners of changes. */
+/** The `lax` or the `strict` view of who leads which rounds. It notifies its listeners of changes. */
 export class TrackedView implements LeadershipView {
   readonly #parts: TrackedViewParts;
   readonly #ranges: LeadershipRanges;
@@ -48,7 +48,7 @@ export class TrackedView implements LeadershipView {
     return this.isSuspended ? undefined : this.#ranges.leaderOf(round, this.#clusters());
   }
 
-  /** Returns the clusters that govern the open rounds now. */
+  /** Returns the sets of voters of the open rounds. Also forgets the candidates that never led, and are no longer members. */
   #clusters(): readonly GoverningCluster[] {
     const { clusters } = this.#parts.host.openRounds();
     this.#forgetVoid(clusters);

@@ -2,8 +2,8 @@ import type { AnyLogEntry, AppendLeadership, DecorationHost, RoundNum } from '@p
 import { never } from '@paxakos/core/plugin-kit';
 
 /**
- * The minimum distance from the current round to an announced checkpoint, in rounds. The announcement must arrive before any node
- * has applied that round.
+ * The minimum distance from the current round to an announced checkpoint, in rounds. A checkpoint is a round after which all nodes compare their
+ * states, so the announcement must arrive before any node has applied that round.
  */
 const aheadMin = 2;
 const aheadMax = 64;
@@ -39,7 +39,7 @@ export class CheckpointInitiator {
       : Math.min(this.#ahead * 2, aheadMax);
   }
 
-  /** Makes a checkpoint. Resolves when all appends up to it have succeeded or failed. */
+  /** Announces a checkpoint a few rounds ahead, and appends entries to reach it. Resolves when all these appends have succeeded or failed. */
   async initiate(leadership: AppendLeadership): Promise<void> {
     const { host, announce } = this.#parts;
     const { node, signal } = host;

@@ -1,6 +1,6 @@
 import type { RoundNum } from '@paxakos/core/contracts';
 
-/** The maximum number of announced rounds, and how far ahead they may be. */
+/** The maximum number of announced checkpoints that wait, and the maximum number of rounds by which one may be ahead of the state. */
 const announcedMax = 16;
 const aheadMax = 1 << 17;
 
@@ -17,8 +17,8 @@ export class CheckpointSchedule {
   }
 
   /**
-   * Schedules a check after `round`. Returns false if the round has passed or is too far away, or if too many checks are
-   * scheduled.
+   * Schedules a check after `round`. `at` is the current round of the state. Returns false if `round` has passed or is too far away, or if too many
+   * checks are scheduled.
    */
   announce(round: RoundNum, at: RoundNum): boolean {
     if (round <= at || round > at + aheadMax || this.#announced.size >= announcedMax) return false;

@@ -13,7 +13,10 @@ const remedy =
   'start all members. If the difference stays, find the wrong state, and call eject() on each node that has it, or recover these nodes as ' +
   `after a lost disk. ${DivergedError.usualCauses}`;
 
-/** The voters whose state differs from that of this node, while no majority of independent states tells which is right. */
+/**
+ * Records the voters whose state differs from this node's state, for as long as no majority shows which state is right. Unconfirmed copies of another
+ * node's state do not count for that majority.
+ */
 export class Differences {
   #comparisons = new Map<NodeId, VoterComparison>();
 

@@ -11,9 +11,9 @@ const nodesMax = 256;
 const blank: Digest = '';
 
 /**
- * The result of a checkpoint. `'equal'`: a majority has this node's state. Unconfirmed copies count only if all voters have answered and none
- * differs. `'diverged'`: a majority has a different state, not counting such copies. `'undecided'`: no state has such a majority. `'open'`: answers
- * are missing.
+ * The result of comparing the states at a checkpoint. A *copy* is a state that came from a peer's snapshot, and has not been confirmed since.
+ * `'equal'`: a majority has this node's state. Copies count only if all voters have answered and none differs. `'diverged'`: a majority has a
+ * different state, not counting copies. `'undecided'`: no state has such a majority. `'open'`: answers are missing.
  */
 export type CheckpointResult = 'equal' | 'diverged' | 'undecided' | 'open';
 
@@ -108,7 +108,10 @@ export class DigestVotes {
     return most + length - voted < majority ? 'undecided' : 'open';
   }
 
-  /** Returns true if a majority has this node's state, perhaps only thanks to copies, and no voter has another one so far. */
+  /**
+   * Returns true if a majority has this node's state, and no voter has reported another state so far. Here, unconfirmed copies from snapshots count
+   * too.
+   */
   isAgreed(round: RoundNum): boolean {
     const own = this.#own.get(round);
     if (own === undefined) return false;
@@ -158,7 +161,7 @@ export class DigestVotes {
     return [...new Set(differing)];
   }
 
-  /** Returns true if a majority of the voters has this digest, without unconfirmed copies. */
+  /** Returns true if a majority of the voters has this digest. A voter does not count if its state is an unconfirmed copy from a peer's snapshot. */
   #hasOriginals(own: Own, round: RoundNum, digest: Digest): boolean {
     const votes = own.voters.map((id) => this.#voteOf(own, round, id));
     return votes.filter((vote) => vote?.digest === digest && !vote.isCopy).length >= majorityOf(votes.length);

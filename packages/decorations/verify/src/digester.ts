@@ -13,14 +13,16 @@ interface Job {
   readonly builder: DigestBuilder;
   /** The parts of the frozen state that have not been read yet. */
   readonly parts: Iterator<Uint8Array>;
-  /** Does a step of the work that precedes the first part. Returns true if none remains. */
+  /**
+   * Does one step of the preparation that the frozen state needs before its first part can be read. Returns true once the preparation is complete.
+   */
   readonly prepare: () => boolean;
   readonly done: (digest: Digest | undefined) => void;
 }
 
 /**
- * Computes digests of the state. The digest of a small state is ready immediately. A large state is encoded in slices, and the nodes start one
- * after another.
+ * Computes digests of the state. The digest of a small state is ready immediately. A large state is encoded in slices, with pauses for other work.
+ * Each node delays that work by a different time, so that not all nodes are busy at once.
  */
 export class Digester {
   readonly #host: DecorationHost;
@@ -32,7 +34,10 @@ export class Digester {
   #next: Job | undefined;
   /** The time that this node spent on the last digest of a large state, excluding pauses, in milliseconds. */
   workMs = 0;
-  /** The raw measurement for the last such digest. `workMs` accepts a long time only if it occurs twice, because the process may have been paused. */
+  /**
+   * The time that the last digest of a large state really took. `workMs` accepts a long time only if it occurs twice in a row, because the process
+   * may have been paused.
+   */
   #measuredMs = 0;
 
   constructor(host: DecorationHost, own: OwnDigest) {
@@ -125,7 +130,7 @@ export class Digester {
     const { clock, reportError } = this.#host;
     const begunAt = clock.now();
     while (this.#running === job && !job.prepare()) await this.#pauses.pause(0);
-    // The preparation has held up entries, so its time counts as work.
+    // No entry could be applied during the preparation, so all of its time counts as work.
     let workMs = clock.now() - begunAt;
     await this.#pauses.pause(this.#staggerMs());
     const slices = new WorkSlices(this.#pauses);

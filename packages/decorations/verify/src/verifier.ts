@@ -15,14 +15,19 @@ const asksMax = 5;
 const openMax = 4;
 /** The maximum number of attempts that `confirms` and `mayServe` make. */
 const triesMax = 5;
-/** A node whose state is in doubt asks the others again after this many times `answerMs`. */
+/**
+ * While this node's state is an unconfirmed copy, or differs from a voter's state, the node repeats the comparison after this many times `answerMs`.
+ */
 const recheckFactor = 5;
 /** The maximum fraction of its time that this node spends on digests. */
 const workShareMax = 0.02;
 
 /** The result of a checkpoint on this node. */
 export type Check =
-  /** A majority has the same state as this node. An unconfirmed copy counts only if all voters have answered, and none differs. */
+  /**
+   * A majority has the same state as this node. A state that was copied from a snapshot, and not confirmed since, counts only if all voters have
+   * answered, and none differs.
+   */
   | { readonly type: 'equal'; readonly round: RoundNum }
   /** A majority has a different state. This node has ejected its own state. */
   | { readonly type: 'diverged'; readonly round: RoundNum; readonly error: DivergedError }
@@ -83,11 +88,17 @@ export class Verifier {
   /** Increases when the state of this node is replaced or ejected. */
   #era = 0;
   lastConfirmed: RoundNum | undefined;
-  /** The last round in which a majority without unconfirmed copies agreed with this node, or all voters answered and none disagreed. */
+  /**
+   * The last round in which this node's state was confirmed: a majority agreed, not counting unconfirmed copies from snapshots, or all voters
+   * answered and none disagreed.
+   */
   #lastProven: RoundNum | undefined;
-  /** The last round in which a majority agreed with this node, if copies count. Further checkpoints would show nothing new. */
+  /**
+   * The last round in which a majority agreed with this node, counting unconfirmed copies from snapshots too. Until the state changes, further
+   * checkpoints would show nothing new.
+   */
   #lastAgreed: RoundNum = 0;
-  /** The last round in which a voter differed, or only copies made a majority. */
+  /** The last round in which a voter's state differed, or in which a majority agreed only thanks to unconfirmed copies from snapshots. */
   #lastDoubted: RoundNum = 0;
   #lastUndecided: RoundNum = 0;
   /** The round of the state at the last call of `recheck`, and the time of that call. */
@@ -96,9 +107,9 @@ export class Verifier {
   #hasRefusedAlone = false;
   /** The time at which a peer without a state last sent `connected`, to say that it reaches a majority. */
   #peerConnectedAt = Number.NEGATIVE_INFINITY;
-  /** The peers that will get `connected` if the running health check finds a majority. */
+  /** The peers to which this node will send `connected` if its running health check shows that it reaches a majority. */
   readonly #awaitingHealth = new Set<NodeId>();
-  /** A round whose entry no peer retains. */
+  /** The round of the last `stranded` event: this node lacked the entry of that round, and no peer retained it. */
   #stranded: RoundNum = 0;
   /** The time of the last checkpoint. */
   checkedAt: number;
@@ -150,8 +161,9 @@ export class Verifier {
   }
 
   /**
-   * Repeats the comparison while the state is in doubt. An idle cluster has no checkpoints, so a member that returns or restarts would never
-   * learn of a difference, and this node would never learn of a repair. This writes nothing to the log.
+   * Repeats the comparison while this node's state is an unconfirmed copy, or a voter's state differs. An idle cluster has no checkpoints. Without
+   * the repetition, a member that returns or restarts would never learn of a difference, and this node would never learn of a repair. This writes
+   * nothing to the log.
    */
   recheck(): void {
     const { clock, node } = this.#host;
@@ -203,8 +215,8 @@ export class Verifier {
       if (first === undefined || votes.opponents(first.round).length > 0) return false;
       if (this.#host.clock.now() < first.at + this.#answerMs() + this.#settings.answerMs()) return false;
       isAlone = !votes.isAnswered(first.round);
-      // A node that reaches no majority serves only if a peer reaches one. Even then, this node refuses once, so that the peer first tries the
-      // other nodes.
+      // If this node reaches no majority, it serves the snapshot only if a peer without a state has reported that it reaches one. Even then, this
+      // node refuses once, so that the peer first tries the other nodes.
       return !isAlone || (this.#hasRefusedAlone && this.#peerConnectedAt >= first.at);
     });
     this.#hasRefusedAlone = isAlone && !mayServe;
@@ -212,8 +224,8 @@ export class Verifier {
   }
 
   /**
-   * Compares the states as of `round` or a later round, until `isEnough` returns true. Its argument is the round of the current state, if
-   * that state was compared instead.
+   * Compares the states as of `round` or a later round, until `isEnough` returns true. Resolves to false if that does not happen in a few tries. If
+   * the log does not advance, the nodes compare their current states instead, and `isEnough` receives the round of that comparison.
    */
   async #compareUntil(round: RoundNum, isEnough: (seen: RoundNum | undefined) => boolean): Promise<boolean> {
     const { clock, node, signal } = this.#host;
@@ -232,7 +244,7 @@ export class Verifier {
       const until = clock.now() + this.#answerMs();
       while (!isEnough(seen) && !isOver() && clock.now() < until) {
         await this.#pause(Math.min(until - clock.now(), this.#settings.answerMs()));
-        // If the first request has produced no checkpoint, retry now. The extra wait is only for large digests.
+        // If the first request has produced no checkpoint, retry now. The rest of the wait would only give the nodes time to hash a large state.
         if (tries === 0 && node.round === before && !this.#digester.isBusy) break;
       }
     }
@@ -240,8 +252,8 @@ export class Verifier {
   }
 
   /**
-   * Compares the current state, and passes its round to `done`. Passes `undefined` if the state has changed since it was last compared
-   * in this round.
+   * Compares the current state without waiting for a checkpoint, and passes its round to `done`. Passes `undefined` if no digest could be computed,
+   * or if the digest differs from an earlier one for the same round.
    */
   #lookNow(done: (round: RoundNum | undefined) => void): void {
     const { round } = this.#host.node;
@@ -254,7 +266,8 @@ export class Verifier {
 
   #compare(round: RoundNum, digest: Digest, asks: boolean): void {
     this.#comparison = { round, at: this.#host.clock.now() };
-    // Check for a confirmation first. If the digests so far confirm a copy, its digest is no longer sent as that of a copy.
+    // First check whether the digests received so far confirm this node's state. If they do, the state no longer counts as a copy, and `#sendDigest`
+    // sends its digest as an independent vote.
     this.#noteProof(round);
     this.#sendDigest(this.#others(), round, digest, asks);
     this.#judge(round);
@@ -297,7 +310,8 @@ export class Verifier {
       this.#askLater();
       this.#adaptPace(round, sinceMs);
     };
-    // A node that catches up changes its state so fast that a frozen copy would soon need as much memory as the state itself.
+    // Skip the digest of a large state while this node catches up. The state then changes so fast that its frozen copy would soon need as much memory
+    // as the state itself.
     this.#digester.begin(round, compare, node.status === 'lagging');
   }
 
@@ -337,7 +351,7 @@ export class Verifier {
     if (isAgreed || isOpposed) this.#lastDoubted = Math.max(this.#lastDoubted, round);
     const isComplete = votes.silent(round).length === 0;
     this.#differences.note(votes, round, this.#host.clock.now() + (isComplete ? 0 : this.#answerMs()));
-    // An open checkpoint is not reported here, because `#ask` reports it after the last attempt.
+    // If this node is still asking about the checkpoint (`#open`), do not report it here, because `#ask` reports it after the last attempt.
     if (isComplete && isOpposed && !this.#open.has(round)) this.#undecided(round);
   }
 
@@ -475,7 +489,8 @@ export class Verifier {
     const current = to.filter(({ id }) => this.#format.readBy(id) >= messageVersion);
     const earlier = to.filter((peer) => !current.includes(peer));
     this.#send({ type: 'copy', round, digest, asks }, current);
-    // Older releases get `blank`, because they would count the digest of a copy as an independent vote.
+    // Peers of older releases do not know the message `copy`. They get `blank` instead of `digest`, because they would count a digest as an
+    // independent vote.
     this.#send({ type: 'blank', round }, earlier);
   }
 

@@ -5,11 +5,13 @@ import type { Digest } from './digest.ts';
 export type VerifyMessage =
   /** Carries the digest of the sender's state after `round`. If `asks` is true, the receiver answers with its own digest. */
   | { readonly type: 'digest'; readonly round: RoundNum; readonly digest: Digest; readonly asks: boolean }
-  /** The same, from a sender whose state is an unconfirmed copy. */
+  /** Like `digest`, but the sender's state came from a peer's snapshot, and has not been confirmed since. So the digest is no independent vote. */
   | { readonly type: 'copy'; readonly round: RoundNum; readonly digest: Digest; readonly asks: boolean }
   /** The sender has no digest for this round and will never have one, because it has no state or needs a new one. */
   | { readonly type: 'blank'; readonly round: RoundNum }
-  /** Follows a `blank` if the sender reaches a majority of the voters. That majority may need the receiver's state. */
+  /**
+   * Follows a `blank` if its sender reaches a majority of the voters. The receiver may then serve its snapshot, because that majority may need it.
+   */
   | { readonly type: 'connected'; readonly round: RoundNum }
   /** All nodes should compare their states after this round, which is in the future. */
   | { readonly type: 'checkAt'; readonly round: RoundNum }

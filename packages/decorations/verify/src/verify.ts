@@ -29,10 +29,10 @@ export interface Verify {
   /** The number of messages from peers that could not be decoded. */
   readonly refused: number;
   /**
-   * Resolves to true if a majority of the voters has the same state as this node as of `round` or a later round. If no checkpoint has shown
-   * this yet, the nodes compare their states now. If most voters have no state at all, every voter must have answered, and those with a
-   * state must agree. Resolves to false if the node has no state, ejects it or stops, or if answers are missing after a few tries.
-   * A state that was copied from another node is no second opinion until it has been confirmed itself.
+   * Resolves to true if a majority of the voters has the same state as this node as of `round` or a later round. If no checkpoint has shown this yet,
+   * the nodes compare their states now. If most voters have no state at all, every voter must have answered, and those with a state must agree.
+   * Resolves to false if the node has no state, ejects it or stops, or if answers are missing after a few tries. A state that was copied from another
+   * node does not count as an independent vote until it has been confirmed itself.
    * @param round - Defaults to the next round, so that the nodes compare their current states.
    */
   confirms(round?: RoundNum): Promise<boolean>;

@@ -4,24 +4,31 @@ import type { EndEntry, LeaseSession } from '../table/lease-entry.ts';
 import type { LeaseTable } from '../table/lease-table.ts';
 
 const checkEveryMs = 200;
-/** The number of checks of the table while the node is up to date. A former session that reaches the table even later expires like any other. */
+/**
+ * After this node has caught up, it searches the table this many times for sessions of its former run. A session that reaches the table even later
+ * expires like any other.
+ */
 const checksMax = 300;
-/** The maximum length of a storage holder's id that fits into the id of a session. */
+/**
+ * The maximum length of a storage holder's id, which names the process that has opened the storage. A longer id does not fit into the id of a
+ * session.
+ */
 const holderIdLengthMax = 256;
 const retry = backoff({ elapsedMsMax: 1_000 });
 
 /**
  * Ends the lease sessions of this node's former run without waiting for their expiry (H26).
  *
- * The id of each session names the storage holder under which it began. A session is ended only if the storage proves that this very holder
- * has ended. The node's id proves nothing: a process on a copy of the storage has the same id as the original, which may still run.
+ * A *storage holder* is the process that has the node's storage open. The id of each session names the holder under which the session began. A
+ * session is ended only if the storage proves that this very holder has ended. The node's id proves nothing: a process on a copy of the storage has
+ * the same id as the original, which may still run.
  */
 export class FormerSessions {
   /** The suffix of the ids of all sessions of this run. */
   readonly suffix: string;
   readonly #host: DecorationHost;
   readonly #nextId: () => string;
-  /** The suffix of the run that has provably ended. */
+  /** The suffix of the session ids of this node's former run; `undefined` unless the storage proves that this run has ended. */
   readonly #ended: string | undefined;
   readonly #ending = new Set<string>();
 
@@ -61,7 +68,10 @@ export class FormerSessions {
   }
 }
 
-/** The length prefix ensures that one holder's suffix never matches the end of another holder's suffix. */
+/**
+ * Returns the suffix that puts a storage holder's id into a session id; `undefined` if there is no holder, or its id is too long. The suffix includes
+ * the length of the id, so that it never matches the end of another holder's suffix.
+ */
 function suffixOf(holder: string | undefined): string | undefined {
   return holder === undefined || holder.length > holderIdLengthMax ? undefined : `@${holder.length}:${holder}`;
 }

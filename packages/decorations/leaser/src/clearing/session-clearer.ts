@@ -13,7 +13,10 @@ import {
 } from './clearer-options.ts';
 import { SessionTimer } from './session-timer.ts';
 
-/** The tables that a releaser watches. A leaser leaves these tables alone, so that a node with both decorations clears a session once. */
+/**
+ * The lease tables that a `releaser` decoration watches. The `leaser` decoration clears no sessions in these tables, so that a node with both
+ * decorations clears each session only once.
+ */
 export const releasersTables: WeakSet<LeaseTable> = new WeakSet();
 
 /**
@@ -69,7 +72,7 @@ export class SessionClearer {
     });
   }
 
-  /** Checks the table. If several checks in a row throw, only the first error is reported. */
+  /** Checks the table for expired sessions, and clears them. If several checks in a row throw, only the first error is reported. */
   #check(isInTime: boolean): void {
     try {
       withState(this.#host, (state) => {
@@ -95,7 +98,8 @@ export class SessionClearer {
     this.#timer.watch(table.expiring());
     // If this check is late or the node lags, the node may not have applied the latest renewals yet.
     if (!isInTime || node.status === 'lagging') return;
-    // While the log stands still, all sessions become overdue. Further entries would only add to the backlog.
+    // Wait until the earlier `lease/clear` entries have ended. While the log commits nothing, no renewal arrives, so all sessions become overdue.
+    // Further entries would only add to the backlog.
     if (this.#inFlight > 0) return;
     const countMax = this.#hasLastAppendFailed ? 1 : Number.POSITIVE_INFINITY;
     for (const session of this.#timer.takeOverdue(behindMs, staggerMs, countMax)) void this.#clear(session, isLeading);

@@ -19,10 +19,10 @@ export class SessionHandOver {
   readonly #table: () => LeaseTable | undefined;
   readonly #nextId: () => string;
   readonly #channel: Channel;
-  /** The sessions that have ended, and the times at which this node removes them if they are still in the table. */
+  /** The sessions that stopping nodes have announced as ended. Each maps to the time at which this node removes it, if it is still in the table. */
   readonly #ended = new Map<string, number>();
   readonly #timer: DueTimer;
-  /** Resolves when this node has replaced the leader. */
+  /** The running attempt of this node to replace the stopped leader. All sessions that wait for it share this promise. */
   #bid: Promise<unknown> | undefined;
 
   constructor(host: DecorationHost, table: () => LeaseTable | undefined, nextId: () => string) {

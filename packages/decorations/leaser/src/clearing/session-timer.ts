@@ -1,8 +1,8 @@
 import type { LeaseSession } from '../table/lease-entry.ts';
 
 /**
- * The tolerance for late steps, in milliseconds. A step is too late if it takes more than twice the planned time plus this
- * tolerance.
+ * The tolerance for a late check of the lease table, in milliseconds. A check is too late if the time since the previous check exceeds twice the
+ * planned time plus this tolerance.
  */
 const lateMs = 50;
 
@@ -33,8 +33,8 @@ export class SessionTimer {
   }
 
   /**
-   * Ends a step that should have taken `plannedMs`. Returns false if the step ended too late. In that case, no session may be
-   * cleared now.
+   * Records the time since the previous check, which should have been `plannedMs`. Returns false if this check is too late. In that case, no session
+   * may be cleared now.
    */
   step(now: number, plannedMs: number): boolean {
     const tookMs = this.#lookedAt === undefined ? 0 : now - this.#lookedAt;

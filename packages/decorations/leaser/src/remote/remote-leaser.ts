@@ -35,7 +35,8 @@ export class RemoteLeaser {
   #ids = 0;
 
   /**
-   * `lifeMark` names this process for a member that can prove its death, and then frees its leases. It contains no slash.
+   * `lifeMark` identifies this process in the ids of its sessions, and must contain no slash. A member that can prove that this process is dead uses
+   * the mark to free its leases.
    *
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if `durationMs` or `label` is invalid.
    */

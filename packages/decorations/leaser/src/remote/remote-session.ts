@@ -23,9 +23,12 @@ export interface RemoteTable {
   readonly clock: Clock;
   /** Appends an entry, and retries until `signal` is aborted or a retry is pointless. */
   append(entry: LeaseEntry, signal: AbortSignal): Promise<Commit<unknown>>;
-  /** Appends a batch in the same way. It is called only after a report has allowed batches. */
+  /** Appends a batch of claims and releases, and retries as `append` does. It is called only after a report with `allowsBatches` has arrived. */
   appendBatch?(entry: LeaseBatchEntry, signal: AbortSignal): Promise<Commit<unknown>>;
-  /** Resolves to a report and its round. The report must reflect every entry whose `append` has resolved before this call. */
+  /**
+   * Asks a member for the current claims of a session. Resolves to that report and its round. The report must reflect every entry whose `append` has
+   * resolved before this call.
+   */
   report(
     request: SessionRequest,
     signal: AbortSignal,
@@ -41,7 +44,10 @@ export interface RemoteTable {
   reportTrouble?(trouble: CommunicatorTrouble): void;
 }
 
-/** Whether the members read batches. All sessions of a process share this object, so the value survives them. */
+/**
+ * Records whether the members can apply `lease/batch` entries. All sessions of a process share this object, so the value survives the end of a
+ * session.
+ */
 export interface RemoteFormat {
   allowsBatches: boolean;
 }
@@ -57,7 +63,7 @@ export class RemoteSession {
   readonly #mirror = new SessionMirror();
   /** The `onPlace` functions of the waiting calls, by claim. */
   readonly #onPlaces = new Map<string, (place: number) => void>();
-  /** The request that waits for the next report. */
+  /** The pending long poll for the next report. `withPlaces` is true if the poll has asked for queue positions. */
   #following: { readonly end: AbortController; readonly withPlaces: boolean } | undefined;
   #cancelQuiet: (() => void) | undefined;
   #isOver = false;
@@ -108,7 +114,8 @@ export class RemoteSession {
     const isMirrored = batch !== undefined && this.#mirror.advance(commit.round, batch, outcome as BatchOutcome);
     const own = ownEntryOf(entry, outcome, batch);
     if (own === undefined) return commit;
-    // A renewal counts only once the mirror has reached its round. An older mirror may list a claim that was cleared before the renewal.
+    // Bring `#mirror`, the local copy of the session's claims, up to the round of this renewal before the renewal counts. An older copy may list a
+    // claim that was cleared before the renewal.
     if (!isMirrored) await this.#fetch({}, signal);
     if (!this.#isOver) this.keeper.onOwnEntry(own, this.#mirror);
     this.#followSoon();

@@ -6,10 +6,13 @@ import { LeaseFormat } from '../table/lease-format.ts';
 import type { LeaseTable } from '../table/lease-table.ts';
 import { placeMark, reportedClaim, type SessionReport, type SessionRequest } from './session-report.ts';
 
-/** A feed is dropped once its changes outnumber the session's claims by this many. A full report is then shorter than the changes. */
+/**
+ * A session's list of changes (its feed) is dropped once the changes outnumber the session's claims by this many. A report of all claims is then
+ * shorter than a report of the changes.
+ */
 const spareChanges = 2_048;
 
-/** The changes of one session, numbered from 1. */
+/** The recent changes to the claims of one session. The changes are numbered from 1, and `last` is the number of the newest one. */
 interface Feed {
   /** No other feed of any member has this id. */
   readonly id: string;
@@ -36,7 +39,7 @@ export class SessionFeeds {
   readonly #positions = new PositionWatch();
   #unlisten: (() => void) | undefined;
 
-  /** Must be called while a decoration is installed. */
+  /** Must be called from the `install` function of a decoration. */
   constructor(host: DecorationHost, table: (state: unknown) => LeaseTable) {
     this.format = new LeaseFormat(host);
     this.#host = host;
@@ -56,7 +59,10 @@ export class SessionFeeds {
     };
   }
 
-  /** Returns the report for a request that has `since`, or `undefined` if the request must wait. `table` must be the current one. */
+  /**
+   * Returns the changes of a session after the cursor `since`, or all its claims if these changes are unknown. Returns `undefined` if the request
+   * must wait for a change. `table` must be the current table.
+   */
   report(table: LeaseTable, { session, seen, since = '' }: SessionRequest): SessionReport | undefined {
     const renewal = table.session(session)?.renewal ?? 0;
     const revoked = table.revokedOf(session);

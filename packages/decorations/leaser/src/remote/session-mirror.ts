@@ -14,7 +14,7 @@ interface MirroredClaim {
  */
 export class SessionMirror implements SessionView {
   #round: RoundNum = 0;
-  /** The session's last renewal in that round: 0 if the table lacked the session, and `undefined` if the report did not say. */
+  /** The number of the session's last renewal as of `#round`: 0 if the table lacked the session, and `undefined` if the report did not say. */
   #renewal: number | undefined = 0;
   readonly #claims = new Map<string, MirroredClaim>();
   readonly #ids = new Set<string>();
@@ -51,8 +51,9 @@ export class SessionMirror implements SessionView {
   }
 
   /**
-   * Advances the mirror to the round of a batch, if its outcome proves that nothing else has happened to the session (H26). Otherwise,
-   * returns false. Every entry that adds a claim changes the renewal, and every other one that removes or revokes a claim changes the size.
+   * Applies this client's own batch to the mirror without a report, and returns true. That is safe only if the batch's outcome proves that no other
+   * entry has changed the session (H26). Otherwise, returns false. The proof uses two numbers of the outcome. Every entry that adds a claim changes
+   * the session's `renewal`, and every other entry that removes or revokes a claim changes its `size`.
    */
   advance(
     round: RoundNum,

@@ -16,13 +16,16 @@ export interface SessionRequest {
 
 /** The claims of one lease session, for a process that has no lease table. The optional fields answer a request that has `since`. */
 export interface SessionReport {
-  /** Changes if a claim is granted, moves up, or is cleared. It only decides when a report is sent, never whether a lease is held. */
+  /**
+   * A short text that changes if a claim is granted, moves up in a queue, or is cleared. It only decides when a report is sent, never whether a lease
+   * is held.
+   */
   readonly summary: string;
   /** The token is 0 while a claim waits. The place is 0 unless the claim waits and places were requested. */
   readonly claims: readonly (readonly [claim: string, token: number, place: number])[];
-  /** If this list exists, `claims` contains only the claims that have changed, and the list those that are gone. */
+  /** The ids of the claims that are gone since the request's `since`. If this field exists, `claims` lists only the claims that have changed. */
   readonly removed?: readonly string[];
-  /** All revoked claims of the session, if it has any. The other lists treat these claims as gone. */
+  /** All revoked claims of the session, if it has any. `claims` and `removed` treat a revoked claim as gone. */
   readonly revoked?: readonly string[];
   readonly cursor?: string;
   /** The number of the session's last renewal, or 0 if the table lacks the session. */
@@ -31,7 +34,10 @@ export interface SessionReport {
   readonly allowsBatches?: boolean;
 }
 
-/** The suffix of a claim id whose caller wants queue positions. Every member can see the suffix, so no request has to list such claims. */
+/**
+ * A claim's id ends with this mark if its caller wants to know its queue position. Every member can see the mark, so no request has to list such
+ * claims.
+ */
 export const placeMark = '+';
 
 export function reportedClaim(table: LeaseTable, claim: string, withPlace: boolean): SessionReport['claims'][number] {
@@ -39,7 +45,7 @@ export function reportedClaim(table: LeaseTable, claim: string, withPlace: boole
   return [claim, token, withPlace && token === 0 ? Math.max(0, ...names.map((name) => table.placeOf(name, claim))) : 0];
 }
 
-/** Returns the report of all claims for a request, or `undefined` if the requester has already seen it. */
+/** Returns a report of all claims of the requested session, or `undefined` if its summary equals `seen`, so that the requester already has it. */
 export function sessionReport(
   table: LeaseTable,
   { session, withPlaces, seen }: SessionRequest,

@@ -19,7 +19,9 @@ export function isPermanent(error: unknown): boolean {
   return !isPaxakosError(error) || permanent.has(error.code);
 }
 
-/** Returns the error for a call to which the cluster has not answered. `lastError` is that of the last failed append, if there is one. */
+/**
+ * Returns the error for a `takeLease` call that the cluster has not answered. `lastError` is the error of the last failed append, if there is one.
+ */
 export function unansweredError(names: readonly string[], waitMs: number, lastError: unknown): LeaseTimeoutError {
   const reason = isPaxakosError(lastError, 'PAXAKOS_DISORIENTED') ? 'noState' : 'noMajority';
   return new LeaseTimeoutError(names, waitMs, { cause: lastError ?? silence() }, reason);

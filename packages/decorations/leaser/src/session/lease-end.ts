@@ -55,7 +55,7 @@ export const leaseEnds: Readonly<
   failed: { reason: 'lost', why: 'the node has failed', remedy: 'Remove the cause, and restart the process' },
 };
 
-/** The maximum number of names in one report. */
+/** The maximum number of lock names that one message lists. */
 const namedMax = 8;
 
 /** Returns a text such as `locks "a", "b"`. */
@@ -65,7 +65,7 @@ export function lockList(names: readonly string[]): string {
   return `${names.length > 1 ? 'locks' : 'lock'} ${named.join(', ')}${more}`;
 }
 
-/** Returns the report for leases that were lost together. */
+/** Returns the `trouble` event that tells the operator about leases that were lost together. */
 export function lossTrouble(names: readonly string[], { why, remedy, cause }: LeaseEnd): CommunicatorTrouble {
   const detail = cause instanceof Error ? ` (${cause.message})` : '';
   return {

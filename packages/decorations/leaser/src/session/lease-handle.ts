@@ -20,11 +20,14 @@ export interface HandleSession {
   onReleased(handle: LeaseHandle): Promise<void>;
 }
 
-/** The origin of a call. It lets the holder of a lease take further ones during the grace period of a stop. */
+/**
+ * Describes the code that calls `takeLease`. While a node stops, it refuses new calls, except those from code that still holds a lease in its grace
+ * period.
+ */
 export interface LeaseCaller {
   /** The leases under which the calling code runs. */
   readonly within: readonly Lease[];
-  /** Returns true if calls that the holder of this lease makes can be recognised, because they list the lease in `within`. */
+  /** Returns true if the `takeLease` calls of this lease's holder can be recognised, because they list the lease in `within`. */
   isTraced(lease: Lease): boolean;
 }
 
@@ -41,7 +44,7 @@ export interface TakeLeaseCall {
   stop(): void;
 }
 
-/** The time that a holder has after `onGraceEnd`, in milliseconds. */
+/** The time between the call of `onGraceEnd` and the forced release of the lease, in milliseconds. The holder can use it for a last write. */
 const lastWriteMs = 2_000;
 
 /**
@@ -140,7 +143,7 @@ export class LeaseHandle implements Lease {
     return this.#call.caller;
   }
 
-  // `check` and `release` are bound, because jobs destructure their leases.
+  // `check` and `release` are arrow functions, so that they still work if a caller destructures the lease.
   readonly check = (): void => {
     if (!this.isHeld) throw this.#errorOfEnd();
   };

@@ -5,22 +5,25 @@ export type MajorityProbe = (waitMs: number, signal: AbortSignal) => Promise<boo
 
 const tickMs = 200;
 /**
- * A call fails after this many ticks without an answer. Time is counted in ticks, so that a paused process does not mistake its own pause for an
- * outage.
+ * A waiting `takeLease` call fails after this many timer ticks in which no majority has answered. Time is counted in ticks, so that a paused process
+ * does not mistake its own pause for an outage.
  */
 const silentTicksMax = 9;
-/** The first probe begins at the first tick, and must end before the last one. */
+/**
+ * The time that one probe waits for a majority, in milliseconds. The first probe begins at the first tick, and must end before tick `silentTicksMax`.
+ */
 const probeMs = 1_500;
 
 /**
- * Distinguishes an outage from a slow cluster, for calls with `waitMs: 0`. A commit may be slow because of a disk or an election, but the members
- * then still answer probes. A call that ends within a tick causes no probe.
+ * Distinguishes an outage from a slow cluster, for `takeLease` calls with `waitMs: 0`. While such a call waits, this class probes at each timer tick
+ * whether a majority answers. A commit may be slow because of a disk or an election, but the members then still answer probes. A call that ends
+ * before the first tick causes no probe.
  */
 export class MajorityWatch {
   readonly #clock: Clock;
   readonly #probe: MajorityProbe;
   readonly #roundTripMs: () => number;
-  /** The callbacks of the calls, and the ticks at which the calls began, in order. */
+  /** The `onSilence` callback of each waiting call, with the tick at which the call began. The oldest call comes first. */
   readonly #calls = new Map<() => void, number>();
   #ticks = 0;
   #answeredAt = 0;
@@ -33,7 +36,10 @@ export class MajorityWatch {
     this.#probe = probe;
   }
 
-  /** Calls `onSilence` once no majority has answered for 1.8 s, or longer on a slow network. Returns a function that ends the watch. `onSilence` must call it. */
+  /**
+   * Calls `onSilence` once no majority has answered for 1.8 s, or longer on a slow network. Returns a function that ends the watch. `onSilence` must
+   * call that function.
+   */
   watch(onSilence: () => void): () => void {
     this.#calls.set(onSilence, this.#ticks);
     this.#cancelTick ??= this.#clock.after(tickMs, () => this.#tick());

@@ -7,14 +7,14 @@ import {
 } from '../table/lease-batch.ts';
 import type { ClaimRequest, LeaseEntry, TakeResult } from '../table/lease-entry.ts';
 
-/** An applied entry that renews a session, in any format. */
+/** An applied entry that renews a lease session, reduced to what `lease/take`, `lease/extend` and `lease/batch` have in common. */
 export interface OwnEntry {
   readonly id: string;
   readonly claims: readonly ClaimRequest[];
   readonly results: readonly (TakeResult | BatchResult)[];
 }
 
-/** Returns an applied entry as its session sees it; `undefined` if the entry renews no session. */
+/** Converts an applied entry and its outcome to an `OwnEntry`. Returns `undefined` if the entry renews no session. */
 export function ownEntryOf(
   entry: LeaseEntry | LeaseBatchEntry,
   outcome: unknown,

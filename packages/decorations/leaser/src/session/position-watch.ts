@@ -29,7 +29,7 @@ export class PositionWatch {
     if (this.#watched.delete(claim) && this.#watched.size === 0) this.#queues.clear();
   }
 
-  /** Must be called after each entry, with the claims that it has changed. */
+  /** Reports the positions that have changed. Must be called after each lease entry, with the claims that the entry has changed. */
   update(table: LeaseTable, claims: readonly LeaseClaim[]): void {
     if (this.#watched.size === 0) return;
     const moved = new Set<WatchedClaim>();

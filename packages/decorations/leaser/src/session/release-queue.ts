@@ -67,8 +67,8 @@ export class ReleaseQueue {
   }
 
   /**
-   * Lets `append` piggyback the queued releases on a batch that makes new claims. If that batch fails, the releases are sent in an entry of their
-   * own.
+   * Passes the queued releases to `append`, which sends them in the same batch as new claims. If that batch fails, the releases are sent in an entry
+   * of their own.
    */
   sendWith(append: (released: readonly string[]) => Promise<unknown>): void {
     const group = (this.#next?.claims.size ?? 0) > batchClaimsMax ? undefined : this.#take();

@@ -33,7 +33,7 @@ export interface SessionKeeperParts {
     entry: LeaseEntry | LeaseBatchEntry,
     options: { readonly retry: RetryPolicy; readonly signal: AbortSignal },
   ): Promise<Commit<unknown>>;
-  /** Returns true if the members read batches. */
+  /** Returns true if this process may append `lease/batch` entries, because all members can apply them. */
   isBatching(this: void): boolean;
   /** Returns true once the node is stopping, and all grace periods have ended. From then on, no call gets a lease. */
   isStopping(this: void): boolean;
@@ -44,7 +44,7 @@ export interface SessionKeeperParts {
   onEnd(this: void, keeper: SessionKeeper): void;
 }
 
-/** A renewal that has had no answer for this many milliseconds shows that the table may be outdated. */
+/** If a renewal has had no answer for this many milliseconds, this process's view of the lease table may be outdated. */
 const unansweredMsMax = 1_000;
 /** The maximum number of renewals in flight, at the usual interval. There can be two, so that a slow append does not delay the next one. */
 const renewalsMax = 2;
@@ -73,7 +73,7 @@ export class SessionKeeper implements HandleSession {
   readonly #releases: ReleaseQueue;
   /** The id of the in-flight entry that makes claims. */
   #taking: string | undefined;
-  /** The last renewals. Each has a controller until its append has ended. */
+  /** The most recent renewals. Each has a controller that can abort its append, until that append has ended. */
   readonly #renewals: { controller: AbortController | undefined }[] = [];
   #isFlushDue = false;
   #isOver = false;
@@ -83,7 +83,7 @@ export class SessionKeeper implements HandleSession {
   #cancelExpiry = (): void => {};
   /** The error of the last attempt to append, unless a renewal has succeeded since. */
   #lastError: unknown;
-  /** The time of the last search for unused claims. */
+  /** The time of the last call of `#releaseUnused`, which releases claims that a failed release has left in the table. */
   #sweptAt: number;
 
   constructor(parts: SessionKeeperParts, durationMs: number, session: string = parts.nextId()) {
@@ -95,8 +95,8 @@ export class SessionKeeper implements HandleSession {
     this.#retry = (attempt) => {
       const { code } = attempt.error;
       if (code === 'PAXAKOS_NO_QUORUM') this.#lastError = attempt.error;
-      // Retry an overload after a random delay. Otherwise, a full append queue could always admit the renewal and refuse the release after it, and
-      // the lease would never end.
+      // If the append queue is full, retry after a random delay. With a fixed delay, the queue could always admit the renewal and refuse the release
+      // after it, and the lease would never end.
       return code === 'PAXAKOS_OVERLOADED' ? (attempt.random() * durationMs) / 10 : retry(attempt);
     };
     this.#validity = new SessionValidity(parts.clock, durationMs * (1 - parts.driftMax));
@@ -136,7 +136,10 @@ export class SessionKeeper implements HandleSession {
     return [...this.#handles.values()].filter(({ isHeld }) => isHeld);
   }
 
-  /** Makes a claim, and waits for its leases. If the claim must not queue, waits only until its entry is applied. */
+  /**
+   * Makes a claim, and resolves once it holds its leases. If `request.queue` is false, the call does not wait for other holders, but only until its
+   * entry is applied.
+   */
   take(request: ClaimRequest, options: TakeLeaseOptions, caller?: LeaseCaller): Promise<Lease> {
     const { waitMs = Number.POSITIVE_INFINITY, signal, graceMs = 0, onGraceEnd, endSignal } = options;
     const { holdMsMax = Number.POSITIVE_INFINITY } = options;
@@ -177,7 +180,7 @@ export class SessionKeeper implements HandleSession {
     return unansweredError(names, waitMs, this.#lastError);
   }
 
-  /** Deferred, so that all calls of this turn of the event loop share an entry. */
+  /** Calls `#flush` in a microtask, so that all claims and releases of this turn of the event loop share an entry. */
   #flushSoon(): void {
     if (this.#isFlushDue) return;
     this.#isFlushDue = true;
@@ -187,7 +190,7 @@ export class SessionKeeper implements HandleSession {
     });
   }
 
-  /** Sends what is queued, or ends the session if it has no claim left. */
+  /** Sends the queued claims and releases, or ends the session if it has no claim left. */
   #flush(): void {
     if (this.#handles.size > 0) {
       this.#sendClaims();
@@ -216,13 +219,13 @@ export class SessionKeeper implements HandleSession {
     const onFailed = (error: unknown): void => {
       if (this.#taking !== id) return;
       this.#taking = undefined;
-      // A member has been downgraded since this process learned which formats the members read.
+      // The batch has failed because a member was downgraded to a release without batches. `renew` sends the claims again in the older format.
       if (isBatch && !this.#parts.isBatching()) return this.renew();
       if (!isPermanent(error)) return;
       const handle = this.#handles.get(claims[0]?.claim ?? '');
       if (claims.length > 1) this.#queue.separate();
       else if (handle !== undefined) this.#refuse(handle, error);
-      // The refused entry has postponed the next renewal, but has renewed nothing.
+      // Renew now. Sending the refused entry has postponed the next renewal, although that entry has renewed nothing.
       this.renew();
     };
     if (isBatch)
@@ -236,7 +239,10 @@ export class SessionKeeper implements HandleSession {
     return batchEntry(id, { session, holder, durationMs, released, claims });
   }
 
-  /** A plain renewal is never sent as a batch. The type `lease/extend` shows that no claim changes, so the entry wakes no watcher. */
+  /**
+   * Returns an entry that only renews a session. It is never a batch, because the type `lease/extend` shows that no claim changes, so the entry wakes
+   * no watcher.
+   */
   #extension(session: string): LeaseEntry {
     return { id: this.#parts.nextId(), type: 'lease/extend', version: 1, session };
   }
@@ -286,7 +292,7 @@ export class SessionKeeper implements HandleSession {
     const committing = this.#parts.append(entry, { retry: this.#retry, signal });
     committing
       .then((commit) => {
-        // Drop the controller of a finished append, because aborting it would cost more than taking and releasing a lock.
+        // The append has ended, so drop its controller. Aborting it later would be useless, and would cost more than taking and releasing a lock.
         renewal.controller = undefined;
         return commit.applied();
       })
@@ -295,18 +301,18 @@ export class SessionKeeper implements HandleSession {
         this.#lastError = error;
         onFailed(error);
       });
-    // An old append is aborted only after the next one has started, so that a bid for leadership is not interrupted.
+    // Abort old renewals only now that the new one has started. Otherwise, a bid for leadership that an old renewal has begun would be interrupted.
     this.#renewals.push(renewal);
-    // If renewals are more frequent, allow more in flight, so that each still gets the same time before it is aborted. On a client, an aborted
-    // renewal does not extend the session.
+    // The oldest renewals beyond `inFlightMax` are aborted, and on a client, an aborted renewal does not extend the session. So the limit grows if
+    // renewals are more frequent, and each renewal still gets the same time.
     const inFlightMax = Math.round((renewalsMax * this.durationMs) / 3 / this.#intervalMs);
     while (this.#renewals.length > inFlightMax) this.#renewals.shift()?.controller?.abort();
     return committing;
   }
 
   /**
-   * The time between renewals. A slow cluster needs about five writes to replace its leader, so the interval shrinks to leave time for that, down
-   * to a third of its usual value.
+   * The time between renewals, usually `durationMs / 3`. A cluster needs about five writes to replace its leader, and the lease must survive that. So
+   * if writes are slow, the interval shrinks, down to `durationMs / 9`.
    */
   get #intervalMs(): number {
     const { durationMs } = this;
@@ -354,14 +360,16 @@ export class SessionKeeper implements HandleSession {
       if (handle === undefined && found !== undefined) unused.push(claim);
       if (handle === undefined) continue;
       if (found !== undefined) this.onChange(claim, table);
-      // A client's view may be later than the entry. If the claim was made and has been cleared since, it is sent again.
+      // The entry has made the claim, but the table no longer lists it. On a client, `table` can be newer than the entry, so the claim was cleared
+      // since. It stays queued, and is sent again.
       else if (typeof results[index] === 'object' || typeof results[index] === 'number') continue;
       else if (results[index] === 'full') this.#refuse(handle, new LeaseTableFullError(names));
       else if (!names.some((name) => this.#parts.isFreeing?.(name)))
         this.#refuse(handle, new LeaseTimeoutError(names, 0));
     }
     if (unused.length > 0) void this.#release(unused);
-    // Sweep here too, because each new claim postpones `renew`. Otherwise, a busy session would keep a claim forever if its release has failed.
+    // `renew` releases unused claims, but each new claim postpones `renew`. So release them here too. Otherwise, a busy session would keep a claim
+    // forever if its release has failed.
     if (this.#handles.size > 0 && this.clock.now() >= this.#sweptAt + this.durationMs / 3) this.#releaseUnused();
     this.#flush();
   }
@@ -374,8 +382,8 @@ export class SessionKeeper implements HandleSession {
     const isRevoked = table.revokedOf(this.session)?.has(claim) === true;
     if (found !== undefined || isRevoked) this.#queue.delete(handle);
     if (isRevoked) {
-      // Only a held lease is ended here. A call that still waits queues again once the revoked claim has expired. It sends no release, which could
-      // arrive after that and remove the new claim.
+      // `cutShort` ends the lease only if it is held. A call that still waits queues again once its revoked claim has expired. That call sends no
+      // release, because a late release could remove its new claim.
       this.cutShort(handle, leaseEnds.revoked);
     } else if (handle.phase === 'held' && found?.token !== handle.token) {
       this.#lose(table.session(this.session) === undefined ? this.holding : [handle], leaseEnds.cleared);
@@ -470,7 +478,8 @@ export class SessionKeeper implements HandleSession {
     const isInTable = !this.#queue.has(handle);
     handle.refuse(error);
     this.#forget(handle);
-    // If the session still has other claims, an in-flight claim is released later, once it reaches the table.
+    // A claim whose entry is still in flight must be released now only if the session ends with it. Otherwise, `#onTaken` releases the claim once it
+    // reaches the table.
     const isInFlight = this.#taking !== undefined && this.#handles.size === 0;
     if (isInTable || isInFlight) void this.#release([handle.request.claim]);
   }

@@ -2,8 +2,8 @@ import type { Clock, CommunicatorTrouble } from '@paxakos/core/contracts';
 import { lockList } from './lease-end.ts';
 
 /**
- * Shared by all sessions of a process, so that a new session inherits a stall. Otherwise, a caller could bypass the stall by giving up and calling
- * again.
+ * The state of a stall, a period in which this process gets the answers to its lease entries too late (see `SessionStall`). All sessions of a process
+ * share this object, so that a new session inherits the stall. Otherwise, a caller could bypass the stall by giving up and calling again.
  */
 export interface Lag {
   /** True from the start of a stall until an entry of this process is answered in time. */
@@ -13,13 +13,13 @@ export interface Lag {
   isReported?: boolean;
 }
 
-/** If a session ends while its entry has been unanswered for this many milliseconds, the next session starts stalled. */
+/** If a session ends while its last renewal has been unanswered for this many milliseconds, the next session starts stalled: it sends only probes. */
 const lagMsMin = 500;
 
 /**
- * Notices that the entries of a session may reach the log while this process learns of them too late, for example as it catches up. The
- * process could then hold a lock without knowing, and each renewal would keep the others waiting (H119). So a *stalled* session renews
- * nothing, and sends only probes until one is answered in time.
+ * Detects a *stall*: the entries of a session may reach the log, but this process learns of them too late, for example while it catches up. The
+ * process could then hold a lock without knowing, and each renewal would keep the others waiting (H119). So a stalled session renews nothing. It
+ * sends only probes, which are entries without effect, until one is answered in time.
  */
 export class SessionStall {
   readonly #clock: Clock;

@@ -46,7 +46,10 @@ export class SessionValidity {
     return Math.min(this.#until.own - own, this.#until.wall - wall);
   }
 
-  /** The time since the first renewal that was sent after the last one was applied, in milliseconds; 0 if there is none. */
+  /**
+   * The time for which renewals have been unanswered, in milliseconds. It counts from the first renewal that was sent since one was last applied, and
+   * is 0 if none was sent.
+   */
   get unansweredMs(): number {
     return this.#unansweredSince === undefined ? 0 : this.#clock.now() - this.#unansweredSince;
   }
@@ -59,7 +62,8 @@ export class SessionValidity {
   #now(): Moment {
     const own = this.#clock.now();
     const wall = this.#clock.wallNow?.();
-    // Subtract jumps of a test's fake clock. They are not a suspension, and no member counts them towards the session's expiry.
+    // A test's fake clock can make the wall clock jump. Subtract these jumps: the machine was not suspended, and no member counts them towards the
+    // session's expiry.
     return { own, wall: wall === undefined ? own : wall - fakeTime.leapedMs() };
   }
 

@@ -28,8 +28,8 @@ export class StopGrace {
   }
 
   /**
-   * Returns false if a new call must be refused. Holders in their grace period may take further leases. If the calls of such a holder cannot be
-   * recognised, any call may be from that holder, and is admitted.
+   * Returns false if a new `takeLease` call must be refused, because the process is stopping. Holders in their grace period may still take further
+   * leases. If the calls of such a holder cannot be recognised, any call that has a `caller` may be from that holder, and is admitted.
    */
   admits(caller: LeaseCaller | undefined): boolean {
     if (!this.#hasBegun || this.#isInGrace(caller)) return true;
@@ -70,7 +70,10 @@ export class StopGrace {
     await this.#windDownWithin(endsAt - this.#clock.now(), holdersIn(sessions()), end);
   }
 
-  /** Gives the remaining time to leases that are still held, because a job started a function under them without awaiting it. */
+  /**
+   * Ends the leases that are still held, and waits up to `ms` for their holders. Such leases remain if a job has started a function under a lease
+   * without awaiting it.
+   */
   async #windDownWithin(ms: number, holders: readonly LeaseHandle[], end: LeaseEnd): Promise<void> {
     if (holders.length === 0) return;
     const pauses = new WorkPauses(this.#clock);

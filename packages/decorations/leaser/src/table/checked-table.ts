@@ -19,7 +19,7 @@ export function checkState(decoration: string, option: TableOption, host: Decora
   withState(host, (state) => {
     const { handlers } = checkedTable(decoration, option, state);
     const { apply, entryTypes = apply.entryTypes } = state as ListsTypes & { readonly apply: ListsTypes };
-    // A state gets batches and revocations only if it asks for them.
+    // The handlers for batches and revocations are optional. A state gets these entries only if its factory declares `leaseFormats`.
     const missing = Object.keys(handlers).filter(
       (type) => type !== 'lease/batch' && type !== 'lease/revoke' && entryTypes?.includes(type) === false,
     );

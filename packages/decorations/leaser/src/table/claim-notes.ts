@@ -19,12 +19,18 @@ export function labelNote(label: string | undefined): string {
   return label === undefined ? '' : `~${label.replace(/[%/~]/g, (mark) => `%${mark.charCodeAt(0).toString(16)}`)}~`;
 }
 
-/** Returns the text that puts the label of a process, and the time at which its session begins, into the id of that session. */
+/**
+ * Returns the part of a session id that records the label of the process and the current time. `note` is the result of `labelNote`, and is empty
+ * without a label.
+ */
 export function sessionNote(note: string, clock: Clock): string {
   return note === '' ? '' : `${note}${wallMsOf(clock)}`;
 }
 
-/** Returns the id suffix of the sessions that a member may end once it has proof that this process is dead. */
+/**
+ * Returns the suffix that puts a process's `lifeMark` into the ids of its sessions. A member may end these sessions once it has proof that the
+ * process is dead.
+ */
 export const lifeNote = (lifeMark: string): string => `@life:${lifeMark}`;
 
 /** Returns the current time in whole milliseconds, from the wall clock if there is one. The ages of claims are computed from such times. */

@@ -9,12 +9,15 @@ export const batchVersion = 2;
 /** The maximum number of claims that one entry releases, and that one batch makes. */
 export const batchClaimsMax = 1_000;
 
-/** The operations of one session. The table first removes the `released` claims. If there are `claims`, it then makes them as `lease/take` does. */
+/**
+ * The content of a `lease/batch` entry: releases and new claims of one session. The table first removes the `released` claims. It then makes the new
+ * `claims`, if there are any, as `lease/take` does.
+ */
 export interface LeaseBatch {
   readonly session: string;
   readonly holder: string;
   readonly durationMs: number;
-  /** The table ignores the claims of other sessions. */
+  /** The ids of the claims to remove. The table ignores an id that belongs to another session. */
   readonly released: readonly string[];
   readonly claims: readonly ClaimRequest[];
 }
@@ -23,14 +26,15 @@ export interface LeaseBatch {
 export type BatchResult = number | 'busy' | 'full';
 
 /**
- * The session's renewal before and after the batch (0 if the table lacks the session), the number of its claims afterwards, and one result
- * for each new claim. The outcome of a malformed batch is empty.
+ * The outcome of a batch. `previous` and `renewal` are the numbers of the session's last renewal before and after the batch, or 0 if the table lacks
+ * the session. `size` is the number of the session's claims afterwards. One result follows for each new claim. The outcome of a malformed batch is
+ * empty.
  */
 export type BatchOutcome =
   | readonly [previous: number, renewal: number, size: number, ...results: BatchResult[]]
   | readonly [];
 
-/** An encoded `LeaseBatch`. A node appends it only if the state factories of all members have the `leaseFormats`. */
+/** An encoded `LeaseBatch`. A node appends it only if the state factories of all members declare `leaseFormats` in their `formats`. */
 export type LeaseBatchEntry = LogEntry<'lease/batch', { readonly bytes: Uint8Array }, BatchOutcome>;
 
 /** The bits of the first byte of a claim. */
@@ -85,7 +89,7 @@ export function decodeLeaseBatch(bytes: unknown): LeaseBatch | undefined {
     if (error instanceof MalformedError) return undefined;
     throw error;
   } finally {
-    // Release the bytes, because they may be a view that keeps a large frame in memory.
+    // Make the shared reader drop its reference to the bytes, because they may be a view that keeps a large frame in memory.
     reader.open(noBytes);
   }
 }

@@ -16,9 +16,15 @@ export interface LeaseClaim {
   readonly token?: number;
   /** The value that the claim publishes, if there is one. */
   readonly value?: unknown;
-  /** The `at` of the entry that has made or granted the claim, if that entry has one. */
+  /**
+   * The time since which the claim waits or holds its leases, in milliseconds on a wall clock. It is absent unless the entry that has made or granted
+   * the claim has an `at`.
+   */
   readonly since?: number;
-  /** Set if the claim is revoked. The claim keeps its leases until its process releases it, or until they must have expired for that process. */
+  /**
+   * A unique number that is set if the claim is revoked. The claim keeps its leases until its process releases it, or until that process must
+   * consider them expired.
+   */
   readonly revocation?: number;
   /** @deprecated Use `names`. */
   readonly name?: EarlyValue;
@@ -90,8 +96,8 @@ export type EndEntry = VersionedEntry<'lease/end', { readonly session: string },
 export type ClearEntry = VersionedEntry<'lease/clear', { readonly session: string; readonly renewal: number }, boolean>;
 
 /**
- * Revokes the holders of a lease whose tokens are in a range, so a repeated entry spares later holders. The outcome is their number. A node
- * appends this entry only if all members read version 3.
+ * Revokes those holders of a lease whose tokens are from `tokenMin` to `tokenMax`. The range ensures that a repeated entry spares later holders. The
+ * outcome is the number of revoked holders. A node appends this entry only if all members read version 3.
  */
 export type RevokeEntry = LogEntry<
   'lease/revoke',

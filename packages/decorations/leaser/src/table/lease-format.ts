@@ -4,12 +4,15 @@ import { batchVersion } from './lease-batch.ts';
 import { revokeVersion } from './lease-entry.ts';
 import type { LeaseTable } from './lease-table.ts';
 
-/** The `formats` of a state factory whose states pass all entries in `handlers` to their table. With it, the leaser appends batches. */
+/**
+ * The value for the `formats` of a state factory. It declares that the states pass every entry type in `LeaseTable.handlers` to their table. The
+ * leaser appends batches only with this declaration.
+ */
 export const leaseFormats: { readonly leases: number } = { leases: revokeVersion };
 
 const stampedTypes = new Set(['lease/take', 'lease/batch', 'lease/release', 'lease/end', 'lease/clear']);
 
-/** Decides which versions of the entries a node may append. Create it while a decoration is installed. */
+/** Decides which versions of the lease entries a node may append. Create it in the `install` function of a decoration. */
 export class LeaseFormat {
   readonly #format: Format;
   readonly #codec: Codec;
@@ -17,13 +20,16 @@ export class LeaseFormat {
   #carriesBytes: boolean | undefined;
 
   constructor(host: DecorationHost) {
-    // The state declares the version, because only it knows whether it applies batches.
+    // No version is passed here. The state factory declares it, because only the application knows whether its state applies batches.
     this.#format = host.format('leases');
     this.#codec = host.codec;
     this.#clock = host.clock;
   }
 
-  /** Returns true if all members read batches, or if the table has applied one or a later version. */
+  /**
+   * Returns true if this node may append batches. All members must read them, or the table must already have applied an entry of version 2 or later.
+   * The codec must also support bytes.
+   */
   allowsBatches(table: LeaseTable | undefined): boolean {
     if ((table?.entryVersion ?? 1) < batchVersion && this.#format.readByAll < batchVersion) return false;
     this.#carriesBytes ??= carriesBytes(this.#codec);
@@ -48,7 +54,10 @@ export class LeaseFormat {
   }
 }
 
-/** The other lease entries are plain JSON, so an application's codec need not support bytes. */
+/**
+ * Returns true if the codec can encode and decode the bytes of a batch. An application's codec need not support bytes, because all other lease
+ * entries are plain JSON.
+ */
 function carriesBytes(codec: Codec): boolean {
   try {
     const decoded = codec.decode(codec.encode({ type: 'lease/batch', bytes: Uint8Array.of(batchVersion, 255) }));

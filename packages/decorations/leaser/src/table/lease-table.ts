@@ -29,12 +29,15 @@ import { LeaseQueue } from './lease-queue.ts';
 
 /** The maximum number of claims in a table. A claim for several leases counts once for each of them. */
 const claimsMax = 65_536;
-/** An entry is ignored if the names in its outcome would have more characters. Each node may have to encode the outcome. */
+/**
+ * The maximum total length of the lease names in the outcome of a `lease/take` entry, in characters. An entry beyond the limit is ignored, because
+ * each node may have to encode the outcome.
+ */
 const outcomeTextMax = 4_194_304;
 const sessionsMax = 4_096;
 /** The longest duration that timers support, in milliseconds. */
 const durationMsMax = 2 ** 31 - 1;
-/** The limit of `raiseTokens`. It leaves 2^52 safe integers for later tokens. */
+/** The greatest argument of `raiseTokens`. It leaves 2^52 safe integers for later tokens. */
 const raisedMax = 2 ** 52;
 
 /** The result of `LeaseTable.freeze`. It is plain data that every codec can encode. */
@@ -74,7 +77,7 @@ export class LeaseTable {
   readonly #revoked = new Map<string, Set<string>>();
   #claimCount = 0;
   #changed: LeaseClaim[] = [];
-  /** The time of the entry that is being applied. */
+  /** The wall-clock time (`at`) in the entry that is being applied, if the entry has one. */
   #at: number | undefined;
   #onName: ((name: string, isUsed: boolean) => void) | undefined;
 
@@ -181,7 +184,7 @@ export class LeaseTable {
   /** @deprecated Pass only the id of the claim. */
   find(name: string, claim: string): LeaseClaim | undefined;
   find(first: string, claim?: string): LeaseClaim | undefined {
-    // `ids.map(table.find, table)` passes an index.
+    // Check the type, because `ids.map(table.find, table)` passes an index as the second argument.
     if (typeof claim !== 'string') return this.#claims.get(first);
     const found = this.#claims.get(claim);
     return found?.names.includes(first) ? this.#early(found) : undefined;
@@ -192,7 +195,10 @@ export class LeaseTable {
     for (const claim of this.#claims.values()) yield this.#early(claim);
   }
 
-  /** Returns the ids of a session's claims, without the revoked ones. So a process of any release sees a revocation as a loss (H26). */
+  /**
+   * Returns the ids of a session's claims, without the revoked ones. So even a process of a release without revocations sees that it has lost a
+   * revoked claim (H26).
+   */
   claimsOf(session: string): ReadonlySet<string> {
     return this.#sessions.get(session)?.claims ?? new Set();
   }
@@ -228,7 +234,10 @@ export class LeaseTable {
     return this.#changed;
   }
 
-  /** The highest version of the entries that the table has applied. That version stays allowed, even while a member is down. */
+  /**
+   * The highest format version among the entries that the table has applied. Nodes may keep appending entries of that version, even while a member is
+   * down and cannot confirm that it reads them.
+   */
   get entryVersion(): number {
     return this.#entryVersion;
   }
@@ -275,7 +284,7 @@ export class LeaseTable {
   }
 
   #begin({ type, version = 1, at }: Pick<LeaseEntry, 'version' | 'at'> & { readonly type: string }): this {
-    // If this node ignored an entry that newer nodes apply, their tables would differ.
+    // Throw for an unknown version instead of ignoring the entry. Newer nodes apply that entry, so this node's table would differ from theirs.
     if (version !== 1 && version !== revokeVersion)
       throw new UnknownEntryError(`${type}, version ${typeof version === 'number' ? version : 'unknown'}`);
     this.#changed = [];
@@ -299,8 +308,8 @@ export class LeaseTable {
       if (typeof result !== 'object') return result;
       return result.session === session ? (result.token ?? 0) : 'busy';
     });
-    // A state may omit an unused table (`#last` is 0) from its snapshots. So an unused table must not record the version, which a restore would
-    // lose.
+    // Record the version only if the table has been used (`#last` is above 0). A state may omit an unused table from its snapshots, so a restored
+    // node would lose the version, and differ from the other nodes.
     if (this.#last > 0) this.#entryVersion = Math.max(this.#entryVersion, batchVersion);
     return [previous, this.session(session)?.renewal ?? 0, this.claimsOf(session).size, ...results];
   }
@@ -324,7 +333,10 @@ export class LeaseTable {
     return results;
   }
 
-  /** Returns the total length of the names in the outcome of these requests. A short request for a known claim returns all its names. */
+  /**
+   * Returns the total length of the lease names in the outcome of these requests. If a request repeats the id of an existing claim, the outcome
+   * contains all names of that claim, however short the request is.
+   */
   #outcomeText(claims: readonly ClaimRequest[]): number {
     const texts = new Map<string, number>();
     return claims.reduce((sum, { claim, names }) => {
@@ -344,14 +356,18 @@ export class LeaseTable {
     });
     if (!isFree && !queue) return 'busy';
     if (this.#claimCount + names.length > claimsMax) return 'full';
-    // No spread, because V8 would create a hidden class for each claim. The order of the keys shows in snapshots.
+    // Assign the optional fields instead of spreading them, because with a spread V8 would create a hidden class for each claim. Keep the order of
+    // the keys, because it shows in snapshots.
     const made: { -readonly [Key in keyof LeaseClaim]: LeaseClaim[Key] } = { names, claim, session, holder, limit };
     if (value !== undefined) made.value = value;
     if (isFree) made.token = this.#next();
     return this.#enter(made);
   }
 
-  /** Adds a claim that begins to wait or to hold. The object must be new. */
+  /**
+   * Adds a claim that begins to wait or to hold its leases, and records the time in its `since`. The object must be new, because this method changes
+   * it.
+   */
   #enter(claim: LeaseClaim & { since?: number }): LeaseClaim {
     if (this.#at !== undefined) {
       claim.since = this.#at;

@@ -1,4 +1,7 @@
-/** The maximum nesting depth of a value. A value is nested deeper in a frozen state than in an entry, and the codec must accept both. */
+/**
+ * The maximum nesting depth of a claim's `value`. The codec must accept the value in an entry, and also in a frozen state, where it is nested more
+ * deeply.
+ */
 export const depthMax = 32;
 
 /**
@@ -24,8 +27,9 @@ export function hasLostProperty(value: object): boolean {
 }
 
 /**
- * Returns true if the table keeps all of a value that `plainCopy` accepts. The default codec refuses the key `__proto__`, so no snapshot
- * could be stored while a claim has it. Only callers check this, because the table must apply an entry as older releases do.
+ * Returns true if the lease table can store a value without losing any part of it. The value must be one that `plainCopy` accepts. The key
+ * `__proto__` is not allowed: the default codec refuses it, so no snapshot could be stored while a claim has it. Only `takeLease` checks this, and
+ * not the table, which must apply an entry as older releases do.
  */
 export function isKeptWhole(value: unknown): boolean {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return true;

@@ -1,7 +1,10 @@
 /** Counts the waiters ahead of a claim in logarithmic time. Each waiter has a slot in a Fenwick tree, in queue order. */
 export class PositionIndex {
   readonly #slots = new Map<string, number>();
-  /** The item of a slot counts the waiters in the `slot & -slot` slots that end with it. Slots begin at 1. */
+  /**
+   * The Fenwick tree. The item at `slot` is the number of waiters in a range of slots that ends at `slot`, and has the length `slot & -slot`. Slots
+   * begin at 1.
+   */
   readonly #tree: number[] = [0];
 
   constructor(waiters: Iterable<string>) {
@@ -31,7 +34,10 @@ export class PositionIndex {
     return this.#count(0, this.#slots.get(claim) ?? 0);
   }
 
-  /** Counts the waiters after the slot `after`, up to the slot `last`. `after` must be `last` without some of its lowest bits. */
+  /**
+   * Counts the waiters in the slots from `after + 1` to `last`. The loop clears the lowest set bit of `last` in each step, so `after` must be a value
+   * that it reaches, such as 0.
+   */
   #count(after: number, last: number): number {
     let count = 0;
     for (let slot = last; slot > after; slot -= slot & -slot) count += this.#tree[slot] as number;
