@@ -31,8 +31,9 @@ export const adminBase = (): Omit<Decoration<'admin', object, AdminNeeds>, 'inst
 });
 
 /**
- * Loads `node:http` only for the first connection, so a host that no operator contacts does not pay for that module. The routes are imported
- * at once: a later `npm install` may delete or replace their files, and Node.js caches a failed import.
+ * Returns the API that serves the connections of operators. It loads `node:http` only at the first connection, so a process that no operator contacts
+ * does not pay for that module. But the routes are imported with this file: a later `npm install` may delete or replace their files, and Node.js
+ * caches a failed import.
  */
 export function operatorApi(node: AdminNode): OperatorApi {
   let serving: Promise<(socket: Socket) => void> | undefined;

@@ -11,7 +11,10 @@ export interface AdminOptions {
    * @defaultValue `'127.0.0.1'`
    */
   readonly host?: string | undefined;
-  /** The secret that a request sends as `Authorization: Bearer TOKEN`. Without it, the endpoint is read-only and shows no values. */
+  /**
+   * The secret that a request sends as `Authorization: Bearer TOKEN`. Without a token, the endpoint is read-only, and its answers leave out the
+   * application's data, such as the values of maps.
+   */
   readonly token?: string | undefined;
   /** Further host names that the `Host` header may have. A name that begins with a dot matches all its subdomains. */
   readonly allowedHosts?: readonly string[] | undefined;

@@ -1,4 +1,4 @@
-// The JSON that the routes return. Later releases may add fields and kinds of lines, so a reader must ignore unknown ones.
+// The JSON that the routes return. Later releases may add fields, and new types of lines to the streams, so a client must ignore unknown ones.
 import type {
   HoldingClaim,
   KeyValue,
@@ -36,8 +36,8 @@ export interface ProbeAnswer {
 }
 
 /**
- * A process that could host the member of a directory of replicas. A process of paxakos 0.4 or older reports at most its id, and may be unable
- * to host.
+ * One of the processes that call `startReplica` with the same data directory. One of them, the host, runs the member, and another may take over. A
+ * process of paxakos 0.4 or older reports at most its id, and may be unable to become the host.
  */
 export interface ProcessStatus {
   readonly pid: number | null;
@@ -45,7 +45,7 @@ export interface ProcessStatus {
   readonly role: 'host' | 'heir' | 'reserve' | 'loading' | 'resting' | 'unfit' | 'failed' | 'unknown';
   /** The version of its package `paxakos`. */
   readonly release: string | null;
-  /** The `version` of its member definition; `null` without a state of its own. */
+  /** The `version` that the process has passed to `defineMember`; `null` if the application defines no state of its own. */
   readonly version: number | null;
   /** What the code of this process lacks to apply the rest of the log, such as `the type "fee"`. */
   readonly lacks: string | null;
@@ -68,7 +68,7 @@ export interface NodeStatus {
   readonly lagRounds: number;
   /** The members that have just answered this node directly, and not through a third member. An older release omits this field. */
   readonly hears?: readonly NodeId[];
-  /** If replicas run this member: up to 128 processes on its machine, beginning with the host. */
+  /** Exists if `startReplica` runs this member: up to 128 processes that share its directory. The process that runs the member comes first. */
   readonly processes?: readonly ProcessStatus[];
   readonly problems: readonly Problem[];
 }
@@ -79,9 +79,9 @@ export interface MemberStatus {
   readonly address: string | null;
   readonly role: 'leader' | 'follower' | 'learner';
   readonly isReachable: boolean;
-  /** True if it is reachable, and its vote counts now. */
+  /** True if the member is reachable, and its vote counts now. */
   readonly isVoting: boolean;
-  /** True if it has a state, and lags by no more than the cluster's `concurrency`. */
+  /** True if the member has a usable state, and lags by at most `concurrency` rounds, which is the number of rounds that may be open at once. */
   readonly isCaughtUp: boolean;
   /** True if this member can stop safely: the others that vote, have caught up and reach each other are still a majority. */
   readonly canStop: boolean;
@@ -90,7 +90,7 @@ export interface MemberStatus {
   /** `null` if the member is unreachable. For a member without `admin`, this is the last round that it knows to be committed. */
   readonly appliedRound: number | null;
   readonly lagRounds: number | null;
-  /** The time since its last message, or since the answering node started, in milliseconds. */
+  /** The milliseconds since the last message from this member. If none has arrived, the milliseconds since the answering node started. */
   readonly silentMs: number;
   /** The same as `processes` in the `NodeStatus` of this member. */
   readonly processes?: readonly ProcessStatus[];
@@ -114,7 +114,7 @@ export interface ClusterStatus extends Freshness {
   /** The number of further voters that may fail before the cluster stops; 0 without a majority. */
   readonly canLose: number;
   readonly members: readonly MemberStatus[];
-  /** Exists if the member definition of the answering node has a state and a version above 1. */
+  /** The progress of an upgrade of the application's state. Exists if the answering node's `defineMember` has a state and a version above 1. */
   readonly version?: VersionStatus;
   /** The problems that the answering node sees. */
   readonly problems: readonly Problem[];
@@ -274,14 +274,14 @@ export interface CheckedLine {
 export interface LineWarning {
   /** `undated`: a time to live comes without `expiresAt`. `dateAsTtl`: a time to live looks like a date. `rounded`: a number loses digits. */
   readonly code: 'undated' | 'dateAsTtl' | 'rounded';
-  /** The cause and the remedy for the first affected line. `line` is the number of that line. */
+  /** The cause and the remedy for the first line that has this warning. `line` is the number of that line. */
   readonly message: string;
   readonly line: number;
-  /** The number of lines with this code. */
+  /** The number of lines of the request that have a warning with this `code`. */
   readonly count: number;
 }
 
-/** What both routes of an import report about their lines. Release 0.7.3 has neither field. */
+/** What `/api/map/check-import` and `/api/map/import` report about the lines of a request. Release 0.7.3 sends neither field. */
 export interface ImportNotes {
   /** The number of lines that are skipped, because their `expiresAt` has passed. */
   readonly expiredCount?: number;
@@ -305,7 +305,10 @@ export interface MapLimitsAnswer {
   readonly bytesMax: number;
   readonly keyCount: number;
   readonly bytes: number;
-  /** The separate quotas of schedules, and of jobs and finished dates. Each is absent until it is used. */
+  /**
+   * Two quotas that are separate from that of the maps. `schedules` covers the records of schedules. `jobs` covers jobs, and the records of finished
+   * one-time schedules. Each is absent until it is used.
+   */
   readonly schedules?: MapLimitsAnswer;
   readonly jobs?: MapLimitsAnswer;
   /** The maps that have limits of their own, by name. */
@@ -338,12 +341,12 @@ export interface RecentProblem {
   readonly message: string;
 }
 
-/** All that the status page shows. A part is `null` if its decoration is off, or if it cannot be read now. */
+/** All that the status page shows. A part, such as `locks`, is `null` if the node runs without that feature, or if the part cannot be read now. */
 export interface Overview {
   readonly cluster: ClusterStatus;
   /** The `cluster` option of the node. Absent in the answer of an older release. */
   readonly clusterName?: string;
-  /** The names of the parts whose decorations are on, except for `maps`. */
+  /** Which of these four features the node runs. Whether it has maps shows in the field `maps` instead. */
   readonly parts: readonly ('locks' | 'elections' | 'schedules' | 'presence')[];
   /** The locks of the application. Those that elections and schedules use internally are left out. */
   readonly locks: LocksAnswer | null;
@@ -353,7 +356,7 @@ export interface Overview {
   /** Absent if schedules are off. */
   readonly jobs?: JobSummaries | null;
   readonly presence: PresenceAnswer | null;
-  /** Absent if the decoration is off. */
+  /** Absent if the node runs without maps. */
   readonly maps?: MapSummaries | null;
   /** The latest first. */
   readonly recentProblems: readonly RecentProblem[];
@@ -371,7 +374,10 @@ export type WatchLine =
   | StreamLine
   | { readonly type: 'change'; readonly key: string; readonly value?: unknown; readonly version: number };
 
-/** A line of `/api/locks/hold`. `released` ends the stream. Any other end means that the lock is lost, unless it is portable. */
+/**
+ * A line of the stream of `/api/locks/hold`. `released` is the last line. If the stream ends in any other way, the lock is lost, unless it was
+ * requested with `portable`.
+ */
 export type HoldLine =
   | StreamLine
   | { readonly type: 'waiting'; readonly place: number }
@@ -383,12 +389,12 @@ export interface RenewAnswer {
   readonly validMs: number;
 }
 
-/** The recipes of the answering node. */
+/** The recipes that the answering node runs. A recipe is a feature that is built on locks and maps, such as schedules. */
 export interface RecipesAnswer {
   readonly recipes: readonly { readonly name: string; readonly hasListing: boolean }[];
 }
 
-/** A page of the listing of a recipe. Without the token, its items have no `value`. */
+/** A page of the items that a recipe (a feature built on locks and maps) lists for operators. Without the token, the items have no `value`. */
 export interface RecipeListAnswer extends Pick<LocksAnswer, 'hasMore' | 'isStale'> {
   readonly items: readonly ListedItem[];
 }

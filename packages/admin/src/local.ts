@@ -1,4 +1,4 @@
-// The part of `admin` that the host of replicas runs even without the option `admin`. Applications get it through `startReplica`.
+// A reduced `admin`, which `startReplica` adds to its member even without the option `admin`. Applications get it through that function.
 import type { Decoration } from '@paxakos/core/contracts';
 import { adminBase, type OperatorApi, operatorApi } from './admin-base.ts';
 import { type AdminNeeds, AdminNode } from './cluster/admin-node.ts';

@@ -55,7 +55,10 @@ export interface HoldRequest {
 /** The body of `/api/locks/renew` and `/api/locks/release`. */
 export interface HoldIdRequest {
   readonly hold: string;
-  /** As in the `HoldRequest`. A member that is too old for portable locks refuses this field, and does not report the lock as lost. */
+  /**
+   * Must be true if the lock was requested with `portable`. A member that is too old for portable locks then refuses the request as invalid, instead
+   * of wrongly reporting the lock as lost.
+   */
   readonly portable?: boolean;
 }
 
@@ -97,7 +100,7 @@ export interface MapImportRequest {
   readonly restartTtl?: boolean;
 }
 
-/** The body of `/api/maps/set-limits`. A limit that is left out stays. */
+/** The body of `/api/maps/set-limits`. A limit that the request leaves out keeps its current value. */
 export interface MapLimitsRequest {
   readonly keysMax?: number;
   readonly bytesMax?: number;

@@ -1,4 +1,5 @@
-// Detects durations that have two readings, such as `6M` (minutes or months). A valid one keeps its meaning, because scripts may rely on it.
+// Detects durations that have two readings, such as `6M` (minutes or months). If the parser accepts such a text, it only gets a warning and keeps its
+// meaning, because scripts may rely on that meaning.
 import { showText } from '@paxakos/settings';
 import { durationMsOf } from './duration.ts';
 import { say } from './terminal/output.ts';
@@ -18,7 +19,7 @@ const reading = (...parts: readonly (readonly [count: string, unit: keyof typeof
 
 /** Returns both readings of an ambiguous text. If the text is a valid duration, the program uses the first. */
 function readingsOf(text: string): readonly [Reading, Reading] | undefined {
-  // After hours, or before seconds, an M can only be minutes.
+  // Match a capital M that may mean months: only in the first part of the text, and not before seconds. Elsewhere, it can only mean minutes.
   const [, months, rest = ''] = /^P?(\d+(?:\.\d+)?) ?M( ?\d[\d.]* ?[wdhmWDH].*)?$/.exec(text) ?? [];
   if (months !== undefined)
     return [

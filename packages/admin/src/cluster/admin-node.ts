@@ -37,9 +37,15 @@ export type AdminNeeds = {
 
 type AdminHost = DecorationHost<AnyLogEntry, AdminNeeds>;
 
-/** The time for which a status waits for the other members, in milliseconds. It waits twice as long for their own reports. */
+/**
+ * The time for which a status request waits for the other members to answer the node's health check, in milliseconds. It waits twice as long for the
+ * status reports that their `admin` decorations send.
+ */
 export const answerMs = 500;
-/** The longer wait before a change is refused, in milliseconds. A member that is only busy for a moment must not cause a refusal. */
+/**
+ * The time for which a change waits for the other members before it is refused, in milliseconds. It is longer than `answerMs`, because a member that
+ * is only busy for a moment must not cause a refusal.
+ */
 export const longAnswerMs = 3_000;
 
 /** Wraps the node for the routes. It reports the node's own status, asks the other members for theirs, and checks for a majority. */
@@ -49,7 +55,7 @@ export class AdminNode {
   readonly recent: RecentProblems;
   readonly caughtUp: CatchUpCheck;
   readonly recipes: readonly InstalledRecipe[];
-  /** Uses the logger of the node, or else the default one. */
+  /** Logs an action of an operator: to the logger of the node, or to the default logger if the node runs without `logging`. */
   readonly logAction: (level: 'warn' | 'info', message: string) => void;
   hasStarted = false;
   isStopping = false;
@@ -147,7 +153,10 @@ export class AdminNode {
     }
   }
 
-  /** Throws if no majority answers. A change that is refused before it is appended has a known outcome, and cannot take effect hours later. */
+  /**
+   * Throws if no majority answers. Routes call this before they append a change. A change that is refused here has certainly failed, whereas one that
+   * is appended without a majority could still take effect hours later.
+   */
   async demandMajority(signal: AbortSignal): Promise<void> {
     if (await this.isCurrent(2 * answerMs, signal)) return;
     signal.throwIfAborted();
@@ -186,7 +195,8 @@ export class AdminNode {
 
   #statusOf(health: Health, askedAt: number): NodeStatus {
     const { details, hasQuorum, lagRounds, leader, participation, round, status } = health;
-    // An answer may have been relayed by a third member. Only a direct message resets `silentMs`, so a low value proves direct contact.
+    // Find the members that have just answered directly. `hasAnswered` is not enough, because a third member may have relayed the answer. Only a
+    // direct message resets `silentMs`, so a low value proves direct contact.
     const recentMs = Math.max(answerMs, this.host.clock.now() - askedAt);
     const heard = health.members.filter(({ hasAnswered, silentMs }) => hasAnswered && silentMs <= recentMs);
     const { committed, clusterId, id, members } = this.host.node;

@@ -2,10 +2,16 @@ import type { DecorationHost } from '@paxakos/core/contracts';
 
 /** The time for which a probe waits for a majority, in milliseconds. A kubelet gives up after one second by default. */
 export const confirmMs = 700;
-/** On a slow cluster, a confirmation may take this many times the duration of a round, but at most `slowMsMax` milliseconds. */
+/**
+ * On a slow cluster, the read that confirms that the node is up to date may take this many times as long as a round of consensus, but at most
+ * `slowMsMax` milliseconds.
+ */
 const slowRounds = 3;
 const slowMsMax = 15_000;
-/** Probes reuse the result of a slow confirmation for this many milliseconds. A kubelet asks every 10 s by default. */
+/**
+ * On a slow cluster, a probe whose own read times out reuses the last result, if that is younger than this many milliseconds. A kubelet probes every
+ * 10 s by default.
+ */
 const keptMs = 15_000;
 
 type Host = Pick<DecorationHost, 'clock' | 'pace' | 'signal'> & { readonly node: { readonly status: string } };

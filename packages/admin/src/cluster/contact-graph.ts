@@ -16,13 +16,19 @@ export class ContactGraph {
     return others.filter((other) => other !== id && this.#areApart(id, other));
   }
 
-  /** Returns the members that have sent no report, if there are at least two. Their contact with each other is only assumed. */
+  /**
+   * Returns those of `ids` that have sent no status report, so that their contact with each other is only assumed. If only one has sent none, returns
+   * an empty list, because the reports of the others cover its contacts.
+   */
   unchecked(ids: readonly NodeId[]): readonly NodeId[] {
     const unreported = ids.filter((id) => !this.#reports.has(id));
     return unreported.length > 1 ? unreported : [];
   }
 
-  /** Returns the size of a clique: a group in which all reach each other. The greedy search may miss the largest one, which is the safe error. */
+  /**
+   * Returns the size of a clique among `ids`: a group in which all reach each other. The greedy search may miss the largest clique. That is safe,
+   * because the cluster then only seems to have fewer voters to spare.
+   */
   groupSize(ids: readonly NodeId[]): number {
     const lacking = ids.map((id) => ({ id, apart: this.apartFrom(id, ids) })).filter(({ apart }) => apart.length > 0);
     const [best] = lacking.sort((a, b) => a.apart.length - b.apart.length);

@@ -66,8 +66,11 @@ export function refuseOtherMember(host: Host, added: Member): void {
 }
 
 /**
- * Runs `change`, which gives `node` an address, unless another node has that address. `changed` is the member that moves or is replaced. Both
- * checks are needed: `node.members` also knows the addresses in the URL of the bus, but ignores addresses if the bus needs none.
+ * Runs `change`, which gives `node` an address. Throws if another node has that address, unless `force` is set. `changed` is the member that moves or
+ * is replaced, whose address does not count as taken.
+ *
+ * Two checks find a taken address. This function compares it with the addresses of the members, and the library checks it again during `change`. Both
+ * are needed: only the library knows the addresses in the URL of the bus, but it ignores all addresses if the bus needs none.
  */
 export async function unlessTaken(
   host: Host,

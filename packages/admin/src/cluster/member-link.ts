@@ -76,7 +76,7 @@ export class MemberLink {
     if (v !== 1 || typeof id !== 'string' || id.length > 64) return;
     const open = this.#open.get(id);
     if (ask === undefined && open?.peer === sender.id) open.end(answer);
-    // Only members are served. A node that is alone also receives messages from nodes that are not members.
+    // Serve only members. The check is needed, because a node that is the only member also receives messages from nodes outside its cluster.
     if (this.#served >= servedMax || !this.#host.node.members.all.some((member) => member.id === sender.id)) return;
     if (ask === 'status') void this.#serve(sender, id, () => this.#services.status());
     else if (ask === 'transfer' && (to === undefined || typeof to === 'string') && !this.#transfers.includes(id)) {
@@ -90,7 +90,7 @@ export class MemberLink {
     try {
       this.#send(sender, { id, answer: await work() });
     } catch {
-      // The asking member reports the missing answer.
+      // Send no answer. The request then times out, and the member that has sent it reports that.
     } finally {
       this.#served -= 1;
     }

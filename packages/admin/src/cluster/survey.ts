@@ -8,7 +8,7 @@ import { noAddress } from './member-conflicts.ts';
 export interface SurveyAnswers {
   readonly own: NodeStatus;
   readonly health: Health;
-  /** The members that run `admin` report their own status. */
+  /** The status that each other member has reported about itself, by id. Only members that run `admin` send a report. */
   readonly reports: ReadonlyMap<NodeId, NodeStatus>;
   readonly version?: ClusterStatus['version'] | undefined;
   readonly members: readonly Member[];
@@ -30,7 +30,8 @@ const notVoting: Problem = {
 function problemsOf(report: NodeStatus | undefined, isVoter: boolean): readonly Problem[] {
   if (report === undefined) return [];
   const isJoining = isVoter && !report.isVoting && report.clusterId !== null && report.status !== 'failed';
-  // Replace the node's own `notVoting` problem: our text also has the remedy for lost disks, and earlier releases report no such problem.
+  // For a voter that does not vote yet, show the `notVoting` problem of this file instead of the one in its report. This text also has the remedy for
+  // lost disks, and the report of an earlier release has no such problem.
   const others = report.problems.filter(({ code }) => !isJoining || code !== notVoting.code);
   return [...others, ...(isJoining ? [notVoting] : []), ...(report.isStopping ? [stopping] : [])];
 }
@@ -109,7 +110,7 @@ export class Survey {
     return `after the removal of ${id}, ${this.#shortage(remaining)}`;
   }
 
-  /** Returns the voters that count towards a majority after `without` stops, although no report confirms that they reach each other. */
+  /** Returns the voters that would be relied on if the member `without` stopped, but whose contact with each other no status report confirms. */
   unchecked(without: NodeId): readonly NodeId[] {
     return this.#contacts.unchecked(this.#survivors([...this.#reliable], without));
   }
@@ -166,7 +167,7 @@ export class Survey {
     const { health, own, waitMs } = this.#answers;
     const peer = health.members.find((member) => member.id === id);
     const report = this.#reportOf(id);
-    // A member that has lost its disk does not answer the check, but sends other messages.
+    // A member that has lost its disk does not answer the health check, but sends other messages. So any message during the check also counts.
     const isHeard =
       peer !== undefined && (peer.hasAnswered || (own.clusterId !== null && peer.silentMs < 0.9 * waitMs));
     const isReachable = report !== undefined || isHeard;

@@ -6,7 +6,10 @@ import type { AdminNode } from '../cluster/admin-node.ts';
 import type { Fields } from './fields.ts';
 import type { Route } from './route.ts';
 
-/** These requests are not logged. Programs renew their locks every second, and the page calls `check-set`, which changes nothing, for each edit. */
+/**
+ * Requests to these routes are too frequent to log. Programs renew their locks every second. The status page calls `check-set`, which changes
+ * nothing, for each edit of a value.
+ */
 const routinePaths: readonly string[] = [
   '/api/locks/hold',
   '/api/locks/renew',
@@ -28,7 +31,7 @@ function factsOf(source: unknown, names: readonly string[]): string {
   return facts.length === 0 ? '' : ` (${facts.join(', ')})`;
 }
 
-/** The message of an error can quote a value, so the line has only its code. */
+/** Describes the outcome of a request for the log. Of an error, it gives only the code, because the message can quote a value of the application. */
 function outcomeOf(end: ActionEnd): string {
   if ('answer' in end) return `done${factsOf(end.answer, loggedResults)}`;
   return `${end.error.effect === 'unknown' ? 'outcome unknown' : 'failed'} (${end.error.code})`;

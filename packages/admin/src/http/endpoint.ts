@@ -10,7 +10,10 @@ import { answerOf, Refusal, statusOf } from './refusal.ts';
 import { Reply } from './reply.ts';
 import type { Call, Route } from './route.ts';
 
-/** The maximum number of concurrent requests of one kind; further ones get 429. So no kind of request can starve the probes or the operator. */
+/**
+ * The maximum number of concurrent requests of one kind; further ones get 429. Ordinary requests with the token are one kind, and all others are
+ * counted per route. So a flood of one kind cannot starve the probes or the operator.
+ */
 const requestsMax = 128;
 const bodyMsMax = 30_000;
 const timeoutMsMax = 86_400_000;
@@ -37,7 +40,7 @@ export class Endpoint {
 
   readonly handle = (request: object, response: object, next?: () => void): void => {
     const exchange = exchangeOf(request, response);
-    // A proxy may send the whole URL.
+    // Split the URL into path and query. A proxy may send an absolute URL, so skip a scheme and a host.
     const [, whole = '', query = ''] =
       /^(?:https?:\/\/[^/?]*)?([^?]*)\??(.*)$/is.exec(exchange.request.url ?? '') ?? [];
     const isOwn = whole === this.#basePath || whole.startsWith(`${this.#basePath}/`);
@@ -63,7 +66,7 @@ export class Endpoint {
       limit.allow(bodyMsMax, 'none');
       const body = route.method === 'POST' ? await readBody(exchange, limit.signal, route.bodyMibMax) : {};
       const values = { ...readQuery(query, route.access === 'open'), ...body };
-      // Browsers and monitors add fields of their own, such as `verbose`.
+      // An open route accepts unknown fields, because browsers and monitors add fields of their own, such as `verbose`.
       const fields = new Fields(values, route.access === 'open' ? Object.keys(values) : (route.fields ?? []));
       const timeoutMs = fields.integer('timeoutMs', 1, timeoutMsMax) ?? route.timeoutMs;
       limit.allow(timeoutMs ?? (route.isStream ? undefined : 10_000), route.method === 'POST' ? 'unknown' : undefined);
@@ -77,7 +80,8 @@ export class Endpoint {
       reply.end();
     } catch (error) {
       const answer = answerOf(limit.signal.aborted ? limit.signal.reason : error, hasToken);
-      // After a 401, a browser forgets the password of a proxy in front of the node, and asks its user again.
+      // Answer a wrong token from the status page with 403 instead of 401. After a 401, the browser would forget the password of a proxy in front of
+      // the node, and ask its user again.
       const status = answer.code === 'PAXAKOS_ADMIN_TOKEN' && tokenHeader in request.headers ? 403 : statusOf(answer);
       logAction?.({ error: answer });
       if (reply.hasBegun) return reply.breakOff({ type: 'error', ...answer });
@@ -90,9 +94,9 @@ export class Endpoint {
   #routeOf({ method, url = '' }: IncomingMessage, response: ServerResponse, path: string | undefined): Route {
     const route = this.#routes.get(path ?? '');
     if (route === undefined) {
-      // The query may contain a secret.
+      // The error quotes only the path, because the query may contain a secret.
       const [whole = ''] = url.split('?');
-      // A proxy or a browser may have added a slash.
+      // Ignore final slashes when guessing the route that was meant, because a proxy or a browser may have added one.
       const bare = whole.replace(/(?<!\/)\/+$/, '');
       const isMounted = path !== undefined && this.#basePath !== '';
       const meant =
@@ -106,7 +110,7 @@ export class Endpoint {
       throw new Refusal('PAXAKOS_ADMIN_NOT_FOUND', `no route has the path ${showText(whole)}`, remedy);
     }
     if (method === route.method || (method === 'HEAD' && route.method === 'GET' && !route.isStream)) return route;
-    // HAProxy checks with this method by default.
+    // Open routes also accept OPTIONS, because HAProxy sends its health checks with that method by default.
     if (method === 'OPTIONS' && route.access === 'open') return route;
     response.setHeader('allow', route.method);
     throw new Refusal('PAXAKOS_ADMIN_METHOD', `${route.path} does not take ${method}`, `use ${route.method}`);
@@ -159,7 +163,10 @@ class CallLimit {
     return this.#controller.signal;
   }
 
-  /** Replaces the timeout. `effect` is what the timeout error reports about the request. */
+  /**
+   * Restarts the timeout with `ms`, or removes it if `ms` is `undefined`. `effect` goes into the timeout error, and tells the client whether the
+   * request may still take effect.
+   */
   allow(ms: number | undefined, effect: 'none' | 'unknown' | undefined): void {
     this.#limit?.cancel();
     if (ms === undefined) return;

@@ -15,7 +15,7 @@ export interface Exchange {
   takeOver(): void;
 }
 
-/** Fastify wraps both objects. */
+/** A request or a reply of Fastify, which wraps the object of `node:http` in `raw`. */
 interface Wrapper {
   readonly raw?: object;
   readonly body?: unknown;

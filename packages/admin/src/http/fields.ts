@@ -6,7 +6,7 @@ import { type Exchange, mountRemedy } from './exchange.ts';
 import { inexactIntegerIn } from './json-losses.ts';
 import { Refusal } from './refusal.ts';
 
-/** The default limit of a body. A value in a map has up to 1 MiB, and a client's JSON for it may be longer. */
+/** The default size limit of a request body, in MiB. A value in a map has up to 1 MiB, and a client's JSON for that value may be longer. */
 const bodyMibDefault = 2;
 
 /** The fields of a request: those of its query, and for `POST` those of its JSON body. Each getter throws an `InvalidError`. */
@@ -24,7 +24,7 @@ export class Fields {
     return this.#values[name];
   }
 
-  /** Returns the fields that are present, for a call of the library that checks them itself. */
+  /** Returns those of the named fields that the request has, without validating them. Pass them only to a library call that validates them. */
   some(...names: readonly string[]): object {
     return Object.fromEntries(Object.entries(this.#values).filter(([name]) => names.includes(name)));
   }

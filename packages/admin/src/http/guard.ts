@@ -51,8 +51,9 @@ export class Guard {
   /** Refuses a request from a page of another site (CSRF), also if that site has pointed its own name at this machine (DNS rebinding). */
   checkSite(request: IncomingMessage, members: readonly Member[], isProbe: boolean): void {
     const [host, { origin }] = [hostOf(request), request.headers];
-    // A browser always sends `Host`, and a foreign page lacks the token. On loopback, even the token does not skip the check, so that a
-    // foreign page cannot guess tokens.
+    // Three kinds of request may have any `Host`, unless they send `Origin`: one without `Host`, which no browser sends; a probe; and one with the
+    // token, which a page of another site lacks. But if the endpoint listens on loopback, the token is no exception, so that such a page cannot test
+    // guessed tokens.
     const isHarmless = host === '' || isProbe || (!this.#isPrivate && this.#hasToken(request));
     if ((!isHarmless || origin !== undefined) && !this.#isOwnName(hostIn(host) ?? '', members)) {
       const remedy = `${this.#isPrivate ? 'use localhost' : 'send the right token'}, or add the name to admin.allowedHosts (--allowed-hosts)`;
@@ -92,7 +93,7 @@ export class Guard {
     if (isLocalName(name) || name === host) return true;
     if (allowedHosts.some((each) => (each.startsWith('.') ? name.endsWith(each) : name === each))) return true;
     if (this.#isPrivate || name === '') return false;
-    // DNS rebinding needs a name, so any IP address is safe. A kubelet sends the IP address of the pod.
+    // Accept any IP address as `Host`, because DNS rebinding works only with a name. A kubelet, for example, sends the IP address of the pod.
     if (isIP(name) !== 0 || name === hostname().toLowerCase()) return true;
     return members.some(({ address = '' }) => hostIn(address.replace(/^\w+:\/\//, '')) === name);
   }

@@ -35,7 +35,7 @@ function significantDigitsOf(number: string): string {
 
 /** A JSON object whose closing brace has not been read yet. */
 interface OpenObject {
-  /** The JSON of the fields so far. */
+  /** The JSON text of each value that has been read so far, by field name. */
   readonly values: Map<string, string>;
   name?: string;
   valueFrom?: number;

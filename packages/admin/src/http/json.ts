@@ -26,5 +26,8 @@ function isPlain(value: unknown): boolean {
 export const survivesJson = (value: unknown): boolean =>
   typeof value === 'string' || isDeepStrictEqual(JSON.parse(jsonOf([value])), [value]);
 
-/** A replacer makes `JSON.stringify` several times slower, so only a value that needs one gets it. */
+/**
+ * Returns a value as JSON, also if it contains bytes, collections or big integers. The replacer for those types makes `JSON.stringify` several times
+ * slower, so it is used only if the value needs it.
+ */
 export const jsonOf = (value: object): string => JSON.stringify(value, isPlain(value) ? undefined : plain);

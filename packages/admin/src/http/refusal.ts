@@ -1,7 +1,7 @@
 import { escapeText, isPaxakosError } from '@paxakos/core/contracts';
 import type { ErrorAnswer } from '../answers.ts';
 
-/** The HTTP status of each code that is not 503. */
+/** The HTTP status for each error code. A code that is not listed gets 503. */
 const statuses: Readonly<Record<string, number>> = {
   PAXAKOS_INVALID: 400,
   PAXAKOS_ADMIN_TOKEN: 401,
@@ -54,7 +54,10 @@ export class Refusal extends Error {
 
 export const statusOf = ({ code }: ErrorAnswer): number => statuses[code] ?? 503;
 
-/** Converts an error into an answer. Unless it is a `Refusal` or `PAXAKOS_INVALID`, its message may quote values, and needs the token. */
+/**
+ * Converts an error into an answer. Without the token, the answer has the error's message only for a `Refusal` or `PAXAKOS_INVALID`, because other
+ * messages may quote values of the application.
+ */
 export function answerOf(error: unknown, hasToken: boolean): ErrorAnswer {
   if (error instanceof Refusal) return error.answer;
   const code = isPaxakosError(error) ? error.code : 'PAXAKOS_ADMIN_INTERNAL';

@@ -23,7 +23,8 @@ export class Reply {
   constructor(response: ServerResponse) {
     this.#response = response;
     if (this.hasBegun) return;
-    // If a framework ends the response without waiting for us, it must not send its default of 200: a failing probe would then pass.
+    // Preset an error status, which `begin` replaces. A framework may end the response before the route has answered. With its default status of 200,
+    // a failing probe would then pass.
     response.statusCode = 500;
     response.setHeader('paxakos-remedy', mountRemedy);
   }
@@ -71,7 +72,10 @@ export class Reply {
     if (!this.#response.writableEnded) this.#response.end();
   }
 
-  /** Ends a stream that has failed. A binary stream cannot carry an error line, so its connection is destroyed, and it does not look complete. */
+  /**
+   * Ends a stream that has failed. A stream of JSON lines ends with `lastLine`. A binary stream cannot carry such a line, so its connection is
+   * destroyed, and the client does not take the data for complete.
+   */
   breakOff(lastLine: object): void {
     if (this.#response.writableEnded) return;
     if (!this.#hasLines) this.#response.destroy();

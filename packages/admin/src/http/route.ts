@@ -7,7 +7,7 @@ import type { Reply } from './reply.ts';
 export interface Call {
   /** The getter throws a `Refusal` if the node is still starting, or has stopped. */
   readonly node: AdminNode;
-  /** `undefined` until the decoration is installed. */
+  /** The same node as `node`, but reading it never throws, so probes can use it during the start. `undefined` until `admin` is installed. */
   readonly installed: AdminNode | undefined;
   readonly fields: Fields;
   readonly hasToken: boolean;
@@ -26,7 +26,7 @@ export interface Route {
   readonly fields?: readonly string[];
   /** The default of the field `timeoutMs`, if it is not 10 s. */
   readonly timeoutMs?: number;
-  /** A stream has no timeout by default, and its route has a separate concurrency limit. */
+  /** True if the route answers with a stream. Such a route has no timeout by default, and has its own limit of concurrent requests. */
   readonly isStream?: boolean;
   /** A separate limit for the concurrent requests to this route. */
   readonly runningMax?: number;

@@ -9,15 +9,16 @@ const currentMs = 3_000;
 const backupsMax = 2;
 
 /**
- * Returns true if a majority answers, and no member has applied more than `round`. After a handler has thrown, linearizable reads fail, so
- * this is the only way to know that a backup is current.
+ * Returns true if a majority answers, and no member has applied a round after `round`. This is the only way to know that a backup is current once a
+ * handler of the application's state has thrown, because linearizable reads then fail.
  */
 function isLatest({ status: cluster }: Survey, round: number): boolean {
   return cluster.hasMajority && cluster.members.every(({ appliedRound }) => (appliedRound ?? 0) <= round);
 }
 
 async function send({ node, reply, signal }: Call): Promise<void> {
-  // A backup from the last surviving member is better than none, so without a majority it is only marked as stale.
+  // If no majority confirms that this node is current, send the backup anyway, marked as stale. A backup from the last surviving member is better
+  // than none.
   const isBehind = !(await node.isCurrent(currentMs, signal));
   const isRebuilt = node.host.node.status === 'disoriented';
   const snapshot = await node.host.node.takeSnapshot();

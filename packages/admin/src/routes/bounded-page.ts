@@ -1,9 +1,12 @@
 import { jsonOf } from '../http/json.ts';
 
-/** The size limit of a page, because building one blocks the event loop. Only a page with a single item can be larger. */
+/** The size limit of one page of a list, in bytes of JSON. Building a page blocks the event loop. Only a page with a single item can be larger. */
 const pageBytesMax = 1_024 * 1_024;
 
-/** Returns the first items that fit into a page. It calls `itemOf` for at most one source beyond those. */
+/**
+ * Converts the first `sources` with `itemOf`, until the page has `limit` items or reaches its size limit. At most one source that does not end up in
+ * the page is converted.
+ */
 export function boundedPage<Source, Item extends object>(
   sources: Iterable<Source>,
   limit: number,

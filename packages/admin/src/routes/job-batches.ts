@@ -11,9 +11,9 @@ import { schedulesWith } from './schedule-routes.ts';
 type Change = 'cancel' | 'retry' | 'runNow';
 
 const batchJobsMax = 500;
-/** The number of concurrent changes. They are batched into shared log entries. */
+/** The number of jobs that are changed concurrently. Concurrent changes share log entries, which is faster than one entry for each. */
 const changesMax = 50;
-/** The maximum number of groups in the cursor, which must fit into a request. */
+/** The maximum number of unfinished job groups in the cursor. The client sends the cursor back, so it must fit into a request. */
 const groupsMax = 250;
 /** The tolerated clock skew, in milliseconds. A date that has just passed on this node may still be in the future for the cluster. */
 const skewMsMax = 60_000;
@@ -78,7 +78,8 @@ class JobBatch {
   /** Reads the next page of jobs, and changes those whose order does not matter. Resolves to a cursor with the groups of the other jobs. */
   async #changePage(after: string): Promise<JobCursor> {
     const group = this.#call.fields.any('group') as string | undefined;
-    // In a group, only the first job can run, fail, or wait for its retry.
+    // If the request selects a group, list only its first job: no other job of a group can run, fail, or wait for its retry. The other waiting jobs
+    // are left to `#changeGroup`.
     const found = await this.#list(group === undefined ? { after, limit: batchJobsMax + 1 } : { group, limit: 1 });
     const eligible = new Set(await this.#eligible(found));
     const groups = new Set(group !== undefined && this.#state === 'waiting' ? [group] : []);
@@ -93,7 +94,10 @@ class JobBatch {
     return { key, groups: Array.from(groups, (name) => [name, '', null]) };
   }
 
-  /** For `runNow`, leaves out the jobs without a date, and those that have changed since the first request. */
+  /**
+   * Returns the jobs that may be changed. For `runNow`, those are the jobs that have a date, and have not changed since the first request of this
+   * bulk change. For `retry` and `cancel`, returns all jobs.
+   */
   async #eligible(jobs: readonly JobStatus[]): Promise<readonly JobStatus[]> {
     const versionMax = this.#versionMax;
     if (versionMax === undefined) return jobs;
@@ -109,7 +113,10 @@ class JobBatch {
     return job.group !== undefined && this.#state === 'waiting' && (this.#change === 'cancel' || isDelayed(job));
   }
 
-  /** Changes the next jobs of one group; all open groups get an equal share of the batch. Resolves to `undefined` if the group is finished. */
+  /**
+   * Changes the next jobs of one group. Each of the `groupCount` unfinished groups gets an equal share of the batch. Resolves to the group's entry
+   * for the next cursor, or to `undefined` if the group is finished.
+   */
   async #changeGroup(open: OpenGroup, groupCount: number): Promise<OpenGroup | undefined> {
     const [group, after, at] = open;
     const [share, width] = [Math.floor(batchJobsMax / groupCount), Math.ceil(changesMax / groupCount)];
@@ -123,7 +130,8 @@ class JobBatch {
     const jobs = await this.#list({ group, after, limit: share });
     const { signal } = this.#call;
     const anchor = after === '' ? undefined : await schedulesWith('job', this.#call).job(this.#kind, after, { signal });
-    // The job at the cursor has run or was planned again, so it may have moved behind unseen jobs. Restart at the head of the group.
+    // `anchor` is the last job that the previous request processed. If its date has changed, it has run or was planned again, and may have moved
+    // behind jobs that were not processed yet. Continuing after it would skip those, so restart at the head of the group.
     if (anchor !== undefined && anchor.at !== at) return [group, '', null];
     const changed = await this.#changeEach((await this.#eligible(jobs)).filter(isDelayed), width);
     const last = jobs[share - 1];

@@ -1,20 +1,26 @@
 // The cursor of the bulk job routes, which travels as the text in the field `after`.
 import { InvalidError } from '@paxakos/core/contracts';
 
-/** An unfinished group: its name, the key of the last job that was processed in it, and the date of that job after the change. */
+/**
+ * A group of jobs that a bulk change has not finished: its name, the key of the last job that was processed in it, and the date of that job after the
+ * change.
+ */
 export type OpenGroup = readonly [group: string, key: string, at: string | null];
 
 export interface JobCursor {
   /** The key after which the listing of the kind continues, or `null` if it is complete. */
   readonly key: string | null;
   readonly groups: readonly OpenGroup[];
-  /** For `run-now-all`: the version of the last change of a job before the first request. */
+  /** For `run-now-all`: the highest version that any job had at the first request. A job with a higher version has changed since, and is skipped. */
   readonly versionMax?: number | undefined;
 }
 
 const prefix = 'paxakos/cursor:';
 
-/** Encodes a cursor: as a plain key if that is enough, as earlier releases do. Returns `null` if no job is left, and never an empty text. */
+/**
+ * Encodes a cursor as text. If only `key` matters, the text is just that key, as in earlier releases. Returns `null` if no job is left, and never
+ * returns an empty text.
+ */
 export function cursorTextOf(cursor: JobCursor): string | null {
   const { key, groups, versionMax } = cursor;
   const isPlain = groups.length === 0 && (key === null || (versionMax === undefined && !key.startsWith(prefix)));
@@ -27,7 +33,7 @@ export function cursorIn(text: string, groupsMax: number): JobCursor {
     const cursor = JSON.parse(text.slice(prefix.length)) as JobCursor;
     if (cursor.groups.length <= groupsMax && cursor.groups.every(Array.isArray)) return cursor;
   } catch {
-    // The error below names the remedy.
+    // Ignore the parser's error, because the error below also says what to do.
   }
   throw new InvalidError('after', undefined, 'pass the after of the previous answer unchanged', 'is damaged');
 }

@@ -23,7 +23,10 @@ const fieldNames: readonly string[] = ['key', 'value', 'expiresInMs', 'expiresAt
 
 const reasonOf = (error: unknown): string => String(Object(error).message ?? error);
 
-/** Formats a key for an export. `expiresInMs` counts from the date `readAt`. Throws a `Refusal` if the value would not survive a round trip. */
+/**
+ * Returns the line of an export for one key. `readAt` is the time at which the key was read, from which its `expiresInMs` counts. Throws a `Refusal`
+ * if the value cannot be written as JSON without a loss.
+ */
 export function lineOf({ key, value, expiresInMs }: StoredKey, readAt: number): string {
   const expiry =
     expiresInMs === undefined
@@ -38,7 +41,7 @@ export function lineOf({ key, value, expiresInMs }: StoredKey, readAt: number): 
   }
 }
 
-/** Returns `undefined` for an empty line. Throws a refusal that names the line. */
+/** Parses one line of an import. Returns `undefined` for an empty line. Throws a `Refusal` with the line number if the line is invalid. */
 export function keyLineOf(given: string, line: number): KeyLine | undefined {
   // `trim` also removes a byte order mark. Concatenated files can have one in any line.
   const text = given.trim();

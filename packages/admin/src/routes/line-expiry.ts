@@ -12,13 +12,16 @@ export interface LineExpiry {
 
 type LineFields = Readonly<Record<string, unknown>>;
 
-/** September 2001, in milliseconds since 1970. A lower date is probably in seconds, and a higher duration (31 years) is probably a date. */
+/**
+ * The threshold between durations and dates in milliseconds: 31 years, or September 2001. An `expiresAt` below it is probably in seconds, and a time
+ * to live above it is probably a date.
+ */
 const dateMsMin = 1e12;
 const tenYearsMs = longMsMax / 10;
 /** ISO 8601 with a time zone, also as PostgreSQL and Python write it. */
 const isoDate = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(?:Z|([+-]\d\d)(?::?(\d\d))?)$/;
 
-/** Throws a refusal that names the line. */
+/** Returns the time to live and the date of expiry of one line of an import. Throws a `Refusal` with the line number if either is invalid. */
 export function expiryOf(fields: LineFields, line: number): LineExpiry {
   const [ttlMs, deadline] = [ttlMsOf(fields, line), deadlineOf(fields, line)];
   if (ttlMs === undefined && deadline !== undefined && deadline > Date.now() + longMsMax)
@@ -26,7 +29,10 @@ export function expiryOf(fields: LineFields, line: number): LineExpiry {
   return { ttlMs, deadline };
 }
 
-/** Returns the remaining time to live, which is 0 or less if the key has expired. With `restartsTtl`, a line's duration overrides its date. */
+/**
+ * Returns the remaining time to live of a key: 0 or less if it has expired, and `undefined` if it is permanent. With `restartsTtl`, a line that has
+ * both a time to live and a date gets the whole time to live again.
+ */
 export function remainingMsOf({ ttlMs, deadline }: LineExpiry, restartsTtl: boolean): number | undefined {
   if (deadline === undefined || (restartsTtl && ttlMs !== undefined)) return ttlMs;
   return Math.min(ttlMs ?? longMsMax, deadline - Date.now());
@@ -70,6 +76,6 @@ function parsedDate(text: string): number | undefined {
   const [, day, time, hours = '+00', minutes = '00'] = isoDate.exec(text) ?? [];
   const ms = Date.parse(`${day}T${time}${hours}:${minutes}`);
   if (day === undefined || Number.isNaN(ms)) return undefined;
-  // `Date.parse` takes 30 February for a day in March.
+  // Refuse a day that does not exist. `Date.parse` would accept 30 February as a day in March.
   return new Date(day).toISOString().startsWith(day) ? ms : undefined;
 }

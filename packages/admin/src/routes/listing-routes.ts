@@ -16,7 +16,7 @@ interface Range {
 }
 
 const electionPrefix = reservedNames.elections.locks.prefix;
-/** The overview shows the locks with these prefixes as elections and schedules. */
+/** Elections and schedules use the locks with these prefixes internally. The overview leaves them out of its list of locks. */
 const ownedPrefixes = [electionPrefix, reservedNames.schedules.locks.prefix];
 /** The overview has this many items of each kind. */
 const overviewRange: Range = { prefix: '', after: '', limit: 100 };
@@ -32,7 +32,10 @@ export const rangeIn = ({ fields }: Call): Range => ({
 const stale = <Result>({ node, signal }: Call, look: (state: unknown) => Result): Promise<Result> =>
   inTimeSlice(signal, () => node.host.node.read(look, { consistency: 'stale' }));
 
-/** Operators need lists most in an outage. So if no majority confirms the node's state in time, a list uses it anyway, marked as stale. */
+/**
+ * Resolves to true if no majority confirms in time that the node is up to date. A list is then still served, but marked as stale, because operators
+ * need lists most in an outage.
+ */
 export const isStaleNow = async ({ node, signal }: Call): Promise<boolean> =>
   !(await node.isCurrent(2 * answerMs, signal));
 
@@ -61,7 +64,10 @@ async function presenceOf(call: Call, { after, limit }: Range, isStale: boolean)
   return { groups: items, hasMore, isStale };
 }
 
-/** Returns the first locks of the application. The locks of elections and schedules share prefixes, so each prefix is skipped in one step. */
+/**
+ * Returns the first locks of the application, without those that elections and schedules use internally. If a page ends among those internal locks,
+ * the next page begins after all names with their prefix.
+ */
 async function ownLocksOf(call: Call, isStale: boolean): Promise<LocksAnswer> {
   const locks: LockStatus[] = [];
   for (let after = ''; ; ) {

@@ -8,9 +8,15 @@ import type { Call, Route } from '../http/route.ts';
 import { keepAlive } from './keep-alive.ts';
 import { WaiterLimit } from './waiter-limit.ts';
 
-/** Shortens the validity that a caller gets, because its clock may run 1 % slower than the node's. The members assume the same drift. */
+/**
+ * A renewal promises the caller only this fraction of the lock's remaining time, because the caller's clock may run 1 % slower than the node's. The
+ * members assume the same drift among themselves.
+ */
 const driftFactor = 0.99;
-/** The maximum number of holds; further requests get 429. A hold survives its connection, so the limit of streams does not bound them. */
+/**
+ * The maximum number of locks that this node holds for HTTP callers; further requests get 429. Such a lock stays held after its connection has
+ * closed, so the limit on concurrent streams does not bound their number.
+ */
 const holdsMax = 1_024;
 
 /**
@@ -98,7 +104,7 @@ async function hold(call: Call, waiters: WaiterLimit, holds: Map<string, Hold>):
       'ask another member',
       'none',
     );
-  // After a revocation or a stop, `graceMs` keeps the lock until the caller's last renewal has expired.
+  // If the lock is revoked or the node stops, `graceMs` delays the handover until the time that the last renewal promised the caller is over.
   const lock = await waitFor(call, waiters, (name, options) =>
     locks.take(name, { ...options, graceMs: ttlMs, outlivesProcess: true }),
   );
@@ -121,7 +127,10 @@ async function hold(call: Call, waiters: WaiterLimit, holds: Map<string, Hold>):
     : lost(`the hold of ${showText(lock.name)} was not renewed within ${ttlMs} ms`);
 }
 
-/** Takes a portable lock, for which this node keeps no state. The stream only reports a revocation sooner than the next renewal would. */
+/**
+ * Takes a portable lock: one that any member can renew and release, so this node keeps no state for it. After the grant, the stream serves only to
+ * report a revocation sooner than the next renewal would.
+ */
 async function holdPortable(call: Call, waiters: WaiterLimit): Promise<void> {
   const { fields, node, signal } = call;
   const [portable, durationMs] = [portableOf(call), ttlOf(call)];

@@ -30,7 +30,7 @@ import { mapNamed, namesOf } from './usable-maps.ts';
 
 export const mapIn = (call: Call): ClusterMap => mapNamed(call, call.fields.text('map'));
 
-/** Reads are linearizable unless the request sets `stale`, because a script may act on the value. */
+/** Returns the options for a read. The read is linearizable, because a script may act on the value, unless the request sets `stale`. */
 export async function readOptions({
   fields,
   node,
@@ -123,12 +123,13 @@ async function setLimits(call: Call): Promise<SetLimitsAnswer> {
   const maps = node.use('maps') as MapLimitCalls;
   const given = Object.entries(fields.some('map', 'keysMax', 'bytesMax'));
   await node.demandMajority(signal);
-  // Check that the map exists, because a mistyped name would limit nothing. A map that has limits passes, so they can be removed after its use.
+  // Check that the map exists (`mapIn` throws otherwise), because a mistyped name would limit nothing. Skip the check if the map already has limits,
+  // so that they can be removed after the application has stopped using the map.
   if (fields.any('map') !== undefined) {
     const { maps: limited = {} } = await maps.getLimits({ signal });
     if (!Object.hasOwn(limited, fields.text('map'))) mapIn(call);
   }
-  // JSON has no `Infinity`, so the request says `'none'`.
+  // A request removes a limit with `'none'`, because JSON has no `Infinity`.
   const limits = Object.fromEntries(
     given.map(([name, value]) => [name, name !== 'map' && value === 'none' ? Number.POSITIVE_INFINITY : value]),
   );

@@ -5,16 +5,16 @@ import { inTimeSlice } from '../http/time-slice.ts';
 import { boundedPage } from './bounded-page.ts';
 import { isLibraryMap, mapNamed, namesOf, servesOthers } from './usable-maps.ts';
 
-/** The part of the maps' internal statistics that the page reads. The metrics read the same object. */
+/** The internal statistics of the maps, which the metrics read too. The status page needs only the number of evicted values per map. */
 interface Probe {
   read(): Promise<{ readonly evictions?: ReadonlyMap<string, number> }>;
 }
 
 const keysMax = 5;
-/** The page polls every second, so for a value above this limit it gets only the size. */
+/** For a value of more bytes than this, the status page gets only the size, because the page polls every second. */
 const valueBytesMax = 256;
 
-/** There can be as many maps as keys, so only this many of the oldest maps are considered. */
+/** A list of maps considers only this many names, those of the oldest maps. A cluster can have as many maps as keys, which is too many to sort. */
 const namesMax = 10_000;
 
 /** Returns the first names of the application's maps. */
@@ -24,7 +24,7 @@ function firstNames(all: Iterable<string>, count: number): string[] {
   return names.sort().slice(0, count);
 }
 
-/** A value that does not decode must not hide its map. */
+/** Returns the decoded value, or `undefined` if decoding fails. One such value must not make the summary of its map fail. */
 function decoded(decode: (() => unknown) | undefined): unknown {
   try {
     return decode?.();
@@ -52,7 +52,10 @@ function* namesIn(call: Call, state: unknown): Iterable<string> {
   if (servesOthers(call)) for (const name of mapNamesIn(state)) if (!own.includes(name)) yield name;
 }
 
-/** Lists the maps that the routes can use, also those that only other programs of the machine name. */
+/**
+ * Lists the maps that the routes can use, with their numbers of keys. With `startReplica`, that includes the maps that are declared only by other
+ * programs on the same data directory.
+ */
 export async function mapSizes(call: Call, isStale: boolean): Promise<MapSizesAnswer> {
   const look = (state: unknown): MapSizesAnswer['maps'] =>
     firstNames(namesIn(call, state), namesMax).map((name) => ({

@@ -23,7 +23,7 @@ const linesMax = 1_024;
 
 async function exportPage(call: Call): Promise<MapExportAnswer> {
   const { fields, signal } = call;
-  // A URL cannot hold every key, such as one with a lone surrogate.
+  // The cursor is the last key of the previous page, in base64url. A URL cannot hold every key as it is, such as one with a lone surrogate.
   const after = Buffer.from(fields.text('cursor', ''), 'base64url').toString('utf16le');
   const range = { prefix: fields.text('prefix', ''), after, limit: 2 * linesMax };
   const { items, hasMore } = await operatedMap(mapIn(call)).page(range, await readOptions(call));
@@ -33,7 +33,7 @@ async function exportPage(call: Call): Promise<MapExportAnswer> {
   return { lines, isStale: fields.flag('stale'), ...(hasMore && { cursor }) };
 }
 
-/** Returns the first warning of each kind, with the number of its lines. */
+/** Returns one warning for each warning code: that of the first affected line, with the number of all affected lines. */
 function warningsOf(lines: readonly KeyLine[], restartsTtl: boolean): readonly LineWarning[] {
   const warnings = new Map<string, LineWarning>();
   const add = (line: number, { code, message }: Pick<LineWarning, 'code' | 'message'>): void => {
@@ -112,7 +112,7 @@ async function importLines(call: Call): Promise<MapImportAnswer> {
   return { ...counts, expiredCount, warnings };
 }
 
-/** A line has up to 4 MiB, and escaping it as a JSON string can double that, so a body may have 9 MiB. */
+/** The settings of both import routes. A body may have 9 MiB, because a line has up to 4 MiB, and escaping it as a JSON string can double that. */
 const importing = {
   method: 'POST',
   access: 'token',

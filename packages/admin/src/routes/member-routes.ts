@@ -9,7 +9,7 @@ import { plainCluster, plainStatus } from './without-values.ts';
 
 /** The time for which a follower waits until the leader has carried out a transfer, in milliseconds. */
 const transferMs = 8_000;
-/** A transfer looks for the leader this many times, and is then refused. */
+/** A transfer of leadership looks for the current leader this many times. If it finds none, the request is refused. */
 const transferAttemptsMax = 10;
 
 /** Returns the member that a field names. */
@@ -23,7 +23,7 @@ function memberIn({ fields, node }: Call, field = 'id'): Member {
   throw new Refusal('PAXAKOS_MEMBERS', `no member has the id ${showText(typed)}`, remedy, 'none');
 }
 
-/** Returns the new member of a request. Returns `undefined` if it is malformed, which `node.members` then explains. */
+/** Returns the `member` field of a request, or `undefined` if it is malformed. The later call of `node.members` then throws a precise error. */
 function newMemberIn({ fields }: Call): Member | undefined {
   const given = fields.any('member');
   const member = (typeof given === 'string' ? { id: given } : given) as Member | undefined;
@@ -39,8 +39,10 @@ function membersAnswer({ node: { host } }: Pick<Call, 'node'>, isStale: boolean)
 type ObstacleOf = (survey: Survey, call: Call) => string | undefined;
 
 /**
- * Throws if a change of the members is unsafe. Two concurrent changes can each be safe alone, but unsafe together. So each request raises
- * `node.changes` before its survey. At least one of the two then sees the other, in a member's report or in the log, and is refused.
+ * Throws if a change of the members is unsafe, or if another change may be in progress: two changes can each be safe alone, but unsafe together.
+ *
+ * To detect that, each request increments `node.changes` before it asks the members for their status. So of two concurrent requests, at least one
+ * sees the other, in that counter, in a member's status or in the log, and is refused.
  */
 async function demandSafety(call: Call, obstacleOf: ObstacleOf): Promise<void> {
   const { node, signal } = call;
@@ -88,7 +90,10 @@ function changeRoute(
   };
 }
 
-/** Refuses to add a member if the replicas have no bus. They do not host a cluster with other members, so they could never start again. */
+/**
+ * Refuses to add a member if `startReplica` runs this node without a transport. Such replicas refuse to run a cluster that has other members, so
+ * after the change they could never start again.
+ */
 function demandBus({ node: { host } }: Call, member: Member | undefined, { force }: ForcibleChangeOptions): void {
   if (force || member === undefined || member.id === host.node.id || host.uses.sharedMember?.hasBus !== false) return;
   const problem = `the replicas of ${host.node.id} have no bus on which ${showText(member.id)} could reach them`;
@@ -153,7 +158,7 @@ async function transfer(call: Call): Promise<TransferAnswer> {
   throw new Refusal('PAXAKOS_TRANSFER', 'no member leads now', 'try again', 'none');
 }
 
-/** Resolves to `undefined` if no member leads. */
+/** Makes one attempt to have the current leader hand over its leadership. Resolves to the new leader, or to `undefined` if no member leads. */
 async function askLeader(call: Call): Promise<TransferAnswer | undefined> {
   const { fields, node, signal } = call;
   const leadership = node.use('leadership');

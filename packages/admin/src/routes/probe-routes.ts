@@ -4,9 +4,9 @@ import { confirmMs } from '../cluster/catch-up-check.ts';
 import type { Call, Route } from '../http/route.ts';
 
 /**
- * These problems are only warnings, and leave the node ready. Anyone may read them, because their texts contain only durations, limits, ids,
- * rounds and names of decorations. `statesDiffer` affects all members at once: if it failed the probe, the whole service would go down, and
- * the restarts that repair it would stall.
+ * The codes of the problems that `/readyz` reports only as warnings, so the node stays ready. They need no token, because their texts contain only
+ * durations, limits, ids, rounds and names of decorations. Even `statesDiffer` is only a warning, because it affects all members at once. If it
+ * failed the probe, the whole service would go down, and the restarts that repair the states would stall.
  */
 const warned: ReadonlySet<string> = new Set([
   'slowDisk',

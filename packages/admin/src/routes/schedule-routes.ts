@@ -32,7 +32,7 @@ export async function scheduleOverview(call: Call, limit: number, signal: AbortS
   // An older @paxakos/schedules has no `overview`, so list all schedules, and keep the first.
   const { schedules: all } = await schedulesOf(call, signal);
   const schedules = all.toSorted((one, other) => Number(other.isOverdue) - Number(one.isOverdue)).slice(0, limit);
-  // A schedule may have been removed meanwhile.
+  // A history that cannot be read is shown as empty, because its schedule may have been removed since the listing.
   const histories = await Promise.all(schedules.map(({ name }) => runsOf(call, name, signal).catch(() => [])));
   return { schedules, histories, hasMore: all.length > limit, isStale: false };
 }
@@ -64,7 +64,8 @@ async function remove(call: Call): Promise<RemoveScheduleAnswer> {
     return { isRemoved: await node.use('schedules').remove(name, { signal }) };
   } catch (error) {
     if (!isPaxakosError(error, 'PAXAKOS_INVALID')) throw error;
-    // An unknown or invalid name has the same error code. In that case, this call throws the right error.
+    // `PAXAKOS_INVALID` means either that a process still runs the schedule, or that the name is unknown or invalid. Reading the history throws the
+    // right error for a bad name, so the refusal below is reached only in the first case.
     await runsOf(call, name, signal);
     const problem = `a process still runs the schedule ${showText(name)}, and would create it again`;
     throw new Refusal('PAXAKOS_ADMIN_UNSAFE', problem, 'pause it, or first end its run() in all processes', 'none');

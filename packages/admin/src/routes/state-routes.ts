@@ -10,7 +10,7 @@ import { isStaleNow } from './listing-routes.ts';
 import { readOptions } from './map-routes.ts';
 
 const readBytesMax = 1_024 * 1_024;
-/** An entry above these sizes is shown without its fields. `listed` applies in a list, and `alone` to a request with a limit of 1. */
+/** The sizes in bytes above which a log entry is shown without its content. `alone` applies if the request has a limit of 1, `listed` otherwise. */
 const shownBytesMax = { listed: 64 * 1_024, alone: 4 * 1_024 * 1_024 };
 
 async function query(call: Call): Promise<QueryAnswer> {
@@ -47,7 +47,10 @@ async function log(call: Call): Promise<LogAnswer> {
   return { entries: items, retainedFrom, committed, isStale };
 }
 
-/** Returns `from`, or the next stored round. Installing a peer's snapshot leaves a gap in the log, whose end a binary search finds. */
+/**
+ * Returns the first round at or after `from` that the log has. Installing a peer's snapshot leaves a gap in the log, and a binary search finds the
+ * end of that gap.
+ */
 async function firstKept({ node, signal }: Call, from: number, last: number): Promise<number> {
   let [low, high] = [from, last + 1];
   for (let round = from; low < high; round = Math.floor((low + high) / 2)) {
@@ -64,7 +67,7 @@ function itemOf({ round, kind, type, bytesLength, entry: decode }: LoggedEntry, 
   if (bytesLength > bytesMax) return { ...item, problem: 'it exceeds 64 KiB: ask for its round with a limit of 1' };
   try {
     const entry = decode();
-    // One entry that JSON cannot hold, such as one with a cycle, must not hide the others.
+    // Convert the entry to JSON inside the `try`, so that an entry that JSON cannot hold, such as one with a cycle, does not fail the whole page.
     return entry === undefined ? item : { ...item, entry: JSON.parse(jsonOf(entry)) as object };
   } catch (error) {
     return { ...item, problem: `it cannot be decoded: ${String(error).slice(0, 200)}` };

@@ -8,7 +8,10 @@ export const isLibraryMap = (name: string): boolean => name.startsWith('paxakos/
 export const namesOf = ({ node }: Call): readonly string[] =>
   Object.keys(node.use('maps')).filter((name) => name !== 'transaction');
 
-/** True if the node also serves maps that it does not name. The replicas of a machine may run programs with different maps. */
+/**
+ * True if the routes may also use maps that the node's `maps` option does not declare. That holds if the option declares none, or if `startReplica`
+ * runs the node: the programs that share its directory may declare different maps.
+ */
 export const servesOthers = (call: Call): boolean =>
   namesOf(call).length === 0 || call.node.host.uses.sharedMember !== undefined;
 
@@ -17,14 +20,14 @@ function hasKeys({ node }: Call, name: string): boolean {
   const count = (state: unknown): void => {
     keyCount = mapOutlineIn(state, name, 0).keyCount;
   };
-  // A stale read calls its function at once.
+  // A stale read calls `count` synchronously, so `keyCount` is set without awaiting the promise.
   node.host.node.read(count, { consistency: 'stale' }).catch(() => {});
   return keyCount > 0;
 }
 
 /**
- * Returns a map, or throws if the routes may not use it. Normally, only the maps in the node's options are allowed, so that their schemas
- * check each value. A node whose options name no map allows any. The member of replicas also allows any map that has keys.
+ * Returns a map, or throws if the routes may not use it. Normally, only the maps in the node's options are allowed, so that their schemas check each
+ * value. If the options declare no map, any map is allowed. If `startReplica` runs the node, any map that has keys is allowed too.
  */
 export function mapNamed(call: Call, name: string): ClusterMap {
   const names = namesOf(call);

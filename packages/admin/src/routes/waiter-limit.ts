@@ -1,7 +1,10 @@
 import { isPaxakosError, showText } from '@paxakos/core/contracts';
 import { Refusal } from '../http/refusal.ts';
 
-/** The limits for waiting callers, each of which uses a connection. Beyond them, a caller gets a lock only if it is free. */
+/**
+ * The maximum number of HTTP callers that wait for locks, in total and per lock. Each uses a connection. Beyond these limits, a caller cannot wait,
+ * and gets a lock only if it is free.
+ */
 const waitersMax = 512;
 const waitersPerLockMax = 256;
 
@@ -9,7 +12,10 @@ const waitersPerLockMax = 256;
 export class WaiterLimit {
   readonly #waiters = new Set<{ readonly name: string }>();
 
-  /** Calls `take` with options that override the caller's: none below the limits, and `waitMs: 0` once a limit is reached. */
+  /**
+   * Calls `take`, and counts the caller as waiting meanwhile. If a limit is reached, passes `waitMs: 0` to `take`, and rejects with
+   * `PAXAKOS_ADMIN_BUSY` unless the lock is free.
+   */
   async admit<Taken>(name: string, take: (options: { readonly waitMs?: 0 }) => Promise<Taken>): Promise<Taken> {
     const all = [...this.#waiters];
     if (all.length < waitersMax && all.filter((each) => each.name === name).length < waitersPerLockMax) {

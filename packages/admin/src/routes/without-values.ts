@@ -3,7 +3,10 @@ import { type LockClaim, type LockStatus, type PresenceGroup, reservedNames } fr
 import type { RunResult, ScheduleStatus } from '@paxakos/schedules';
 import type { ClusterStatus, Problem, RecentProblem } from '../answers.ts';
 
-/** The messages with these codes contain only text of the library. Any other message may quote an error or a value of the application. */
+/**
+ * The codes of the problems whose messages are shown without the token, because they contain only text of the library. Any other message may quote an
+ * error or a value of the application.
+ */
 const plainCodes: ReadonlySet<string> = new Set(
   `blockedLoop busyPool slowDisk slowNetwork voterBehind noVotes gapOpen memberStranded migrationFailed watchesFull jobsFailed jobsPaused loopEnded
   deadlock differs disconnected disoriented dropped lost mapsNearlyFull memberDown noAddress noMajority noStorage notMember notVoting occupied outdated reconnected recovered
@@ -12,7 +15,7 @@ const plainCodes: ReadonlySet<string> = new Set(
   ),
 );
 
-/** The prefix of the locks of running jobs. Their names contain the job's key, so they need the token. */
+/** The prefix of the locks of running jobs. Such a lock is shown only to a request with the token, because its name contains the job's key. */
 export const jobLockPrefix: string = `${reservedNames.schedules.locks.prefix}job/`;
 
 export function plainProblem<Kind extends Problem | RecentProblem>(problem: Kind): Kind {

@@ -10,7 +10,10 @@ export class BackupFile extends InputFile {
     super(path, 'paxakos backup');
   }
 
-  /** Must be called once, before any other read. Rejects with a `CommandError` if the file is truncated, damaged, or no backup. */
+  /**
+   * Reads and verifies the whole backup. Must be called once, before any other read, because it also makes the temporary copy of a pipe. Rejects with
+   * a `CommandError` if the file is truncated, damaged, or no backup.
+   */
   check(): Promise<CheckedSnapshot> {
     if (!this.isPipe) return checkBackup(this.path, this.chunks());
     return checkBackup(sourceNameOf(this.path), streamOf(this.path), (chunk) => this.keep(chunk));

@@ -7,7 +7,10 @@ import { dieOf } from '../terminal/die-of-signal.ts';
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** Calls `write` with an unused path in each folder. Deletes whatever is left there, also after a signal. Syncs the folders if `write` succeeds. */
+/**
+ * Calls `write` with one unused temporary path (a draft) in each folder. `write` must move what it wants to keep: whatever remains at those paths is
+ * deleted afterwards, also if a signal ends the process. Syncs the folders to disk if `write` succeeds.
+ */
 export async function withDrafts<Result>(
   folders: readonly string[],
   write: (drafts: readonly string[]) => Promise<Result>,

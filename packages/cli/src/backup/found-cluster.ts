@@ -14,13 +14,13 @@ export interface Founder {
   readonly directory: string;
 }
 
-/** The nodes run in this process, so only a disk that hangs can make the founding take this long. */
+/** The time limit for founding the cluster, in milliseconds. All nodes run in this process, so only a hanging disk can exceed it. */
 const foundingMsMax = 600_000;
 
 /**
- * Founds a cluster from a backup in this process, as the option `starting` does, and stops it again. The state is copied as bytes, so any
- * program and any codec can continue from the directories. The founding records the backup, which makes the members raise their fencing
- * tokens.
+ * Writes the directories of a new cluster. It starts all founders in this process from the backup, with the option `starting`, and stops them once
+ * the cluster exists. The state is copied as bytes, so any program and any codec can continue from the directories. The cluster's initial
+ * configuration records that it comes from a backup, which makes the members raise their fencing tokens.
  */
 export async function foundCluster(
   file: BackupFile,

@@ -9,7 +9,7 @@ import { chunkBytes } from './backup-source.ts';
 /** An input that can be read several times, in constant memory. It keeps the file open, so replacing its path has no effect. */
 export class InputFile {
   readonly path: string;
-  /** A pipe can be read only once, so its first reader must pass each chunk to `keep`. */
+  /** True if the input is no regular file. A pipe can be read only once, so its first reader must pass each chunk to `keep`, which makes a copy. */
   readonly isPipe: boolean;
   readonly #descriptor: number;
   /** The total number of bytes read, over all passes. */

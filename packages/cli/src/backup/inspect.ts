@@ -27,7 +27,10 @@ export async function inspect(path: string, given: OutputArguments): Promise<voi
   print(given, { type: 'backup', ...summary, bytes: checked.bytes }, lines);
 }
 
-/** Adds recovery advice to the error for a corrupt storage. The advice is general, because the list of members cannot be read. */
+/**
+ * Rethrows an error, and adds recovery advice if the storage is corrupt. The advice cannot depend on the cluster's members, because a corrupt storage
+ * does not reveal them.
+ */
 export function withAdvice(cause: unknown): never {
   if (!isPaxakosError(cause, 'PAXAKOS_STORAGE_CORRUPT')) throw cause;
   const { code, message } = cause;

@@ -40,7 +40,7 @@ function toFile<Result>(path: string, produce: Producer<Result>): Promise<Result
       const result = await produce((chunk) => file.appendFile(chunk));
       await giveToOwner(draft);
       await file.sync();
-      // Unlike a rename, a link never replaces a file. Some file systems have no links.
+      // Give the file its final name by a hard link, which, unlike a rename, never replaces a file. If the file system has no links, rename it.
       await link(draft, path).catch(() => {
         refuseExisting();
         return rename(draft, path);

@@ -18,14 +18,15 @@ import { moveAll, withDrafts } from './drafts.ts';
 import { checkTargets } from './restore-targets.ts';
 import { formerDirectory, reportOwner } from './restored-owner.ts';
 
-/** Throws unless `directory` is empty or missing, and its parent belongs to no node. */
+/** Throws unless `directory` is empty or missing, apart from the temporary files in `drafts`. Also throws if its parent is a node's directory. */
 export function checkTargetDirectory(directory: string, drafts: readonly string[] = []): Promise<void> {
   return checkTargets('--data', dirname(resolve(directory)), [directory], drafts);
 }
 
 /**
- * Puts a backup into the directory of one member. When the members start, they found a new cluster from it, each with a new incarnation. So
- * the machines share nothing but the backup, and a second restore on one machine never reuses an identity that has already voted.
+ * Puts a backup into the directory of one member. When the members start, they found a new cluster from it. Only then does each member create its
+ * incarnation, the identity under which it votes. So the machines need to share nothing but the backup, and a second restore on one machine never
+ * reuses an identity that has already voted.
  */
 export async function placeBackup(file: BackupFile, directory: string): Promise<void> {
   const former = await formerDirectory(directory);
@@ -43,7 +44,7 @@ export async function placeBackup(file: BackupFile, directory: string): Promise<
     await withProgress(describe, writeBoth()).catch((cause: unknown) => {
       throw writeError(directory, cause);
     });
-    // A node may have started there meanwhile.
+    // Check the directory again, because a node may have started in it while the backup was written.
     await checkTargetDirectory(directory, drafts);
     moveAll([
       [fence, join(directory, placedFence.name)],

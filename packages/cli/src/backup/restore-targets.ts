@@ -5,12 +5,20 @@ import { gitIgnoreName } from '@paxakos/storage-fs/shared';
 import { CommandError, exitCodes } from '../command-error.ts';
 import { hasLog } from './inspect.ts';
 
-/** These entries may exist in an empty directory. File systems create the first four, and `mv data/* data/.old` leaves `.gitignore` behind. */
+/**
+ * A directory that has only these entries counts as empty. File systems create the first four, and `mv data/* data/.old` leaves `.gitignore` behind.
+ */
 const volumeEntries: readonly string[] = ['lost+found', '.snapshot', '.zfs', '.DS_Store', gitIgnoreName];
-/** A mounted volume cannot be renamed, so operators move its old files into a subfolder whose name begins with `.old`. */
+/**
+ * Returns true for a subfolder whose name begins with `.old`, which does not prevent a restore. A mounted volume cannot be renamed, so operators move
+ * its old files into such a subfolder.
+ */
 const isSetAside = (name: string): boolean => name.startsWith('.old');
 
-/** Throws unless the `directories` in `folder` are empty or missing, apart from `drafts`, and `folder` belongs to no node. */
+/**
+ * Throws unless each of the `directories` is empty or missing, apart from the temporary paths in `drafts`. Also throws if their parent, `folder`, is
+ * itself the directory of a node.
+ */
 export async function checkTargets(
   flag: string,
   folder: string,
@@ -20,7 +28,7 @@ export async function checkTargets(
   const remedy = `stop all processes that use it, and keep it, but move it aside (within a volume, into a folder .old), or choose another folder with ${flag}`;
   const refusal = (problem: string): CommandError =>
     new CommandError(`${problem}: ${remedy}`, { exitCode: exitCodes.refused });
-  // If this user may not list the parent folder, it cannot be the directory of one of this user's nodes.
+  // Ignore an error of the check. A folder that this user may not list cannot be the directory of one of this user's nodes.
   if (await hasLog(folder).catch(() => false)) throw refusal(`${folder} is the directory of a node`);
   for (const directory of directories) {
     const names = existsSync(directory) ? await readdir(directory) : [];

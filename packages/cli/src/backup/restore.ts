@@ -98,7 +98,10 @@ function checkNamed(members: readonly Member[], { facts }: SnapshotImage): void 
   }
 }
 
-/** Returns the members that have ever started. Each founder counts towards the majority, so one that never ran must not become a founder. */
+/**
+ * Returns the members of the backup that have ever started, which become the founders of the new cluster. A member that never ran is left out,
+ * because each founder counts towards the majority.
+ */
 function startedMembersOf({ facts }: SnapshotImage): readonly Member[] {
   const started = new Set(facts.nodes.flatMap(([id, { incarnation }]) => (incarnation === undefined ? [] : id)));
   for (const { id } of facts.members)
@@ -118,7 +121,8 @@ async function write(
   founders: readonly Founder[],
 ): Promise<void> {
   await makeDirectory(resolve(folder));
-  // An existing directory may be a mounted volume, and a rename cannot replace one or move files into one. So its draft is created inside it.
+  // Choose where each member's files are written first (its draft). If the target directory exists, the draft lies inside it: the target may be a
+  // mounted volume, and a rename can neither replace a volume nor move files into one.
   const homes = founders.map(({ directory }) => (existsSync(directory) ? directory : folder));
   await withDrafts(homes, async (paths) => {
     const drafts = founders.map(({ member, directory }, at) => ({
@@ -128,20 +132,21 @@ async function write(
     }));
     const describe = (): string => `writing ${founders.length} directories: ${sizeOf(file.bytesRead)} processed`;
     await withProgress(describe, foundCluster(file, image, drafts));
-    // A node may have started there meanwhile.
+    // Check the target directories again, because a node may have started in one of them while the files were written.
     await checkFounders(folder, founders, paths);
     const files = drafts.flatMap(({ directory, to }, at) => (homes[at] === to ? movesInto(directory, to) : []));
     const whole = drafts.filter(({ to }, at) => homes[at] !== to).map(({ directory, to }): Move => [directory, to]);
     moveAll([...files, ...whole]);
-    // The target directory may be shared with a Unix group. The draft was not, so its files need those permissions now.
+    // An existing target directory may be shared with a Unix group. The files were written in a temporary folder that was not, so give them the
+    // group's permissions now.
     for (const [, path] of files) await shareFile(path);
   });
   reportOwner(folder, founders[0]?.directory ?? folder);
 }
 
 /**
- * Returns the renames from a draft into an existing directory. The log moves last, so after a crash midway, a node refuses the directory as
- * damaged.
+ * Returns the renames that move the files of the temporary folder `draft` into an existing directory. The log moves last, so after a crash midway, a
+ * node refuses the directory as damaged.
  */
 function movesInto(draft: string, directory: string): readonly Move[] {
   const names = readdirSync(draft).filter((name) => name !== gitIgnoreName || !existsSync(join(directory, name)));

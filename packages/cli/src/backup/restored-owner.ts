@@ -4,7 +4,10 @@ import { readdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { say } from '../terminal/output.ts';
 
-/** Resolves to the previous data directory, if it was moved to `.old…` inside this one, or to `NAME.old…`. It shows which user runs the service. */
+/**
+ * Resolves to the former data directory, whose owner shows which user runs the service. An operator may have moved it to `.old…` inside `directory`,
+ * or to `NAME.old…` next to it. Resolves to `undefined` if there is neither.
+ */
 export async function formerDirectory(directory: string): Promise<string | undefined> {
   const path = resolve(directory);
   for (const [folder, prefix] of [
@@ -12,7 +15,8 @@ export async function formerDirectory(directory: string): Promise<string | undef
     [dirname(path), `${basename(path)}.old`],
   ] as const) {
     const name = (await readdir(folder).catch(() => [])).find((each) => each.startsWith(prefix));
-    // Trust a sibling only if others cannot write to the parent. In /tmp, anyone could create that name, and would get the restored files.
+    // Trust a `NAME.old…` next to the directory only if other users cannot write to the parent folder. In /tmp, anyone could create that name, and
+    // would become the owner of the restored files.
     if (name !== undefined && (folder === path || (lstatSync(folder).mode & 0o022) === 0)) return join(folder, name);
   }
   return undefined;

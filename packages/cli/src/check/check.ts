@@ -58,8 +58,8 @@ async function checkDirectory(path: string, copy: string, code: Code, given: Che
     return { problems: [`the log has ${unreadable}: export the codec of the service from the module`], notes: [] };
   const result = await runTrial({ directory: copy, id, cluster, isStopped: content.isClean }, code, hasOutcomes);
   if (result.hasPeers !== true || (await holderOf(path).catch(() => undefined)) !== undefined) return result;
-  // The data of this stopped member may be old. That suits a module, which will start on exactly this data. But schemas must also fit the values
-  // that the other members have stored since.
+  // This member is stopped and has peers, so its data may be old. That is fine for checking `--member`, because the module will start on exactly this
+  // data. But `--schemas` must also fit the values that the other members have stored since, so it needs `--stale`.
   if (given.schemas !== undefined && given.stale !== true) throw staleRefusal(id);
   return { ...result, notes: [...result.notes, mayBeOld(id)] };
 }

@@ -5,11 +5,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type InspectedDirectory, inspectDirectory } from '@paxakos/storage-fs/inspect';
 
 /**
- * The kinds of files, in the order of copying. A file refers only to data in files of later kinds, so a live copy looks like a directory after
- * a crash.
+ * The kinds of files, in the order of copying. A file refers only to data in files of later kinds, which are copied after it, and so are at least as
+ * new. The copy of a running member therefore looks like a directory after a crash.
  */
 const kinds = [/^outcomes$/, /^synced-\d+$/, /^snapshot-\d+\.(snap|state)$/, /^log-\d+\.seg$/];
-/** The copy is retried, because a running member may delete a file, or write to its log, while it is copied. */
+/** The maximum number of attempts to copy. An attempt can fail, because a running member may delete a file or write to its log meanwhile. */
 const attemptsMax = 10;
 const pauseMs = 50;
 
@@ -22,7 +22,7 @@ export async function copyDirectory(from: string, to: string): Promise<Inspected
         const names = (await readdir(from)).filter((name) => kind.test(name)).sort();
         for (const name of names) {
           await copyFile(join(from, name), join(to, name), constants.COPYFILE_FICLONE);
-          // The original may be write-protected.
+          // Make the copy writable, because it has the permissions of the original, which may be write-protected.
           await chmod(join(to, name), 0o600);
         }
       }

@@ -16,7 +16,10 @@ const remedy = 'write export const maps = { orders: schema } in a JavaScript mod
 
 const isSchema = (value: unknown): boolean => typeof Object(value)['~standard']?.validate === 'function';
 
-/** Resolves to the export `maps`, the default export, or else the exports that are schemas, each named after its map. */
+/**
+ * Loads the module of `--schemas`, and resolves to its schemas and its `codec`. The schemas are taken from the export `maps`. Without that export,
+ * each schema that the module or its default export has counts as that of the map with the same name.
+ */
 export async function loadSchemas(path: string): Promise<MapOptions> {
   const refusal = (problem: string, cause?: unknown): UsageError =>
     new UsageError(`--schemas is ${showText(path)}, which ${problem}`, { cause });

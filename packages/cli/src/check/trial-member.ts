@@ -40,14 +40,17 @@ type TrialNode = PaxakosNode & {
   readonly memberVersion?: { tryMigrations(): unknown };
 };
 
-/** The remedy for each kind of finding. The member's own remedies assume that the damage is done, but before a deployment it can be avoided. */
+/**
+ * The remedy for each kind of harmful code change that the member can detect. These texts replace the member's own remedies, which assume that the
+ * code is deployed and the damage is done.
+ */
 const remedies: Readonly<Record<string, string>> = {
   lost: 'Let thaw read the former form, or use migrate',
   rule: 'Make the edit a new version, with previous in defineMember()',
   forgotten: 'Let freeze return all that the handlers change',
 };
 
-/** Rejects if the member could not start or serve. */
+/** Starts a member with the new code on the copied data, and resolves to the problems that it finds. Rejects if it cannot start or serve a read. */
 export async function tryMember(trial: Trial, { definition, options }: Code): Promise<CheckResult> {
   const { directory, id, cluster, backup } = trial;
   let thrown: Error | undefined;
@@ -76,7 +79,7 @@ export async function tryMember(trial: Trial, { definition, options }: Code): Pr
     storage: pathToFileURL(directory),
     transport: memoryNetwork().transport(id),
     ...(backup && { starting: { as: 'founder', snapshot: backup } }),
-    // These parts could reach the real cluster, or do its jobs.
+    // Drop the module's transport, decorations and features, because they could connect to the real cluster, or run its jobs.
     member: definition && { ...definition, transport: undefined, decorations: undefined, features: undefined },
   } as never)) as unknown as TrialNode;
   try {
@@ -93,7 +96,10 @@ export async function tryMember(trial: Trial, { definition, options }: Code): Pr
   }
 }
 
-/** Sorts findings into problems and notes. A changed rule is harmless if no member will apply an entry that the old code has already applied. */
+/**
+ * Sorts findings into problems and notes. The kind `rule` means that the new code applies an entry differently from the old code. That is only a note
+ * if `mayChangeRules`: then no member will apply an entry that the old code has already applied.
+ */
 function checkResultOf(findings: readonly EditFinding[], mayChangeRules: boolean): CheckResult {
   const isProblem = ({ kind }: EditFinding): boolean => kind in remedies && !(kind === 'rule' && mayChangeRules);
   const textOf = ({ message, values }: EditFinding): string =>

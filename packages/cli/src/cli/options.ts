@@ -6,7 +6,7 @@ import { cleanSetting, showText } from '@paxakos/settings';
 import { type Command, Option } from 'commander';
 import { UsageError } from '../command-error.ts';
 
-/** Commander takes the next argument for the value of an option, even if that argument is an option too. */
+/** Matches a value that looks like an option. If a user forgets a value, Commander takes the next argument for it, even if that is an option. */
 const optionLike = /^-\D/;
 const on = /^(true|yes|y|on|1)$/i;
 const off = /^(false|no|n|off|0)$/i;
@@ -21,7 +21,7 @@ export function addPath(command: Command, flags: string, description: string): v
   add(command, new Option(flags, description), pathOf);
 }
 
-/** Adds an option whose value is a part of a user's name or key. It is taken exactly as it is. */
+/** Adds an option whose value is a name, a key or a prefix from the user's data. The value is taken exactly as typed, without trimming. */
 export function addName(command: Command, flags: string, description: string): void {
   add(command, new Option(flags, description), (_name, typed) => typed);
 }
@@ -32,7 +32,7 @@ export function addSwitch(command: Command, name: string, description: string): 
   add(command, new Option(name.replace('--', '--no-')).hideHelp(), () => false);
 }
 
-/** Returns true if a command line that cannot be parsed turns a switch on. */
+/** Returns true if the raw arguments turn on the switch `name`. This is for a command line that Commander has failed to parse. */
 export function hasSwitch(args: readonly string[], name: string): boolean {
   const own = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
   return own.some(

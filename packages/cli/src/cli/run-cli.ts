@@ -80,7 +80,7 @@ function createProgram(): Command {
       optionTerm: ({ flags }) => flags.replace(' [yes|no]', ''),
       optionDescription: ({ description }) => description,
     })
-    // We check for excess arguments ourselves, because Commander's error does not name the argument.
+    // Let Commander accept excess arguments, because its error would not name them. The hook below refuses them instead.
     .allowExcessArguments()
     .hook('preAction', (_program, { args, registeredArguments }) => {
       const extra = registeredArguments.at(-1)?.variadic ? undefined : args[registeredArguments.length];

@@ -10,7 +10,7 @@ const dayMs = 86_400_000;
 
 export type Setting = shared.Setting;
 
-/** Returns a reader of settings that throws a `UsageError` for an invalid one. */
+/** Wraps `read`, so that it throws a `UsageError` instead of an `InvalidError`. */
 export function withUsageErrors<Args extends unknown[], Result>(
   read: (...args: Args) => Result,
 ): (...args: Args) => Result {
@@ -27,7 +27,7 @@ export const contentOf: typeof shared.contentOf = withUsageErrors(shared.content
 export const integerOf: typeof shared.integerOf = withUsageErrors(shared.integerOf);
 export const membersOf: typeof shared.membersOf = withUsageErrors(shared.membersOf);
 
-/** Returns the value of an option, or else that of its variable. */
+/** Returns the value of an option, or else that of its environment variable, such as PAXAKOS_URL for `--url`. */
 export function settingOf(option: string, given: string | undefined): Setting | undefined {
   return new shared.SettingSource(process.env, { [option]: given }).get(option);
 }

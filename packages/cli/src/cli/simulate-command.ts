@@ -3,7 +3,7 @@ import { CommandError, UsageError } from '../command-error.ts';
 import type { SimulateArguments } from '../simulate/simulate-task.ts';
 import { addPath, addSwitch, addText } from './options.ts';
 
-/** The tarball of `paxakos` has this program, but not the simulator. */
+/** Turns a failed import of the simulator into the advice to install it. The tarball of `paxakos` has this program, but not the simulator. */
 function withoutSimulator(cause: NodeJS.ErrnoException): never {
   if (cause.code !== 'ERR_MODULE_NOT_FOUND') throw cause;
   const remedy = 'install @paxakos/cli from the same source as paxakos (see docs/packages.md)';

@@ -10,7 +10,7 @@ import { fitsRoute } from './fits-route.ts';
 
 /** The options of one request. */
 export interface RequestOptions {
-  /** The longest silence of the member, in milliseconds. */
+  /** The request fails if the member sends nothing for this many milliseconds. */
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
 }
@@ -19,7 +19,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** The member enforces the timeout of a request, and sends an error. The client waits this many milliseconds longer for that error. */
 const answerMs = 1_000;
-/** A longer answer, or line of a stream, is refused. */
+/** The size limit of an answer, and of one line of a stream. A longer one is refused. */
 const textLengthMax = 256 * 1_048_576;
 
 const exitCodesByStatus: Readonly<Record<number, number>> = {
@@ -170,7 +170,7 @@ export class AdminClient {
       }),
     );
     outgoing.on('timeout', () => (response ?? outgoing).destroy(new Error(`no answer for ${timeoutMs / 1_000} s`)));
-    // Once the response has begun, its reader gets the error.
+    // Ignore errors here, so that a late one does not crash the process. Before the response, `once` rejects; after it, the body's reader throws.
     outgoing.on('error', () => {}).end(body);
     try {
       [response] = (await once(outgoing, 'response')) as [IncomingMessage];
@@ -204,7 +204,7 @@ export class AdminClient {
       const value: unknown = JSON.parse(text);
       if (typeof value === 'object' && value !== null) return value;
     } catch {
-      // The error below says more than that of the parser.
+      // Ignore the parser's error, because the error below tells the user more.
     }
     throw this.#noEndpoint(response, mayHaveEffect);
   }
@@ -224,7 +224,7 @@ export class AdminClient {
   }
 
   #noEndpoint({ statusCode = 0 }: IncomingMessage, mayHaveEffect: boolean): CommandError {
-    // A proxy answers with 502 or 504 even if it has passed the request on.
+    // With a status of 500 or more, the outcome of a change is unknown: a proxy answers with 502 or 504 even if it has passed the request on.
     const exitCode = mayHaveEffect && statusCode >= 500 ? exitCodes.unknownOutcome : exitCodes.unavailable;
     const message = `${this.url} answers with status ${statusCode}, but not as an admin endpoint: check --url or PAXAKOS_URL`;
     return new CommandError(message, { exitCode, code: clientCodes.noEndpoint });

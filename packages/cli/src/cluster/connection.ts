@@ -27,7 +27,7 @@ export interface ConnectionArguments extends OutputArguments, TokenArguments {
   readonly data?: string;
   readonly member?: string;
   readonly timeout?: string;
-  /** Only reading commands have this option. */
+  /** True if the user accepts data that may be out of date. Only commands that read have this option. */
   readonly stale?: boolean;
 }
 
@@ -75,16 +75,19 @@ export function addReadingCommand(
 /** The help for `--stale` of a command that otherwise needs a majority, also on a running member. */
 export const withoutMajority = 'Accept an old answer, which needs no majority, or that of a stopped member of several';
 
-/** Returns the URL at which `serve` listens with the variables of this process, as in its container. */
+/**
+ * Returns the default URL: where `paxakos serve` would listen, given the environment variables of this process. So a command that runs in the
+ * container of `paxakos serve` finds that member.
+ */
 function localUrl(): string {
   const host = settingOf('--admin-host', undefined)?.text.replace(/^\[(.*)\]$/, '$1') ?? '';
   const port = settingOf('--admin-port', undefined)?.text ?? '';
   const isAnyHost = /^[0.:]*$/.test(host);
-  // Kubernetes sets the same variable to a URL if a Service is called paxakos-admin.
+  // Ignore a port that is no number: Kubernetes sets PAXAKOS_ADMIN_PORT to a URL if a Service is called paxakos-admin.
   return `http://${hostText(isAnyHost ? '127.0.0.1' : host, Number(port) > 0 ? port : adminPortDefault)}`;
 }
 
-/** Returns a client for each URL, or the one for the directory. */
+/** Returns a client for each URL of `--url`, or with `--data` a single client for that directory. */
 export function clientsOf(
   given: ConnectionArguments,
   timeoutMsDefault = 10_000,
@@ -111,14 +114,14 @@ export async function connect(given: ConnectionArguments, timeoutMsDefault?: num
 }
 
 /**
- * Connects a command that reads only to prepare a change. Stale reads are safe here, because a stopped member with peers refuses the change
- * itself.
+ * Like `connect`, for a command that reads only to prepare a change. It does not demand `--stale` for the directory of a stopped member of a larger
+ * cluster. Old data does no harm there, because such a member refuses the change anyway.
  */
 export function connectForChange(given: ConnectionArguments, timeoutMsDefault?: number): Promise<AdminClient> {
   return connect({ ...given, stale: true }, timeoutMsDefault);
 }
 
-/** Chooses among these clients as `connect` does. */
+/** Resolves to the client whose member is the first to report that it is ready. If none does, chooses one that answers, or else the first. */
 export async function readyClient(clients: readonly [AdminClient, ...AdminClient[]]): Promise<AdminClient> {
   if (clients.length === 1) return clients[0];
   const chosen = new AbortController();

@@ -1,5 +1,5 @@
-// Routes each request with `--data`: to the host of the replicas if one runs, and otherwise to a member that is loaded into this process. The
-// commands work the same in both cases.
+// Routes the requests of a command that has `--data`. If `startReplica` runs a member on that directory, they go to its process (the host).
+// Otherwise, they go to a temporary member that is loaded into this process. The commands work the same in both cases.
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Duplex } from 'node:stream';
@@ -21,13 +21,16 @@ interface Request {
 }
 
 const retryMs = 50;
-/** A running service checks the values of these routes against its schemas. */
+/**
+ * The routes whose values a running service checks against the schemas of its maps. If the service is stopped, the schemas are known only with
+ * `--member`, so without that option these routes print a warning.
+ */
 const checkedPaths: readonly string[] = ['/api/map/set', '/api/map/check-import'];
 
-/** A command may connect several times, but must open a directory only once. */
+/** The access to each `--data` directory, by path. It is cached, because a command may connect several times, but must open a directory only once. */
 const accesses = new Map<string, DirectoryAccess>();
 
-/** `memberFile` is the option `--member`, and `acceptsStale` is `--stale`. */
+/** Returns the access to a directory, and creates it at the first call. `memberFile` is the option `--member`, and `acceptsStale` is `--stale`. */
 export function accessTo(path: string, memberFile: string | undefined, acceptsStale: boolean): DirectoryAccess {
   const access = accesses.get(path) ?? new DirectoryAccess(path, memberFile, acceptsStale);
   accesses.set(path, access);
@@ -47,7 +50,7 @@ export class DirectoryAccess {
   readonly #acceptsStale: boolean;
   #stopped: StoppedMember | undefined;
   #hasWarned = false;
-  /** Serializes the choice between the host and the stopped member, so that concurrent requests open the directory only once. */
+  /** The last call of `#choose`. Each request waits for it before its own call, so that concurrent requests open the directory only once. */
   #choosing: Promise<unknown> = Promise.resolve();
 
   constructor(path: string, memberFile: string | undefined, acceptsStale: boolean) {
@@ -86,7 +89,7 @@ export class DirectoryAccess {
     return socket;
   }
 
-  /** Errors of the stop are ignored, because each acknowledged change is already durable. */
+  /** Stops the member that this command has loaded, if any. Errors of that stop are ignored, because each acknowledged change is already durable. */
   async close(): Promise<void> {
     const stopped = this.#stopped;
     this.#stopped = undefined;

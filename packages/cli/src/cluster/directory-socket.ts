@@ -1,4 +1,5 @@
-// Connects to the host of replicas through the Unix socket in their directory. `replicas-folder.ts` of paxakos creates these files.
+// Connects to the host: of the processes that call `startReplica` with one directory, the one that runs the member. It listens on a Unix socket in
+// that directory. `replicas-folder.ts` of paxakos creates the socket, and the other files that are read here.
 import { once } from 'node:events';
 import { existsSync, statSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
@@ -43,8 +44,9 @@ export class NoHostError extends Error {
 }
 
 /**
- * Resolves to a connection to the host, or to `undefined` if no process has the directory. Waits up to `timeoutMs` for a host that reads its
- * log, and for another command. If `isPatient` is false, waits for a next host only if a replica runs.
+ * Resolves to a connection to the process that runs the member (the host), or to `undefined` if no process holds the directory. Waits up to
+ * `timeoutMs` while a host is still reading its log, or while another command holds the directory. If no process holds it, waits up to `handOverMs`
+ * for a new host. With `isPatient` false, that last wait happens only if a replica runs that could become the host.
  */
 export async function connectToHost(
   directory: string,

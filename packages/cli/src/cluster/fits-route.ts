@@ -1,4 +1,4 @@
-/** A field that the answers of a route have in every release. */
+/** For each route, the name of one field that its answer has in every release. */
 const fieldsByPath: Readonly<Record<string, string>> = {
   '/api/can-stop': 'canStop',
   '/api/cluster': 'members',

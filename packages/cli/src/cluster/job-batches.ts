@@ -11,7 +11,10 @@ type Total = Omit<JobBatchAnswer, 'after'>;
 /** The number of concurrent requests to a member without bulk routes. Concurrent changes are batched into shared log entries. */
 const requestsMax = 16;
 
-/** Rethrows the error of a request, or says that the member is too old for `what`. */
+/**
+ * Always rejects. If `error` shows that the member lacks the route or the field `group`, the rejection says that the member is too old for `what`.
+ * Otherwise, it is `error` itself.
+ */
 export async function refuseOldMember(client: AdminClient, what: string, error: unknown): Promise<never> {
   const { code, option } = Object(error instanceof CommandError && error.cause) as Partial<ErrorAnswer>;
   if (code !== 'PAXAKOS_ADMIN_NOT_FOUND' && option !== 'request.group') throw error;
@@ -23,7 +26,10 @@ export async function refuseOldMember(client: AdminClient, what: string, error: 
   });
 }
 
-/** The exit code of the cause may say that nothing has changed, which is not true of the earlier batches. */
+/**
+ * Returns the error for a bulk change that has failed after `count` jobs were changed. Its exit code is always "unknown outcome", because that of
+ * `cause` may say that nothing has changed.
+ */
 function partlyDone(count: number, cause: unknown): CommandError {
   const { code, message } = commandErrorOf(cause);
   const state = `the command has changed only some of the jobs, at least ${count}: repeat it to change the others`;
@@ -50,7 +56,7 @@ export async function changeAll(client: AdminClient, change: Change, selection: 
   }
 }
 
-/** A member of 0.6 or older has only the routes for single jobs. */
+/** Changes the selected jobs with one request each, and resolves to the number of changed jobs. A member of 0.6 or older has no bulk routes. */
 async function changeEach(client: AdminClient, change: Change, selection: Selection): Promise<number> {
   const lastKeyOf = ({ jobs }: JobsAnswer): string | undefined => jobs.at(-1)?.key;
   const send = ({ key }: { readonly key: string }): Promise<JobChangeAnswer> =>

@@ -111,7 +111,8 @@ async function cancel(kind: string, key: string | undefined, given: ChangeArgume
 async function cancelAll(client: AdminClient, selection: Required<Selection>, given: ChangeArguments): Promise<void> {
   const { group, kind, state } = selection;
   const scope = `${group === undefined ? '' : `the group ${showText(group)} of `}the kind ${showText(kind)}`;
-  // Ask only if both input and output are a terminal. Scripts rely on not being asked, and a script can inherit the terminal as its input.
+  // Ask for confirmation only if both input and output are a terminal. Scripts rely on not being asked. Checking the input alone is not enough,
+  // because a script can inherit the terminal as its input.
   const asks = process.stdin.isTTY && process.stdout.isTTY && given.yes !== true;
   const waiting = asks && state === 'waiting' ? await countWaiting(client, selection) : 0;
   if (waiting > 0)

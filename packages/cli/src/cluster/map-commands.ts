@@ -147,7 +147,7 @@ async function setKey(map: string, key: string, typed: string, given: MapArgumen
 async function deletePrefix(map: string, given: MapArguments): Promise<void> {
   const { prefix = '' } = given;
   if (given.if !== undefined) throw new UsageError('--if needs a single key: leave it out, or pass a key');
-  // Ask first, because an unset shell variable also gives an empty prefix.
+  // An empty prefix deletes all keys, so ask for confirmation. It may be an accident, such as an unset shell variable.
   if (prefix === '')
     await confirm(given, [`The prefix is empty, so this deletes all keys of the map ${showText(map)}.`]);
   const client = await connect(given, longMs);
@@ -159,9 +159,9 @@ async function deletePrefix(map: string, given: MapArguments): Promise<void> {
 async function deleteKey(map: string, key: string, given: MapArguments): Promise<void> {
   const condition = versionOf('--if', given.if);
   const client = await connectForChange(given);
-  // The answer to a deletion is empty, so only a read reveals a mistyped key or URL.
+  // Read the key first. The answer to a deletion is empty, so it would reveal neither a mistyped key nor a URL that leads to another server.
   const before = await client.get<MapGetAnswer>('/api/map/get', { map, key }).catch((error: CommandError) => {
-    // A value that cannot be read can still be deleted.
+    // Give up only if no member or no majority answers. Ignore other errors, because a value that cannot be read can still be deleted.
     if ([...Object.values(clientCodes), 'PAXAKOS_NO_QUORUM'].includes(error.code)) throw error;
   });
   print(given, await client.post('/api/map/delete', { map, key, if: condition }), []);

@@ -6,13 +6,13 @@ import { LineSplitter, linesOf } from '../lines-of.ts';
 import { sizeOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 
-/** The lines of one request. */
+/** The lines of an import that are sent in one request. `firstLine` is the number of the first of them in the file. */
 export interface LineBatch {
   readonly firstLine: number;
   readonly lines: readonly string[];
 }
 
-/** A value has up to 1 MiB, and other programs may write it with more escapes. */
+/** The size limit of one line. A value has up to 1 MiB, but its JSON can be longer if another program has written it with more escapes. */
 const lineBytesMax = 4 * 2 ** 20;
 const pipeBytesMax = 16 * 2 ** 30;
 /** The size limit of a batch. Express's body parser, which may sit in front of the member, refuses more than 100 kB. A longer line is sent alone. */
@@ -26,8 +26,8 @@ const encodingsByMark = { 'utf-16le': /^fffe(?!0000)/, 'utf-16be': /^feff/ } as 
 const utf8AsUtf16 = /^[\u227b\u7b22]/;
 
 /**
- * Guesses the encoding of a line that is not UTF-8 text. An ASCII character has one zero byte in UTF-16, and three in UTF-32. An empty line
- * has only a byte order mark or a CR.
+ * Returns the error text for a line that is not UTF-8 text, with a guess of its encoding. An ASCII character has one zero byte in UTF-16, and three
+ * in UTF-32. An empty line is recognized by its byte order mark or its CR.
  */
 function encodingProblemOf(bytes: Buffer): string {
   const text = bytes.toString('latin1').replaceAll('\0', '\u2400');
@@ -85,14 +85,14 @@ export class MapFile extends InputFile {
   }
 
   #textOf(bytes: Buffer): string | { readonly problem: string } {
-    // JSON has no zero bytes.
+    // A zero byte is valid UTF-8, but never occurs in JSON, so it also points to another encoding.
     if (!isUtf8(bytes) || bytes.includes(0)) return { problem: encodingProblemOf(bytes) };
     const text = bytes.toString();
     if (!this.#isUtf16 || !utf8AsUtf16.test(text)) return text;
     return { problem: 'is UTF-8, but the file begins as UTF-16: save all its parts as UTF-8' };
   }
 
-  /** Windows PowerShell redirects output as UTF-16 with a byte order mark. */
+  /** Yields the input, converted to UTF-8 if it begins with the byte order mark of UTF-16. Windows PowerShell redirects output in that encoding. */
   async *#asUtf8(): AsyncGenerator<Uint8Array> {
     let decoder: InstanceType<typeof TextDecoder> | false | undefined;
     const decode = (chunk?: Uint8Array): Uint8Array => {

@@ -8,7 +8,7 @@ import type { AdminClient } from './admin-client.ts';
 import type { MapFile } from './map-file.ts';
 import { withDatesAdvice } from './map-upgrade.ts';
 
-/** An import, as both of its passes need it. */
+/** What both passes of an import need. The first pass checks all lines, and the second sets their keys. */
 export interface ImportTask {
   readonly client: AdminClient;
   readonly file: MapFile;
@@ -22,9 +22,12 @@ export interface ImportPlan {
   readonly expiredCount: number;
 }
 
-/** No cluster can hold more keys. */
+/** The maximum number of keys in an import. No cluster can hold more. */
 const keysMax = 4_000_000;
-/** The search for repeated keys examines at most this many duplicate hashes. That is enough, because nearly all of them are real repeats. */
+/**
+ * The search for a repeated key compares the keys of at most this many hashes that occur twice. That is enough to find one, because different keys
+ * almost never have the same hash.
+ */
 const suspectsMax = 1_024;
 
 async function* checkedBatches({ client, file, fields }: ImportTask): AsyncGenerator<MapCheckImportAnswer> {
@@ -34,7 +37,10 @@ async function* checkedBatches({ client, file, fields }: ImportTask): AsyncGener
   }
 }
 
-/** Changes nothing. Rejects for the first invalid line, for a repeated key, and if the keys do not fit. */
+/**
+ * Checks a whole import without changing anything, and resolves to its numbers of keys. Rejects for the first invalid line, for a repeated key, and
+ * if the keys would exceed a limit of the maps.
+ */
 export async function checkImport(task: ImportTask): Promise<ImportPlan> {
   const quotaCheck = new QuotaCheck(task.fields.map, await task.client.get<MapLimitsAnswer>('/api/maps/limits'));
   // The operating system allocates only the memory pages that are touched, so this array costs eight bytes per actual key.
@@ -67,7 +73,7 @@ export async function checkImport(task: ImportTask): Promise<ImportPlan> {
   return { count, newCount: quotaCheck.addedKeys, expiredCount };
 }
 
-/** Returns 53 bits from two multiplicative hashes. */
+/** Returns a 53-bit hash of a key, which a `number` holds exactly. It combines two multiplicative hashes. */
 function hashOf(key: string): number {
   let [high, low] = [key.length, 1];
   for (let at = 0; at < key.length; at += 1) {

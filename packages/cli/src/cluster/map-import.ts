@@ -16,7 +16,10 @@ export interface ImportArguments extends ConnectionArguments {
   readonly restartTtl?: boolean;
 }
 
-/** `count` is the number of keys that were set or kept, `keptCount` that of the kept ones, and `expiredCount` that of the skipped ones. */
+/**
+ * `count` is the number of keys that were set or kept. `keptCount` is the number of existing keys that `--keep-existing` has left unchanged.
+ * `expiredCount` is the number of keys that were skipped, because they had expired.
+ */
 interface ImportCounts {
   readonly count: number;
   readonly keptCount: number;
@@ -39,7 +42,8 @@ export async function importMap(map: string, path: string, given: ImportArgument
     });
     const planned = { ...plan, keptCount: keepExisting ? plan.count - plan.newCount : 0 };
     const { count, keptCount, expiredCount } = isDryRun ? planned : await setKeys(task, plan);
-    // Only the check distinguishes new keys from replaced ones. A key that has expired since the check is assumed to have been a new one.
+    // The import itself does not report whether a key is new or replaced, so take that number from the check (`plan`). A key that has expired between
+    // the check and the import is assumed to have been a new one.
     const newCount = keepExisting ? count - keptCount : Math.max(0, plan.newCount - (plan.count - count));
     const replacedCount = count - newCount - keptCount;
     const [fresh, existing] = [newCount, count - newCount].map((each) => each.toLocaleString('en'));
@@ -54,7 +58,10 @@ export async function importMap(map: string, path: string, given: ImportArgument
   }
 }
 
-/** Rewords an error from before the first change. The client reports a failed `POST` as an unknown outcome, but the check changes nothing. */
+/**
+ * Returns an error that says that nothing was imported, for a failure before the first change. The client reports a `POST` without an answer as an
+ * unknown outcome. The requests of the check change nothing, so here that becomes "unavailable".
+ */
 function beforeChanges(error: CommandError, name: string): CommandError {
   if (error.code === 'INTERNAL') return error;
   const { cause, code, exitCode } = error;

@@ -4,7 +4,7 @@ import type { AdminClient } from './admin-client.ts';
 
 const newFields: readonly string[] = ['request.reverse', 'request.restartTtl'];
 
-/** Awaits work with a route or field that an older member lacks. Rejects with `PAXAKOS_UPGRADE` if the member is that old. */
+/** Awaits `work`, which uses a route or a field that older members lack. If it fails for that reason, rejects with `PAXAKOS_UPGRADE`. */
 export async function withNewMember<Result>(client: AdminClient, map: string, work: Promise<Result>): Promise<Result> {
   try {
     return await work;
@@ -15,7 +15,10 @@ export async function withNewMember<Result>(client: AdminClient, map: string, wo
   }
 }
 
-/** Awaits the check of these lines. Release 0.7.3 refuses `expiresAt` as an unknown field, so its error is replaced by the advice to upgrade. */
+/**
+ * Awaits `checking`, the member's check of these lines of an import. Release 0.7.3 refuses a line with `expiresAt`, as if the line were wrong. For
+ * such a member, this rejects with an error that `withNewMember` turns into the advice to upgrade.
+ */
 export async function withDatesAdvice<Result>(
   client: AdminClient,
   map: string,
@@ -25,7 +28,8 @@ export async function withDatesAdvice<Result>(
   try {
     return await checking;
   } catch (error) {
-    // A member that knows `restartTtl` also knows `expiresAt`. An older member rejects this request, which `withNewMember` then explains.
+    // Find out whether the member knows `expiresAt`, with an empty request that has `restartTtl`: a member that knows one field knows both. An older
+    // member rejects this request, and `withNewMember` then advises an upgrade.
     if (Object(error).code === 'PAXAKOS_INVALID' && lines.some(hasDate))
       await client.post('/api/map/check-import', { map, lines: [], restartTtl: true });
     throw error;

@@ -76,7 +76,10 @@ async function standardInput(): Promise<string> {
   }
 }
 
-/** Reads JSON, or else text. Refuses what would be stored as something other than the user means. */
+/**
+ * Parses `text` as JSON, or returns it unchanged if it is no JSON. Throws a `UsageError` if the result would differ from what the user means: for a
+ * number that would lose digits, and for invalid JSON that begins with `[` or `{`.
+ */
 export function valueIn(text: string): unknown {
   const exact = (_key: string, value: unknown): unknown => {
     if (typeof value !== 'number' || Math.abs(value) <= Number.MAX_SAFE_INTEGER) return value;

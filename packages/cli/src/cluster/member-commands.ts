@@ -139,7 +139,10 @@ async function memberNamed(
   throw failure ?? new UsageError(`no URL leads to ${named}: set --url to the admin endpoint of this member`);
 }
 
-/** Waits until the node has the log of the surviving voters. If it voted earlier, entries that they still have could be lost too. */
+/**
+ * Waits until the member `id` has fetched the log of the voters that still have their disks. If it were forced to vote before that, even the entries
+ * that those voters still have could be lost.
+ */
 async function caughtUp(client: AdminClient, id: string, given: ConnectionArguments): Promise<void> {
   const end = performance.now() + (millisecondsOf('--timeout', given.timeout) ?? longMs);
   for (; performance.now() < end; await sleep(200)) {

@@ -2,7 +2,7 @@ import type { Page } from '@paxakos/admin';
 import { say } from '../terminal/output.ts';
 import type { AdminClient } from './admin-client.ts';
 
-/** A value can have 1 MiB, so a larger page could exceed the limit of an answer. */
+/** The number of items that a request asks for. A value can have 1 MiB, so a larger page could exceed the 256 MiB that an answer may have. */
 const pageItems = 200;
 
 /** Warns if an answer may be old. */
@@ -10,7 +10,7 @@ export function warnIfStale({ isStale }: { readonly isStale: boolean }): void {
   if (isStale) say('warning: no majority has confirmed this answer, so it may be old');
 }
 
-/** Yields all pages of a list. `lastOf` returns the name after which the next page begins, and `bound` is its field. */
+/** Yields all pages of a list. `lastOf` returns the last name of a page. The request for the next page sends that name in the field `bound`. */
 export async function* pagesOf<Answer extends Page>(
   client: AdminClient,
   path: string,

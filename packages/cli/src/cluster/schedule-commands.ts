@@ -48,7 +48,7 @@ async function remove(name: string, given: ConnectionArguments): Promise<void> {
 
 async function request(control: keyof typeof controls, name: string, given: ConnectionArguments): Promise<void> {
   const client = await connectForChange(given);
-  // The answer is empty, so only a read reveals a mistyped URL.
+  // Read the history first. The answer to the change is empty, so it would not reveal a mistyped URL that leads to another server.
   await client.get<HistoryAnswer>('/api/schedules/history', { name }).catch((error: CommandError) => {
     throw error.code === 'PAXAKOS_INVALID' ? unknown(name) : error;
   });

@@ -14,7 +14,7 @@ interface StateArguments extends ConnectionArguments {
   readonly limit?: string;
 }
 
-/** The limit of the argument. It travels in the URL, where encoding can triple its size, and a Node.js server accepts 16 KiB of headers. */
+/** The size limit of a query's argument. It travels in the URL, where encoding can triple its size, and a Node.js server accepts 16 KiB of headers. */
 const argumentBytesMax = 4_096;
 
 /** Adds `paxakos query` and `paxakos log`. */

@@ -31,7 +31,7 @@ export function addStatusCommands(program: Command): void {
   addSwitch(status, '--watch', 'Keep showing the members until Ctrl-C');
   addText(status, '--can-stop <ID>', 'Exit 0 only if the cluster keeps its majority without this member');
   status.action(async ({ data, ...others }: StatusArguments) => {
-    // For compatibility with earlier releases, this command accepts both options, and --url takes precedence over --data.
+    // Unlike other commands, `status` accepts --url together with --data, as it did in earlier releases. --url then takes precedence.
     const given = { ...others, ...(others.url === undefined && data !== undefined && { data }) };
     const { canStop, watch = false } = given;
     if (canStop !== undefined && watch)

@@ -74,7 +74,7 @@ function optionsOf(given: DemoArguments): DemoOptions {
 }
 
 function countOf(name: string, text: string): number {
-  // In many countries, 10.000 is ten thousand.
+  // Refuse a number such as 10.000, which `Number` reads as ten, but which means ten thousand in many countries.
   const count = /\.\d{3}$/.test(text) ? Number.NaN : Number(text);
   if (Number.isSafeInteger(count) && count >= 1) return count;
   throw new UsageError(`${name} is ${text}: use a whole number of at least 1, without separators`);

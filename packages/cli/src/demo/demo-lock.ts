@@ -56,7 +56,10 @@ function isAnswered(path: string): Promise<boolean> {
   });
 }
 
-/** `rm` would `lstat` the socket, after which Node.js stops following links in its imports. */
+/**
+ * Deletes a socket file, if it exists. It uses `unlink`, because `rm` would `lstat` the socket, and a bug in Node.js then stops it from resolving
+ * symbolic links in later imports.
+ */
 async function removeSocket(path: string): Promise<void> {
   await unlink(path).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'ENOENT') throw error;

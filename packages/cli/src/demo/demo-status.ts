@@ -51,7 +51,7 @@ async function ask({ url }: Asked): Promise<NodeStatus | undefined> {
   const client = new NodeClient(url.replace(/\/$/, ''));
   try {
     const status = await client.status(2_000);
-    // Another server may have the port by now.
+    // Check the form of the answer, because the node may have ended, and another server may have its port by now.
     return Array.isArray(status.members) ? status : undefined;
   } catch {
     return undefined;

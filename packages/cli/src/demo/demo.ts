@@ -48,7 +48,7 @@ export interface DemoResult {
   readonly altered: number;
   /** The median time from a kill until a new append succeeds, in milliseconds. */
   readonly leaderlessMs: number;
-  /** The longest of these times. */
+  /** The longest time from a kill until a new append succeeds, in milliseconds. */
   readonly leaderlessMsMax: number;
   readonly appendsPerSecond: number;
   readonly equal: boolean;

@@ -25,7 +25,7 @@ export interface FailoverBenchmarkResult {
   readonly appendsPerSecond: number;
   /** The median time from killing the leader to the first acknowledgement of an append that began after the kill. */
   readonly leaderlessMs: number;
-  /** The longest of these times. */
+  /** The longest time without a leader after a kill, measured like `leaderlessMs`. */
   readonly leaderlessMsMax: number;
   readonly kills: number;
 }
@@ -34,7 +34,7 @@ export interface FailoverBenchmarkResult {
 const killAfterUnknown = 200;
 /** The shortest interval between test appends after a kill, in ms. */
 const probeMs = 10;
-/** The interval grows to this fraction of the time since the kill. At a fixed rate, the test appends would overload a slow machine. */
+/** The interval between test appends grows to this fraction of the time since the kill. At a fixed rate, they would overload a slow machine. */
 const probeFraction = 0.1;
 /** The minimum time before a killed process is restarted, in ms. */
 const downMsMin = 500;

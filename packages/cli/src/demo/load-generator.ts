@@ -162,15 +162,16 @@ export class LoadGenerator {
 
   #check(): void {
     const now = performance.now();
-    // A node may be ready again.
+    // Open the missing streams, because a node that had failed may be ready again.
     this.#connect();
     if (this.#isIdle && this.#again.length === 0) {
-      // No operation is awaiting an answer, perhaps because standard input is idle.
+      // No operation is awaiting an answer, perhaps because standard input is idle. That time must not count towards `giveUpMs`.
       this.#answeredAt = now;
     } else if (now - this.#answeredAt > giveUpMs) {
       this.#done.reject(new CommandError(`no node has acknowledged anything for a minute: ${this.#group.describe()}`));
     }
-    // If no node answers at all, the cluster may be overloaded. The limit then doubles with each retry.
+    // Close each stream that has waited too long, so that its operations are sent again. If no node answers at all, the cluster may be overloaded, so
+    // the limit grows with that silence, and doubles with each retry.
     const limitMs = Math.max(stallMs, (now - this.#answeredAt) / 2);
     for (const stream of this.#streams.values())
       if (stream.waitsMs > limitMs) stream.close(`no answer for ${Math.round(limitMs)} ms`);

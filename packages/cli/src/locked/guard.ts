@@ -44,9 +44,9 @@ const lookMs = 20;
 /** A monotonic clock that all processes of the machine share, in milliseconds. */
 export const machineNow = (): number => Number(process.hrtime.bigint() / 1_000_000n);
 
-/** Serves the parent process until the command has ended. */
+/** The entry point of the guard process. It starts, signals and ends the user's command as the messages of `paxakos locks run` request. */
 export function runGuard(): void {
-  // `pkill -f paxakos` or `pkill node` must not kill the guard with its caller.
+  // Rename the process, so that `pkill -f paxakos` or `pkill node` does not kill the guard together with `paxakos locks run`.
   process.title = 'lock-guard';
   let guard: Guard | undefined;
   process.on('message', (request: GuardRequest) => {
@@ -56,7 +56,7 @@ export function runGuard(): void {
     else guard?.signal(request.signal);
   });
   process.on('disconnect', () => guard?.lose(false));
-  // A service manager sends these to every process. The parent passes them on.
+  // Ignore these signals. A service manager sends them to every process, so the parent gets them too, and forwards them as messages.
   for (const signal of forwardedSignals) process.on(signal, () => {});
   report({ type: 'listening' });
 }
@@ -72,7 +72,10 @@ class Guard {
   #killAt = 0;
   #isLost = false;
   #hasOverrun = false;
-  /** Until this time, the processes are handling a signal that asked them to end. A second signal would cut their cleanup short. */
+  /**
+   * Until this time, the command's processes are handling a signal that asked them to end, so `#ended` sends no SIGTERM. A second signal would cut
+   * their cleanup short.
+   */
   #endingUntil = 0;
   #warning = '';
 
@@ -100,7 +103,7 @@ class Guard {
       );
       this.renew(deadline);
     } catch (error) {
-      // Only some errors of `spawn` are events.
+      // `spawn` emits some errors as events, but throws others.
       fail(error);
     }
   }
@@ -108,12 +111,16 @@ class Guard {
   renew(deadline: number): void {
     if (this.#isLost || this.#tree === undefined) return;
     const leftMs = deadline - machineNow();
-    // Send SIGKILL while a fifth of the remaining time is left, as a margin for a late timer.
+    // Unless another renewal arrives, send SIGKILL when a fifth of the time until the deadline is left, as a margin for a late timer. SIGTERM comes
+    // shortly before that.
     this.#killAt = deadline - leftMs / 5;
     this.#at(this.#killAt - Math.min(graceMs, leftMs / 5), () => this.lose(true));
   }
 
-  /** Ends the command. With `mayLinger`, the lock is still safe until the deadline, so SIGTERM comes first. Otherwise, SIGKILL comes at once. */
+  /**
+   * Ends the command, because the lock is lost. With `mayLinger`, no other process can get the lock before the deadline, so the command gets SIGTERM
+   * first, and SIGKILL later. Otherwise, it gets SIGKILL at once.
+   */
   lose(mayLinger: boolean): void {
     const tree = this.#tree;
     if (tree === undefined || (this.#isLost && mayLinger)) return;
@@ -135,7 +142,10 @@ class Guard {
     this.#warn(refused);
   }
 
-  /** The guard writes the warning itself, because its caller may be dead or paused. */
+  /**
+   * Warns that these processes belong to another user, and cannot be ended. The guard writes to standard error itself, because `paxakos locks run`
+   * may be dead or paused.
+   */
   #warn(pids: readonly number[]): void {
     const danger = this.#isLost ? `the lock ${this.#name} is lost, and its next holder may start, but ` : '';
     const warning = `paxakos: WARNING: ${danger}process ${pids.join(', ')} of the command still runs, and cannot be ended because it belongs to another user (EPERM): end it as that user`;
@@ -151,8 +161,8 @@ class Guard {
   }
 
   /**
-   * Ends the children that the command has left behind, because they would run without the lock. They get `graceMs`, but never beyond the
-   * deadline.
+   * Runs after the command has exited. It ends the child processes that remain, because they would run without the lock, and then reports the exit.
+   * They get up to `graceMs` before SIGKILL, but never beyond the lock's deadline.
    */
   async #ended(tree: ProcessTree, exitCode: number): Promise<void> {
     const isLost = this.#isLost;

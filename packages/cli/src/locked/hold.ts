@@ -22,8 +22,9 @@ const releaseMs = 2_000;
 const retryMs = 50;
 
 /**
- * Keeps a granted lock alive, and sends each new deadline to the guard. Call `confirm` before the command starts, and `keep` while it runs.
- * Afterwards, call `end` and then `release`. If a member does not answer, the next one in `clients` is tried, round robin.
+ * Keeps a granted lock alive. It sends each new deadline to the guard: the helper process that ends the user's command before the lock expires. Call
+ * `confirm` before the command starts, and `keep` while it runs. Afterwards, call `end` and then `release`. If a member does not answer, the next one
+ * in `clients` is tried, round robin.
  *
  * Invariant: `deadline` counts from the time at which a renewal was sent, so it is never later than the lock's expiry in the cluster.
  */
@@ -40,11 +41,14 @@ export class Hold {
   constructor(grant: Grant, guarded: GuardedCommand) {
     this.#grant = grant;
     this.#guarded = guarded;
-    // In an outage, up to 64 renewals are in flight.
+    // Turn off Node's warning about many listeners. In an outage, up to 64 renewals are in flight, and each listens to this signal.
     setMaxListeners(0, this.#ended.signal);
   }
 
-  /** Resolves to true once a renewal has succeeded. The grant alone proves nothing, because it may have been delayed for any length of time. */
+  /**
+   * Renews the lock for the first time, and resolves to true if that succeeds within the time to live. The grant alone does not prove that the lock
+   * is still held, because its message may have been delayed for any length of time.
+   */
   async confirm(): Promise<boolean> {
     const { ttlMs } = this.#grant;
     const end = machineNow() + ttlMs;
@@ -67,7 +71,7 @@ export class Hold {
     this.#ended.abort();
   }
 
-  /** Resolves to false if no member has confirmed the release. */
+  /** Releases the lock, trying one member after another. Resolves to false if none has confirmed the release. */
   async release(): Promise<boolean> {
     const { clients, id } = this.#grant;
     for (const end = this.#clientIndex + clients.length; this.#clientIndex < end; this.#clientIndex++)

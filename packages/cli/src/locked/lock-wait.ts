@@ -23,7 +23,7 @@ const memberFaults: readonly unknown[] = [
 
 const answerOf = ({ cause }: CommandError): Partial<ErrorAnswer> => Object(cause);
 
-// An older release sends no `option` or `reason`, so these two functions fall back to its message.
+// These two functions classify the error of a member. An older release sends no `option` or `reason`, so they then look at the error's message.
 function lacksPortable(error: CommandError): boolean {
   const { option, message = '' } = answerOf(error);
   return (option ?? message.split(' ')[0]) === 'request.portable';
@@ -54,7 +54,7 @@ export class LockWait {
     this.#end = performance.now() + (request.waitMs ?? Number.POSITIVE_INFINITY);
   }
 
-  /** Rejects with a `CommandError` that has an exit code of `locks run`. */
+  /** Resolves once a member has granted the lock. Otherwise, rejects with a `CommandError` whose exit code is meant for `locks run`. */
   async granted(): Promise<Grant> {
     for (; ; await sleep(retryMs * (1 + Math.random()))) {
       const client = await readyClient(this.#clients);
@@ -95,7 +95,7 @@ export class LockWait {
         this.#reportWait(`in place ${line.place}`);
       }
       if (line.type !== 'held') continue;
-      // Turn off the socket's timeout. From now on, the lock's deadline covers a silent member.
+      // Turn off the socket's timeout. If the member falls silent from now on, the renewals fail, and the command ends at the lock's deadline.
       response.socket?.setTimeout(0);
       const clients = [client, ...this.#clients.filter((each) => portable && each !== client)];
       return { id: { hold: line.hold, ...mode }, token: line.token, ttlMs: fields.ttlMs, clients, lines };
@@ -109,8 +109,8 @@ export class LockWait {
   }
 
   /**
-   * Returns the error for a timeout, with the lock's holders. An outage gets another exit code, because scripts read "busy" as "the job runs
-   * elsewhere".
+   * Returns the error for a wait that has timed out. If the lock is held, the error names the holders, and has the exit code `busy`. If no majority
+   * has answered, the exit code is `failed`, because scripts take `busy` to mean that the job runs elsewhere.
    */
   async #timeout(client: AdminClient, cause: CommandError): Promise<CommandError> {
     const { name, waitMs = 0 } = this.#request;

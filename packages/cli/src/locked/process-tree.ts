@@ -33,14 +33,14 @@ export class ProcessTree {
     const delivery: Delivery = { reached: [], refused: [] };
     const leader = this.hasLeader ? [this.#leader] : [];
     const all = scope === 'all' ? this.#pids() : leader;
-    // If /proc is mounted with `hidepid`, it does not list a leader that has switched to another user.
+    // Signal the leader even if /proc does not list it. With the mount option `hidepid`, /proc hides a leader that has switched to another user.
     const hidden = leader.filter((pid) => scope === 'all' && !existsSync(`/proc/${pid}/stat`));
     for (const pid of all === undefined ? [-this.#leader] : [...all, ...hidden]) {
       try {
         process.kill(pid, signal);
         delivery.reached.push(Math.abs(pid));
       } catch (error) {
-        // On macOS, a group of zombies refuses signals too.
+        // EPERM for a whole process group counts only while its leader runs, because macOS also reports EPERM for a group that has only zombies left.
         const isRefused = (error as NodeJS.ErrnoException).code === 'EPERM' && (pid > 0 || this.hasLeader);
         if (isRefused) delivery.refused.push(Math.abs(pid));
       }

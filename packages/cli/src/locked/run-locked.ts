@@ -106,7 +106,7 @@ function startError(program: string, code: string | undefined): CommandError {
     remedy = program.includes('/') ? 'correct the interpreter in its first line' : `write ./${program}`;
   if (code === 'E2BIG') remedy = 'shorten its arguments or its environment';
   const exitCode = isMissing ? runExitCodes.notFound : runExitCodes.notExecutable;
-  // In `-- PASSWORD=x job` and `-- 'job --password x'`, the name of the program contains a secret.
+  // Cut the name of a missing program after its first `=` or space. In `-- PASSWORD=x job` and `-- 'job --password x'`, the rest is a secret.
   const shown = existsSync(program) ? program : program.replace(/(?<=[=\s]).+/s, '…');
   return new CommandError(`${shown} cannot be run (${code}): ${remedy}`, { code, exitCode });
 }

@@ -6,15 +6,15 @@ import { showText } from '@paxakos/settings';
 import { UsageError } from '../command-error.ts';
 import { dieOf, exitCodeFor } from '../terminal/die-of-signal.ts';
 
-/** These ask a job to end. They reach all its processes, as they do from a terminal. */
+/** The signals that ask the user's command to end. They are sent to all its processes, as a terminal would do. */
 export const endingSignals: readonly NodeJS.Signals[] = ['SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGTERM'];
-/** These reach only the command itself, because they would kill the children that do not expect them. */
+/** The signals that are sent only to the command's main process, because they would kill child processes that do not expect them. */
 export const privateSignals: readonly NodeJS.Signals[] = ['SIGUSR1', 'SIGUSR2', 'SIGALRM', 'SIGABRT'];
 export const forwardedSignals: readonly NodeJS.Signals[] = [...endingSignals, ...privateSignals, 'SIGWINCH', 'SIGCONT'];
 
 /**
- * Returns the signals that `--ignore-signal` names, and those that were ignored when the program started. Node.js resets them before any
- * script runs, so they can only be inferred.
+ * Returns the signals that `--ignore-signal` names, and those that were ignored when the program started. Node.js resets ignored signals before any
+ * script runs, so the latter are inferred from the parent process, and from signs of `nohup`.
  */
 export function ignoredSignals(option = ''): readonly NodeJS.Signals[] {
   const names = `${option} ${ignoredByParent().join(' ')} ${isUnderNohup() ? 'HUP' : ''}`;
@@ -60,7 +60,7 @@ export function ignoring(signals: readonly NodeJS.Signals[], command: readonly s
   if (signals.length === 0) return command;
   const names = signals.map((signal) => signal.slice(3));
   const option = `--ignore-signal=${names.join(',')}`;
-  // Prefer GNU `env`, the only one with this option, because a shell may drop environment variables.
+  // Prefer `env --ignore-signal` to a shell, because a shell may drop environment variables. Only GNU `env` has that option, so test for it.
   if (!command[0]?.includes('=') && spawnSync('/usr/bin/env', [option, '--version']).status === 0)
     return ['/usr/bin/env', option, '--', ...command];
   return ['/bin/sh', '-c', `trap '' ${names.join(' ')}; exec "$@"`, 'paxakos', ...command];

@@ -21,14 +21,17 @@ export interface Rule {
   readonly clients: readonly Range[];
   readonly names: readonly Range[];
   readonly keys: readonly Range[];
-  /** True if a denial only hides its names from a list. Otherwise, it refuses each list that could contain them. */
+  /**
+   * For a deny rule: if true, the rule only hides the matching names from a list. Otherwise, it refuses each request for a list that could contain
+   * such a name.
+   */
   readonly isFilter?: boolean;
 }
 
 /** Stands for all operations that recipes define, such as `queues.push`. */
 export const ofRecipes = '*.*';
 
-/** A schedule has one lock for each run that can be in progress. */
+/** The prefixes of the names of a schedule's locks. A schedule has one lock for each run that can be in progress, up to 16. */
 const lanes = Array.from({ length: 16 }, (_, lane) => `paxakos/schedule/${lane}/`);
 
 export const hasOperation = ({ operations }: Rule, operation: Operation): boolean =>
@@ -37,11 +40,14 @@ export const hasOperation = ({ operations }: Rule, operation: Operation): boolea
 export const covers = (outer: Range, inner: Range): boolean =>
   outer.isPrefix ? inner.text.startsWith(outer.text) : !inner.isPrefix && inner.text === outer.text;
 
-/** The first rule that matches decides, and without one the request is refused. Warns once if a decision rests on an unproven id. */
+/**
+ * Returns the `authorize` function for these rules. The first rule that matches a request decides, and a request that matches none is refused. If the
+ * rules name clients, it warns once when a client's id is not proven by the bus, because any process could claim that id.
+ */
 export function authorizeBy(given: readonly Rule[], warn: (message: string) => void): Authorize {
   const rules = given.flatMap(withImplied);
   let mustWarn = rules.some(({ clients, isProven }) => isProven !== true && clients.some(({ text }) => text !== ''));
-  // Keep `_state`: only if this function has three parameters does the member try its queries on copies of the state.
+  // Keep the unused `_state`. A member makes trial copies of its state, to try its queries on them, only if `authorize` has three parameters.
   return (request, explain, _state) => {
     if (mustWarn && !request.isProven) {
       mustWarn = false;
@@ -60,7 +66,7 @@ export function authorizeBy(given: readonly Rule[], warn: (message: string) => v
   };
 }
 
-/** Returns a rule with the denials that it implies. A watch or a list must not reveal what a client may not read. */
+/** Returns `rule`, followed by the deny rules that it implies. If a client may not read something, a watch or a list of locks must not reveal it. */
 export function withImplied(rule: Rule): readonly Rule[] {
   if (rule.allows) return [rule];
   const below = (prefix: string): Range[] => rule.names.map((name) => ({ ...name, text: prefix + name.text }));

@@ -7,7 +7,10 @@ interface Value {
   isIn(this: void, rule: Rule): boolean;
 }
 
-/** A member maps requests for the internal locks and maps of these recipes to recipe operations first. So a rule with a raw name never matches. */
+/**
+ * Elections, presence, schedules and jobs use internal locks and maps, whose names match `prefix`. Before it applies the rules, a member translates a
+ * `raw` operation on such a name into one of `operations`. So a rule with the raw operation and the internal name never matches.
+ */
 const translations = [
   { prefix: /^election\//, raw: ['lock', 'readLock'], operations: ['elect', 'readElection'] },
   { prefix: /^paxakos\/presence\//, raw: ['lock', 'readLock'], operations: ['join', 'readPresence'] },
@@ -38,7 +41,10 @@ function fieldsOf(rule: Rule): readonly (readonly Value[])[] {
   ];
 }
 
-/** Returns the rules that match first, over all combinations of the values. Returns `undefined` if some combination matches no rule. */
+/**
+ * Takes the values of each field of a rule, and forms all combinations with one value per field. Returns the set of `rules` that are the first match
+ * for some combination, or `undefined` if some combination matches no rule.
+ */
 function decidersOf(rules: readonly Rule[], [values, ...rest]: readonly (readonly Value[])[]): Set<Rule> | undefined {
   if (rules.length === 0) return undefined;
   if (values === undefined) return new Set(rules.slice(0, 1));
@@ -81,7 +87,8 @@ function shadowOf(rule: Rule, earlier: readonly Rule[]): string | undefined {
     if (opponent !== undefined) return `never applies, ${moveBefore(opponent)}`;
     return `never applies, because rule ${first.number} in line ${first.line} decides the same first: delete it, or narrow that rule`;
   }
-  // Look for single values that an earlier rule overrides. `*` is exempt, because it is meant as a catch-all.
+  // The rule applies to some requests. Now look for one value in its lists that earlier rules always decide, at least one of them in the opposite
+  // way. `*` is exempt, because it is meant as a catch-all.
   for (const [at, values] of fields.entries())
     for (const value of values.length === 1 || (at === 0 && rule.isForAll) ? [] : values) {
       const opponent = value.text === '*' ? undefined : opponentIn(decidersOf(earlier, fields.with(at, [value])));

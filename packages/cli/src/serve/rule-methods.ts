@@ -3,7 +3,7 @@
 import { type Operation, ofRecipes, type Rule } from './client-rules.ts';
 import { spelled, wordLike } from './rule-spelling.ts';
 
-/** The operations for which `authorize` is asked, by API and method. */
+/** For each API, the operations that a rule must name to match a call of a method. Each inner key is a list of methods, separated by spaces. */
 const operationsOf: Readonly<Record<string, Readonly<Record<string, readonly Operation[]>>>> = {
   maps: {
     'get getMany getExpiry getOldest entries read getLimits': ['read'],
@@ -24,7 +24,7 @@ const operationsOf: Readonly<Record<string, Readonly<Record<string, readonly Ope
     'run pause resume remove schedule': ['schedule'],
     trigger: ['trigger'],
     'list overview listSchedules': ['listSchedules'],
-    // Whoever may run a schedule may read its record.
+    // A client that may run a schedule may also read its history, so both operations match this method.
     history: ['listSchedules', 'schedule'],
     'plan cancel retry runNow': ['plan'],
     'handle pauseKind resumeKind': ['handle'],
@@ -47,7 +47,10 @@ const needsOf: Readonly<Record<string, readonly Operation[]>> = {
 };
 const apis = Object.keys(operationsOf).filter((api) => api !== '');
 
-/** Returns the fields with which a rule covers a method such as `maps.setLimits`, or `undefined` if the text names none. */
+/**
+ * Returns the JSON fields that a rule needs to cover a method such as `maps.setLimits`, as text for an error message. `verb` is `allow` or `deny`.
+ * Returns `undefined` if `text` names no method.
+ */
 export function fieldsForMethod(verb: string, text: string): string | undefined {
   const path = text.replace(/^(node|client|replica|paxakos)\.|\(\)$/g, '').split(/[.:/]/);
   const method = path.pop() ?? '';
@@ -56,7 +59,8 @@ export function fieldsForMethod(verb: string, text: string): string | undefined 
   if (owner !== undefined && api === undefined) return undefined;
   const all = (api === undefined ? ['', ...apis] : [api]).flatMap((each) => Object.entries(operationsOf[each] ?? {}));
   const found = all.filter(([methods]) => wordLike(method, methods.split(' ')));
-  // For an unknown method, suggest all operations of the API only if its name is exact: `lock` may be a recipe, but `locks` cannot be one.
+  // For an unknown method, suggest all operations of the API, but only if the API's name is spelled exactly. `lock.x` may be the operation of a
+  // plugin's recipe named `lock`, whereas no recipe can be named `locks`.
   const meant = found.length === 0 && api !== undefined && api === owner ? all : found;
   if (meant.length === 0) return undefined;
   const name = /limits?$/i.test(method) ? 'paxakos/limits' : map;
@@ -68,7 +72,10 @@ export function fieldsForMethod(verb: string, text: string): string | undefined 
   return `"${verb}": ${operations}${name === undefined ? '' : `, "name": ${JSON.stringify(name)}`}`;
 }
 
-/** Returns a warning for each operation whose recipe the member seems to lack. It is no error, because a recipe may use another prefix. */
+/**
+ * Returns a warning for each operation such as `queues.push` if the node has no API of that name (`queues`). It is no error, because a plugin may
+ * name its operations differently from its API.
+ */
 export function absentRecipes(rules: readonly Rule[] | undefined, node: object): readonly string[] {
   return (rules ?? []).flatMap(({ line, number, operations }) =>
     operations.flatMap((operation) => {

@@ -27,7 +27,7 @@ const cleaned = (text: string): string =>
 /** Converts a regular expression or a glob into the only pattern that rules support: a prefix with `*` at the end. */
 function withWildcard(text: string): string {
   const plain = text.replace(/^\^|(?<=.)\$$/g, '').replaceAll('\\.', '.');
-  // A dot before the star may be part of a name, as in `billing.*`.
+  // Find the first wildcard. `.*` counts as one only at the start or after a separator. In `billing.*`, the dot may be part of the name.
   const pattern = /(?<=^|[-/:_])\.[*+]|\.\+|\\[dw]|\[\w-\w[^\]]*\]|[?%]+$|[*＊]/.exec(plain);
   if (pattern !== null) return `${plain.slice(0, pattern.index)}*`;
   return /[-/:._]$/.test(plain) ? `${plain}*` : plain;

@@ -40,7 +40,7 @@ const hasKeys: Readonly<Record<Operation, boolean>> = {
 };
 const allOperations = Object.keys(hasKeys) as readonly Operation[];
 
-/** The words of other systems for our operations. */
+/** Words that other systems use, each with the operations that it probably means here. They are only suggested in error messages. */
 const synonyms: Readonly<Record<string, readonly string[]>> = {
   all: ['*'],
   get: ['read'],

@@ -17,7 +17,7 @@ const remedies: readonly (readonly [RegExp, string])[] = [
   [/^[^\S \t\r\n]|^\p{Cf}/u, 'replace the invisible character there by a space'],
 ];
 
-/** `file` names the file in errors. */
+/** Parses the `content` of a rules file, or throws a `UsageError` with the position of the mistake. `file` is the file's name in that error. */
 export function parseRules(file: string, content: string): Parsed {
   // Replace a leading byte order mark and similar white space with spaces. Line breaks stay, so the line numbers remain correct.
   const text = content.trimEnd().replace(/^\s+/, (start) => start.replace(/[^\r\n]/g, ' '));

@@ -11,7 +11,7 @@ const rulesHelp = 'JSON file with the rules that authorize clients (Default: the
 function handleSignals(): void {
   const ignoresHangUp = ignoredSignals().includes('SIGHUP');
   process.on('SIGHUP', () => ignoresHangUp || process.kill(process.pid, 'SIGTERM'));
-  // Tools that rotate logs send this signal. Node.js would open its debugger to every user of the machine.
+  // Ignore SIGUSR1, which tools that rotate logs send. Without a listener, Node.js would open its debugger to every user of the machine.
   process.on('SIGUSR1', () => {});
 }
 

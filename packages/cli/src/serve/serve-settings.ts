@@ -29,12 +29,12 @@ export interface ServeArguments extends TokenArguments {
   readonly member?: string;
 }
 
-/** All that a ready-made member needs. */
+/** The settings of the member that `paxakos serve` or `paxakos dev` starts. */
 export interface MemberSettings {
   readonly id: string;
   readonly members: readonly Member[];
   readonly address?: string;
-  /** Absent only with `member`, whose module may have a transport. */
+  /** The address of the bus. It may be absent only if `member` is set, because that module may define a transport. */
   readonly transport?: string;
   readonly member?: { readonly file: string; readonly busDefault: string | undefined };
   readonly storage: string;
@@ -81,7 +81,7 @@ function readSettings(given: ServeArguments, host: string = hostname()): MemberS
   };
 }
 
-/** A pod reaches the Service `a.b.svc` also as `a`, as `a.b`, and under its full name. */
+/** Returns the host names under which a pod reaches a Kubernetes Service. For `a.b.svc`, those are `a`, `a.b`, and so on up to the full name. */
 function namesOf(service: Setting): readonly string[] {
   const labels = (readHost(service.text)?.host ?? '')
     .replace(/\.$/, '')

@@ -21,7 +21,10 @@ export async function serve(settings: MemberSettings, given: OutputArguments): P
   if (node.failure instanceof IdentityError) waitForOperator(node.failure, url, settings);
 }
 
-/** Keeps the process alive, but never ready. If it exited, an automatic restart might let the member vote with a cloned or restored directory. */
+/**
+ * After an identity conflict has stopped the node, keeps the process alive with a server that passes `/livez` and fails all other requests. If the
+ * process exited, an automatic restart might let the member vote with a cloned or restored directory.
+ */
 function waitForOperator({ code }: IdentityError, url: string, { id, admin }: MemberSettings): void {
   const remedy = `stop it, and delete nothing. ${recoveryAdvice()}`;
   say(`${id} waits for an operator: ${remedy}`);

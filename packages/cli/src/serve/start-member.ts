@@ -36,7 +36,7 @@ export function startMember(settings: MemberSettings): Promise<ServedMember> {
   });
 }
 
-/** Resolves if the member fails, and sets the exit code. The node has logged the error. */
+/** Resolves once the member has failed, and sets the exit code. It prints nothing, because the node has already logged the error. */
 export async function failureOf({ node }: ServedMember): Promise<void> {
   if (node.status !== 'failed') await new Promise((resolve) => node.on('failure', resolve));
   process.exitCode = exitCodes.failed;
@@ -44,7 +44,7 @@ export async function failureOf({ node }: ServedMember): Promise<void> {
 
 async function start({ rules, member, ...settings }: MemberSettings): Promise<ServedMember> {
   const definition = member && (await loadMember(member.file)).definition;
-  // The default bus has no protection, so it must never replace the transport of the module.
+  // Use the default bus only if the member module defines no transport. The default is unprotected TCP, so it must never replace the module's.
   const busDefault = definition?.transport === undefined ? member?.busDefault : undefined;
   const node = await startNode({
     ...(busDefault !== undefined && { transport: busDefault }),
@@ -55,7 +55,7 @@ async function start({ rules, member, ...settings }: MemberSettings): Promise<Se
     elections: true,
     schedules: true,
     presence: true,
-    // A member keeps every map that a client names.
+    // No map needs to be declared here, because a member stores any map that a client uses.
     maps: {} as Record<string, true>,
     stopOnSignals: true,
   });

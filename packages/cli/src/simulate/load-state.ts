@@ -11,7 +11,7 @@ export type StateOptions = Omit<
 > &
   Pick<CampaignOptions, 'requires'>;
 
-/** The type of each option. */
+/** The result of `typeof` that each option of the module must have. */
 const kinds: Readonly<Record<keyof StateOptions, 'function' | 'object' | 'boolean' | 'string' | 'number'>> = {
   state: 'function',
   workload: 'function',

@@ -40,7 +40,7 @@ export interface CampaignTask {
   readonly isEndless: boolean;
   readonly shrinks: boolean;
   readonly jobs: number;
-  /** The branches that the campaign must reach, if the `--state` module lists them. */
+  /** The names of the code paths and faults that must occur in some run of the campaign, if the `--state` module lists them. */
   readonly requires?: readonly string[];
 }
 

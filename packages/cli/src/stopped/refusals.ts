@@ -4,7 +4,7 @@ import { showText } from '@paxakos/settings';
 import type { StandIn } from 'paxakos/stand-in';
 import { CommandError, exitCodes } from '../command-error.ts';
 
-/** The stand-in that has loaded a directory, and the facts that decide what a command may do with it. */
+/** The temporary member (stand-in) into which a command has loaded a directory, and the facts that decide what the command may do with it. */
 export interface LoadedDirectory extends StandIn {
   readonly directory: string;
   /** The format versions that the service has recorded in its directory, if any. */
@@ -24,13 +24,16 @@ export const refusal = (message: string, cause?: unknown): CommandError =>
 export const mayBeOld = (id: string): string =>
   `${id} is stopped, and is one of several members, so its data can be old`;
 
-/** The error for a read without `--stale`: the other members may have newer writes. Its exit code is that of an unreachable member. */
+/**
+ * Returns the error for reading a stopped member of a larger cluster without `--stale`: the other members may have newer writes. Its exit code is
+ * that of an unreachable member.
+ */
 export const staleRefusal = (id: string): CommandError =>
   new CommandError(`${mayBeOld(id)}: ask a member that runs, or pass --stale to accept this data`, {
     exitCode: exitCodes.unavailable,
   });
 
-/** The routes of maps, locks, schedules and jobs. The stand-in always has these features, but the real service may lack them. */
+/** The routes of maps, locks, schedules and jobs. The command's temporary member always has these features, but the real service may lack them. */
 const coordinationPaths = /^\/api\/(maps?|locks|schedules|jobs)(\/|$)/;
 
 /** True if the service is known to apply the entries of maps and locks. A service that does not would halt at such an entry permanently. */
@@ -39,7 +42,7 @@ function isCoordinated({ content, declared, hasSnapshot }: LoadedDirectory): boo
   return !(content instanceof Error) && (content.hasMaps || (hasSnapshot && !content.hasOwn));
 }
 
-/** Returns the reason why the state of the stand-in may differ from that of the service. */
+/** Returns an error if the state that this command has loaded may differ from the state that the service itself would have. */
 function stateRefusal(loaded: LoadedDirectory): CommandError | undefined {
   const { content, declared, directory, hasModule, unreadable } = loaded;
   if (unreadable !== undefined)
@@ -57,13 +60,14 @@ function stateRefusal(loaded: LoadedDirectory): CommandError | undefined {
   if (isCoordinated(loaded)) return undefined;
   if (declared !== undefined && (content.hasMaps || content.hasLocks))
     return refusal(`the service of ${directory} applies the entries of locks or maps itself: start it, and use --url`);
-  // If the service uses another codec, its maps may only look like the application's own state.
+  // The state seems to have no maps or locks, but that may be wrong: if the service uses another codec, its maps look like the application's own
+  // state. Only the member module can tell, so ask for it.
   if (declared === undefined && !hasModule && content.hasOwn && !content.hasLocks)
     return refusal(`${directory} holds only a state of the service's own: ${passModule}`);
   return undefined;
 }
 
-/** Returns the reason why a reader must not use this route. */
+/** Returns an error if the route `path` must not be served from this directory, and `undefined` if it may. */
 export function readRefusal(loaded: LoadedDirectory, path: string): CommandError | undefined {
   const { content, declared, directory, hasModule, unreadable } = loaded;
   // The log can always be read, because operators need it to see the entry at which a member has halted.
@@ -73,16 +77,18 @@ export function readRefusal(loaded: LoadedDirectory, path: string): CommandError
     return stateRefusal(loaded) ?? new CommandError(message, { exitCode: exitCodes.notFound });
   }
   if (path !== '/api/backup' || unreadable !== undefined) return stateRefusal(loaded);
-  // If a handler has thrown, the backup ends before that entry.
+  // The log could not be applied to its end. If the cause is that a handler of the `--member` module has thrown, still allow the backup, which then
+  // ends before that entry.
   if (content instanceof Error)
     return hasModule && isPaxakosError(content, 'PAXAKOS_DISORIENTED') ? undefined : stateRefusal(loaded);
-  // The stand-in's backup would contain empty maps, which a service without maps could not read.
+  // Refuse to back up a directory that has no data, and whose service is not known to have maps. This command always loads a directory with maps, so
+  // the backup would contain empty ones, which a service without maps could not read.
   if (!isCoordinated(loaded) && !content.hasOwn && !content.hasLocks)
     return refusal(`${directory} holds no data yet, so a backup would be empty: start the service first`);
   return stateRefusal(loaded);
 }
 
-/** Returns the reason why nothing must be written to the directory. */
+/** Returns an error if the command must not write to the directory, and `undefined` if it may. */
 export function changeRefusal(loaded: LoadedDirectory): CommandError | undefined {
   const { directory, hasBackup, isJustRestored, isSole, node } = loaded;
   const startFirst = 'start the service, and repeat the command';

@@ -24,14 +24,17 @@ import { socketPair } from './socket-pair.ts';
 import { ownerOf } from './stored-owner.ts';
 import { unreadableEntryIn } from './unreadable-entry.ts';
 
-/** Only release 0.6 and later can open a directory of this version, and all those releases can read these formats. */
+/**
+ * The formats that a change may use if a directory has at least this storage `version`, and its service has recorded no formats. Only release 0.6 and
+ * later can open such a directory, and all those releases can read these formats.
+ */
 const sinceDirectoryVersion = { version: 8, formats: { leases: 3, coordination: 2, maps: 8 } } as const;
 
 export class StoppedMember {
   readonly purpose: Purpose;
   readonly #loaded: LoadedDirectory;
 
-  /** Loads a directory into a stand-in member. If it cannot be used for `purpose`, rejects and leaves the directory unchanged. */
+  /** Loads a directory into a temporary member in this process. If the directory cannot be used for `purpose`, rejects and leaves it unchanged. */
   static async open(
     directory: string,
     purpose: Purpose,
@@ -76,8 +79,8 @@ export class StoppedMember {
 }
 
 /**
- * Returns the highest format versions that a change may use. A directory of version 1 may still be used by any older release, so it allows no
- * new format.
+ * Returns the highest format versions that a change may use. A directory of a storage version below 8, such as version 1, may still be used by any
+ * older release, so it allows no new format.
  */
 function usableFormats({ formats, version }: StoppedDirectory): Readonly<Record<string, number>> {
   if (version < sinceDirectoryVersion.version) return {};
@@ -95,9 +98,9 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     await snapshot?.close();
     const hasBackup = log.backup !== undefined;
     const formats = purpose === 'change' ? usableFormats(stopped) : {};
-    // A service declares its formats only with the default codec.
+    // A service records its formats in its directory only if it uses the default codec. So ignore recorded formats if the module has another codec.
     const declared = member?.codec === undefined ? stopped.formats : undefined;
-    // A snapshot of another codec already fails to thaw, so only the entries after the snapshot need the codec check.
+    // Check the codec only for the entries after the snapshot. If another codec has written the snapshot, loading the snapshot fails anyway.
     const replayed = { from: (snapshot?.round ?? 0) + 1, to: Number.MAX_SAFE_INTEGER };
     const unreadable = declared ? undefined : await unreadableEntryIn(stopped.storage.read(replayed), member?.codec);
     const standIn = await startStandIn({ ...owner, storage, hasBackup, member, formats, admin: localAdmin() });
@@ -107,8 +110,8 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     if (purpose === 'read') return loaded;
     const refused = changeRefusal(loaded);
     if (refused !== undefined) throw refused;
-    // Print the warning about a copied directory here. Our first write replaces the lock record that reveals the copy, so the service cannot
-    // warn later.
+    // If the directory is a copy of another one, print the storage's warning here. The storage recognizes a copy by its lock file, which this
+    // command's first write replaces, so the service could not warn later.
     stopped.storage.onTrouble?.(({ reason, type }) => {
       if (type === 'copied') say(`warning: ${reason}`);
     });

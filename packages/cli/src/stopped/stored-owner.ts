@@ -9,8 +9,8 @@ export interface Owner {
 }
 
 /**
- * Resolves to the owner of a directory, if it has one. Finding it consumes the beginning of the log, so use the returned `log`, which is
- * complete.
+ * Resolves to the node id and the cluster name that a directory belongs to, if it records them. The search may consume the beginning of the given
+ * `log`, so the caller must use the returned `log`, which is complete.
  */
 export async function ownerOf({ storage, log }: StoppedDirectory): Promise<{ owner?: Owner; log: StoredLog }> {
   const stored = await storage.openSnapshot();

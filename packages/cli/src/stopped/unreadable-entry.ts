@@ -25,8 +25,8 @@ export async function unreadableEntryIn(
       const type = typeOf(entry);
       if (entry.kind !== 'application' || readable.has(type)) continue;
       if (!isRestored(entry, codec)) return `an entry of the type ${showText(type)} that another codec has written`;
-      // A decoded batch proves that the codec handles both objects and bytes. A transaction proves less, because one that only deletes has no
-      // bytes.
+      // Stop at the first good batch of map or lock changes: it proves that the codec handles both objects and bytes. Keep checking each
+      // `map/transact` entry, because a transaction that only deletes contains no bytes, and proves less.
       if (batchTypes.includes(type)) return undefined;
       if (type !== 'map/transact') readable.add(type);
     }

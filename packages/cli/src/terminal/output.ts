@@ -1,9 +1,9 @@
 // Prints the output of the cluster commands. Names and values come from users, so their control characters are escaped.
 import { escapeText } from '@paxakos/settings';
 
-/** The characters that JSON allows in a string, but that a terminal may obey. */
+/** The characters that JSON allows unescaped in a string, but that a terminal may interpret as control codes. */
 const unsafeInJson = /[\u007f-\u009f\p{Cf}\p{Zl}\p{Zp}]/gu;
-/** A longer cell does not widen its column, so that one long name cannot multiply the size of a table. */
+/** A cell of more characters than this does not widen its column, so that one long name cannot multiply the size of a table. */
 const columnWidthMax = 48;
 
 /** The value of the option `--json`. */

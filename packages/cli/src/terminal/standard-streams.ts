@@ -4,7 +4,7 @@ import type { Writable } from 'node:stream';
 import { exitCodes, writeError } from '../command-error.ts';
 import { say } from './output.ts';
 
-/** A shell reports this code for a program whose reader has gone. */
+/** The exit code that a shell reports for a program that SIGPIPE has ended, because the reader of its output has closed the pipe. */
 const brokenPipeCode = 141;
 /** These commands keep running if their standard output fails. */
 const servers: readonly string[] = ['serve', 'dev', 'demo', 'node', 'run', 'guard'];
@@ -21,7 +21,7 @@ export function guardStandardStreams(commandName: () => string): void {
     if (!servers.includes(commandName())) process.exit(isReaderGone ? brokenPipeCode : exitCodes.failed);
   });
   process.on('exit', (code) => {
-    // The output of the demonstration is its result.
+    // `demo` keeps running after its standard output has failed, but must not exit with 0, because that output is its result.
     if (code === 0 && hasFailed && commandName() === 'demo') process.exitCode = exitCodes.failed;
   });
 }

@@ -69,7 +69,7 @@ function checked(type: unknown, value: unknown, id: unknown, makeId: () => strin
   if (id !== undefined && (typeof id !== 'string' || id.length === 0 || id.length > idLengthMax)) {
     return { reason: `id is ${shown(id)}: use a string of 1 to ${idLengthMax} characters, or omit it` };
   }
-  // Such bytes all become the same character, so two operations could get the same id.
+  // Refuse an id with bytes that are not UTF-8. Decoding turns all such bytes into U+FFFD, so two different ids could become equal.
   if (id?.includes('\ufffd')) return { reason: `id is ${shown(id)}, with bytes that are not UTF-8: ${useUtf8}` };
   // Adding 0 removes negative zero, which JSON does not preserve.
   return { operation: { id: id ?? makeId(), type: known, value: value + 0 } };
@@ -79,7 +79,7 @@ function numberOf(text: string): unknown {
   return /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text) ? Number(text) : text;
 }
 
-/** Does not look into arrays and objects, because their nesting may be too deep for the stack. */
+/** Formats a value for an error message. It does not show the content of an array or object, whose nesting may be too deep for the stack. */
 function shown(value: unknown): string {
   if (value === undefined) return 'missing';
   if (typeof value === 'string') return showText(value, 60);

@@ -116,7 +116,10 @@ class OrderedAnswers {
     this.#wake();
   }
 
-  /** If the client does not read its answers, they remain in `#slots`. Once `#slots` is full, no more operations are read. */
+  /**
+   * Writes answers, and pauses the output until `drain` if the client does not read them. Later answers then remain in `#slots`, and once there are
+   * `openMax` of them, no more operations are read.
+   */
   #write(text: string): void {
     const response = this.#response;
     if (response.write(text)) return;

@@ -34,7 +34,8 @@ export async function startDemoNode(
     storage: directory.storageOf(id),
     admin: hasPage === true && (await import('@paxakos/admin')).admin({ port: 0 }),
     features: {
-      // A digest of the whole state would take too long. If two states differ, these two numbers almost always differ as well.
+      // Nodes compare only the number of operations and the value, because a digest of the whole state would take too long. If two states differ,
+      // these two numbers almost always differ as well.
       verify: { digest: ({ applied, value }) => `${applied} ${value}` },
       ...(isFast ? fast : {}),
     },

@@ -26,7 +26,7 @@ export interface NodeRequest {
 /**
  * Runs one node in this process until its parent or a signal stops it. Resolves to the exit code.
  *
- * If the parent dies, the process exits immediately. That is safe, because the node's promises are on disk.
+ * If the parent dies, the process exits immediately. That is safe, because the node has already written its Paxos promises to disk.
  */
 export async function runNode(id: string, { directory, bus, ...options }: RunNodeOptions): Promise<number> {
   const stopped = deferred<number>();
