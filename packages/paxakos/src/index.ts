@@ -1,4 +1,4 @@
-// A program that exports a part of its node needs a name for the type of that part.
+// These types are exported so that a program can name them, which it needs if it exports a part of its node, such as `node.autofill`.
 export type { Autofill, AutofillOptions } from '@paxakos/autofill';
 export type { CatchUp, CatchUpOptions, CatchUpProgress } from '@paxakos/catch-up';
 export type {

@@ -18,21 +18,21 @@ export interface StandInOptions {
   readonly member: DefinedMember | undefined;
   /** The highest version of each format that the member may switch to. Any other format stays at its stored version. */
   readonly formats: Readonly<Record<string, number>>;
-  /** The decoration that serves the routes. */
+  /** The admin decoration, which serves the routes that the command line calls. */
   readonly admin: object;
 }
 
-/** What the state of a stand-in contains. */
+/** Says whether a stand-in's state contains data of maps, of locks, and of the application's own state (`hasOwn`). */
 export interface StandInContent {
   readonly hasMaps: boolean;
   readonly hasLocks: boolean;
   readonly hasOwn: boolean;
 }
 
-/** A running stand-in. */
+/** A running stand-in: the member that the command line has started on the directory of a stopped service. */
 export interface StandIn {
   readonly node: PaxakosNode;
-  /** False if the cluster has other members. Each read is then stale. */
+  /** True if this is the only member of its cluster. If there are other members, they cannot be asked, so each read may be stale. */
   readonly isSole: boolean;
   /** True if the cluster was restored from a backup, and no service has raised its fencing tokens and key versions since. */
   readonly isJustRestored: boolean;
@@ -40,7 +40,7 @@ export interface StandIn {
   readonly content: StandInContent | Error;
 }
 
-/** The parts of a state from `coordinated` that show its content. */
+/** The fields of the library's combined state (from `coordinated`) that show whether it contains maps, locks or application data. */
 interface Combined {
   readonly maps: { readonly version: number; readonly lastJobVersion: number };
   readonly leases: { freeze(): { readonly last: number } };
@@ -55,7 +55,10 @@ const stale = { consistency: 'stale' } as const;
 
 const frozenState = (frozen?: unknown): AnyState => ({ entryTypes: [], apply: () => {}, freeze: () => frozen });
 
-/** A decoration with this name makes the admin routes also serve maps that the module does not declare. The service's options may add such maps. */
+/**
+ * This decoration's name makes the admin routes also serve maps that the member module does not declare. That is needed because the stopped service
+ * may have added such maps in its options.
+ */
 const sharedMember = defineDecoration()({
   name: 'sharedMember',
   install(host): object {
@@ -64,7 +67,10 @@ const sharedMember = defineDecoration()({
   },
 });
 
-/** Starts the member, and resolves once it has applied all that it can know to be committed. */
+/**
+ * Starts a member on the directory of a stopped service. Resolves once the member has applied all entries that it can know to be
+ * committed without asking other members.
+ */
 export async function startStandIn(options: StandInOptions): Promise<StandIn> {
   let host!: DecorationHost;
   let isJustRestored = false;

@@ -37,7 +37,7 @@ function infosOf(members: unknown): readonly NodeInfo[] {
   const given: readonly (string | NodeInfo | undefined)[] = Array.isArray(members) ? members : [];
   const infos = given.map((member) => (typeof member === 'string' ? { id: member } : member));
   if (!infos.every((info): info is NodeInfo => typeof info?.id === 'string')) return [];
-  // The node may strip white space from an id, so return both spellings.
+  // The node may strip white space from an id. For such an id, return the member twice: with the id as given, and with the cleaned id.
   return infos.flatMap((info) =>
     cleanSetting(info.id) === info.id ? info : [info, { ...info, id: cleanSetting(info.id) }],
   );

@@ -34,7 +34,7 @@ export async function connectTransport(address: string | URL): Promise<Transport
 
 async function load(name: string): Promise<object | undefined> {
   if (name === '@paxakos/transport-tcp') return { transportFromUrl };
-  // An installed transport comes first, because it has its own driver.
+  // Prefer a transport package that is installed over the copy that is bundled in `paxakos`, because the installed one brings its own client library.
   return (await loadPackage([name]))?.exports ?? (await loadAdapter(name));
 }
 

@@ -14,11 +14,11 @@ interface Driver {
 }
 
 /**
- * The driver of each transport. The version ranges are here and not in `package.json`, because npm would then refuse an application that
- * uses another version of the driver itself. `drivers.verify.test.mjs` tests each transport at both ends of its range.
+ * The client library (the driver) of each transport. The version ranges are not in `package.json`, because a range there would make npm refuse an
+ * application that uses another version of the driver itself. `drivers.verify.test.mjs` tests each transport at both ends of its range.
  */
 const drivers: Readonly<Record<string, Driver>> = {
-  // Later versions ask for Node.js 22.
+  // The advised version is 3.3, because later versions of the NATS client ask for Node.js 22.
   '@paxakos/transport-nats': { bus: 'NATS', name: '@nats-io/transport-node', range: '>=3.3.1 <4.0.0', advised: '3.3' },
   '@paxakos/transport-redis': { bus: 'Redis', name: 'ioredis', range: '>=5.3.2 <7.0.0', advised: '6' },
   '@paxakos/transport-zmq': { bus: 'ZeroMQ', name: 'zeromq', range: '>=6.5.0 <7.0.0', advised: '6' },
@@ -57,6 +57,6 @@ export async function loadAdapter(transport: string): Promise<object | undefined
 
 function adviceFor({ name, advised }: Driver): string {
   if (!libraryModulePaths().some((path) => path.includes('/.pnpm/'))) return `run "npm install ${name}@${advised}"`;
-  // pnpm refuses a package with an install script, unless it is allowed.
+  // `zeromq` has an install script, and pnpm refuses such a package unless `--allow-build` names it.
   return `run "pnpm add ${name === 'zeromq' ? '--allow-build=zeromq ' : ''}${name}@${advised}"`;
 }

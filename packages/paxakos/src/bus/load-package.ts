@@ -122,7 +122,10 @@ function isMissing(error: unknown, name: string): boolean {
   return missingPackage.exec(reasonOf(error))?.[1] === name;
 }
 
-/** The clients of NATS and Redis are CommonJS modules. In an ES module bundle, they need a `require` function. */
+/**
+ * The advice for an ES module bundle that fails with "Dynamic require". The clients of NATS and Redis are CommonJS modules, so they need a `require`
+ * function, which such a bundle lacks.
+ */
 const bundleRemedy = `bundle with --banner:js="import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);"`;
 
 function doesNotLoad(name: string, cause: unknown): TransportError {
@@ -132,7 +135,8 @@ function doesNotLoad(name: string, cause: unknown): TransportError {
 
 function remedyFor(reason: string): string {
   if (reason.startsWith('Dynamic require')) return bundleRemedy;
-  // A plugin imports packages such as `@paxakos/core` by name, so it cannot find their copies inside `paxakos`.
+  // If the plugin misses a package such as `@paxakos/core`, advise installing that package. The plugin imports it by name, so it cannot find the
+  // copy that is bundled inside `paxakos`.
   const [needed] = /^@paxakos\/[\w-]+/.exec(missingPackage.exec(reason)?.[1] ?? '') ?? [];
   if (needed !== undefined) return installRemedy(needed);
   return 'reinstall it with its peers, and check that it supports this version of paxakos';

@@ -47,7 +47,7 @@ export interface ClientOptions<Values = object, Inputs = object>
   readonly tracing?: TracingOption;
 }
 
-/** A client with the entries, queries, maps and recipes of the member definition `M`, and with further maps. */
+/** A client that is typed with the entries, queries, maps and recipes of the member definition `M`. `Values` and `Inputs` type additional maps. */
 export type MemberClient<M extends MemberDefinition, Values = object, Inputs = object> = ManagedClient<
   TypesOf<M>['maps'] & Values,
   TypesOf<M>['entry'],

@@ -1,12 +1,12 @@
-// Hashes the application's source code, to detect whether it was edited since the last run. A changed hash alone never refuses a start.
-// An unchanged hash only guarantees that the start is not refused.
+// Hashes the application's source code, to detect whether it was edited since the last run. If the hash is unchanged, `EditGuard` never refuses the
+// start. A changed hash alone refuses nothing: it only makes the guard check whether the new code gives different results.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { requireAt } from '../packages/require-at.ts';
 import { attempt } from './state-copies.ts';
 
-/** Limits on the files that are hashed. The search is breadth-first, so it keeps the files nearest to the roots. */
+/** Limits on the files that are hashed. The search follows imports breadth-first, so at a limit it drops the files farthest from the entry files. */
 const filesMax = 500;
 const installedMax = 100;
 const bytesMax = 32 * 1024 * 1024;

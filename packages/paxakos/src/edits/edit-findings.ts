@@ -9,7 +9,7 @@ export const consentVariable = 'PAXAKOS_ACCEPT_EDIT';
 
 export interface EditFinding {
   readonly kind: 'lost' | 'converted' | 'rule' | 'replay' | 'forgotten' | 'accepted';
-  /** Contains no data of the application, because every client can read the health of its member. */
+  /** Describes the problem. The text contains no data of the application, because it appears in `health()`, which every client can read. */
   readonly message: string;
   readonly remedy: string;
   /** Examples of the affected data. They appear only in the log, and never in `health()`. */
@@ -22,7 +22,10 @@ const entryText = (round: RoundNum, type: string): string => `the entry ${showTe
 
 export const differenceText = ({ round, type, what }: Difference): string => `${entryText(round, type)} now ${what}`;
 
-/** The advice for a refused start. A clean stop with the old code leaves no entries to replay, but does not help if `thaw` loses data. */
+/**
+ * The advice on how to recover from a refused start, by the cause of the refusal. If the replay differs (`replay`), a clean stop with the old code
+ * helps, because it leaves no entries to replay. If `thaw` loses data (`thaw`), a clean stop does not help.
+ */
 export const wayBack = {
   replay: 'Start the former code and end it with stop()',
   thaw: 'Start the former code, and keep it even after a stop(), or let thaw read the stored form',

@@ -35,7 +35,10 @@ import { past, present } from './trial-environment.ts';
 import { digestOf, idDigestOf, resultDigestOf } from './value-digest.ts';
 import { fieldsOf, hasNoLeafOf, kindOf } from './value-leaves.ts';
 
-/** No early snapshot is taken if the last snapshot, including locks and maps, was larger than this. Regular snapshots continue. */
+/**
+ * The guard normally stores a snapshot as soon as the log goes quiet. It skips that early snapshot if the last snapshot, including locks and maps,
+ * had more than this many bytes. Regular snapshots continue.
+ */
 const earlyBytesMax = 1024 * 1024;
 
 /** A state with maps, which records the jobs that its handlers plan. An older `@paxakos/coordination` lacks `handlerJobs`. */
@@ -53,7 +56,7 @@ export interface GuardParts {
   readonly initial: unknown;
   /** True if the state comes from `defineMember`. */
   readonly isDefined: boolean;
-  /** The stored snapshot; zeros if there is none. */
+  /** The round and the size of the snapshot in the storage. Both are 0 if there is no snapshot. */
   readonly stored: { readonly round: RoundNum; readonly bytesLength: number };
 }
 
@@ -76,7 +79,7 @@ export class EditGuard {
   /** True if the previous run in this directory had different code. False if there is no journal to compare with. */
   readonly #isEdited: boolean;
   readonly #formerSamples: readonly Sample[];
-  /** The encoded initial state, if it is small, and its kind. */
+  /** `#initial` is the encoded initial state, or `undefined` if that state is large. `#kind` names its type, such as "a number" or "an array". */
   readonly #initial: Uint8Array | undefined;
   readonly #kind: string;
   #host: DecorationHost | undefined;
@@ -117,11 +120,12 @@ export class EditGuard {
   async open({ hasBackup, hasPeers }: { readonly hasBackup: boolean; readonly hasPeers: boolean }): Promise<void> {
     const { copies, directory, storage, stored } = this.#parts;
     const samples = hasPeers ? this.#formerSamples : [];
-    // Skip the trial for a restored node without a snapshot, because its log starts from the backup and not from the initial state.
+    // Skip the trial replay if the code is unchanged. Also skip it for a node that was restored from a backup and has no snapshot yet: the trial
+    // would start from the initial state, but that node's log starts from the backup.
     if (!this.#isEdited || (hasBackup && stored.bytesLength === 0)) return;
     if (this.#journal.outcomes.length + samples.length === 0) return;
-    // A state may keep its data in module variables. Compare the thawed initial state before and after the trials, to verify that they
-    // leave nothing behind there.
+    // The trials below apply entries to copies of the state. If the state keeps its data in module variables, a copy could change the real data. To
+    // detect that, thaw the initial state before and after the trials, and compare the two results.
     const rewound = (): string | undefined => past(() => copies.freeze(this.#rewind() as AnyState)?.join());
     const before = rewound();
     const found = await rehearseLog(copies, storage, this.#journal);
@@ -140,7 +144,10 @@ export class EditGuard {
     return this.#rewound;
   }
 
-  /** Refuses the start, unless `PAXAKOS_ACCEPT_EDIT` is set to this round. Because it names a round, a forgotten variable accepts no later edit. */
+  /**
+   * Throws to refuse the start, unless the operator has set `PAXAKOS_ACCEPT_EDIT` to this round. The variable must name the round, so that it does
+   * not also accept later edits if the operator forgets to remove it.
+   */
   #refuse(round: RoundNum, problem: string, way: string, cause?: unknown): void {
     if (this.#findings.has('accepted')) return;
     if (cleanSetting(process.env[consentVariable] ?? '') !== String(round))
@@ -151,8 +158,8 @@ export class EditGuard {
   /** Creates the node's state. It must be the last state that `create` or `thaw` returns, because the program may keep a reference to that one. */
   create(): AnyState {
     const { copies, first } = this.#parts;
-    // After a handler has thrown, a backup replays the log on a new state. Prefer a thawed copy, because the states from `create` may
-    // share an object that the entries have already modified.
+    // After a handler has thrown, taking a backup replays the log on a new state. Prefer a thawed copy of the initial state for that replay, because
+    // all states from `create` may share an object that the entries have already modified.
     if (this.#hasThrown) return this.#rewind() ?? copies.factory.create();
     const state = copies.factory.create();
     // This `create` returns the same object every time, so it resets nothing. If a trial has thawed a fresh copy, use that copy.
@@ -162,7 +169,10 @@ export class EditGuard {
     return present(() => copies.factory.create());
   }
 
-  /** Thaws the node's state, and records what `thaw` has lost or converted. It thaws again only if the result differs from the stored value. */
+  /**
+   * Thaws the node's state, and records which stored values the application's `thaw` has lost or converted. Finding those values takes further calls
+   * of `thaw`, so it is done only if the thawed state differs from the stored one.
+   */
   thaw(frozen: unknown): AnyState {
     const { code, copies: whole, initial } = this.#parts;
     const { former } = this.#journal;
@@ -172,13 +182,14 @@ export class EditGuard {
     const isForeign = !isStarting || former?.code !== code;
     const renamed = isForeign && !wholeBytes ? attempt(() => tryRenamedFields(copies, stored, initial)) : undefined;
     const result = whole.factory.thaw(frozen);
-    // An asynchronous `freeze` leaves nothing to compare.
+    // If the application's `freeze` is asynchronous, skip the checks: they need the frozen state at once, to compare it with the stored one.
     if (isThenable(initial)) return result;
     return afterThaw(result, (thawed) => {
       let state = thawed;
       this.#canThaw = true;
       this.#thawChange = renamed;
-      // A trial cannot wait for an asynchronous `thaw`.
+      // The exact check below thaws copies of the state, and cannot wait for a promise. For a large state or an asynchronous `thaw`, only compare
+      // this one result with the stored value.
       if (wholeBytes === undefined || bytes === undefined || isThenable(result)) {
         if (isForeign) this.#thawChange ??= attempt(() => compareLargeThaw(stored, formOf(state)));
       } else if (!isDeepStrictEqual(whole.freeze(state), wholeBytes)) {
@@ -186,7 +197,8 @@ export class EditGuard {
         state = present(() => whole.thaw(wholeBytes));
       }
       const form = this.#thawChange && attempt(() => formOf(state));
-      // An initial state with a timestamp never equals an earlier one. So also count the result as blank if it has none of the stored values.
+      // Detect a `thaw` that has ignored the stored data: its result equals the initial state, or has none of the stored values. The second test is
+      // needed because an initial state that contains a timestamp never equals an earlier initial state.
       this.#isThawedBlank =
         form !== undefined &&
         (isDeepStrictEqual(
@@ -194,8 +206,9 @@ export class EditGuard {
           this.#initial ?? null,
         ) ||
           hasNoLeafOf(form, stored));
-      // Check the kind (number, array, object) only if the kind of the initial state may have changed, because entries can change it
-      // legitimately. Skip the check after a version switch, where the initial state belongs to an earlier version.
+      // Compare the kind of the stored state (number, array, object) with that of the initial state, but only if an edit may have changed the
+      // initial kind, because entries can change the kind legitimately. Skip this after a switch to a new `version` of the member definition,
+      // because the initial state then belongs to an earlier version.
       const isOtherKind = former === undefined ? isStarting : former.kind !== this.#kind;
       if (isOtherKind && stored === frozen) this.#thawChange ??= misreadKind(frozen, this.#kind);
       return state;
@@ -212,8 +225,8 @@ export class EditGuard {
       outcome = state.apply(entry as never, context);
     } catch (error) {
       this.#hasThrown = true;
-      // A handler has thrown, so the code needs a fix and cannot stop cleanly first. Drop the samples, so that the fixed code only has to
-      // reproduce the recorded outcomes.
+      // A handler has thrown, so the code needs a fix, and cannot stop cleanly before that edit. Drop the samples, which record whole states before
+      // and after an entry, so that the fixed code only has to reproduce the recorded outcomes.
       if (!isPaxakosError(error, 'PAXAKOS_UNKNOWN_ENTRY')) this.#journal.dropSamples();
       throw error;
     }
@@ -227,7 +240,10 @@ export class EditGuard {
     return outcome;
   }
 
-  /** Runs after the replay, and before the node changes a file. */
+  /**
+   * Reports what the checks have found, and starts the journal and the early snapshots once the node is initialised. It runs after the replay of the
+   * log, and before the node changes a file.
+   */
   async install(host: DecorationHost): Promise<void> {
     const journal = this.#journal;
     this.#isNewDirectory = host.node.clusterId === undefined;
@@ -236,7 +252,7 @@ export class EditGuard {
     if (this.#isNewDirectory) journal.reset(0);
     await this.#keepFormerState();
     if (this.#ruleChange !== undefined && host.node.members.all.length > 1) this.#report(changedRule(this.#ruleChange));
-    // After an edit, drop the old samples that the snapshot covers, because they record behaviour that may have changed.
+    // After an edit, drop the previous run's samples up to the round of the snapshot. They record how the old code behaved, which may have changed.
     if (this.#isEdited)
       for (const { round } of this.#formerSamples) if (round <= this.#parts.stored.round) journal.samples.delete(round);
     this.#host = host;
@@ -253,7 +269,8 @@ export class EditGuard {
   }
 
   /**
-   * Returns true if an early snapshot is cheap and safe. If the code is suspect, the log is needed for recovery, and a snapshot would replace it.
+   * Returns true if it is cheap and safe to store a snapshot ahead of the regular ones. It is not safe if a check has found different results:
+   * recovery then needs the log, and a snapshot would replace the log.
    */
   #wantsSnapshot(): boolean {
     const isSuspect = this.#findings.has('replay') || this.#findings.has('rule');
@@ -322,12 +339,13 @@ export class EditGuard {
     this.#journal.dropThrough(round);
   }
 
-  /** Runs all trials, and resolves to all findings. Only for a node on a copy of the data. */
+  /** Runs all checks of the code, and resolves to the problems found. Call it only on a node that runs on a copy of the data directory. */
   async examine(): Promise<readonly EditFinding[]> {
     const found = await rehearseSamples(this.#parts.copies, this.#formerSamples);
     if (found !== undefined) this.#report(changedRule(found));
     this.#tryFreeze(this.#formerSamples);
-    // The old code may still be running, and will store a snapshot in its own format when it stops. So try to thaw its latest sample too.
+    // The old code may still be running on the real directory, and will store a snapshot in its own format when it stops. So also try to thaw the
+    // latest state that the old code has recorded in a sample.
     const last = this.#formerSamples.at(-1);
     if (last !== undefined && last.round > this.#parts.stored.round && !this.#findings.has('lost')) {
       await Promise.resolve(this.thaw(this.#parts.copies.decode(last.after)));

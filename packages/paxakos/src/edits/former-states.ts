@@ -7,10 +7,13 @@ import { files, shareFile } from '@paxakos/storage-fs/shared';
 /** Whether `thaw` has lost a part of the snapshot, or has only converted it. */
 type Kind = 'lost' | 'converted';
 
-/** The number of oldest backups to keep in addition to the newest. After a loss, only the first has the data, and each restart may add one. */
+/**
+ * The number of oldest backups to keep in addition to the newest one. After a loss, only the first backup still has the lost values, and
+ * each restart may add another backup.
+ */
 const oldestKept: Readonly<Record<Kind, number>> = { lost: 2, converted: 0 };
 
-/** Resolves to the paths of the files, the oldest first. */
+/** Resolves to the paths of the backup files of this kind, the oldest first. */
 export async function formerStates(directory: string, kind: Kind): Promise<string[]> {
   const pattern = new RegExp(`^${kind}-state-(\\d+)\\.backup$`);
   const roundOf = (name: string): number => Number(pattern.exec(name)?.[1]);

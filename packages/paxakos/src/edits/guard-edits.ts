@@ -23,7 +23,7 @@ export interface GuardOptions
   extends Partial<Pick<NodeOptions<AnyState>, 'id' | 'clock' | 'codec' | 'members' | 'starting'>> {
   readonly logger: LoggerOption;
   readonly member: DefinedMember | undefined;
-  /** The files that have started the node. */
+  /** The source files on the call stack of `startNode`. The hash of the application's code starts from these files. */
   readonly callers: readonly string[];
 }
 
@@ -31,7 +31,7 @@ export interface GuardOptions
 export interface GuardedParts {
   readonly own: StateFactory<AnyState, never> | undefined;
   readonly storage: Storage | false | undefined;
-  /** Must be installed last: the guard writes files, and a start that another decoration refuses must not change any file. */
+  /** The guard's decoration. It must be installed last, because it writes files, and no file may change if another decoration refuses the start. */
   readonly decorations: readonly never[];
   /** Wraps the `state` option of the node. `isCombined` is true if that state contains locks or maps as well as the application's state. */
   observed(this: void, whole: Factory, isCombined: boolean): Factory;
@@ -47,7 +47,7 @@ function digestOfCode(plain: object, { member, callers }: GuardOptions): string 
   return loadedDigest(factory, files);
 }
 
-/** `storage` must come from `fsStorage`. */
+/** Wraps a state factory and a storage, so that an `EditGuard` checks each start for edited code. `storage` must come from `fsStorage`. */
 export function guardEdits(factory: Factory, storage: Storage, options: GuardOptions): GuardedParts {
   const { clock = systemClock, codec = jsonCodec, member, members, starting } = options;
   const first = attempt(() => present(() => factory.create()));
@@ -88,7 +88,7 @@ export function guardEdits(factory: Factory, storage: Storage, options: GuardOpt
   };
   const saveSnapshot: Storage['saveSnapshot'] = async (snapshot, cluster) => {
     await storage.saveSnapshot(snapshot, cluster);
-    // The storage may be closing.
+    // Ignore an error in reading the new snapshot back, because the storage may be closing.
     const stored = await storedNow().catch(() => {});
     if (stored) guard?.stored(stored.round, stored.bytesLength);
   };
@@ -121,8 +121,8 @@ export function guardEdits(factory: Factory, storage: Storage, options: GuardOpt
 }
 
 /**
- * Delays the result of `append` by two microtasks, until the entry is applied and recorded in the journal. Otherwise the caller could
- * exit the process before that. This patches the node, because a wrapper from `aroundAppend` would validate each entry a second time.
+ * Patches `node.append` to resolve two microtasks later, once the entry is applied and recorded in the journal. Otherwise, the caller could exit the
+ * process before the outcome is recorded. The hook `aroundAppend` is not used for this, because it would validate each entry a second time.
  */
 function equipped(node: PaxakosNode): PaxakosNode {
   const early = node.append.bind(node);

@@ -14,7 +14,7 @@ export interface JournalHead {
   readonly fields: readonly string[];
   /** The kind of the initial state, such as `a number`. */
   readonly kind: string;
-  /** The outcomes begin after this round, and have no gap. */
+  /** The file has the outcomes of the application's entries after this round, without a gap. */
   readonly after: RoundNum;
 }
 
@@ -25,7 +25,7 @@ export interface Sample extends StoredEntry {
   readonly after: Uint8Array;
 }
 
-/** Each entry has this many numbers in a list of outcomes: its round, the digest of its id, and that of its outcome. */
+/** A list of outcomes is a flat array with this many numbers per entry: the round, the digest of the entry's id, and the digest of its outcome. */
 export const outcomeWidth = 3;
 
 export interface JournalContent {
@@ -64,7 +64,7 @@ function* valuesIn(text: string): Generator<object | string> {
   }
 }
 
-/** Returns `undefined` if the text has no head of this version. */
+/** Parses the text of a journal file. Returns `undefined` if its first line is not a header of version 1. */
 export function parseJournal(text: string): JournalContent | undefined {
   const values = valuesIn(text);
   const head = values.next().value as JournalHead | undefined;

@@ -17,8 +17,8 @@ import { attempt } from './state-copies.ts';
 /** The maximum number of outcomes after a snapshot. At this limit, the journal is cleared, and is useless until the next snapshot. */
 const outcomesMax = 2_000_000;
 /**
- * Limits on the samples. Beyond them, the oldest sample of the most frequent entry type is evicted. A new sample also replaces an older
- * one with the same payload and outcome.
+ * Limits on the number and the total size of the samples (entries recorded with the state before and after). Beyond a limit, the oldest sample of
+ * the most frequent entry type is evicted. A new sample also replaces an older one with the same payload and outcome.
  */
 const samplesMax = 64;
 const sampleBytesMax = 512 * 1024;
@@ -52,7 +52,7 @@ export class Journal {
   #isWriting = false;
   #file: number | undefined;
 
-  /** Reads the file, and changes nothing. `head.after` is the round of the stored snapshot. */
+  /** Loads the journal file of the previous run, without changing that file. `head.after` is the round of the stored snapshot. */
   constructor(directory: string, head: JournalHead, onError: (error: unknown) => void) {
     this.#path = join(directory, journalName);
     this.#head = head;
@@ -134,7 +134,7 @@ export class Journal {
     this.#rewrite();
   }
 
-  /** Writes the file from now on. */
+  /** Rewrites the journal file, and keeps it up to date from now on. Before this call, the journal changes only in memory. */
   begin(): void {
     this.#isWriting = true;
     this.#rewrite();

@@ -1,6 +1,6 @@
-// Replays the log on a copy of the state before the node starts. Checking the node's own replay would not be enough. Commit records are
-// stored up to 50 ms late, so that replay can miss the last acknowledged entries. The node applies those only after it has written to its
-// log.
+// Replays the log on a copy of the state before the node starts. Checking the node's own replay at startup would not be enough. The record that an
+// entry is committed is stored up to 50 ms late, so that replay can miss the last acknowledged entries. The node applies those entries only after it
+// has written to its log, when it is too late to refuse the start.
 import type { AnyState, RoundNum, Storage, StoredSnapshot } from '@paxakos/core';
 import type { Entry } from '@paxakos/core/contracts';
 import { decodeRecord, openSnapshot, payloadOf, thawState, typeOf } from '@paxakos/core/formats';
@@ -10,7 +10,7 @@ import { type Difference, type Origin, rehearse, type Step } from './rehearsal.t
 import { attempt, type StateCopies } from './state-copies.ts';
 import { idDigestOf } from './value-digest.ts';
 
-/** Resolves to the first entry of the journal that the code treats differently. Changes no file. */
+/** Replays the log on a copy of the state. Resolves to the first entry whose result differs from the one in the journal. Changes no file. */
 export async function rehearseLog(
   copies: StateCopies,
   storage: Storage,
@@ -29,7 +29,7 @@ export async function rehearseLog(
   try {
     return await rehearse(copies, origin, await stepsOf(journal, entriesOf(storage, snapshot)));
   } catch {
-    // The node reports a damaged file, or a state that cannot be thawed, when it starts.
+    // Report no difference if a file is damaged or the state cannot be thawed. The node reports these errors itself when it starts.
     return undefined;
   } finally {
     rewind();
@@ -53,7 +53,7 @@ async function* entriesOf(
 ): AsyncGenerator<readonly EntryAtRound[]> {
   if (snapshot !== undefined) {
     const { image, parts } = await openSnapshot(snapshot.read());
-    // The file is closed only once all parts are read.
+    // Read all parts, although they are not needed, because the snapshot file is closed only after its last part is read.
     for await (const _ of parts);
     yield [...image.accepted, ...image.committed];
   }

@@ -1,13 +1,16 @@
 import type { AnyState } from '@paxakos/core';
 import { StateCopies } from './state-copies.ts';
 
-/** The type of the entry that switches the version of a state. From then on, this key marks a wrapper around the frozen state. */
+/**
+ * The type of the log entry that switches the state to a new version. After such a switch, the frozen state is stored inside a wrapper
+ * object, which has this string as a key.
+ */
 export const versionKey = 'paxakos/version';
 
 /** A frozen state without its version wrapper, as the application's `thaw` and `freeze` see it. */
 interface OwnForm {
   readonly stored: unknown;
-  /** These copies can only be thawed and frozen. */
+  /** Makes copies of the state without the wrapper. These copies support only `thaw` and `freeze`, and cannot apply entries. */
   readonly copies: StateCopies;
   formOf(this: void, state: AnyState): unknown;
 }

@@ -20,7 +20,7 @@ export interface Difference {
   readonly cause?: unknown;
 }
 
-/** Resolves to a function that creates the state before the first step. Each call gets a separate copy of the data. */
+/** Resolves to a function that creates the state from which a trial replay starts. Each call of an `Origin` gets its own copy of the data. */
 export type Origin = () => Promise<() => AnyState>;
 
 /**

@@ -3,10 +3,10 @@ import { bytesOf } from './journal.ts';
 import type { Sample } from './journal-format.ts';
 import type { StateCopies } from './state-copies.ts';
 
-/** A token bucket limits the bytes that sampling encodes. These are its capacity and its refill rate. */
+/** A token bucket limits the bytes that sampling encodes. These are its capacity in bytes, and its refill rate in bytes per millisecond. */
 const budgetBytesMax = 512 * 1024;
 const budgetBytesPerMs = 16;
-/** The minimum cost of a sample. A tiny state thus gets a burst of 64 samples, and then two per second. */
+/** Each sample takes at least this many bytes from the token bucket. A tiny state thus gets a burst of 64 samples, and then two per second. */
 const sampleBytesMin = 8 * 1024;
 
 /** Records some entries together with the frozen state before and after them. It is rate-limited, and stops if the state is large. */
@@ -24,7 +24,10 @@ export class Sampler {
     this.#clock = clock;
   }
 
-  /** If the budget allows, returns a function that completes the sample once the entry is applied. */
+  /**
+   * Starts a sample by freezing the state before `entry` is applied. Returns a function that completes the sample afterwards, or `undefined` if the
+   * rate limit or the size of the state allows no sample.
+   */
   begin(
     state: AnyState,
     entry: AnyLogEntry,

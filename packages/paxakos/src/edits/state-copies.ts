@@ -3,7 +3,7 @@ import type { AnyLogEntry, AnyState, Codec, RoundNum, StateFactory } from '@paxa
 import { isSmallValue, syncResult } from '@paxakos/core/plugin-kit';
 import { resultDigestOf } from './value-digest.ts';
 
-/** An entry whose fields are encoded, because a handler may change the object that it gets. */
+/** A recorded entry. Its fields are kept encoded in `payload`, because a handler may modify the entry object that it receives. */
 export interface StoredEntry {
   readonly round: RoundNum;
   readonly id: string;
@@ -35,7 +35,7 @@ export class StateCopies {
     this.codec = codec;
   }
 
-  /** Returns `undefined` if the value is large, or if the codec refuses it. */
+  /** Encodes a value with the codec. Returns `undefined` if the value is large, or if the codec refuses it. */
   encode(value: unknown): Uint8Array | undefined {
     return attempt(() => (isSmallValue(value) ? new Uint8Array(this.codec.encode(value)) : undefined));
   }
@@ -62,7 +62,7 @@ export class StateCopies {
     return this.thawValue(this.decode(bytes));
   }
 
-  /** Throws if `thaw` is asynchronous, which ends the trial. */
+  /** Thaws a copy of the state. Throws if the application's `thaw` is asynchronous, because a trial on a copy cannot wait for it. */
   thawValue(frozen: unknown): AnyState {
     return syncResult('thaw', this.factory.thaw(frozen));
   }

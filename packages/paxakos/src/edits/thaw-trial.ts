@@ -15,11 +15,14 @@ import {
 
 /** How the thawed state differs from the stored one. If nothing is lost, `thaw` has converted it. */
 export interface ThawChange {
-  /** One example for each path pattern whose values are lost. */
+  /** The stored values that `thaw` has lost, with one example for each path pattern, such as `.orders.*.cents`. */
   readonly lost: readonly Leaf[];
 }
 
-/** Limits on the differing values that are examined: the values per path pattern, and the number of patterns. */
+/**
+ * Of the values that differ after `thaw`, examine at most `leavesPerPattern` for each path pattern (such as `.orders.*.cents`),
+ * and at most `patternsMax` patterns.
+ */
 const leavesPerPattern = 3;
 const patternsMax = 32;
 /** For a large state, compare only this many items of each collection, and this many values in total. */
@@ -67,7 +70,10 @@ export function trySmallThaw(copies: StateCopies, bytes: Uint8Array): ThawChange
   return { lost: byPattern(suspects).flatMap((leaves) => (leaves.every(isIgnored) ? leaves.slice(0, 1) : [])) };
 }
 
-/** Checks a large state, which is thawed only once. A value counts as lost if it appears nowhere in the result, and the result has shrunk. */
+/**
+ * Finds the stored values that `thaw` has lost in a state that is too large to thaw repeatedly. A value counts as lost if it appears nowhere in
+ * `result`, and `result` has fewer values than `stored`.
+ */
 export function compareLargeThaw(stored: unknown, result: unknown): ThawChange | undefined {
   const changed: Leaf[] = [];
   let left = largeLeavesMax;

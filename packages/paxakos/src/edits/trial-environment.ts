@@ -1,4 +1,5 @@
-// Runs the application's code with a fake clock and fake random numbers. If a result depends on them, a difference does not prove an edit.
+// Runs the application's code with a fake clock and fake random numbers. This reveals results that depend on the time or on chance. Such a result
+// can differ from the recorded one without any edit of the code.
 
 /** Runs synchronous work while some globals are replaced. */
 export type TrialEnvironment = <Result>(work: () => Result) => Result;
@@ -29,7 +30,7 @@ function artificial(firstMs: number, stepMs: number, random: number): TrialEnvir
     const date = new Proxy(Date, {
       construct: (real, given, target) => Reflect.construct(real, given.length === 0 ? [now()] : given, target),
     });
-    // Only the first random numbers are extreme. Later ones vary, because a handler may loop until it gets an unused number.
+    // The first random numbers are close to the extreme value `random`. Later ones vary, because a handler may loop until it gets an unused number.
     let draws = 0;
     const draw = (): number => Math.abs(random - (((draws++) ** 3 * 1e-6 * Math.SQRT2) % 1));
     const clocks: Replacement[] = [

@@ -1,4 +1,4 @@
-/** A value with more parts than this gets the digest 0. That bounds the cost per append, and also stops at cyclic references. */
+/** A value that consists of more than this many nested values gets the digest 0. That bounds the cost per append, and ends cyclic references. */
 const partsMax = 1_024;
 /** Of a string or a byte array, only the length and the first 1,024 characters or bytes are hashed. */
 const unitsMax = 1_024;
@@ -14,12 +14,12 @@ export function digestOf(value: unknown): number {
     const digest = ofValue(value);
     return partsLeft < 0 ? 0 : digest;
   } catch {
-    // A getter has thrown.
+    // A getter of the value has thrown, so the value cannot be hashed.
     return 0;
   }
 }
 
-/** Returns the digest of an outcome, and of the handler's calls of `plan` and `cancel`. Without calls, it is that of the outcome. */
+/** Returns one digest for a handler's outcome and for its calls of `plan` and `cancel`. Without such calls, it equals `digestOf(outcome)`. */
 export function resultDigestOf(outcome: unknown, jobCalls: readonly unknown[] | undefined): number {
   let digest = digestOf(outcome);
   if (jobCalls !== undefined) for (const call of jobCalls) digest = mixed(digest, digestOf(call));
@@ -49,7 +49,7 @@ function ofValue(value: unknown): number {
   partsLeft -= 1;
   if (typeof value === 'string') return ofText(value);
   if (typeof value === 'object' && value !== null) return ofObject(value);
-  // A minifier changes the text of a function.
+  // Give all functions the same digest. Their source text cannot be used, because a minifier changes it.
   if (typeof value === 'function') return 1;
   if (typeof value !== 'number' || Number.isNaN(value)) return ~ofText(String(value));
   float[0] = value + 0;

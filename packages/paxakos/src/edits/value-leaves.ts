@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 /** The keys and indexes that lead to a value. */
 export type Path = readonly unknown[];
 
-/** A value that contains no others. */
+/** A value of the state that contains no other values, such as a number or a string, together with its path. */
 export interface Leaf {
   readonly path: Path;
   /** The path as a text, with `*` for each item of a collection, such as `.orders.*.cents`. */
@@ -12,7 +12,7 @@ export interface Leaf {
   readonly value: unknown;
 }
 
-/** An object with more keys counts as a collection. */
+/** An object with more than this many keys is treated as a collection of items, and not as a record with named fields. */
 const fieldsMax = 32;
 
 type AnyMap = Map<unknown, unknown> & { freeze?(): unknown };
@@ -70,14 +70,14 @@ export function valueAt(value: unknown, path: Path): unknown {
 export const hasLeaf = (value: unknown, leaf: Leaf): boolean =>
   isDeepStrictEqual(valueAt(value, leaf.path), leaf.value);
 
-/** Returns true if both have the same leaves. */
+/** Returns true if `one` and `other` have equal leaf values at the same paths. */
 export function isSame(one: unknown, other: unknown): boolean {
   const covers = (outer: unknown, inner: unknown): boolean =>
     [...leavesOf(inner)].every((leaf) => hasLeaf(outer, leaf));
   return covers(one, other) && covers(other, one);
 }
 
-/** Returns a copy that has `leaf` at `path`, or nothing if `leaf` is `undefined`. */
+/** Returns a copy of `value` in which the item at `path` is replaced with `leaf`. If `leaf` is `undefined`, the item is removed instead. */
 export function withLeaf(value: unknown, path: Path, leaf: unknown): unknown {
   if (path.length === 0) return leaf;
   const [key, ...rest] = path;

@@ -28,10 +28,13 @@ export interface ClusterOfMember extends ClusterOfClient {
   readonly formatVersionMax?: number;
 }
 
-/** If any of these is set, the process belongs to a cluster. It must not fall back to running alone, or it would grant each lock a second time. */
+/**
+ * If the variable for any of these flags is set, such as `PAXAKOS_ID` for `--id`, the process belongs to a cluster. It must then not fall back to
+ * running alone, or it would grant locks that the cluster grants too.
+ */
 const clusterFlags = ['--id', '--members', '--bus', '--bus-file', '--address', '--service', '--replicas', '--cluster'];
 
-/** Matches `tcp://host:port`, where a member listens, without the parameters. */
+/** Matches the start of a bus address of the form `tcp://host:port`, at which a member listens. The match excludes the query parameters. */
 const listening = /^tcp:\/\/[^@?]*(?=\?|$)/i;
 
 const busForms = 'a bus such as nats://host:4222, redis://host:6379 or tcp://a@host:7000,b@host:7000';
@@ -89,7 +92,8 @@ function ofClient(source: SettingSource): ClusterOfClient {
     /^tcp:\/\//i.test(address) ? `${encodeURIComponent(id)}@${address.slice('tcp://'.length).replace(/\/$/, '')}` : [],
   );
   const list = listed.length === 0 ? undefined : `tcp://${listed.join()}`;
-  // Replace the member's listen address with the member list, so that the client binds no port. Keep the parameters, which contain the keys.
+  // Replace the member's listen address with the member list, so that the client binds no port. Keep the query parameters of the address, because
+  // they contain the keys that secure the connections.
   const transport = checkedBus(source, bus, list).replace(listening, (own) => list ?? own);
   return { members, transport, ...clusterNameOf(source) };
 }

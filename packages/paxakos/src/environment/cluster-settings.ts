@@ -11,7 +11,7 @@ export interface ClusterSettings {
   readonly cluster?: string;
   readonly formatVersionMax?: number;
   readonly bus: Setting | undefined;
-  /** The TCP bus that follows from the address of the member. */
+  /** The bus address to use if `bus` is not set: the TCP address at which this member listens, if it has one. */
   readonly busDefault: string | undefined;
 }
 
@@ -88,7 +88,10 @@ function listedIdentity(source: SettingSource): Identity {
   };
 }
 
-/** A StatefulSet calls its pods NAME-0, NAME-1 and so on, and its headless Service gives each the DNS name POD.SERVICE. */
+/**
+ * Derives the id, the address and the founders of a member that runs in a pod of a Kubernetes StatefulSet. A StatefulSet calls its pods NAME-0,
+ * NAME-1 and so on, and its headless Service gives each pod the DNS name POD.SERVICE.
+ */
 function podIdentity(source: SettingSource, service: Setting, host: string): Identity {
   const list = source.get('--members');
   if (list !== undefined) throw bothSet(list, service);
@@ -103,7 +106,7 @@ function podIdentity(source: SettingSource, service: Setting, host: string): Ide
     id,
     members: podsOf(source, name, read),
     address: source.get('--address')?.text ?? podAddressOf(id, read),
-    // The name of a pod may not resolve yet, or may still have its former address.
+    // Listen on all interfaces, and not on the pod's DNS name. That name may not resolve yet, or may still point to the pod's former IP address.
     busDefault: `tcp://0.0.0.0:${read.port}`,
   };
 }
@@ -129,7 +132,8 @@ export function contactsOf(source: SettingSource, ownNames: () => readonly strin
   const setting = source.get('--service');
   if (setting === undefined || source.get('--members') !== undefined) return foundersOf(source);
   const service = serviceOf(setting);
-  // A host name such as worker-0 may belong to any StatefulSet. Only a DNS name in the domain of the Service proves that this pod is a member.
+  // Find out whether this client runs in a pod of the members' own StatefulSet, whose name it can then take from the pod. A host name such as
+  // worker-0 is not enough, because it may belong to any StatefulSet. Only a DNS name in the domain of the Service proves it.
   const domain = `${service.host.toLowerCase().replace(/\.$/, '')}.`;
   const isBelow = (name: string): boolean => `${name}.`.startsWith(domain, name.indexOf('.') + 1);
   const pod =
@@ -137,7 +141,8 @@ export function contactsOf(source: SettingSource, ownNames: () => readonly strin
     ownNames()
       .find((name) => name.includes('.') && isBelow(name))
       ?.split('.')[0];
-  // Accept at most four digits as an ordinal, because the pods of a Deployment have a suffix of five characters, which may all be digits.
+  // Strip the ordinal from the pod's name to get the name of the StatefulSet. Accept at most four digits, because the pods of a Deployment have a
+  // random suffix of five characters, which may all be digits.
   const [, name = domain.slice(0, domain.indexOf('.'))] = /^(.+)-\d{1,4}$/.exec(pod ?? '') ?? [];
   return podsOf(source, name, service);
 }

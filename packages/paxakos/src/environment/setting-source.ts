@@ -11,10 +11,13 @@ export interface Setting {
   readonly text: string;
 }
 
-/** Returns the variable of a flag. `--admin-port` has `PAXAKOS_ADMIN_PORT`. */
+/** Returns the name of the environment variable for a flag, such as `PAXAKOS_ADMIN_PORT` for `--admin-port`. */
 const variableOf = (flag: string): string => `PAXAKOS_${flag.slice(2).replaceAll('-', '_').toUpperCase()}`;
 
-/** Reads each setting from its flag, or else from its variable. Without `flags`, the errors name only variables. */
+/**
+ * Reads each setting from its command-line flag, or else from its environment variable. If the constructor gets no `flags`,
+ * error messages name only the variables.
+ */
 export class SettingSource {
   readonly #environment: Environment;
   readonly #flags: Environment | undefined;
@@ -24,12 +27,12 @@ export class SettingSource {
     this.#flags = flags;
   }
 
-  /** An empty variable counts as absent. */
+  /** Returns the value of a flag, or else that of its environment variable. An empty variable counts as absent. */
   get(flag: string): Setting | undefined {
     const given = this.#flags?.[flag];
     if (given !== undefined) return { name: flag, text: given };
     const name = variableOf(flag);
-    // A library that validates the environment may have turned a value into a number or an array.
+    // Convert the value to a string, because a library that validates the environment may have turned it into a number or an array.
     const text = cleanSetting(String(this.#environment[name] ?? ''));
     return text === '' ? undefined : { name, text };
   }
@@ -51,7 +54,7 @@ export class SettingSource {
     );
   }
 
-  /** Returns the name under which the user would give a setting. */
+  /** Returns the name of a setting for a message: the flag on the command line, and otherwise the environment variable. */
   nameOf(flag: string): string {
     return this.#flags === undefined ? variableOf(flag) : flag;
   }

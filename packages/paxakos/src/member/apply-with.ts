@@ -25,8 +25,8 @@ export function applyWith<E extends AnyLogEntry, Change = unknown>(
   handlers: ApplyHandlers<E, Change, HandlerContext<Change>>,
 ): TestableApply<E, Change, HandlerContext<Change>> {
   const inner = applyOfCore(handlers as unknown as ApplyHandlers<E, Change>);
-  // Only unit tests pass a partial context, and they get no-op `plan` and `cancel`. A real context stays as it is, so that `plan` fails
-  // on a node that cannot store jobs.
+  // A context without `setConcurrency` can only come from a unit test, so give it a `plan` and a `cancel` that do nothing. Pass a real context on
+  // unchanged, so that `plan` fails on a node that cannot store jobs.
   const apply = (entry: E, context?: HandlerContext<Change>): OutcomeOf<E> =>
     inner(entry, context?.setConcurrency ? context : ({ plan: ignore, cancel: ignore, ...context } as never));
   return Object.assign(apply, { entryTypes: inner.entryTypes }) as never;

@@ -18,7 +18,7 @@ export function aroundAuthorize(
   return { ...features, clients: { ...clients, authorize } };
 }
 
-/** Lets `authorize` see the application's own part of a state with locks or maps. */
+/** Returns the features with `authorize` wrapped, so that it receives only the application's state, and not the combined state with locks and maps. */
 export function withOwnState(features: Features): Features {
   return (
     aroundAuthorize(features, (given) => (request, explain, state) => given(request, explain, Object(state).own)) ??
@@ -27,8 +27,8 @@ export function withOwnState(features: Features): Features {
 }
 
 /**
- * Returns true if trial copies of the state are safe. An `authorize` without a `state` parameter may instead read the last state that
- * `thaw` returned, and a trial copy must never decide about access.
+ * Returns true if the library may thaw throwaway copies of the state to test it. That is unsafe if an `authorize` has no `state` parameter: it may
+ * instead read the last state that `thaw` returned, and a throwaway copy must never decide about access.
  */
 export function mayCopyState(member: DefinedMember, features: Features): boolean {
   const defined = chainOf(member).flatMap(({ authorize }) => authorize ?? []);

@@ -7,9 +7,12 @@ import type { KeptPlace } from '@paxakos/core/plugin-kit';
  * old members are evidently staying. From then on, an append of that type waits only while no other append is queued behind it.
  */
 export class ExpiredWaits {
-  /** The types whose wait has expired. The value is true if the host lacks the whole type, and false if it may lack only a field. */
+  /**
+   * The entry types for which an append has already waited in vain. The value is true if the member does not know the type at all, and false if the
+   * member may lack only a field of it.
+   */
   readonly #types = new Map<string, boolean>();
-  /** Aborted when the next append begins, because that append is queued behind all that wait now. */
+  /** Aborted when the next append begins. The appends that are waiting for a reload then give up, because the new append is queued behind them. */
   #nextAppend: AbortController | undefined;
 
   onAppend(): void {
@@ -21,7 +24,10 @@ export class ExpiredWaits {
     this.#types.set(type, isPaxakosError(refusal, 'PAXAKOS_UNKNOWN_ENTRY'));
   }
 
-  /** If this success proves that the member was reloaded, forget the timeout, so that the next reload gets the full wait again. */
+  /**
+   * Called after a successful append. If the success proves that the member was reloaded, this forgets the earlier timeout for `type`, so that
+   * appends get the full wait again during the next reload.
+   */
   onSuccess(type: string, wasRefused: boolean): void {
     if (wasRefused || this.#types.get(type) === true) this.#types.delete(type);
   }

@@ -6,7 +6,9 @@ import { mayCopyState } from './authorize-state.ts';
 import type { DefinedMember, MemberParts } from './member-definition.ts';
 import { handledTypesOf, versionsOf } from './member-versions.ts';
 
-/** The `thaw` check is skipped for a state larger than this, because it thaws the state many times. */
+/**
+ * The check for values that `thaw` loses is skipped if the frozen state has more than this many bytes, because the check thaws the state many times.
+ */
 const trialBytesMax = 128 * 1024;
 
 /** The options of a node that concern the application's own state. */
@@ -29,7 +31,10 @@ interface OwnParts {
   guarded(this: void, factory: StateFactory<AnyState>): StateFactory<AnyState>;
 }
 
-/** Adds a check to each version that finds the values that its `thaw` would lose. A version switch cannot be undone, so it must lose none. */
+/**
+ * Adds `lostByThaw` to each version of the member, which finds the stored values that this version's `thaw` would lose. The switch to a new version
+ * cannot be undone, so it must not lose any value.
+ */
 async function withThawTrials(versions: readonly MemberVersion[], codec: Codec): Promise<readonly MemberVersion[]> {
   if (versions.length === 1) return versions;
   const [{ StateCopies }, { trySmallThaw }] = await Promise.all([
@@ -67,7 +72,7 @@ export async function loadOwn(
     below: [below, ...layers.below] as never[],
     above: [above, ...layers.above] as never[],
     highest: layers.highest as never[],
-    // `createNode` refuses a missing state.
+    // Pass a missing state factory on unwrapped, so that `createNode` refuses it.
     guarded: (factory) => factory && guarded(factory),
   };
 }

@@ -34,7 +34,8 @@ export async function memberCalls(
       async append(entry, given = {}) {
         const place = new KeptPlace();
         const options = place.options(given);
-        // An entry that was committed but skipped after a version switch has used up its ticket, so the retry needs a new ticket number.
+        // Retry if the member is too old for the entry. If the entry was committed, but skipped because of a version switch, it has used up its
+        // ticket (its sequence number among this client's appends), so the retry needs a new ticket number.
         const mayRepeat = (error: unknown): boolean => isTooOld(error) && (!isOvertaken(error) || place.renumber());
         const type = entry?.type;
         let wasRefused = false;

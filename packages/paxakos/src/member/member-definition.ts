@@ -74,7 +74,7 @@ export type MemberOption<M = MemberDefinition> = M | URL | string;
 
 type Or<Type, Fallback> = [Type] extends [never] ? Fallback : unknown extends Type ? Fallback : Type;
 
-/** The types of a definition, as a replica or a client uses them. */
+/** The types of the entries, queries, maps and recipes of a member definition, as a replica or a client uses them. */
 export interface TypesOf<M extends MemberDefinition> {
   readonly entry: Or<M[typeof typesKey]['state'], unknown> extends infer S extends AnyState ? EntryOf<S> : AnyLogEntry;
   readonly queries: Or<M[typeof typesKey]['state'], unknown> extends Queried<infer Q> ? Q : UnknownQueries;
@@ -85,7 +85,7 @@ export interface TypesOf<M extends MemberDefinition> {
     : readonly [];
 }
 
-/** A definition at run time. A bundle or a loader may have made it with another copy of this package. */
+/** A member definition with its run-time fields. It may come from another copy of this package, for example from one inside a bundle. */
 export interface DefinedMember extends MemberParts {
   /** `runThread` and the default codec from the copy of paxakos that made the definition. Only that codec recognises the module's `StateMap`s. */
   readonly [definedKey]: {

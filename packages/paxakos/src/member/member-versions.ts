@@ -16,7 +16,7 @@ export function handledTypesOf(definition: MemberParts): readonly string[] | und
 
 export function versionsOf(definition: MemberParts): readonly MemberVersion[] {
   return chainOf(definition).map(({ migrate, queries = {}, schemas = {}, state, version = 1 }) => ({
-    // Without a state, there is nothing to switch.
+    // A definition without a state always counts as version 1, because it has no state that a version switch could convert.
     version: state === undefined ? 1 : version,
     state: state as MemberVersion['state'],
     types: entryTypesOf(state),

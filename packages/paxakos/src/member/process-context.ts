@@ -1,4 +1,7 @@
-/** The process properties that a module may read while it loads. A worker thread lacks them, or would get only their later values. */
+/**
+ * The properties of the process that the member module may read while it loads. They are recorded for the member's worker thread, which would
+ * otherwise lack them, or would see only the values that they have later.
+ */
 export interface ProcessContext {
   readonly argv: readonly string[];
   readonly execArgv: readonly string[];
@@ -14,7 +17,7 @@ export interface ModuleLoad {
   readonly startedAt: number;
 }
 
-/** The loads by module URL. Like the module cache of Node.js, this map never evicts an entry. */
+/** The first load of each member module, by its URL. Like the module cache of Node.js, this map never evicts an entry. */
 export const moduleLoads: Map<string, ModuleLoad> = new Map();
 
 export function currentProcessContext(): ProcessContext {

@@ -5,7 +5,7 @@ import type { Features } from '../preset/features.ts';
 import { type DefinedMember, definedKey, isRecipe } from './member-definition.ts';
 import { chainOf } from './member-versions.ts';
 
-/** The options that a definition can also set. */
+/** The options of a node, a replica or a client that a member definition can also set. */
 interface Joinable {
   readonly maps?: object | undefined;
   readonly decorations?: readonly object[];
@@ -52,7 +52,7 @@ function authorizeOf(definition: DefinedMember, running: NonNullable<DefinedMemb
     }) ?? false;
 }
 
-/** Returns the options of a member with the parts of its definition. A second call changes nothing. */
+/** Returns the options of a node, merged with the parts of its member definition. Calling it again on its own result changes nothing. */
 export function withMember<Options extends Joinable>(
   options: Options,
   definition: DefinedMember,

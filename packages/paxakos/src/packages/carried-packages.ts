@@ -1,9 +1,12 @@
 // Lists the packages that are bundled into the tarball of `paxakos`. The packer replaces this module (`scripts/pack/carried.mjs`). In the
 // workspace, those packages are installed normally, so both tables are empty.
 
-/** A transport that does not import its driver, so that a program can be bundled without that driver. */
+/**
+ * A transport that is bundled in `paxakos`. It does not import the client library of its bus (the driver), so that a program
+ * can be bundled without that library.
+ */
 export interface CarriedAdapter {
-  /** Supplies each export of the driver that the transport uses. */
+  /** Gives the transport its driver. `exportOf` returns the export of the driver that has the given name. */
   useDriver(exportOf: (name: string) => unknown): void;
 }
 

@@ -7,7 +7,7 @@ import { requireAt } from './require-at.ts';
 export interface InstalledPackage {
   readonly folder: string;
   readonly version: string;
-  /** The version range of each `@paxakos` package that a plugin needs. Only plugins that can replace their bundled copy have this field. */
+  /** The version range of each `@paxakos` package that this package needs. Only a plugin that can replace its copy inside `paxakos` declares this. */
   readonly needs: Readonly<Record<string, string>> | undefined;
 }
 
@@ -35,7 +35,10 @@ export function folderOf(name: string, paths: readonly string[]): string | undef
   return paths.map((path) => join(path, name)).find((folder) => existsSync(join(folder, 'package.json')));
 }
 
-/** Returns `undefined` if the package is absent, or cannot be read, as under `--permission` or during an installation. */
+/**
+ * Returns the folder and the version of an installed package. Returns `undefined` if the package is absent, or cannot be read, as under
+ * `--permission` or during an installation.
+ */
 export function installedPackage(name: string, pathsOf: () => readonly string[]): InstalledPackage | undefined {
   try {
     const folder = folderOf(name, pathsOf());

@@ -8,7 +8,7 @@ import { type InstalledPackage, installedPackage, libraryModulePaths } from './i
 import { requireAt } from './require-at.ts';
 import { isInRange, isOlder } from './version-range.ts';
 
-/** Each newer package by name, with the warning for it if it cannot be used. */
+/** The installed packages that are newer than their copies in `paxakos`, by name. The value is a warning if the package cannot be used. */
 type NewerPackages = ReadonlyMap<string, string | undefined>;
 
 let found: NewerPackages | undefined;

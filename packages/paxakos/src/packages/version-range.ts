@@ -6,7 +6,7 @@ export function isOlder(version: string, other: string): boolean {
   return (differences.find((difference) => difference !== 0) ?? 0) < 0;
 }
 
-/** Supports only ranges of the form `>=0.3.0 <1.0.0`. Returns false for any other form. */
+/** Returns true if `version` is in `range`. Supports only ranges of the form `>=0.3.0 <1.0.0`, and returns false for any other form. */
 export function isInRange(version: string, range: string): boolean {
   const [, from, below] = /^>=(\S+) <(\S+)$/.exec(range) ?? [];
   return from !== undefined && below !== undefined && !isOlder(version, from) && isOlder(version, below);

@@ -1,6 +1,6 @@
 import type { AnyState, Decoration, EntryOf, Needs, ReadsState } from '@paxakos/core';
 
-/** A decoration with any API and any needs. It works with the state `S`. */
+/** A decoration in the option `decorations`, for a node with the state `S`. It may have any API, and may depend on any other decorations. */
 export interface AddedDecoration<S extends AnyState>
   extends Omit<Decoration<string, object, Needs, EntryOf<S>>, 'install'>,
     ReadsState<S> {
@@ -17,8 +17,8 @@ export type AddedApis<D extends readonly object[]> = {
 };
 
 /**
- * `unknown` if `Apis` and `D` contain every decoration that those in `D` require. Otherwise, a type that makes the compiler's message name
- * the missing ones.
+ * Checks at compile time that each decoration which the decorations `D` require is in `Apis` or in `D`. If so, this type is `unknown`. Otherwise, it
+ * is a type that makes the compiler's error message name the missing decorations.
  */
 export type NeedsMet<D extends readonly object[], Apis> = [
   Exclude<RequiredBy<D[number], Apis>, keyof Apis | NamesOf<D[number]>>,

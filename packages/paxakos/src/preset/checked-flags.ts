@@ -23,7 +23,7 @@ export function checkedFlags(
   typed: Readonly<Record<string, boolean>>,
   decorations: readonly ({ readonly name: string } | undefined)[],
 ): Readonly<Record<string, boolean>> {
-  // `createNode` refuses flags of the wrong type.
+  // Return a value that is not an object unchanged, so that `createNode` refuses it.
   if (typeof typed !== 'object' || typed === null) return typed;
   const installed = decorations.map((decoration) => decoration?.name);
   const known = new Set([...featureNames, ...optionNames, ...installed]);

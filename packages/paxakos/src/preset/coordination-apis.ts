@@ -10,13 +10,18 @@ import type { AnyState } from '@paxakos/core';
 import type { SchedulesWithJobs } from '@paxakos/schedules';
 import type { OffByDefault } from './features.ts';
 
-/** The effective `locks` setting. `E` is the setting of an option that also enables `locks`. */
+/**
+ * The effective value of the option `locks`. `L` is its given value, and `E` is the value of another option that implies locks, such as `elections`.
+ */
 type LocksSetting<L, E> = [E] extends [true] ? true : [L] extends [true | LocksOptions] ? true : L | E;
 
-/** The setting of `locks` after the settings `C` of `schedules` and `P` of `presence`. */
+/** The effective value of the option `locks`, given as `L`. It is `true` if `schedules` (`C`) or `presence` (`P`) is on, because both need locks. */
 export type ImpliedLocks<L, C, P> = LocksSetting<LocksSetting<L, C>, P>;
 
-/** Refuses unknown options in the setting `L` of `locks`. Also refuses `false` if the setting `E` of `elections` is `true`. */
+/**
+ * Checks the value `L` of the option `locks` at compile time. It refuses unknown fields. It also refuses `false` if an option that needs locks, such
+ * as `elections`, has the value `E` of `true`.
+ */
 export type LocksOption<L, E> = L extends object
   ? { readonly [Name in Exclude<keyof L, keyof LocksOptions>]: never }
   : [E] extends [true]

@@ -33,27 +33,30 @@ export interface AdminDecoration {
   close(this: void): Promise<void>;
 }
 
-/** The settings of the `admin` option. */
+/** The values that the `admin` option accepts. */
 export type AdminSetting = AdminOptions | AdminDecoration | false | undefined;
 
-/** Refuses unknown options in the setting `A`. */
+/** Makes the compiler refuse unknown fields in `A`, the value of the `admin` option. */
 export type AdminOption<A> = A extends AdminDecoration | false | undefined
   ? unknown
   : { readonly [Name in Exclude<keyof A, keyof AdminOptions>]: never };
 
-/** The API that the setting `A` adds to a node. If the compiler does not know whether it is on, the API is optional. */
+/** The API that the `admin` option adds to a node if its value is `A`. If the compiler does not know whether the option is on, the API is optional. */
 export type AdminApi<A> = [A] extends [false | undefined]
   ? unknown
   : [A] extends [true | object]
     ? { readonly admin: Admin }
     : { readonly admin?: Admin };
 
-/** Loads the minimal admin decoration, which serves only `paxakos … --data`. A host uses it if the option `admin` is off. */
+/**
+ * Loads the minimal admin decoration, which serves only the commands `paxakos … --data`. A replica that hosts the member
+ * uses it if the option `admin` is off.
+ */
 export async function loadOperatorAdmin(): Promise<object | undefined> {
   return ((await loadLocalAdmin()) as { localAdmin(): object } | undefined)?.localAdmin();
 }
 
-/** Resolves to the decoration for a setting. Loads its package only if the setting has options. */
+/** Resolves to the decoration for a value of the `admin` option. Loads `@paxakos/admin` only if the value is an object with options. */
 export async function loadAdmin(setting: AdminSetting): Promise<AdminDecoration | undefined> {
   if (setting === undefined || setting === false) return undefined;
   if (typeof (setting as Partial<AdminDecoration> | null)?.listen === 'function') return setting as AdminDecoration;

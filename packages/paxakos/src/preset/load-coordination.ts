@@ -10,7 +10,7 @@ export interface CoordinationOptions {
   readonly elections: boolean | undefined;
   readonly schedules: boolean | undefined;
   readonly presence: boolean | undefined;
-  /** The additional decorations. */
+  /** The decorations and recipes from the option `decorations`. */
   readonly added: readonly ({ readonly name: string; readonly needs: object } | undefined)[];
   readonly maps: MapsOptions<object> | undefined;
 }

@@ -4,8 +4,8 @@ import { isFsStorage } from '@paxakos/storage-fs/shared';
 import type { GuardedParts, GuardOptions } from '../edits/guard-edits.ts';
 
 /**
- * Loads the edit guard, but only if the application has its own state and stores it in a directory. Invalid states and flags are left for
- * `createNode` to refuse.
+ * Loads the edit guard, which detects at startup that the code of the state was edited. The guard is used only if the application has its own state,
+ * and stores it in a directory. Invalid states and flags are left for `createNode` to refuse.
  */
 export async function loadEditGuard(
   own: GuardedParts['own'],

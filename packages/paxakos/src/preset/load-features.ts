@@ -31,7 +31,7 @@ const loaders: Readonly<Record<Exclude<keyof Features, keyof EarlyFeatures>, Loa
 
 export const featureNames: readonly string[] = Object.keys(loaders);
 
-/** Resolves to the function of a feature from a newer package that the application has installed, if there is one. */
+/** If the application has installed a newer package for a feature than the one in `paxakos`, resolves to that package's decoration factory. */
 async function upgradeOf(feature: string): Promise<Awaited<ReturnType<Loader>> | undefined> {
   const name = feature.replace(/[A-Z]/g, '-$&').toLowerCase();
   return isUpgraded(`@paxakos/${name}`) ? Reflect.get((await packageOf(name)) as object, feature) : undefined;
@@ -99,7 +99,10 @@ export async function loadFeatures<S extends AnyState>(features: Features<S>): P
   return [...below, ...above];
 }
 
-/** Like `loadFeatures`, in two parts. `above` has the features through which clients and the application append. */
+/**
+ * Works like `loadFeatures`, but returns the decorations in two lists, so that the caller can put others in between. `above` has the features
+ * through which clients and the application append entries, and `below` has the rest.
+ */
 export async function loadFeatureLayers<S extends AnyState>(
   features: Features<S>,
 ): Promise<Readonly<Record<'below' | 'above', readonly FeatureDecoration[]>>> {

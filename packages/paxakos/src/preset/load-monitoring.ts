@@ -43,9 +43,9 @@ interface MeasuredOptions {
 
 /** The decorations for the metrics, and the storage that the node must use. */
 interface LoadedMetrics {
-  /** These decorations belong right above `delegation`. */
+  /** The decorations that measure appends. The caller must add them right after `delegation`. */
   readonly below: readonly FeatureDecoration[];
-  /** These decorations belong above locks, maps and schedules. */
+  /** The decorations that collect the metrics. The caller must add them after locks, maps and schedules. */
   readonly above: readonly FeatureDecoration[];
   readonly storage: Storage | false | undefined;
 }
@@ -61,7 +61,7 @@ export async function loadMetrics(
   checkNames('metrics', options, ['registry', 'labels', 'waitMs']);
   const { appendMeter, metrics, timedStorage } = (carried ??
     (await packageOf('metrics'))) as typeof import('@paxakos/metrics');
-  // `createNode` refuses an invalid storage or tuning, with a better message.
+  // Do not throw for an invalid storage or tuning here, because `createNode` refuses them with a better message.
   const storage =
     typeof (node.storage as Storage)?.append === 'function' ? timedStorage(node.storage as Storage) : undefined;
   const { delegation } = node.features ?? {};
@@ -77,7 +77,7 @@ export async function loadMetrics(
   return { below: [appendMeter() as never], above: [decoration as never], storage: storage ?? node.storage };
 }
 
-/** The decoration for a member, and the function for a client. */
+/** The loaded tracing: `decoration` traces a member, and `trace` instruments a client. */
 interface LoadedTracing {
   readonly decoration: FeatureDecoration;
   trace(client: object): void;

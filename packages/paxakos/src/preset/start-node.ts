@@ -47,7 +47,7 @@ import { withProgress } from './start-progress.ts';
 import type { StartedNode } from './started-node.ts';
 import { type DrainOptions, stopOnSignals } from './stop-on-signals.ts';
 
-/** The maps of the option `maps` and of the member definition. `never` stands for none. */
+/** The types of all maps of a node: `V` from the option `maps`, and `W` from the member definition. `never` means that there are no maps. */
 type AllMaps<V, W> = [W] extends [never] ? V : [V] extends [never] ? W : V & W;
 
 /**
@@ -259,7 +259,7 @@ interface Sharing {
   readonly operatorAdmin?: object | undefined;
   /** The files that have called `startNode`. */
   readonly callers?: readonly string[];
-  /** Decorations below all others. */
+  /** Decorations that are added first, so that they lie below all others in the stack. */
   readonly lowest?: readonly never[];
 }
 
@@ -288,7 +288,7 @@ async function startWith(
   const { metrics: setting, tracing, member, ...rest } = more;
   const features = given as Features;
   if (!Array.isArray(decorations)) throw new InvalidError('decorations', decorations, 'pass an array of decorations');
-  // A member with a definition records its entry types in a map. So enable maps if the node has the coordination state anyway.
+  // A member with a definition records its entry types in a map. So enable maps if locks, elections or presence add the library's state anyway.
   const usedMaps = maps ?? (member && (locks || elections || presence) ? {} : undefined);
   const offers = { locks, elections, schedules, presence, maps: usedMaps };
   const own = await loadOwn(member, { state, schemas, codec: rest.codec, features });
@@ -314,7 +314,7 @@ async function startWith(
     ...featured.below,
     appendOrder,
     ...measured.below,
-    // Every layer through which clients and other decorations append must be above the schemas.
+    // These decorations check entries against the schemas. They must lie below every layer through which clients and other decorations append.
     ...own.below,
     ...featured.above,
     ...coordination.decorations,
@@ -328,7 +328,7 @@ async function startWith(
     ...guard.decorations,
   ];
   const switches = checkedFlags(flags, all);
-  // Probes must be answered while the bus connects and the log is read.
+  // Open the admin port now, so that health probes get an answer while the bus connects and the log is read.
   if (!listensLate) await listen();
   const bus = isAddress(transport) ? await connectTransport(transport) : transport;
   const wrapped = wrapBus(bus);

@@ -4,7 +4,7 @@ import { type LoggerOption, ProblemLog } from '@paxakos/logging';
 
 /** The time before the first progress message, and between two messages, in milliseconds. */
 const reportMs = 5_000;
-/** Steps with fewer bytes are not reported. If they are slow, the cause lies elsewhere, such as a busy machine. */
+/** A step of the start that handles fewer than this many bytes is not reported. If it is slow, the cause lies elsewhere, such as a busy machine. */
 const bytesMin = 2 ** 20;
 
 const activities: Readonly<Record<StorageProgress['step'], string>> = {

@@ -37,7 +37,7 @@ const cleanupMs = 1_000;
 /** The codes with which calls reject because of a stop. */
 const stopCodes: readonly string[] = ['PAXAKOS_STOPPED', 'PAXAKOS_SHUT_DOWN', 'PAXAKOS_LEASE_LOST'];
 
-/** All nodes of the process share the listeners, so that the process exits only after the last node has stopped. */
+/** Returns the signal state that all nodes of the process share. With one set of listeners, the process exits only after the last node has stopped. */
 const shared = () =>
   ofProcess('signals', () => ({ starts: new Set<Start>(), signalled: new AbortController(), onSignal }));
 
@@ -56,7 +56,7 @@ export async function stopOnSignals<Running extends Stoppable>(
   const drain = option === true ? undefined : checkedDrain(option);
   const { starts, signalled, onSignal: listener } = shared();
   if (signalled.signal.aborted) throw new StoppedError(what);
-  // This listener runs first, so that it can count the listeners that were added with `once`.
+  // Prepend the listener, so that it can still count the program's own listeners: one that was added with `once` is removed as soon as it runs.
   if (starts.size === 0) for (const signal of signals) process.prependListener(signal, listener);
   const starting = start(signalled.signal);
   const entry: Start = { starting };
@@ -68,7 +68,7 @@ export async function stopOnSignals<Running extends Stoppable>(
     throw error;
   });
   if (signalled.signal.aborted) {
-    // `onSignal` reports a failure of the stop.
+    // Ignore a failure of this stop, because the signal listener `onSignal` reports it.
     await running.stop().catch(() => {});
     throw new StoppedError(what);
   }
@@ -87,7 +87,7 @@ function checkedDrain(option: DrainOptions): Required<DrainOptions> {
 
 function onSignal(signal: NodeJS.Signals): void {
   const { starts, signalled } = shared();
-  // One Ctrl-C can arrive twice: from the terminal, and from a parent such as npm.
+  // Ignore a second signal. One Ctrl-C can arrive twice: from the terminal, and from a parent process such as npm.
   if (signalled.signal.aborted) return;
   signalled.abort();
   const mustExit = process.listenerCount(signal) - signalExitListeners() === 1;
@@ -96,7 +96,7 @@ function onSignal(signal: NodeJS.Signals): void {
     if (!mustExit) return;
     // The explicit exit avoids the exit code 13, which Node.js sets if a top-level `await` is still pending.
     process.once('beforeExit', () => process.exit());
-    // As PID 1, a process cannot end itself by raising the signal again.
+    // End the process with `exit`. Raising the signal again would not work for a process with PID 1, as in a container.
     setTimeout(() => process.exit(), cleanupMs).unref();
   });
 }
@@ -116,7 +116,7 @@ function signalExitListeners(): number {
 async function stopAll(starts: readonly Start[]): Promise<void> {
   // Finish all drains before any node stops, because an open request may use any node of the process.
   await Promise.all(starts.map(async ({ drain }) => drain?.()));
-  // Core appends this text to the errors of calls that are made after the stop.
+  // Publish this text for core, which appends it to the errors of calls that are made after the stop.
   ofProcess('stopAdvice', () => ', because the process has got a signal: await open requests in stopOnSignals.drain');
   await Promise.all(starts.map(stop));
 }

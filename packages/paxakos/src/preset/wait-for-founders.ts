@@ -3,8 +3,8 @@ import type { AttemptListener, DecorationHost, Route, RoutedAppend } from '@paxa
 import { isInLine } from '@paxakos/core/plugin-kit';
 
 /**
- * Returns a route that lets the retry policy of the application's appends wait for the other founders, which rarely start at the same
- * moment. The default policy then waits for 30 s, as the calls of locks, maps and clients do.
+ * Wraps a route, so that the application's appends are retried while the cluster is not founded yet, because its founders rarely start at the same
+ * moment. The default retry policy then waits for 30 s, as the calls of locks, maps and clients do.
  */
 export function waitingForFounders(node: Pick<DecorationHost['node'], 'clusterId'>, next: Route): Route {
   return {

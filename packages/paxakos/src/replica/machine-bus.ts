@@ -14,7 +14,10 @@ export interface OperatorApi {
 type OpenArguments = Parameters<Transport['open']>;
 type TroubleListener = Parameters<NonNullable<Transport['onTrouble']>>[0];
 
-/** The prefix that marks a replica id from a release with cards. It replaces random digits, because hosts up to 0.4 accept no other id format. */
+/**
+ * This prefix in the random part of a replica id shows that the replica writes a card file, which releases up to 0.4 do not. It takes the place of
+ * random hex digits, because hosts up to 0.4 accept no other id format.
+ */
 const cardMark = 'ca7d00';
 /** The maximum number of remembered callers. At this limit, the list is cleared, and `greet` is called again for each caller. */
 const greetedMax = 4_096;
@@ -37,7 +40,10 @@ function cardlessPidOf(id: NodeId): number | undefined {
  * restore deleted ones. Invariant: no frame of a replica reaches the node before `greet` has resolved for that replica.
  */
 export class MachineBus implements Transport {
-  /** Called for each new caller, whose frames wait until it resolves. So the census includes each process that is served. It must not reject. */
+  /**
+   * Called for each replica that sends its first frame. Its frames wait until the call resolves, so the host's list of processes (the census)
+   * includes each process that the member serves. It must not reject.
+   */
   greet: (cardlessPid: number | undefined) => Promise<void> = async () => {};
   readonly #greetings = new Map<NodeId, Promise<unknown> | 'done'>();
   /** The reason why the broker is unreachable; `undefined` while it is reachable. */
@@ -54,7 +60,7 @@ export class MachineBus implements Transport {
   #opened: OpenArguments | undefined;
   #onTrouble: TroubleListener = () => {};
 
-  /** With `isTrusted`, a replica id grants rights. The bus then drops each frame from `outer` whose sender has such an id. */
+  /** Pass `isTrusted` if `authorize` trusts the ids of local replicas. The bus then drops each frame from `outer` whose sender claims such an id. */
   constructor(outer: Transport | undefined, isTrusted = false) {
     this.#isTrusted = isTrusted;
     this.#outer = outer;

@@ -32,7 +32,7 @@ const memberNames = [
 ] as const;
 const sharedNames = ['cluster', 'clusterId', 'literalNames', 'codec', 'decorations', 'flags'] as const;
 const clientNames = ['locks', 'maps', 'presence', 'schedules', 'tracing', 'logger', 'onEvent', 'checkMs'] as const;
-/** The options of `startNode` that a replica takes only from a member definition. */
+/** The options that `startReplica` refuses, and accepts only as parts of a member definition. */
 const definedNames = ['state', 'schemas', 'queries', 'authorize', 'version', 'entryVersions'] as const;
 const ownNames = [
   'storage',
@@ -146,7 +146,7 @@ export function replicaParts(options: ReplicaOptions, loaded?: LoadedMember): Re
     throw new InvalidError('features.clients', false, 'each replica is a client of its member; leave the feature on');
   checkRecipes(decorations);
   const shared = { ...picked(options, sharedNames), flags };
-  // The member enables all features, because the processes of a machine may run different programs.
+  // Enable all these features on the member, whatever this process uses, because the other processes of the machine may run different programs.
   const offers = { elections: true, schedules: true, presence: true, maps };
   const { transport, ...names } = identityOf(joined);
   const identity = definition?.transport === undefined ? { transport, ...names } : names;

@@ -187,7 +187,7 @@ export class ReplicaRun implements Candidate {
     for (;;) {
       await watch.refresh();
       const wasStarting = watch.isStarting;
-      // Assume a connection, because the transport reports one only after an earlier attempt has failed.
+      // Assume that the client is connected. The transport reports a successful connection only if an earlier attempt has failed.
       watch.isConnected = true;
       try {
         const connected = await connect({
@@ -204,7 +204,7 @@ export class ReplicaRun implements Candidate {
           },
         });
         this.#candidacy?.standby.feed({ type: 'connected' });
-        // The host added this process to its census before it answered, so the card's refresh now shows whether this process is unfit.
+        // The host has checked whether this process can read the log before it answered. Refreshing the card reads the result of that check.
         await Promise.all([watch.refresh(), this.#candidacy?.card.refresh(), this.#feeds?.open()]);
         return connected;
       } catch (error) {
@@ -217,7 +217,8 @@ export class ReplicaRun implements Candidate {
   }
 
   #explain(problem: ClientProblem): ClientProblem {
-    // Fail, because a replica has no other member to try. Defer that to a microtask, because the client is in the middle of a state change.
+    // The member belongs to another cluster, and a replica has no other member to try, so fail. Defer that to a microtask, because the
+    // client is in the middle of a state change.
     if (problem.code === 'otherCluster')
       queueMicrotask(() => this.#fail(new TransportError(`${problem.message}: ${problem.remedy}`)));
     return this.watch.explain(problem);

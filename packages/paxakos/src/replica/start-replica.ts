@@ -39,7 +39,7 @@ export interface Replica<Values = object, Inputs = object, E extends AnyLogEntry
   health(options?: Parameters<ManagedClient['health']>[0]): Promise<ReplicaHealth>;
 }
 
-/** A replica with the entries, queries, maps and recipes of the member definition `M`, and with further maps. */
+/** A replica that is typed with the entries, queries, maps and recipes of the member definition `M`. `Values` and `Inputs` type additional maps. */
 export type MemberReplica<M extends MemberDefinition, Values = object, Inputs = object> = Replica<
   TypesOf<M>['maps'] & Values,
   TypesOf<M>['mapInputs'] & Inputs,
@@ -95,7 +95,8 @@ export async function startReplica<Values extends object = object, Inputs = obje
 export async function startReplica(options: ReplicaOptions): Promise<object> {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError('options', options, 'pass an object with storage to startReplica()');
-  // Refuse a call from inside the member's thread. The module would start a replica on each new thread, without end.
+  // Refuse a call from the member's thread, which means that the member module itself starts a replica. That replica would load the module on
+  // another thread, and so on without end.
   if (getEnvironmentData('paxakos.hasMemberModule') === true)
     throw new InvalidError('member', undefined, 'keep that call out of the module and its imports', 'starts a replica');
   const { locate } = directoryLocator(directoryOf(options));

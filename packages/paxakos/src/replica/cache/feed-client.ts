@@ -9,7 +9,10 @@ import { descriptorOf, type FeedGreeting } from './feed-socket.ts';
 
 /** The minimum time between two connection attempts, and the maximum time that `open` waits for one, in milliseconds. */
 const attemptMs = 250;
-/** The size of the read buffer. The read cache treats one large read as a sign of a full socket, so this must exceed the cache's threshold. */
+/**
+ * The size of the buffer for socket reads, in bytes. The read cache concludes from a single large read that the socket was full. So this size must
+ * exceed the cache's threshold for a large read.
+ */
 const readBytes = 8_192;
 
 /** Keeps a replica connected to the host's feed of cache invalidations (decision 52). After a failure, a later cache read reconnects. */
@@ -30,7 +33,7 @@ export class FeedClient {
     return undefined;
   };
 
-  /** Connects, so that the first reads are cached too. Never rejects. */
+  /** Connects to the host's feed in advance, so that even the first reads of a replica are cached. Never rejects. */
   async open(): Promise<void> {
     await endWithin(realTimers, attemptMs, this.#connect());
   }
@@ -63,7 +66,7 @@ class SocketFeed implements InvalidationFeed {
   onBytes: (bytes: Uint8Array) => void = () => {};
   readonly #buffer = Buffer.alloc(readBytes);
   readonly #socket: Socket;
-  /** The identity of the host's lock file. It is set when the host's greeting arrives. */
+  /** The path and the inode of the host's lock file on the directory. It is set when the first message of the host (its greeting) arrives. */
   #claim: (FeedGreeting['claim'] & { readonly path: string }) | undefined;
 
   /** Calls `onSettled` once the host has greeted, or the socket has closed. */

@@ -9,9 +9,12 @@ import { feedSocketName } from '../folder/replicas-folder.ts';
 import { serveSocket } from '../folder/serve-socket.ts';
 import { descriptorOf, type FeedGreeting, hasSyncSockets } from './feed-socket.ts';
 
-/** The host's end of the invalidation feeds (decision 52). If it fails, the replicas only read more slowly. */
+/**
+ * Runs in the process that hosts the member, and sends cache invalidations to the replicas (decision 52). If it fails,
+ * the replicas only read more slowly.
+ */
 export class FeedServer {
-  /** Set while the member starts. */
+  /** The member's `DecorationHost`. It is set during the start of the member, and no feed is served before that. */
   host: DecorationHost | undefined;
   readonly #directory: string;
   readonly #hasBus: boolean;
@@ -24,8 +27,8 @@ export class FeedServer {
   }
 
   /**
-   * Opens the feed socket, unless it is already open and appears in `names`, the listing of the folder. It closes when the member stops.
-   * Never rejects.
+   * Opens the feed socket, unless it is already open and appears in `names`, the listing of the folder `replicas`. The socket closes
+   * when the member stops. Never rejects.
    */
   async admit(names: readonly string[]): Promise<void> {
     const isInPlace = this.#stopListening !== undefined && names.includes(feedSocketName);
@@ -59,7 +62,7 @@ function serve(socket: Socket, registry: FeedRegistry, claim: ClaimIdentity, sto
     try {
       if (writeSync(descriptorOf(socket), bytes) === bytes.length) return true;
     } catch {
-      // The replica has ended, or has left so much unread that its buffer is full.
+      // The write fails if the replica has exited, or has left so much unread that its socket buffer is full. The connection is then closed below.
     }
     end();
     return false;

@@ -22,7 +22,10 @@ export function abilitiesOf(definition: DefinedMember | undefined): Abilities {
   return { formats, versions, hasOwnState: state !== undefined, entryTypes: handledTypesOf(definition ?? {}) };
 }
 
-/** Returns what a process lacks to continue a log; `undefined` if it lacks nothing. */
+/**
+ * Returns the name of an entry type, a member version or a format that the log has used, but that a process cannot read. Returns
+ * `undefined` if the process can read them all.
+ */
 export function lackOf({ formats, entryTypes, versions }: Abilities, used: LogUsage): string | undefined {
   const type = used.entryTypes.find((each) => entryTypes?.includes(each) === false);
   if (type !== undefined) return `the type ${showText(type)}`;
@@ -40,8 +43,9 @@ export function unfitError(lack: string): InvalidError {
 }
 
 /**
- * Describes a process as a standby, which limits the formats and entry types that the log may use. A process without its own state may be
- * a different program, which will never get the member module. So it limits only the library's own formats.
+ * Describes a process as a standby, that is, as a possible next host. The log begins to use only formats and entry types that all standbys
+ * can read. A process without an application state may be a different program, which will never get the member module. So such a process
+ * limits only the library's own formats.
  */
 export function standbyOf(name: string, { formats, hasOwnState, entryTypes }: Abilities): Standby {
   const counts = (format: string): boolean => hasOwnState || format in ofLibrary();
@@ -53,8 +57,9 @@ export function standbyOf(name: string, { formats, hasOwnState, entryTypes }: Ab
 }
 
 /**
- * What releases without cards are assumed to read. Release 0.3 keeps the directory locked even if it cannot apply the log, so it blocks
- * every new entry type. Release 0.4 releases such a directory, and its module is unknown. So it blocks no entry type, only version
+ * What the releases 0.3 and 0.4 are assumed to read, because their processes do not publish that in a card file.
+ * Release 0.3 keeps the directory locked even if it cannot apply the log, so it blocks every new entry type.
+ * Release 0.4 unlocks such a directory, and its member module is unknown. So it blocks no entry type, but only version
  * switches, which it does not support.
  */
 const ofRelease = {
@@ -64,11 +69,11 @@ const ofRelease = {
 
 export const isBeyondOldest = (used: LogUsage): boolean => lackOf(ofRelease['0.3'], used) !== undefined;
 
-/** Returns a single standby that represents all processes without a card (release 0.4 or older). */
+/** Returns one standby (a possible next host) that stands for all processes of release 0.4 or older, which publish no card with what they can read. */
 export function cardlessStandby({ oldest, pids }: Cardless, used: LogUsage): Standby | undefined {
   if (oldest === undefined) return undefined;
-  // Once 0.3 can no longer read the log, holding back formats does not help it. That would only penalise a 0.4 process that hosts on its
-  // main thread, which is indistinguishable from 0.3.
+  // If the log already uses something that release 0.3 cannot read, assume release 0.4. Holding back further formats would no longer help a 0.3
+  // process. It would only penalise a 0.4 process that hosts on its main thread, which looks like a 0.3 process from here.
   const release = isBeyondOldest(used) ? '0.4' : oldest;
   const name = `a process of paxakos 0.4 or older${pids.length > 0 ? ` (${pids.join(' or ')})` : ''}`;
   const standby = standbyOf(name, ofRelease[release]);

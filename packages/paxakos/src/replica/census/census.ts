@@ -12,8 +12,8 @@ import { type CardlessObservation, OldestRelease } from './oldest-release.ts';
 import { processList } from './process-list.ts';
 
 /**
- * The time for which an old process is assumed to exist without evidence, in milliseconds. It spans hosts, so it also expires if each
- * host is short-lived. A real process would have contacted a host, or taken the directory, by then.
+ * For this many milliseconds, a host assumes without evidence that a process of an old release exists. A real process would have contacted a host,
+ * or taken the directory, by then. The time continues across a change of host, so it also runs out if each host is short-lived.
  */
 const assumptionMsMax = 10_000;
 
@@ -30,9 +30,12 @@ const assumptionMsMax = 10_000;
  */
 export class Census implements Standbys {
   all: readonly Standby[] = [];
-  /** Reads the folder again. Never rejects: after an error, the previous result stays valid. */
+  /**
+   * Reads the processes' files in the folder `replicas` again, and updates the census. Never rejects: after an
+   * error, the previous result stays valid.
+   */
   readonly scan: () => Promise<void> = coalesced(() => this.#scan().catch(() => {}));
-  /** Called once if a process of release 0.3 waits for the directory, but cannot apply the log. */
+  /** Called once if a process of release 0.3 waits to take over the directory, although the log has outgrown what that release can apply. */
   onOutgrown: (() => void) | undefined;
   readonly #directory: string;
   readonly #ending = new AbortController();
@@ -42,12 +45,15 @@ export class Census implements Standbys {
   #node: PaxakosNode | undefined;
   #used: LogUsage = { formats: {}, entryTypes: [] };
   #result: CensusResult = { unfit: {}, cardless: { pids: [] } };
-  /** Used to detect changes, both as JSON: the inputs when the listeners were last called, and the result that was last written to the file. */
+  /**
+   * Two JSON texts that detect changes. `#lastSituation` has the inputs of the census when the listeners were last called. `#published` has the
+   * result that was last written to the census file.
+   */
   #lastSituation = '';
   #published = '';
   /**
-   * Set at the first evidence of a process without a card. Until then, a process that waits for the lock and has not identified itself is
-   * assumed to be slow, not old.
+   * Tracks the releases up to 0.4, whose processes write no card file. It is set at the first evidence of such a process. Until then, a process that
+   * waits for the lock and has not identified itself is assumed to be slow, not old.
    */
   #oldest: OldestRelease | undefined;
   readonly #pids = new Set<number>();
@@ -68,7 +74,8 @@ export class Census implements Standbys {
     this.#lock = lock;
     const reads = Promise.all([noticeIn(this.#directory), readCensus(this.#directory)]);
     const [notice, former] = await reads.catch(() => []);
-    // If the previous host was too old to have a card, it wrote no census. Assume the oldest release for the waiting processes.
+    // A notice without `release` comes from a host of release 0.4 or older, which wrote no census. Nothing is then known about the processes that
+    // wait for the directory, so assume the oldest release, 0.3.
     const isAfterCardless = notice !== undefined && notice.release === undefined;
     const { assumedSince = Date.now() } = (!isAfterCardless && former?.cardless) || {};
     const oldest = isAfterCardless ? '0.3' : former?.cardless.oldest;
@@ -81,12 +88,15 @@ export class Census implements Standbys {
     await this.scan();
   }
 
-  /** From now on, checks the processes against the log of this member, which has started. */
+  /** Called once the member has started. From then on, each scan checks which processes can read this member's log. */
   follow(node: PaxakosNode): void {
     this.#node = node;
   }
 
-  /** Resolves once a new caller is in the census, and the result is written. `cardlessPid` is the caller's pid if its release writes no card. */
+  /**
+   * Adds a process that has called the member for the first time to the census, and resolves once the census file is written. `cardlessPid` is the
+   * pid of that process if its release is too old to write a card file.
+   */
   greet(cardlessPid: number | undefined): Promise<void> {
     if (cardlessPid !== undefined) {
       this.#pids.add(cardlessPid);
@@ -116,7 +126,7 @@ export class Census implements Standbys {
     if (this.#ending.signal.aborted) return;
     const names = await files.readdir(folderOf(this.#directory));
     await this.#watch.scan(names);
-    // Keep the inherited data until the member has started, because waiting processes cannot contact the host before that.
+    // Until the member has started, keep what the previous host knew about processes of old releases, because they cannot contact this host yet.
     const cardless = this.#node === undefined ? this.#result.cardless : await this.#cardless(names);
     // Do not await this read. A node without a state may wait for a snapshot, and that must not block the callers of `greet`.
     const note = (state: unknown): void => {
@@ -145,7 +155,7 @@ export class Census implements Standbys {
     const unfit: Record<string, string> = {};
     const all = [cardlessStandby(cardless, this.#used) ?? []].flat();
     for (const [name, card] of this.#watch.cards) {
-      // Skip the host: the member declares its own abilities, and its thread may have loaded a newer module than the card describes.
+      // Skip the host's own card. The member itself declares what it can read, and its thread may have loaded a newer module than the card describes.
       if (card.role === 'host') continue;
       const lack = lackOf(card, this.#used);
       if (lack !== undefined) unfit[name] = lack;
@@ -158,7 +168,7 @@ export class Census implements Standbys {
   async #cardless(names: readonly string[]): Promise<Cardless> {
     if (this.#oldest === undefined) return { pids: [] };
     const { cards } = this;
-    // After the restart of a container, a new process may have the id of an old one.
+    // Forget the pid of an old process if a card has the same pid: after the restart of a container, a new process may reuse that pid.
     for (const { pid } of cards) this.#pids.delete(pid);
     for (const pid of this.#pids) if (!processExists(pid)) this.#pids.delete(pid);
     const heirSockets = this.#lock.olderWaiters === 0 ? 0 : await this.#watch.countHeirs(names);

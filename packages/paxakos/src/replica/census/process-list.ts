@@ -1,7 +1,10 @@
 import type { Card, CensusResult } from '../folder/census-files.ts';
 
 const order: readonly string[] = ['host', 'unfit', 'failed', 'unknown', 'heir', 'loading', 'resting', 'reserve'];
-/** The maximum number of listed processes, because a member's status must fit into one message. Reserves are the first to be left out. */
+/**
+ * The maximum number of listed processes, because a member's status must fit into one message. Processes with the role `reserve`, which have not
+ * loaded the member, are the first to be left out.
+ */
 const listedMax = 128;
 
 /** Returns the processes of a machine as the `ProcessStatus` of the admin endpoint. */
@@ -17,7 +20,8 @@ export function processList(cards: ReadonlyMap<string, Card>, { unfit, cardless 
       lacks,
     };
   });
-  // List an old process without a pid if it runs in another container, or has not called this host.
+  // A process of an old release may wait for the directory although its pid is unknown, because it runs in another container, or has not called
+  // this host. List it with the pid `null`.
   const pids = cardless.pids.length === 0 && cardless.oldest !== undefined ? [null] : cardless.pids;
   const older = pids.map((pid) => ({
     pid,

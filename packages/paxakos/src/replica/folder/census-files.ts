@@ -12,7 +12,7 @@ export interface Card {
   readonly role: string;
   /** The wall-clock time at which the process began its start, in milliseconds. Absent once `startReplica` has resolved. */
   readonly startingSince?: number | undefined;
-  /** True while the process listens on an heir socket. */
+  /** True while the process listens on an heir socket, which marks it as one of the hot standbys that load the member and wait for the directory. */
   readonly hasPlace: boolean;
   /** The highest version of each stored format that the process can read, and the `version` of its member definition. */
   readonly formats: Readonly<Record<string, number>>;
@@ -23,7 +23,7 @@ export interface Card {
   readonly entryTypes?: readonly string[] | undefined;
 }
 
-/** What a host knows of the processes of releases up to 0.4, which have no card. */
+/** What a host knows of the processes of releases up to 0.4, which write no `Card` to describe themselves. */
 export interface Cardless {
   /** The pids of such processes that have called the member, whether or not they can host. */
   readonly pids: readonly number[];
@@ -33,9 +33,12 @@ export interface Cardless {
   readonly assumedSince?: number | undefined;
 }
 
-/** The census that the latest host has written. Hosts up to release 0.4 write none. */
+/** The content of the census file, in which the latest host says which processes cannot read the log. Hosts up to release 0.4 write no such file. */
 export interface CensusResult {
-  /** What each unfit process lacks, by the name of its card. Card names are never reused, so an entry cannot affect a process after a restore. */
+  /**
+   * For each process that cannot read the log, the entry type or the format that it lacks, by the name of its card. Card names are never reused, so
+   * an outdated entry in a restored directory cannot affect a new process.
+   */
   readonly unfit: Readonly<Record<string, string>>;
   readonly cardless: Cardless;
 }
@@ -45,7 +48,9 @@ export const censusName = 'census';
 export const cardNameOf = (file: string): string | undefined =>
   /^(card-[0-9a-f]{16})\.(json|note|sock)$/.exec(file)?.[1];
 
-/** Returns the names of the cards of release 0.5 among the files of the folder. Their processes may be dead. */
+/**
+ * Returns the names of the cards that processes of release 0.5 have written, given the file names in the folder. These processes may be dead by now.
+ */
 export function olderCardsAmong(names: readonly string[]): readonly string[] {
   return names.flatMap((file) => {
     const name = cardNameOf(file);

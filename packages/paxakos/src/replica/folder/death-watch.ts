@@ -1,4 +1,4 @@
-// The host's part of `locks.freeOnDeath`.
+// Implements the option `locks.freeOnDeath` in the process that hosts the member.
 
 import { join } from 'node:path';
 import type { PaxakosNode } from '@paxakos/core';
@@ -10,8 +10,8 @@ import { folderOf } from './replicas-folder.ts';
 /** The interval at which a disconnected socket is polled, in milliseconds. */
 const pollMs = 100;
 /**
- * A socket that refuses connections is deleted after this many polls. Until then, its process may still be exiting, and its last lock
- * claim may still be committed. Claims that arrive later expire normally.
+ * The socket file of a process that refuses connections is deleted after this many polls. Until then, the process may still be exiting, and its last
+ * request for a lock may still be committed. A lock that is granted even later is freed when its lease expires.
  */
 const pollsMax = 30;
 
@@ -54,7 +54,8 @@ export class DeathWatch {
       const state = await lifeStateOf(this.#folder, name);
       if (state === 'dead') await this.#leases?.endAllOf?.(name, signal);
       else if (state !== 'void') pollsLeft = pollsMax;
-      // Wait until the connection closes. That proves nothing by itself, and only triggers the next poll.
+      // While the process runs, wait until the connection to its socket closes. A closed connection does not prove a
+      // death, so it only triggers the next poll.
       if (state === 'running') await watchSocket(this.#folder, name, signal);
       else polls += 1;
       if (polls < pollsLeft) await pause(realTimers, pollMs, signal);

@@ -22,7 +22,7 @@ export async function writeFile(path: string, text: string): Promise<void> {
 /** Replaces a file atomically. Resolves to false, without writing, if the file already has this content. */
 async function replace(path: string, content: object): Promise<boolean> {
   if (JSON.stringify(parsed(await files.readText(path).catch(() => ''))) === JSON.stringify(content)) return false;
-  // Prettier and Biome do not reformat a short `.json` file in this one-line layout.
+  // Write the JSON on one line, with spaces. Prettier and Biome leave a short `.json` file in this layout as it is.
   await writeFile(`${path}.new`, `${JSON.stringify(content, null, 1).replace(/\n */g, ' ')}\n`);
   await files.rename(`${path}.new`, path);
   return true;
@@ -32,7 +32,10 @@ function unlessMissing(error: NodeJS.ErrnoException): undefined {
   if (error.code !== 'ENOENT') throw error;
 }
 
-/** Writes a note, and writes or deletes its copy. Resolves to false if it has written neither. */
+/**
+ * Writes `content` to the file `NAME.note`. Writes `copy` to `NAME.json` for older releases, or deletes that file if `copy` is absent. Resolves to
+ * false if no file had to be written.
+ */
 export async function writeNote(folder: string, name: string, content: object, copy?: object): Promise<boolean> {
   const isChanged = await replace(join(folder, noteFileOf(name)), content);
   const former = join(folder, formerFileOf(name));
@@ -55,10 +58,16 @@ function parsed<Value>(text = ''): Content<Value> | undefined {
   }
 }
 
-/** True if an older release wrote this `.json` file. It then takes precedence, because older releases leave a stale `.note` file in place. */
+/**
+ * Returns true if an older release wrote this `.json` file, so that it is not just a copy of the `.note` file. The `.json` file then takes
+ * precedence, because older releases leave a stale `.note` file in place.
+ */
 const isOfOlder = (former: Content<object> | undefined): boolean => former !== undefined && former.isCopy !== true;
 
-/** Resolves to `undefined` if the note is missing or damaged. Rejects after other errors, such as a lack of descriptors. */
+/**
+ * Reads the JSON of a note. Resolves to `undefined` if the file is missing or damaged. Rejects after other errors,
+ * such as a lack of file descriptors.
+ */
 export async function readNote<Value>(folder: string, name: string): Promise<Partial<Value> | undefined> {
   const read = async (file: string): Promise<Content<Value> | undefined> =>
     parsed(await files.readText(join(folder, file)).catch(unlessMissing));

@@ -6,7 +6,10 @@ import { fileURLToPath } from 'node:url';
 import { files, listenIn, type SocketServer, stateOf, watchSocket } from '@paxakos/storage-fs/shared';
 import { folderOf, makeFolder } from './replicas-folder.ts';
 
-/** An heir sends the first letter of its status on each new connection, after each change, and in reply to any byte. */
+/**
+ * The status of an heir (a hot standby): it is `loading` the member, is `ready` to take over, or is `stuck` and cannot take over now. An heir sends
+ * the first letter of its status on each new connection, after each change, and in reply to any byte.
+ */
 export type HeirStatus = 'loading' | 'ready' | 'stuck';
 
 export type HeirEvent =
@@ -57,7 +60,7 @@ export class HeirSockets implements HeirGroup {
   readonly #folder: string;
   readonly #name: Promise<string>;
   readonly #heirs = new Map<string, Socket>();
-  /** Set from the first survey until this process becomes an heir, or leaves. */
+  /** Aborts the connections to the other heirs. It is set from the first `survey` until this process becomes an heir itself, or calls `leave`. */
   #watching: AbortController | undefined;
   /** The highest socket number in the folder, including the sockets of dead heirs. */
   #last = 0;
@@ -99,7 +102,7 @@ export class HeirSockets implements HeirGroup {
       if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return false;
       throw error;
     }
-    // The process may have left meanwhile.
+    // If `leave` was called while the socket was being opened, close the socket again.
     if (watching?.signal.aborted) this.leave();
     else void this.#deleteDead().catch(() => {});
     this.#unwatch();

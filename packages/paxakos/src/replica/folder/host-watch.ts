@@ -10,7 +10,7 @@ export interface ReplicaHost {
   readonly hostname: string;
 }
 
-/** Knows which process hosts the member of a directory, and explains why that member does not answer. */
+/** Knows which process hosts the member of a directory. If that member does not answer, this class finds the likely reason for the error message. */
 export class HostWatch {
   host: ReplicaHost | undefined;
   notice: Notice | undefined;
@@ -18,10 +18,10 @@ export class HostWatch {
   isConnected = false;
   /** The error of this process's last takeover attempt. It is kept until a member answers, because each retry looks like an ordinary start. */
   lastError: Error | undefined;
-  /** Reads the directory again. */
+  /** Reads from the directory again which process holds it, and what that process has published. */
   readonly refresh: () => Promise<void> = coalesced(() => this.#read());
   readonly #directory: string;
-  /** The state of this process; `undefined` with `canHost: false`. */
+  /** Returns the role of this process in hosting the member, or `undefined` if the replica has `canHost: false`. */
   readonly #state: () => StandbyState | undefined;
   #starter: number | undefined;
   /** The process of a `paxakos` command that has locked the directory. Such a process is not a host. */
@@ -32,7 +32,7 @@ export class HostWatch {
     this.#directory = directory;
   }
 
-  /** True while this process or another one starts the member, or waits for a command. */
+  /** True while this process or another one starts the member, or while a `paxakos` command has locked the directory, so that the start must wait. */
   get isStarting(): boolean {
     if (this.command !== undefined) return true;
     const state = this.#state();

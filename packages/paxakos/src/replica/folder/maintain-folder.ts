@@ -28,7 +28,7 @@ export interface Hosted {
 export async function maintainFolder(directory: string, hosted: Hosted, signal: AbortSignal): Promise<void> {
   const { node, notice } = hosted;
   const deaths = new DeathWatch(directory, node, signal);
-  /** The changing parts of the notice, as they were last written. */
+  /** The parts of the notice (the file in which the host describes the member) that can change, as last written. A difference triggers a rewrite. */
   let published: string | undefined;
   const scan = async (): Promise<void> => {
     const names = await files.readdir(folderOf(directory)).catch(noneIfMissing);
@@ -44,7 +44,7 @@ export async function maintainFolder(directory: string, hosted: Hosted, signal: 
     await hosted.readmit(names);
   };
   while (!signal.aborted) {
-    // Ignore errors, because the storage reports a lost directory.
+    // Ignore errors of the scan. If the directory is gone, the storage reports that.
     await scan().catch(() => {});
     await hosted.census.scan();
     await pause(realTimers, pollMs, signal);
@@ -73,7 +73,7 @@ function outageProblem(reason: string | undefined): Notice['problem'] {
  * reason, its replicas would wrongly report an unresponsive member or a missing majority.
  */
 export async function problemOf(node: PaxakosNode): Promise<Notice['problem']> {
-  // A member that is cut off may have been removed without getting that entry.
+  // Check the health also if the member is cut off, although it still lists itself: it may have been removed without receiving the entry that says so.
   const isListed = node.status !== 'cutOff' && node.members.all.some(({ id }) => id === node.id);
   if (node.waitingFor.length === 0 && isListed) return undefined;
   const { details } = await node.health({ waitMs: 1 });

@@ -25,7 +25,7 @@ export class MemberAddress {
     return this.#socket.address;
   }
 
-  /** Makes another address if this one no longer leads to the directory. */
+  /** Creates a new address if the symlink or the file descriptor in the present address no longer leads to the directory. */
   async repair(): Promise<void> {
     const alias = dirname(dirname(this.address.slice('unix://'.length)));
     if (alias === this.#directory || this.#isReleased || this.#repairing !== undefined) return;

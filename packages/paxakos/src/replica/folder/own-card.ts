@@ -11,7 +11,10 @@ import { folderOf, makeFolder } from './replicas-folder.ts';
  * that socket, in either direction, asks the other side to read the files again.
  */
 export class OwnCard {
-  /** Writes the card if it has changed or was deleted, and checks whether the host has marked this process as unfit. Never rejects. */
+  /**
+   * Writes the card file if it has changed or was deleted. Then checks whether the host has marked this process as unfit, which means that it
+   * cannot read the log. Never rejects.
+   */
   readonly refresh: () => Promise<void>;
   readonly #directory: string;
   readonly #name = `card-${randomBytes(8).toString('hex')}`;
@@ -24,7 +27,8 @@ export class OwnCard {
     this.#directory = directory;
     this.#content = content;
     this.#onUnfit = onUnfit;
-    // Ignore errors, because the storage reports an unusable directory. Without a card, an unfit process finds that out when it takes over.
+    // Ignore errors, because the storage reports an unusable directory. Without a card, the host cannot warn this process that it cannot read the
+    // log. The process then finds that out itself when it takes over.
     this.refresh = coalesced(() => (this.#isClosed ? this.#withdraw() : this.#show()).catch(() => {}));
   }
 

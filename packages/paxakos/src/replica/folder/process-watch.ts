@@ -6,7 +6,10 @@ import { formerFileOf, noteFileOf } from './folder-notes.ts';
 import { isHeirSocket } from './heir-sockets.ts';
 import { folderOf } from './replicas-folder.ts';
 
-/** A card that lacks its file or its socket is deleted only after this many milliseconds, because its process may still be creating it. */
+/**
+ * Each process has a card, which consists of a file and a socket. A card that lacks one of the two is deleted only after this many milliseconds,
+ * because its process may still be creating it.
+ */
 const creationMsMax = 5_000;
 
 /**
@@ -21,7 +24,7 @@ export class ProcessWatch {
   readonly #directory: string;
   readonly #signal: AbortSignal;
   readonly #sockets = new Map<string, Socket>();
-  /** The sockets whose processes have announced a new card. */
+  /** The names of the sockets on which a process has signalled that its card file has changed. The next scan reads these cards again. */
   readonly #changed = new Set<string>();
   /** For each card that lacks its file or its socket, and accepts no connection: the time at which that was first seen. */
   readonly #incompleteSince = new Map<string, number>();
@@ -31,7 +34,7 @@ export class ProcessWatch {
     this.#signal = signal;
   }
 
-  /** Updates `cards` from the files of the folder, and deletes those of dead processes. */
+  /** Updates `cards` from the listing of the folder, and deletes the card files of dead processes. */
   async scan(files: readonly string[]): Promise<void> {
     const names = new Set([
       ...this.cards.keys(),
@@ -41,17 +44,18 @@ export class ProcessWatch {
     const present = new Set(files);
     await Promise.allSettled(Array.from(names, (name) => this.#scanCard(name, present)));
     this.hasOlder = olderCardsAmong(files).some((name) => this.cards.has(name));
-    // A process must have a `.json` copy of its card exactly while an older process could become the host. Prompt those that are out of date.
+    // A host of release 0.5 reads only the `.json` copy of a card, so each process must have that copy exactly while a 0.5 process is alive. Ask
+    // each process whose copy is missing or superfluous to write its card again.
     for (const name of this.cards.keys())
       if (present.has(noteFileOf(name)) && present.has(formerFileOf(name)) !== this.hasOlder) this.prompt(name);
   }
 
-  /** Resolves to the number of living heirs of all releases. */
+  /** Resolves to the number of heirs (hot standbys) of any release whose sockets show that they are alive. */
   async countHeirs(files: readonly string[]): Promise<number> {
     return (await Promise.all(files.filter(isHeirSocket).map((file) => this.#lives(file)))).filter(Boolean).length;
   }
 
-  /** Asks a process to write its card, and to read the census. */
+  /** Asks a process to write its card file again, and to read the host's census file, which says whether that process can read the log. */
   prompt(name: string): void {
     const socket = this.#sockets.get(`${name}.sock`);
     if (socket?.writableLength === 0) socket.write('?');
@@ -75,7 +79,9 @@ export class ProcessWatch {
     if (card !== undefined) this.cards.set(name, card);
   }
 
-  /** Resolves to false only if the socket refuses, or is missing. */
+  /**
+   * Resolves to whether the process behind a socket file may be alive. The result is false only if the socket refuses the connection, or is missing.
+   */
   async #lives(file: string): Promise<boolean> {
     if (this.#sockets.has(file)) return true;
     return await new Promise((resolve) => {

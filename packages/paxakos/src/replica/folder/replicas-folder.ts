@@ -15,13 +15,13 @@ export const operatorSocketName: string = replicaNames.operatorSocket;
 export const feedSocketName = 'cache.sock';
 const starterName = replicaNames.starter;
 
-/** What the latest host has published. Later releases may add fields. */
+/** The content of the file in which the latest host describes its member to the other processes. Later releases may add fields. */
 export interface Notice {
   readonly id: string;
   readonly cluster?: string | undefined;
   readonly adminUrl?: string | undefined;
   readonly pid?: number | undefined;
-  /** The version of the host's package. Up to 0.4, a host leaves it out. */
+  /** The version of paxakos that the host runs. Hosts up to release 0.4 leave it out. */
   readonly release?: string | undefined;
   /** A digest of the options of the bus, and the port at which the member listens. */
   readonly bus?: string | undefined;
@@ -50,7 +50,7 @@ export async function makeFolder(directory: string): Promise<void> {
   await prepareFolder(directory);
 }
 
-/** Only this user can enter the folder, unless a group shares the directory. */
+/** Creates the folder `replicas`, and sets its permissions. Only this user can enter the folder, unless a group shares the directory. */
 async function prepareFolder(directory: string): Promise<void> {
   const folder = folderOf(directory);
   await files.mkdir(folder, 0o700).catch(ignoring('EEXIST'));
@@ -65,7 +65,7 @@ export async function announceStart(directory: string): Promise<void> {
   await writeFile(join(directory, folderName, starterName), String(process.pid));
 }
 
-/** Resolves to the id of the process that has announced its start. That process may have ended. */
+/** Resolves to the pid that the last call of `announceStart` has written. That process may have ended since. */
 export async function starterIn(directory: string): Promise<number> {
   return Number(await files.readText(join(directory, folderName, starterName)));
 }
@@ -73,12 +73,15 @@ export async function starterIn(directory: string): Promise<number> {
 /** Whether processes of release 0.5 or older need the notice: they are running (`present`), may start later (`expected`), or neither. */
 export type OlderReaders = 'present' | 'expected' | 'none';
 
-/** Creates the folder, and writes the notice. Only the holder of the directory may call this. */
+/**
+ * Creates the folder, and writes the notice, which describes the member to the other processes. Only the holder of
+ * the directory's lock may call this.
+ */
 export async function publish(directory: string, notice: Notice, older: OlderReaders): Promise<void> {
   await prepareFolder(directory);
   await files.unlink(join(folderOf(directory), starterName)).catch(ignoring('ENOENT'));
-  // Keep an existing `.json` copy, because scripts of an older release may still run here. Unless such a process is present, the copy has
-  // only the fields that survive a restart. It is then never rewritten, and triggers no file watcher.
+  // Keep an existing `.json` copy of the notice, because scripts of an older release may still run here. While no such process is present, the copy
+  // has only the fields that stay the same across restarts. The copy is then never rewritten, and so triggers no file watcher.
   const { id, cluster, release } = notice;
   const isKept = older !== 'none' || (await files.readdir(folderOf(directory))).includes(formerFileOf(noticeName));
   const lasting = isKept ? { id, cluster, release } : undefined;
@@ -118,12 +121,12 @@ export async function installSocket(
   const { ino } = await files.lstat(draft);
   await shareFile(draft);
   await files.rename(draft, path);
-  // Synchronous, because the next host may begin once the storage has closed.
+  // Delete the socket synchronously. Once the storage has closed, the next host may start, and put its own socket at this path.
   return () => {
     try {
       if (lstatSync(path, { bigint: true }).ino === ino) unlinkSync(path);
     } catch {
-      // The next host replaces a socket that remains.
+      // Ignore the error. If the socket file remains, the next host replaces it.
     }
   };
 }

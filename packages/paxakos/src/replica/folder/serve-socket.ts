@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import { installSocket, type SocketAddress } from './replicas-folder.ts';
 
-/** Further connections are closed at once. Each replica, each `paxakos locks run` and each watch keeps one open. */
+/** The maximum number of open connections. Further ones are closed at once. Each replica, each `paxakos locks run` and each watch keeps one open. */
 const connectionsMax = 2_048;
 
 /** Passes each connection to `serve`, which also ends it. Resolves to a function that stops listening. */

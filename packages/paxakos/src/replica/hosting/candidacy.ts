@@ -54,13 +54,13 @@ export class Candidacy {
     const group = key === undefined ? undefined : new HeirSockets(task.directory, key, task.moduleUrl);
     const definition = task.member.member as DefinedMember | undefined;
     const source = definition?.[definedKey].source;
-    // Hash the source files now. After a deployment, a reserve may host this old code on the main thread. A digest that is computed then
-    // would describe the new files, and the edit would go unnoticed.
+    // Hash the source files now, while they match the loaded code. After a deployment, this process may still host its old code on the main thread.
+    // A digest that is computed only then would describe the new files, and the edit guard would miss the edit.
     if (source !== undefined) loadedDigest(source.factory, source.files);
     const begunAt = Date.now();
     let abilities: Abilities | undefined;
     const content = (): Card => {
-      // If `create` throws, there is no card, and the member reports the error.
+      // This calls the application's `create`. If that throws, no card file is written, and the member reports the error when it starts.
       abilities ??= abilitiesOf(definition);
       const role = this.standby.state.name;
       const startingSince = this.standby.stage === 'running' ? undefined : begunAt;
@@ -77,7 +77,7 @@ export class Candidacy {
       load: (context) => host(task, forThread, { ...context, log }),
       onState: (state) => {
         void this.card.refresh();
-        // Do not share a failed or unfit candidacy, because the next replica in this process may have corrected code.
+        // If this candidacy has failed or cannot read the log, do not let later replicas of this process join it, because they may have corrected code.
         if (state.name === 'failed' || state.name === 'unfit') this.#unlist();
         for (const candidate of this.#candidates.slice()) candidate.onState(state);
       },
@@ -109,7 +109,7 @@ export class Candidacy {
     return this.#candidates[0] === candidate && this.standby.state.name === 'host';
   }
 
-  /** If no candidate is left, resolves once the member has stopped and the directory is free. */
+  /** Removes a replica from this candidacy. If it was the last one, resolves once the member has stopped and the directory is free. */
   async leave(candidate: Candidate): Promise<void> {
     const at = this.#candidates.indexOf(candidate);
     if (at >= 0) this.#candidates.splice(at, 1);

@@ -36,12 +36,15 @@ export interface HostTask {
   readonly moduleUrl?: string | undefined;
 }
 
-/** The connection between a host and the replica that it belongs to. */
+/** The callbacks and signals through which the code that runs the member talks to the replica that has started it. */
 export interface HostContext extends TakeoverContext {
   log(this: void, level: LogLevel, message: string, details: LogDetails): void;
 }
 
-/** Resolves once this process neither has the directory nor waits for it. Rejects only if the stop of the member fails. */
+/**
+ * Waits for the lock of the directory, and runs the member. Resolves once this process neither holds the directory nor waits for it. Rejects
+ * only if the stop of the member fails.
+ */
 export async function hostMember(given: HostTask, context: HostContext): Promise<void> {
   const definition = given.member.member as DefinedMember | undefined;
   let task = given;
@@ -111,8 +114,8 @@ function sharedMember(hasBus: boolean, census: Census, feeds: FeedServer) {
   const install = (host: DecorationHost): typeof api => {
     const { node, openSnapshot } = host;
     feeds.host = host;
-    // If release 0.3 took over this log, it would hold the directory and answer nobody. But it gives up on a snapshot that it cannot
-    // read, so store one. If that fails, the node reports the error.
+    // A process of release 0.3 that took over this log could not apply it, but would hold the directory and answer nobody. That release does give up
+    // if it cannot read a snapshot, so store a snapshot. If storing fails, the node reports the error.
     const store = async (): Promise<void> => (await openSnapshot(node.round)).close();
     census.onOutgrown = () => void store().catch(() => {});
     return api;
@@ -173,7 +176,8 @@ async function start(
       throw Object.assign(new InvalidError('transport', undefined, needsBus, 'is missing'), { lacksBus: true });
     const about = { id: node.id, cluster: cleanNames(member).cluster, problem: await problemOf(node) };
     const notice = { ...about, adminUrl: node.admin?.url, pid: process.pid, release, ...busNotice(member, outerBus) };
-    // A script of release 0.5 with `canHost: false` must read the notice before the host can detect it, so its copy must exist in advance.
+    // A script of release 0.5 with `canHost: false` reads the notice before the host can detect that script, and it reads only the `.json` copy. So
+    // write that copy in advance if `formatVersionMax` suggests that older releases are still in use.
     const expectsOlder = (member.formatVersionMax ?? storageFormat.version) < storageFormat.version;
     const olderReaders = (): OlderReaders => (census.hasOlder ? 'present' : expectsOlder ? 'expected' : 'none');
     await publish(directory, notice, olderReaders());

@@ -7,10 +7,13 @@ import type { TakeoverContext } from './takeover-driver.ts';
 
 /** The dependencies of `StandbyDriver`, which tests replace with a simulation. */
 export interface StandbyParts {
-  /** The timers of this clock keep the process of a reserve alive. */
+  /** The clock for the driver's timers. These timers must keep the process alive while it has not loaded the member. */
   readonly clock: Clock;
   readonly uptimeMs: number;
-  /** `undefined` if the member runs on the main thread. Its options cannot be compared then, and waiting as a reserve would save no thread. */
+  /**
+   * The other standby processes that have the same options. It is `undefined` if the member runs on the main thread: options cannot be compared
+   * then, and leaving the member unloaded would save no thread.
+   */
   readonly group: HeirGroup | undefined;
   /** Resolves to true if no process has the directory. */
   isVacant(): Promise<boolean>;
@@ -108,7 +111,7 @@ export class StandbyDriver {
       if (!signal.aborted) this.feed({ type: 'member', state });
     };
     this.#loaded = this.#parts.load({ signal, connected: this.#connected.signal, report });
-    // `stop` passes the error on.
+    // Prevent an unhandled rejection. The error is not lost, because `stop` awaits this promise.
     this.#loaded.catch(() => {});
   }
 }

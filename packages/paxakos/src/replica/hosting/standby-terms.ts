@@ -3,10 +3,11 @@ import type { HeirEvent, HeirStatus } from '../folder/heir-sockets.ts';
 import type { TakeoverState } from './takeover.ts';
 
 export type StandbyState =
-  /** A reserve has not loaded the member, because enough other processes have. */
+  /** A `reserve` has not loaded the member, because enough other processes have. A `loading` process is loading it, to become an heir. */
   | { readonly name: 'reserve' | 'loading' }
   /**
-   * Waits for the directory. `doubt` is set if the storage cannot prove that the last holder has exited, and `error` if the last takeover failed.
+   * An heir has loaded the member, and waits for the lock of the directory. `doubt` is set if the storage cannot prove that the last holder has
+   * exited. `error` is set if the last takeover failed.
    */
   | { readonly name: 'heir'; readonly doubt?: string | undefined; readonly error?: Error }
   | { readonly name: 'host'; readonly isStarting: boolean }
@@ -25,7 +26,10 @@ export type StandbyInput =
   | { readonly type: 'surveyed' | 'claimed' | 'lostRace' }
   | { readonly type: 'polled'; readonly isVacant: boolean }
   | { readonly type: 'member'; readonly state: TakeoverState }
-  /** The host's census says that this process cannot read the log. A host ignores this input, because its member detects that itself. */
+  /**
+   * The host has found that this process cannot read the log. If this process is the host, it ignores this input,
+   * because its member detects that itself.
+   */
   | { readonly type: 'unfit'; readonly error: Error };
 
 export type StandbyEffect =

@@ -41,7 +41,7 @@ export class Standby {
   #activity: 'counting' | 'watching' | 'yielding' = 'counting';
   #isVacant = false;
   #polls = 0;
-  /** The time at which an unfit process last saw a host, or became unfit. */
+  /** For a process that cannot read the log (state `unfit`): the time at which it last saw another process host the member, or became unfit. */
   #hostedAt = 0;
   #now = 0;
   #effects: StandbyEffect[] = [];
@@ -80,7 +80,7 @@ export class Standby {
         return this.#count();
       case 'heard':
         this.#heirs.set(input.heir, { status: input.status, misses: 0 });
-        // A ready heir has loaded the member with the same options, so this process need not validate them.
+        // A ready heir has loaded the member with the same options, which proves them valid. So this process may connect without loading the member.
         return input.status === 'ready' ? this.#allowConnect() : undefined;
       case 'gone':
         this.#heirs.delete(input.heir);
@@ -101,8 +101,8 @@ export class Standby {
   }
 
   /**
-   * The number of heirs that could take over. Stuck and silent heirs are excluded only while there is no host. Otherwise, one long pause
-   * of their event loops would make every reserve start a thread.
+   * The number of heirs that could take over. Heirs that are stuck or do not answer pings are excluded only while there is no host. Otherwise, one
+   * long pause of their event loops would make every other process load the member on a new thread.
    */
   get #ableHeirs(): number {
     const isAble = ({ status, misses }: Heir): boolean => status !== 'stuck' && misses <= missesMax;
@@ -138,7 +138,8 @@ export class Standby {
         this.#emit({ type: 'announce', status: 'stuck' });
         return this.#allowConnect();
       case 'starting':
-        // Keep the heir socket during the start, so that no reserve loads the member while all calls on this machine wait for that start.
+        // Keep the heir socket open until the member has started. Closing it would make another process load the member, just while all
+        // calls on this machine wait for this start.
         this.state = { name: 'host', isStarting: true };
         return;
       case 'hosting':

@@ -3,11 +3,11 @@ import { pause } from '@paxakos/core/plugin-kit';
 import { never } from './failure-policy.ts';
 import { Takeover, type TakeoverInput, type TakeoverState } from './takeover.ts';
 
-/** The connection between a loaded member and its process. */
+/** The signals and the callback through which a process controls and observes its attempts to take over the member. */
 export interface TakeoverContext {
-  /** Ends the wait, or stops the member. */
+  /** Aborting this signal ends the wait for the directory, or stops the member if it already runs. */
   readonly signal: AbortSignal;
-  /** Aborted once a replica has connected. From then on, the directory must not be empty. */
+  /** Aborted once a replica of this process has connected to a member. From then on, a directory without a log means that the log was deleted. */
   readonly connected: AbortSignal;
   report(this: void, state: TakeoverState): void;
 }

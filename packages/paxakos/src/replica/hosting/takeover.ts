@@ -14,7 +14,7 @@ export type TakeoverState =
 export type TakeoverInput =
   | { readonly type: 'time' | 'connected' | 'locked' | 'started' }
   | { readonly type: 'refused'; readonly doubt: string | undefined }
-  /** `canRepeat` is false if the member has run, or if its transport opens only once. */
+  /** The member has failed. `canRepeat` is false if it had already started, or if its transport can be opened only once. */
   | { readonly type: 'failed'; readonly error: Error; readonly canRepeat: boolean };
 
 /**
@@ -28,14 +28,14 @@ export class Takeover {
   #hasPredecessor = false;
   #refusals = 0;
 
-  /** Returns the new state, if there is one. */
+  /** Processes one input. Returns the new state, or `undefined` if the input leads to no new state. */
   step(input: TakeoverInput, now: number): TakeoverState | undefined {
     switch (input.type) {
       case 'time':
         this.dueAt = never;
         return undefined;
       case 'connected':
-        // A replica has connected, so an earlier host existed. This counts as a takeover even if a reserve finds the directory free at once.
+        // A replica has connected, so an earlier host existed. The next start thus counts as a takeover, even if it finds the directory free at once.
         this.#hasPredecessor = true;
         return undefined;
       case 'refused':

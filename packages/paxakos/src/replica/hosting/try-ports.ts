@@ -1,4 +1,5 @@
-// Checks the ports of a new process in advance. In a reload, it must not report that it is ready if it could never take over the member.
+// Checks in advance that a new process could open the member's ports. During a reload, the process must not report that it is ready if
+// it could never take over the member.
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
@@ -13,7 +14,7 @@ import type { MemberOptions } from '../replica-options.ts';
 const attemptsMax = 6;
 const pauseMsMax = 200;
 
-/** Returns the fields of the notice that `tryPorts` compares. */
+/** Returns a digest of the bus options, and the port of the bus. The host publishes both, so that `tryPorts` in a new process can compare them. */
 export function busNotice(member: MemberOptions, bus: Transport | undefined): Pick<Notice, 'bus' | 'busPort'> {
   const { address, endpoint } = (bus ?? {}) as { readonly address?: unknown; readonly endpoint?: unknown };
   return { bus: digestOf(member), busPort: portOf(address ?? endpoint) };
@@ -51,7 +52,7 @@ async function busError(member: MemberOptions, notice: Notice): Promise<Error | 
     await bus.open({ id, ...(address !== undefined && { address }) }, () => {}, cluster);
     return undefined;
   } catch (error) {
-    // The member itself reports a bad option.
+    // Ignore errors that are not about the connection, such as an invalid option. The member reports them when it starts.
     if (!isPaxakosError(error, 'PAXAKOS_TRANSPORT')) return undefined;
     const cause = (error.cause ?? {}) as { readonly port?: number; readonly address?: string };
     // A port that the current host uses is fine, because a takeover frees it. Node.js reports the port -1 for a Unix socket.

@@ -15,9 +15,12 @@ import { threadProgram } from './thread-program.ts';
 import { connectionDefaults, threadFlags } from './thread-settings.ts';
 import type { ThreadTask } from './thread-task.ts';
 
-/** By default, a thread reserves 512 MB of virtual memory for code. If that exceeds `ulimit -v`, the whole process aborts. */
+/** Reserve only 64 MB of virtual memory for the thread's code. The default is 512 MB, and the whole process aborts if that exceeds `ulimit -v`. */
 const resourceLimits = { codeRangeSizeMb: 64 };
-/** The virtual memory that must be free. The thread takes about 550 MB, including its heap, its file I/O threads and their `malloc` arenas. */
+/**
+ * The virtual memory that must be free before a thread starts, in MB. The thread takes about 550 MB, including its heap, its file
+ * I/O threads and their `malloc` arenas.
+ */
 const addressesMb = 640;
 /** The number of threads that are still loading, and so have not reserved their virtual memory yet. */
 let loadingCount = 0;
@@ -54,7 +57,7 @@ export async function hostOnThread(task: ThreadTask, maps: object, context: Host
   worker.on('message', (message: ThreadMessage) => {
     isLoaded ||= message?.type === 'loaded';
     if (isLoaded) loading.abort();
-    // With `--watch`, Node.js sends messages of its own.
+    // Ignore unknown messages: with `--watch`, Node.js sends messages of its own.
     if (message?.type !== 'state' && message?.type !== 'log' && message?.type !== 'ended') return;
     const error = message.error && errorOf(message.error);
     hasFailed ||= message.type === 'state' && message.state.type === 'ended';
@@ -63,7 +66,7 @@ export async function hostOnThread(task: ThreadTask, maps: object, context: Host
     else {
       end = { error };
       void worker.terminate();
-      // A thread cannot exit while a call to the disk hangs.
+      // After a failure, do not wait for the thread's exit, because a thread cannot exit while one of its calls to the disk hangs.
       if (error !== undefined || hasFailed) abandon();
     }
   });
@@ -73,7 +76,7 @@ export async function hostOnThread(task: ThreadTask, maps: object, context: Host
   const stop = (): void => worker.postMessage('stop');
   const unwatch = whenAborted(signal, stop);
   const onConnected = (): void => worker.postMessage('connected');
-  // The replica of a reserve has connected long before its thread starts.
+  // A process that loads the member late has connected its replica long before this thread starts, so tell the thread at once.
   if (connected.aborted) onConnected();
   whenAborted(connected, onConnected);
   await new Promise((resolve) => {
@@ -128,7 +131,7 @@ function threadEnded(cause: Error): PaxakosError {
 function newThread(task: ThreadTask, maps: object, isLate: boolean): Worker {
   if ((process as { permission?: object }).permission !== undefined)
     throw Object.assign(new Error('a thread would escape the limits of --permission'), { code: 'ERR_ACCESS_DENIED' });
-  // The loaders and agents of the application must not run here.
+  // Remove `NODE_OPTIONS`, because the loaders and monitoring agents of the application must not run on the member's thread.
   const { NODE_OPTIONS: _, ...env } = process.env;
   const ofProcess = {
     from: ownFile(),
@@ -151,7 +154,7 @@ function newThread(task: ThreadTask, maps: object, isLate: boolean): Worker {
     return startWith(execArgv);
   } catch (error) {
     if (codeOf(error) !== 'ERR_WORKER_INVALID_EXEC_ARGV') throw error;
-    // In Node.js 22, this flag applies to all threads, and a thread refuses it.
+    // Try again without `--use-system-ca`. In Node.js 22, that flag already applies to all threads, and a thread refuses to be given it.
     return startWith(execArgv.filter((flag) => !flag.endsWith('use-system-ca')));
   }
 }

@@ -15,7 +15,7 @@ export interface PortableError {
   readonly name: string;
   readonly message: string;
   readonly isOwn: boolean;
-  /** The stack, the code and the other plain fields. */
+  /** The stack, and each field of the error that is a string, a number or a boolean, such as `code`. */
   readonly fields: object;
   readonly cause: PortableError | undefined;
 }

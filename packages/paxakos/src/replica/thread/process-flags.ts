@@ -78,7 +78,7 @@ function flagsIn({ nodeOptions = {}, configs = [] }: NodeConfig): string[] {
  * Reads the configuration files. Each `uncertainty` is a case in which Node.js 22.24, 24.9 and 24.23 differ from each other or from their manual.
  */
 export function configuredFlags({ execArgv, argv, options, startedAt, major }: Launch): ConfiguredFlags {
-  // After the script, `--config-file` belongs to the application.
+  // `argv` has the arguments after the script. A plain `--config-file` there belongs to the application, so match only the experimental flags.
   const late = configFiles(argv, /^--experimental-(default-)?config-file(?:=(.*))?$/s);
   const early = configFiles(execArgv, /^--(?:experimental-(default-)?)?config-file(?:=(.*))?$/s);
   const paths = [...new Set([...early, ...late])];

@@ -8,13 +8,16 @@ export interface ThreadModule {
   /** The path from which to resolve tsx. The thread inherits no loaders, so it must register tsx again to load TypeScript. */
   readonly tsxFrom: string | undefined;
   readonly atLoad: ProcessContext;
-  /** The thread refuses to run code that was modified after this wall-clock time. */
+  /** The thread refuses to load the member if one of its source files was modified after this wall-clock time. */
   readonly unchangedSince: number | undefined;
-  /** Stands for `require.main`, by which a CommonJS module finds the folder of the program. */
+  /** A copy of the main thread's `require.main`, which a CommonJS module may use to find the folder of the program. */
   readonly mainModule: object | undefined;
 }
 
-/** `isLate`: the application already runs, as in a reserve, so a deployment may have replaced its files. */
+/**
+ * Collects what the member's thread needs to load the module at `url`. `isLate` is true if the application has been running for a while, so that a
+ * deployment may have replaced its files.
+ */
 export function threadModule(url: string, isLate: boolean): ThreadModule {
   const launch = ownLaunch();
   const flags = /\.[cm]?tsx?$/.test(url) ? [...(configuredFlags(launch).flags ?? []), ...givenFlags(launch)] : [];

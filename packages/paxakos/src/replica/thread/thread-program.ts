@@ -2,7 +2,7 @@
 // process's context, and throws if that is not possible. The member then runs on the main thread instead.
 // The code is a string, like that of the file I/O threads, so that no bundler rewrites it: webpack drops calls of `createRequire`.
 
-/** Applies `connectionDefaults`. */
+/** The source of a function that applies the TLS, DNS and socket defaults from `connectionDefaults` on the thread. */
 const setDefaults = `({ tls, authorities, order, hasFamilies, familyMs }) => {
   Object.assign(require('node:tls'), tls);
   // Set the CA certificates only if they differ. With --use-openssl-ca, both lists lack the real ones, which the call would remove.
@@ -13,7 +13,10 @@ const setDefaults = `({ tls, authorities, order, hasFamilies, familyMs }) => {
   if (familyMs !== undefined) require('node:net').setDefaultAutoSelectFamilyAttemptTimeout(familyMs);
 }`;
 
-/** Applies a `ProcessContext`. The thread is already running, so setting the flags and `NODE_OPTIONS` does not load any agent. */
+/**
+ * The source of a function that gives the thread the arguments, the flags and the environment of a `ProcessContext`. The thread is already running
+ * by then, so setting the flags and `NODE_OPTIONS` does not load any monitoring agent.
+ */
 const enter = `({ argv, execArgv, env }) => {
   process.argv.splice(0, Infinity, ...argv);
   process.execArgv = execArgv;
@@ -21,7 +24,10 @@ const enter = `({ argv, execArgv, env }) => {
   Object.assign(process.env, env);
 }`;
 
-/** Calls `onMiss` at the first access to each of these globals that the thread lacks. Returns a function that stops watching. */
+/**
+ * The source of a function that watches the globals in `names` which the thread lacks. That function calls `onMiss` at the first access to each of
+ * them, and returns a function that stops watching.
+ */
 const watchGlobals = `(names, onMiss) => {
   const lacking = new Set(names.filter((name) => !(name in globalThis)));
   if (lacking.size === 0) return () => {};
@@ -34,7 +40,10 @@ const watchGlobals = `(names, onMiss) => {
   return () => Reflect.setPrototypeOf(globalThis, base);
 }`;
 
-/** Returns a file that the thread has loaded, and that was written after `since`. Only the inspector can list the ES modules. */
+/**
+ * The source of a function that returns a file which the thread has loaded, and which was written after `since`. It uses the inspector, because
+ * nothing else can list the loaded ES modules.
+ */
 const changedFile = `(url, since) => {
   const urls = [url];
   if (process.features.inspector && !process.versions.bun && !process.versions.deno) {
@@ -54,7 +63,10 @@ const changedFile = `(url, since) => {
   });
 }`;
 
-/** tsx registers itself only on the main thread, and the CommonJS copy of its API for ES modules does not find its hooks. */
+/**
+ * The source of a function that registers the TypeScript loader tsx on the thread, because tsx registers itself only on the main thread. It imports
+ * the `.mjs` copy of `tsx/esm/api`, because the CommonJS copy does not find its hooks.
+ */
 const registerTsx = `async (from) => {
   const requireTsx = require('node:module').createRequire(from);
   requireTsx('tsx/cjs/api').register();
@@ -62,7 +74,10 @@ const registerTsx = `async (from) => {
   (await import(require('node:url').pathToFileURL(api).href)).register();
 }`;
 
-/** Loads the definition of a `ThreadModule`. The import runs in the context `atLoad`, as on the main thread. Afterwards, `now` applies. */
+/**
+ * The source of a function that imports the member module on the thread, and resolves to its definition. During the import, the thread has the
+ * arguments and the environment that the main thread had at its own import (`atLoad`). Afterwards, it has the present ones (`now`).
+ */
 const loadDefinition = `async ({ url, tsxFrom, atLoad, unchangedSince, mainModule }, now) => {
   const refuse = (reason) => {
     throw Object.assign(new Error(reason), { code: 'UNLIKE_PROCESS' });
@@ -95,8 +110,9 @@ const loadDefinition = `async ({ url, tsxFrom, atLoad, unchangedSince, mainModul
 }`;
 
 /**
- * `runThread` comes from the copy of paxakos that the member module uses, so a bundle of that module is self-contained. Without a module,
- * it is resolved from this package, which under Jest yields the CommonJS copy.
+ * The source that the member's thread evaluates. It loads the member module, and calls `runThread` from the copy of paxakos that this
+ * module uses, so a bundle of the module is self-contained. Without a member module, `runThread` is resolved from this package, which
+ * under Jest yields the CommonJS copy.
  */
 export const threadProgram: string = `(async (require) => {
   const { parentPort, setEnvironmentData, workerData } = require('node:worker_threads');

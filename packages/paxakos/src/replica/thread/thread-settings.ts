@@ -7,7 +7,10 @@ import { configuredFlags, givenFlags, type Launch, ownLaunch } from './process-f
 
 const words = (text: string): readonly string[] => text.split(/\s+/);
 
-/** The flags to pass on: those that affect connections, imports or the available APIs. By itself, the thread inherits only the flags of V8. */
+/**
+ * The Node.js flags that are passed on to the member's thread: those that affect connections, imports or the available APIs. By itself, the
+ * thread inherits only the flags of V8.
+ */
 const flagsWithValue =
   words(`tls-keylog max-http-header-size conditions experimental-default-type localstorage-file disable-warning
   experimental-package-map`);
@@ -16,7 +19,7 @@ const switches =
   transform-types detect-module require-module wasm-modules addon-modules vm-modules import-meta-resolve sqlite webstorage websocket
   eventsource fetch global-navigator global-webcrypto global-customevent enable-source-maps import-text strip-private-modules stream-iter
   ffi vfs quic dtls bench web-worker async-context-frame`);
-/** These change only what a thread prints. */
+/** Matches the flags that change only what a thread prints, so that it does no harm if the thread gets them wrong. */
 const cosmetic = /^--(no-)?(disable-warning|warnings|deprecation|enable-source-maps)\b/;
 
 /** Returns the flags for the thread. Throws `UNLIKE_PROCESS` if they may differ from those of the process. */

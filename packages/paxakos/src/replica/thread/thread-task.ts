@@ -5,7 +5,10 @@ import { addressPartsOf, isAddress } from '../../bus/connect-transport.ts';
 import type { DefinedMember } from '../../member/member-definition.ts';
 import type { HostTask } from '../hosting/host-member.ts';
 
-/** A task without functions. The thread takes the definition from `moduleUrl`, and asks its parent about the values of `checkedMaps`. */
+/**
+ * A `HostTask` without functions, so that it can be copied to a thread. The thread loads the member definition from `moduleUrl`. The schemas of the
+ * maps in `checkedMaps` stay on the parent thread, which validates their values on request.
+ */
 export interface ThreadTask extends HostTask {
   readonly checkedMaps: readonly string[];
 }
