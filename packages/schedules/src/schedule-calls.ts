@@ -38,13 +38,18 @@ import type {
 } from './schedules-api.ts';
 import { ambiguityOf } from './timetable/dialects.ts';
 
-/** The number of schedules that one process can run. A client that may not list them needs an open watch for each. */
+/**
+ * The number of schedules that one process can run. It is limited because a client without the right to list schedules needs an open watch for each.
+ */
 const loopsMax = 12_000;
-/** The time for which a call waits for the schedules that its own process has just begun to run, in milliseconds. */
+/** A call such as `list` or `trigger` waits up to this many milliseconds until the schedules that this process has just passed to `run` are stored. */
 const registrationMsMax = 10_000;
-/** The number of concurrent writes that each semaphore allows. */
+/** The number of concurrent writes that a process allows for each of three purposes: updating records, claiming runs, and recording their ends. */
 const permitsMax = 256;
-/** `remove` waits this many milliseconds for a process that still runs the schedule to clear `rollCall`. */
+/**
+ * `remove` sets `rollCall` in the record, and any process that still runs the schedule clears that field. `remove`
+ * waits this many milliseconds for that.
+ */
 const rollCallMs = 2_000;
 
 const overviewLength = 100;
@@ -84,7 +89,7 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     const scheduleCount = (): number => Math.max(1, this.#loops.size, clusterClock.scheduleCount);
     const isNearLimit = (record: ScheduleRecord): boolean => {
       const { jobs = false, schedules = false } = clusterClock.nearLimit ?? {};
-      // A schedule whose date is over counts towards the quota of jobs.
+      // A schedule that runs once counts towards the quota of jobs after it has ended, so that quota matters for it too.
       return schedules || (jobs && dateOf(record) !== undefined);
     };
     this.#parts = {
@@ -188,7 +193,10 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     return { schedules, histories, hasMore };
   }
 
-  /** Omits runs whose locks are gone. The record keeps the run of a dead process if no other process runs the schedule. */
+  /**
+   * Resolves to the status of a schedule, without the runs whose locks are no longer held. The record can list such a run: if its process has died
+   * and no other process runs the schedule, nobody records the end.
+   */
   async #statusOf(name: string, record: ScheduleRecord, now: number, options: SignalOptions): Promise<ScheduleStatus> {
     const holders = await Promise.all(
       record.running.map(({ lane }) => this.#parts.locks.holdersOf(lockOf(name, lane), options)),
@@ -247,7 +255,8 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     if (own?.isEnding === false) await this.#registered([own], signal);
     const othersOf = ({ running }: ScheduleRecord): ClaimedRun[] => running.filter(({ node }) => node !== id);
     const call = (record: ScheduleRecord): ScheduleRecord | undefined =>
-      // No process recreates the record of a schedule with a date, so its removal cancels that schedule everywhere.
+      // Delete at once if the record names no other process. Do so too for a schedule with a date: no process recreates its record, so the removal
+      // cancels it everywhere. Otherwise, set `rollCall`, which any process that still runs the schedule clears.
       dateOf(record) !== undefined || (record.line?.every((each) => each === id) && othersOf(record).length === 0)
         ? undefined
         : { ...record, rollCall: record.rollCall ?? random() };
@@ -270,7 +279,7 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     throw stillRun(name);
   }
 
-  /** Resolves once a record is stored that `fits`, or after `rollCallMs`. */
+  /** Polls the record of a schedule. Resolves once `fits` returns true for it, or after `rollCallMs` milliseconds. */
   async #waitFor(
     name: string,
     fits: (record: ScheduleRecord | undefined) => boolean,
@@ -280,13 +289,16 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
     const end = endOfCall(link, stopping);
     for (const ms of [1, 2, 4, 9].map((share) => (rollCallMs * share) / 16)) {
       await abortable(pause(clock, ms, end), signal);
-      // A process that stops cannot wait for the answers.
+      // This process is stopping, so it cannot wait to see whether another process still runs the schedule.
       if (end.aborted) throw new StoppedError('remove');
       if (fits(await store.get(name, signal))) return;
     }
   }
 
-  /** Checks the arguments of a call, and waits for its schedule if this process has just begun to run it. Resolves to the signal. */
+  /**
+   * Checks the arguments of a call, and resolves to its `signal` option. If this process has just passed the schedule to `run`, it first
+   * waits until the schedule is stored.
+   */
   async #begin(call: string, name: string, options: SignalOptions): Promise<AbortSignal | undefined> {
     warnInTransaction('schedules', call);
     checkName(call, name);

@@ -206,8 +206,8 @@ export interface Schedules {
 }
 
 /**
- * The further calls of schedules. They are not part of `Schedules`, so that a test double of that interface does not need
- * them. Any process can make them. They reject with `InvalidError` (`PAXAKOS_INVALID`) if the schedule does not exist.
+ * The calls of schedules beyond the basic ones. They are not part of `Schedules`, so that a test double of that interface does not need them. Any
+ * process can make them. They reject with `InvalidError` (`PAXAKOS_INVALID`) if the schedule does not exist.
  */
 export interface ManagedSchedules extends Schedules {
   /**

@@ -48,7 +48,7 @@ export type SchedulesNeeds = ClientsNeeds & { readonly locks: Need<Locks, false>
 
 type AllCalls = ManagedSchedules & JobCalls & JobKindCalls & RunNowCalls;
 
-/** The index of each member. */
+/** The in-memory index of jobs for each member in this process. The gauges below read it. */
 const indexes = new WeakMap<RecipeData, JobIndex>();
 const kindMetrics = new WeakMap<RecipeData, JobKindMetrics>();
 
@@ -144,7 +144,8 @@ export function clientSchedules(link: ClusterLink, locks: Locks, maps: object): 
 
 function servicesOf(context: MemberContext, wallClock: () => number): Record<string, AsyncService | ClientService> {
   const { host, data } = context;
-  // The time is known only once all members can apply the entries of schedules, and nothing is appended before that.
+  // With `refusal`, the member tells the time only once all members can apply the entries of schedules. Processes read the time before they write,
+  // so no such entry is appended earlier.
   const clocks = Object.assign(memberClocksOf(host), { wallClock, refusal: coordinationRefusal(host, 'a schedule') });
   const store = ScheduleStore.of(data);
   const totals = ScheduleTotals.of(context);
@@ -180,7 +181,7 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
   };
 }
 
-/** Jobs must not crowd out schedules with dates, so this many schedules are allowed even if the quota of jobs is full. */
+/** Schedules with a date share the quota of jobs, but jobs must not crowd them out. So this many schedules are allowed even if that quota is full. */
 const assuredSchedules = 65_536;
 
 function quotasIn(state: unknown): Pick<ClusterTime, 'isFull' | 'nearLimit'> {

@@ -10,7 +10,7 @@ const aheadMs = 100;
  */
 export class ClaimWindow {
   readonly #concurrency: number;
-  /** The claimed attempts whose handlers have not finished their first time slice. */
+  /** The attempts that are still starting: each is being claimed, or its handler has not yet finished its first time slice on the event loop. */
   readonly #starting = new Set<object>();
   #size = 1;
   #blockedMs = 0;
@@ -30,7 +30,10 @@ export class ClaimWindow {
     this.#starting.add(attempt);
   }
 
-  /** Pass `blockedMs` only if the handler was called. Returns true if this call has reopened the window. */
+  /**
+   * Ends the start of an attempt. If its handler was called, pass `blockedMs`, the time for which the handler has blocked the event loop. Returns
+   * true if the worker could claim no job before this call, and can now.
+   */
   leave(attempt: object, blockedMs?: number): boolean {
     const wasClosed = this.available === 0;
     this.#starting.delete(attempt);
@@ -41,7 +44,7 @@ export class ClaimWindow {
     return wasClosed && this.available > 0;
   }
 
-  /** Called if only `count` jobs were due. The next burst begins with a window of that size. */
+  /** Shrinks the window after a fetch that found only `count` due jobs. The next burst of jobs then begins with a window of that size. */
   shrinkTo(count: number): void {
     this.#size = Math.max(1, count);
   }

@@ -5,7 +5,7 @@ export interface Due {
   readonly part: 'dated' | 'undated' | 'failed';
   /** The date of the item. If it has none, the time at which this member first saw it. */
   readonly dueAt: number;
-  /** The sort key among the items with the same `part`. */
+  /** The key by which the item is sorted among the dated, the undated or the failed items. */
   readonly order: string;
 }
 

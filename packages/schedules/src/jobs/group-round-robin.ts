@@ -6,7 +6,7 @@ interface RotationEntry extends Due {
   readonly front: GroupedJob;
 }
 
-/** The version of a change, and the time at which this member has processed it. */
+/** When a job has changed: the version of the write in the map, and the time at which this member has processed that write. */
 export interface Moment {
   readonly version: number;
   readonly now: number;
@@ -58,14 +58,17 @@ export class GroupRoundRobin {
     for (const { front, part } of this.#rotation.at(now)) {
       if (front.part !== 'dated' || front.dueAt <= now) yield front;
       else if (part === 'dated') return Math.min(nextAt, front.dueAt);
-      // The date had passed on this member's clock, but has not at the caller's time `now`.
+      // This group was sorted as due, because its job's date had passed on this member's clock. At the caller's time `now`, the job is not due yet.
       else nextAt = Math.min(nextAt, front.dueAt);
     }
     return nextAt;
   }
 }
 
-/** A past date does not move a group forward. Otherwise, a long group of overdue jobs would starve all other groups. */
+/**
+ * Returns the position in the round robin for a group whose first job is `front`. A future date sorts the group by that date. Otherwise, the group
+ * goes to the back, even if the date is long past, or else a long group of overdue jobs would starve all other groups.
+ */
 function rotationEntryOf(front: GroupedJob, { version, now }: Moment): RotationEntry {
   if (front.part === 'dated' && front.dueAt > now)
     return { front, part: 'dated', dueAt: front.dueAt, order: front.order };

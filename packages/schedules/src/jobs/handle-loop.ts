@@ -13,7 +13,7 @@ import type { RunHold } from './run-hold.ts';
 
 /** While other workers hold due jobs, a worker with a free slot polls at this interval in case they die, in milliseconds. */
 const sharedMs = 500;
-/** The longest sleep. If the next job is due later, the loop wakes up and sleeps again. */
+/** The longest time for which the worker loop sleeps, in milliseconds. If the next job is due later, the loop wakes up and sleeps again. */
 const sleepMsMax = 3_600_000;
 /**
  * Each query lists the keys of the running jobs. Above this total length, the worker fetches no more jobs, so that the list fits into a query
@@ -29,7 +29,10 @@ const busyMs = 20;
 const timeMs = 100;
 /** Prefetch this many jobs beyond `concurrency`, so that one query feeds several writes. */
 const prefetchExtra = 32;
-/** While this many jobs of a kind are quarantined, the worker fetches no more jobs that are suspected of crashes. */
+/**
+ * Jobs that may have crashed a worker wait in quarantine, to run one at a time. While this many jobs of a kind wait there,
+ * the worker fetches no more such jobs.
+ */
 const quarantinedMax = 64;
 
 async function afterMicrotasks(): Promise<void> {
@@ -63,7 +66,7 @@ export class HandleLoop extends WorkLoop {
   readonly #window: ClaimWindow;
   #listening: AbortController | undefined;
   #cancelBusy: (() => void) | undefined;
-  /** Delays the results of runs until the next claims are sent. `begin` releases the results. */
+  /** Holds back the results of ended runs until the next claims are sent, so that both share one log entry. `begin` lets the results go out. */
   #batch: { readonly begun: Promise<void>; begin(): void } | undefined;
   #time: { readonly now: number; readonly readAt: number } | undefined;
   #isFull = false;
@@ -113,7 +116,8 @@ export class HandleLoop extends WorkLoop {
     if (this.#active.size >= this.handling.concurrency) return false;
     this.#quarantined.delete(attempt);
     this.#active.add(attempt);
-    // The open query may have `skipsSuspects` set, so ask again.
+    // The quarantine has shrunk, but the open query may still tell the member to skip suspect jobs
+    // (`skipsSuspects`). Wake the loop to send a new query.
     this.wake();
     return true;
   }
@@ -141,7 +145,8 @@ export class HandleLoop extends WorkLoop {
     this.#stopListening();
     const now = await this.#now();
     const request = this.#requestAt(now);
-    // A prefetched job with the same key may start during the query. The answer must not be applied to that later attempt.
+    // Remember which attempts the query asks about. Another attempt with the same key may start meanwhile, and the
+    // answer must not be applied to that one.
     const asked = new Map(this.#attempts);
     const { offers, changed, nextAt, isShared, sharesLocks = false, isNearLimit = false } = await this.#ask(request);
     if (this.isEnding) return 0;
@@ -168,7 +173,7 @@ export class HandleLoop extends WorkLoop {
     await this.#holds.close();
   }
 
-  /** Sends the waiting results, and claims a job for each free slot. The results come first in the same log entry. */
+  /** Sends the results of ended runs that were held back, and claims a job for each free slot. Both go into one log entry, with the results first. */
   async #fill(): Promise<void> {
     this.#batch?.begin();
     await Promise.resolve();
@@ -181,7 +186,7 @@ export class HandleLoop extends WorkLoop {
     await this.#fill();
     if (this.isEnding) return;
     if (this.#prefetched.size <= this.handling.concurrency) this.wake();
-    // The open query does not list the new runs, so they would miss a cancellation. Replace it soon.
+    // The open query does not list the runs that have just started, so they would miss a cancellation. Replace that query soon.
     else this.#whenBusy(this.wake);
   }
 
@@ -190,7 +195,10 @@ export class HandleLoop extends WorkLoop {
     this.#cancelBusy = this.#parts.clock.after(busyMs, ask);
   }
 
-  /** A query may list at most `concurrencyMax` keys, including those of ended runs whose results are not recorded yet. */
+  /**
+   * The number of jobs that the worker may start now. Besides `concurrency`, the size of a query limits it: a query may list at most
+   * `concurrencyMax` keys, including those of ended runs whose results are not recorded yet.
+   */
   get #freeSlots(): number {
     const { concurrency } = this.handling;
     const keysMax = Math.min(2 * concurrency + this.#quarantined.size, concurrencyMax);
@@ -202,7 +210,7 @@ export class HandleLoop extends WorkLoop {
     this.#listening?.abort(null);
   }
 
-  /** Resolves to the cluster time. A cached time is safe, because it can only make fewer jobs due. */
+  /** Resolves to the cluster time, which may be cached. A cached time is safe: it is only too early, so no job starts before its date. */
   async #now(): Promise<number> {
     const readAt = this.#parts.clock.now();
     if (this.#time === undefined || !this.#isFull || readAt >= this.#time.readAt + timeMs)
@@ -251,7 +259,8 @@ export class HandleLoop extends WorkLoop {
     try {
       return (await this.#parts.link.query<FetchResponse>('schedules/offers', request, options)).value;
     } catch (error) {
-      // The member has answered the query for the time, so it has schedules. It lacks this service only because it is too old.
+      // The member lacks the service `schedules/offers`. It has schedules, because it has answered the query for the
+      // time, so it must be too old for jobs.
       if (!lacksService(error)) throw error;
       throw new AppendError('PAXAKOS_UPGRADE', 'none', 'a member is too old for jobs: upgrade paxakos on all members');
     }

@@ -26,13 +26,16 @@ export class HandlerTimeSlicer {
     this.#stopping = stopping;
   }
 
-  /** Calls `fn` at once, or as soon as the present slice has time left. */
+  /** Calls `fn` at once if the present time slice has time left. Otherwise, calls it in a later slice, after the event loop has had a turn. */
   take<Result>(fn: () => Result | Promise<Result>): Result | Promise<Result> {
     const { since, ended } = this.#present();
     return this.#clock.now() < since + sliceMs ? fn() : ended.then(() => this.take(fn));
   }
 
-  /** Counts a starting run. Resolves after the present slice, to the average milliseconds for which its runs have blocked the event loop. */
+  /**
+   * Counts a handler that starts in the present time slice. Resolves after that slice, to the average time for which its handlers have
+   * blocked the event loop, in milliseconds.
+   */
   begin(): Promise<number> {
     const slice = this.#present();
     slice.count += 1;

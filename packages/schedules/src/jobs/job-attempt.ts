@@ -19,7 +19,10 @@ export interface JobParts extends LoopParts {
   readonly jobs: VersionedMap;
   readonly runs: RunCalls;
   readonly slicer: HandlerTimeSlicer;
-  /** Jobs that may crash their workers (`isSuspect`) run one at a time, so that the real culprit does not use up the attempts of the others. */
+  /**
+   * Jobs that may crash their workers (`isSuspect`) run one at a time, so that the job that really crashes does not use up
+   * the attempts of the other suspects.
+   */
   readonly suspects: Semaphore;
   /** Adds a run to the metrics of its kind. */
   countRun(this: void, kind: string, outcome: RunEnd['outcome']): void;
@@ -29,28 +32,28 @@ export interface JobParts extends LoopParts {
 export interface AttemptOwner {
   readonly handling: Handling;
   readonly ending: AbortSignal;
-  /** True if the member's last answer said that the quota is nearly full, so that failed runs must store brief errors. */
+  /** True if the member's last answer said that the storage quota for jobs is nearly full. Failed runs must then store only shortened errors. */
   readonly isNearLimit: boolean;
   /** Takes the lock for a run. Returns `undefined` if another process has the job, or if no majority is reachable. */
   hold(id: string): RunHold | Promise<RunHold | undefined>;
-  /** Frees the slot of a suspect job while it waits for the `suspects` semaphore. */
+  /** Frees the concurrency slot of a job that may have crashed a worker. Such jobs run one at a time, and this one has to wait for another. */
   quarantine(attempt: JobAttempt): void;
-  /** Gives a quarantined attempt a slot again. Returns false if no slot is free. */
+  /** Gives an attempt that was passed to `quarantine` a concurrency slot again. Returns false if no slot is free. */
   readmit(attempt: JobAttempt): boolean;
   /** Called after the time slice in which the handler was called. `blockedMs` estimates how long the handler has blocked the event loop. */
   onRunBegun(attempt: JobAttempt, blockedMs: number): void;
-  /** Called when a handler has ended, or is given up. */
+  /** Called when a handler has ended, or when the worker has stopped waiting for it (the run is given up). */
   onRunEnd(attempt: JobAttempt, durationMs: number): void;
   /** Retries a write until an outage is over, so that a finished job does not run again. */
   persist(write: () => Promise<unknown>): Promise<void>;
 }
 
-/** A suspect job releases the `suspects` semaphore after this many milliseconds even if it still runs, because it may hang. */
+/** Jobs that may have crashed a worker run one at a time. After this many milliseconds, the next one may start anyway, because the first may hang. */
 const aloneMsMax = 30_000;
 /** A run without `timeoutMs` causes a warning after this many milliseconds. */
 const warnAfterMs = 300_000;
 
-/** The run as `plan` and `cancel` see it if its own handler calls them. */
+/** The run of a job, as `plan` and `cancel` see it when that job's own handler calls them for its own key. */
 export interface OwnRun extends EnclosingRun {
   /** Enqueues the run's own key again, unless the job was cancelled. */
   replan(plan: JobPlan, options: SignalOptions): Promise<void>;
@@ -61,7 +64,10 @@ export interface OwnRun extends EnclosingRun {
  * so it can neither overwrite a newer job with the same key, nor revive a cancelled job.
  */
 export class JobAttempt {
-  /** The `plan` number that this worker has last seen for the key, or 0 if the job is deleted. */
+  /**
+   * The `plan` number of the job that this worker has last seen under the key, or 0 if the job is deleted. A job
+   * that replaces it has another number.
+   */
   seen: number;
   /** Exists while the handler runs. */
   call: JobCall | undefined;
@@ -73,10 +79,10 @@ export class JobAttempt {
   readonly #plan: number;
   #own: OwnRun | undefined;
   #ended: JobCall | undefined;
-  /** Set if a stop has given up the handler, and `handle` must still wait for it. */
+  /** Resolves when the handler really ends. It is set if the handler has outlived `graceMs` after a stop, and `handle` must still wait for it. */
   #lateEnd: Promise<void> | undefined;
   #isReplaced = false;
-  /** Aborts the wait for the `suspects` semaphore. */
+  /** Aborts the wait of a job that may have crashed a worker, and so has to wait until no other such job runs. */
   #waiting: AbortController | undefined;
 
   constructor(parts: JobParts, owner: AttemptOwner, offer: StoredJob) {
@@ -89,7 +95,10 @@ export class JobAttempt {
     this.seen = this.#plan;
   }
 
-  /** Called if the job was replaced, or cancelled (`plan` is 0). If a handler has replaced the job, `by` is the token of its run. */
+  /**
+   * Called if another job has replaced this one, or if this job was cancelled. `plan` is the number of the new job, or 0 after a cancellation. If a
+   * handler has enqueued the new job, `by` is the token of that handler's run.
+   */
   replace(plan: number, by: number): void {
     this.seen = plan;
     this.#waiting?.abort(null);
@@ -117,7 +126,8 @@ export class JobAttempt {
     const unwatch = whenAborted(owner.ending, () => waiting.abort(null));
     let work: Promise<void> | undefined;
     const start = async (): Promise<void> => {
-      // No slot is free, so release the semaphore for the suspects of other kinds. The member offers this job again later.
+      // The job has left its concurrency slot to wait, and no slot is free now. Give up this attempt, so that suspect jobs of other kinds get the
+      // semaphore. The member offers this job again later.
       if (mustWait && !owner.readmit(this)) return;
       work = this.#attempt();
       await endWithin(clock, aloneMsMax, abortable(work, owner.ending));
@@ -137,7 +147,8 @@ export class JobAttempt {
     if (hold === undefined) return;
     const { run } = this.#record;
     try {
-      // A worker records the result of a run before it releases the lock. So if an offered job still has a run, that run was interrupted.
+      // A worker records the result of a run before it releases the lock. So if the record of an offered job still lists a run, that run was
+      // interrupted: record that, instead of claiming the job.
       await (run === undefined
         ? this.#claim(hold)
         : this.#fail(hold, this.#record, this.#offer.version, run, unreported));
@@ -192,7 +203,10 @@ export class JobAttempt {
     if (isAwaited) this.#lateEnd = lateEnd;
   }
 
-  /** Uses compare-and-set, because a cancellation may be in flight, and only the log can tell whether the job still exists (H120). */
+  /**
+   * Enqueues the key of this run again, on behalf of its own handler, unless the job was cancelled. It uses compare-and-set, because a cancellation
+   * may be in flight, and only the log can tell whether the job still exists (H120).
+   */
   async #replan(
     own: OwnRun,
     known: { version: number; plans: number },
@@ -223,7 +237,7 @@ export class JobAttempt {
     const { key } = this.#offer;
     const answer = await link
       .query<string | null>('schedules/front', { kind: handling.name, group }, { mode: 'linearizable', signal })
-      // A member of 0.7.3 lacks this service, and the job does not depend on the warning.
+      // Ignore errors: a member of release 0.7.3 lacks this service, and the job does not depend on the warning.
       .catch(() => undefined);
     if ((answer?.value ?? key) !== key) reports.overtaken(handling, key, group);
   }
@@ -231,7 +245,7 @@ export class JobAttempt {
   #start(run: ClaimedRun, lock: Lock, own: OwnRun): JobCall {
     const { ending, handling } = this.#owner;
     const { key } = this.#offer;
-    // The handler gets a copy, because the next attempt must not see what it changes.
+    // Decode the record again, so that the handler gets its own copy of `data`. The next attempt must not see what the handler changes in it.
     const { data, group } = recordIn(this.#offer);
     const { slicer } = this.#parts;
     const job: ScheduledJob = ({ name: kind, scheduledAt, attempt, token, signal, check }) => {
@@ -248,7 +262,7 @@ export class JobAttempt {
           signal,
           check,
         });
-      // Other handlers may use up the time slice while the data is validated.
+      // After the asynchronous validation, ask the slicer again, because other handlers may have used up the time slice meanwhile.
       return handling.checkData?.(data).then((checked) => slicer.take(() => call(checked))) ?? call(data);
     };
     return new JobCall(
@@ -260,9 +274,9 @@ export class JobAttempt {
     );
   }
 
-  /** Deletes the job after a success, even if the run was given up meanwhile. A newer job with the same key stays. */
+  /** Deletes the job after its handler has succeeded, even if the run was given up before that. A newer job with the same key stays. */
   async #succeed(hold: Pick<RunHold, 'close'>, version: number): Promise<void> {
-    // A transaction that the handler has not awaited may still enqueue this key.
+    // Mark the run as over, because a transaction that the handler has started without awaiting it may still enqueue this key.
     if (this.#own?.state === 'planned') this.#own.state = 'over';
     if (await hold.close({ version })) return;
     const item = await this.#parts.jobs.get(this.#id);
@@ -274,7 +288,7 @@ export class JobAttempt {
     const { handling, isNearLimit } = this.#owner;
     const ended = endedJob(record, run, handling, isNearLimit ? briefEnd(end) : end);
     if (!(await hold.close({ version, record: ended }))) return;
-    // The worker of that run has died before it could count the run in the metrics.
+    // Count the interrupted run in the metrics here, because its own worker has died before it could do so.
     if (end === unreported) this.#parts.countRun(handling.name, end.outcome);
     if (ended.error !== undefined)
       this.#parts.reports.givenUp(handling, this.#offer.key, run, end, end.error ?? ended.error);

@@ -12,9 +12,9 @@ interface Head {
 
 interface GroupCounts {
   readonly group: JobGroup;
-  /** The jobs whose own date has not come yet. */
+  /** The number of jobs in the group whose own date has not come yet. */
   futureCount: number;
-  /** The number of delayed jobs that this group contributes to its kind. */
+  /** The number of this group's jobs that count as delayed. It is included in the total for the kind. */
   delayedCount: number;
   head: Head | undefined;
 }
@@ -36,7 +36,7 @@ export class JobBacklog {
   readonly #groups = new Map<string, GroupCounts>();
   readonly #heads = new SortedKeys<Head>(({ order }) => order);
 
-  /** Called after a job was added or deleted. `group` is absent if the job has none, or was the last one in it. */
+  /** Updates the counts after a job was added or deleted. `group` is absent if the job has no group, or if the deletion has emptied its group. */
   note(change: 'add' | 'delete', job: QueuedJob, group: JobGroup | undefined, now: number): void {
     this.#now ??= now;
     if (waitsForDate(job)) this.#dated[change](job);
@@ -59,7 +59,7 @@ export class JobBacklog {
     return this.#delayedCount;
   }
 
-  /** The earliest time from which the next job of a group is due. It may lie in the future, or be infinite. */
+  /** The earliest time at which the next job of any group is due. It may lie in the future, and is infinite if no group has such a job. */
   get firstGroupDueAt(): number {
     return this.#heads.first?.dueAt ?? Number.POSITIVE_INFINITY;
   }

@@ -20,8 +20,8 @@ import { unlessChanged } from './run-hold.ts';
 import { RunNowWriter } from './run-now.ts';
 
 /**
- * The limit for the sum of `concurrency` in one process. In a cluster with a member of 0.5, each run holds its own lock. Each kind also has an
- * open query.
+ * The limit for the sum of `concurrency` over all kinds in one process. A limit is needed because each run holds its own lock if the cluster has a
+ * member of release 0.5, and because each kind also keeps a query open.
  */
 const slotsMax = 8_192;
 
@@ -59,9 +59,9 @@ export function jobCalls(parts: JobParts): JobCalls & JobKindCalls & RunNowCalls
         if (isRemoved && run !== undefined) run.state = 'over';
         return isRemoved ?? false;
       }
-      // The handler may call `plan` right after it has cancelled its own job, and that call must take effect.
+      // A handler is cancelling its own job. Mark its run as over, so that a `plan` which the handler calls right afterwards still takes effect.
       if (run !== undefined) run.state = 'over';
-      // The first delete only tests whether the job exists: version 0 means absent. A read instead would let a later `plan` overtake this call.
+      // The first delete only tests whether the job exists: `if: 0` needs an absent key. With a read, a later `plan` could overtake this call.
       const isAbsent = unlessChanged(jobs.delete(id, { if: 0, ...options }).then(() => true));
       const [wasAbsent] = await Promise.all([isAbsent, jobs.delete(id, options)]);
       if (wasAbsent && run !== undefined) run.state = 'cancelled';
@@ -110,7 +110,10 @@ async function control(
   await runs.pause(kind, call === 'pauseKind', checkedSignal(call, options));
 }
 
-/** Makes a call throw inside a transaction. It throws synchronously, because the function of a transaction awaits no promise. */
+/**
+ * Wraps `plan` or `cancel`, so that it throws if it is called inside a transaction. It throws synchronously instead of rejecting, because the
+ * function of a transaction awaits no promise, and would miss a rejection.
+ */
 function outsideTransactions<Name extends 'plan' | 'cancel'>(name: Name, call: JobCalls[Name]): JobCalls[Name] {
   return ((kind: string, key: string, options?: SignalOptions) => {
     refuseInTransaction(name);
@@ -194,7 +197,8 @@ async function pageOf(
     return await ask(parts, 'group', range, signal);
   } catch (error) {
     if (!lacksService(error)) throw error;
-    // This call rejects if the member has no schedules at all.
+    // The member lacks the service for groups. If it has no schedules at all, this query rejects with that error.
+    // Otherwise, the member is just too old.
     await ask(parts, 'jobs', { ...range, count: 0 }, signal);
     throw new AppendError('PAXAKOS_UPGRADE', 'none', 'a member is too old for groups: upgrade paxakos on all members');
   }

@@ -5,7 +5,11 @@ export type GroupedJob = QueuedJob & { readonly position: GroupPosition };
 
 const orderOf = ({ position }: GroupedJob): string => position.order;
 
-/** Returns true if a delayed job goes before a queued job. It must have been committed first, so no clock can put it ahead of an earlier commit. */
+/**
+ * Returns true if the job that was planned for a later date (`later`) runs before the job that was due at once (`queued`). Its
+ * date must not be after the time at which `queued` was enqueued. It must also have been committed first, so that no wrong clock
+ * can put it ahead of an earlier commit.
+ */
 const hasJoinedBefore = ({ position: later }: GroupedJob, { position: queued }: GroupedJob): boolean =>
   later.version < queued.version && later.joinsAt <= queued.joinsAt;
 
@@ -23,7 +27,7 @@ export class JobGroup {
   /** Caches `next`, because the search may visit many jobs. It is `undefined` after a change that may affect it. */
   #next: GroupedJob | undefined;
 
-  /** The only job that may start. */
+  /** The only job of the group that may run: the job that has already started, or else the next one. */
   get front(): GroupedJob | undefined {
     return this.#holder ?? this.next;
   }
@@ -74,7 +78,8 @@ export class JobGroup {
   *#merged(): IterableIterator<GroupedJob> {
     const later = this.#later.from('');
     let next = later.next();
-    // Delayed jobs with an early date but a late commit. They wait for a later queued job, and must not hold back jobs with later dates.
+    // The delayed jobs whose date has come, but that were committed after the current queued job. They must run after that job. They are set aside
+    // here, so that they do not hold back delayed jobs with later dates.
     const passed = new Set<GroupedJob>();
     for (const job of this.#queue.from('')) {
       for (const each of passed) if (hasJoinedBefore(each, job) && passed.delete(each)) yield each;

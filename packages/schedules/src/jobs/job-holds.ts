@@ -26,12 +26,12 @@ export class JobHolds {
     this.#options = options;
   }
 
-  /** Returns `undefined` if another process has the job, or if no majority is reachable. */
+  /** Takes the lock for a run of the job `id`. Returns `undefined` if another process has the job, or if no majority is reachable. */
   take(id: string): RunHold | Promise<RunHold | undefined> {
     const { jobs, random } = this.#parts;
     if (!this.isSharing) return this.#lock(id).then((lock) => lock && keyHold(jobs, id, lock));
     if (this.#shared?.isOpen) return this.#shared.hold(id);
-    // The name has the form of a job's lock, so that `authorize` treats it as a lock of this kind.
+    // Name the shared lock like the lock of a single job, so that `authorize` treats it as a lock of this kind of job.
     this.#taking ??= this.#lock(`${this.#handling.name}\n\n${randomId(random)}`)
       .then((lock) => {
         this.#shared = lock && new SharedLock(this.#parts, lock);

@@ -9,12 +9,15 @@ import { recordIn } from './job-record.ts';
 import { JobView } from './job-view.ts';
 import { aheadMsMax, type QueuedJob } from './queued-job.ts';
 
-/** A load yields to the event loop after this many bytes. Each job counts as `jobBytes` plus the size of its value. */
+/**
+ * While the index loads the stored jobs, it yields to the event loop after this many bytes. Each job counts as
+ * `jobBytes` plus the size of its value.
+ */
 const sliceBytes = 1024 * 1024;
 const jobBytes = 500;
 /** A kind that is new to this member is not reported as overdue for this many milliseconds, so that workers can pick it up. */
 const noticeMs = 5_000;
-/** A member remembers only this many deletions of running jobs. That is enough, because workers ask within milliseconds. */
+/** A member remembers only this many deletions of running jobs. That is enough, because a worker asks about its running jobs within milliseconds. */
 const deletedMax = 4_096;
 
 /**
@@ -28,18 +31,21 @@ export class JobIndex {
   readonly #problems: JobProblems;
   readonly #queues = new Map<string, JobQueue>();
   #kinds = new SortedKeys();
-  /** The open queries by their kind. */
+  /** The open queries of workers and listings, by the kind of job that they ask about. A change of that kind wakes them. */
   readonly #waits = new Map<string, Set<QueryWait>>();
-  /** The `plan` numbers of running jobs that were deleted, by id. A new job with the same key must not hide the cancellation (H120). */
+  /**
+   * The running jobs that were deleted: the `plan` number of each, by job id. With it, a worker still learns that its job was cancelled if a new job
+   * has taken the same key since (H120).
+   */
   readonly #deleted = new Map<string, number>();
   #maps: MapContent | undefined;
   /** The changes that are not in `#queues` yet. */
   readonly #pending: StoredKey[] = [];
-  /** The load that is in progress. */
+  /** Set while the index loads the stored jobs. `after` is the last key that it has loaded. */
   #load: { after: string } | undefined;
-  /** The member's wall clock is known to be this many milliseconds ahead of the cluster time. */
+  /** The known error of the member's wall clock: it is this many milliseconds ahead of the cluster time. */
   #errorMs = 0;
-  /** The sum of `longErrorBytes` over all indexed jobs. */
+  /** The bytes that the errors and stacks of all jobs take beyond the size of shortened errors. It is the sum of their `longErrorBytes`. */
   #longErrorBytes = 0;
   #wasNearLimit = false;
 
@@ -50,7 +56,10 @@ export class JobIndex {
     this.#wallClock = wallClock;
   }
 
-  /** Returns `undefined` while the jobs are being loaded. The view is valid only until the next `await`. */
+  /**
+   * Returns an up-to-date view of the jobs in `state`, or `undefined` while the index is still loading. The view
+   * is valid only until the next `await`.
+   */
   viewOf(state: unknown): JobView | undefined {
     const maps = mapsIn(state);
     if (maps !== this.#maps) this.#follow(maps);
@@ -66,7 +75,10 @@ export class JobIndex {
     );
   }
 
-  /** Resolves to `undefined` while the node has no state, or loads its jobs. It needs no majority. */
+  /**
+   * Calls `fn` with a view of this member's jobs, and resolves to its result. Resolves to `withoutJobs` if there are no jobs and the index is not
+   * built yet, and to `undefined` while the node has no state or loads its jobs. It needs no majority.
+   */
   read<Result>(fn: (view: JobView) => Result, withoutJobs: Result): Promise<Result | undefined> {
     const look = (state: unknown): Result | undefined => {
       if (this.#maps === undefined && mapsIn(state).sizeOf(jobsMap) === 0) return withoutJobs;
@@ -76,7 +88,7 @@ export class JobIndex {
     return this.#context.host.node.read(look, { consistency: 'stale' }).catch(() => undefined);
   }
 
-  /** Wakes a query after each change of a kind, and after a load. */
+  /** Registers a waiting query, so that it is woken after each change to a job of `kind`, and when the index has finished loading. */
   wakes(kind: string, wait: QueryWait): void {
     const waits = this.#waits.get(kind) ?? new Set();
     this.#waits.set(kind, waits.add(wait));
@@ -84,8 +96,8 @@ export class JobIndex {
   }
 
   /**
-   * Rebuilds the index if the member's clock turns out to be wrong, or was corrected. Each worker reads the time before it fetches jobs, which
-   * calls this.
+   * Compares the member's clock with the cluster time, and rebuilds the index if the clock turns out to be wrong, or was corrected. It is called
+   * whenever a worker reads the cluster time, which each worker does before it fetches jobs.
    */
   adjustTo({ reached, ceiling }: ClusterTime): void {
     const own = this.#wallClock();
@@ -110,7 +122,8 @@ export class JobIndex {
     this.#pending.length = 0;
     maps.onJobChange = (change) => {
       if (this.#pending.push(change) > 1) return;
-      // Unless a worker has a long poll open, update the index after the reply to the entry is sent, so that its sender can work meanwhile.
+      // If a worker has a long poll open, update the index at once. Otherwise, let the reply to the committed entry go out first, so that the
+      // process that sent the entry can work while the index is updated.
       void (this.#waits.size > 0 ? Promise.resolve() : pause(clock, 0, host.signal)).then(() => this.#catchUp());
     };
     void this.#reload(maps);
@@ -121,7 +134,7 @@ export class JobIndex {
     for (const change of this.#pending.splice(0)) this.#wake(this.#note(change));
     const wasNearLimit = this.#wasNearLimit;
     this.#wasNearLimit = this.#isNearLimit;
-    // Wake all workers: one kind may fill the quota while jobs of another kind run, and their errors must be brief too.
+    // The quota for jobs has become nearly full. Wake the workers of all kinds, because their running jobs must now store shortened errors too.
     if (this.#wasNearLimit && !wasNearLimit) this.#wakeAll();
   }
 
@@ -141,7 +154,7 @@ export class JobIndex {
     this.#wakeAll();
   }
 
-  /** Returns true if more jobs may follow. */
+  /** Adds the next stored jobs to the index, up to `sliceBytes`. Returns true if more jobs may follow. */
   #loadSlice(maps: MapContent, load: { after: string }): boolean {
     let bytes = 0;
     for (const item of maps.range({ map: jobsMap, prefix: '', after: load.after, limit: Number.POSITIVE_INFINITY })) {
@@ -168,7 +181,8 @@ export class JobIndex {
     const [kind, key] = [change.key.slice(0, end), change.key.slice(end + 1)];
     const queue = this.#queues.get(kind) ?? this.#open(kind);
     const before = queue.byKey.get(key);
-    // A run, a pause or a resume (the empty key) restarts the overdue timer. Jobs that became late meanwhile do not mean that a worker is missing.
+    // Restart the time after which the kind is reported as overdue if a running job has changed, or if the kind was paused or resumed (signalled by
+    // the empty key). Jobs that became late during a run or a pause do not mean that a worker is missing.
     if (before?.token !== undefined || key === '') queue.excusedUntil = this.#context.clock.now() + unclaimedMsMax;
     const moment = { version: change.version, now: this.#now };
     queue.delete(key, moment);

@@ -17,22 +17,25 @@ export interface JobRecord extends JobPlan {
   readonly finishes?: true | undefined;
   /** The last run that has ended. If the job has failed permanently, the error of this run is in the record's own `error`. */
   readonly last?: (ClaimedRun & RunEnd) | undefined;
-  /** The end of the backoff after a failure. */
+  /** The time at which the backoff after a failed attempt ends. The next attempt does not start before it. */
   readonly notBefore?: number | undefined;
   /** The number of attempts that were interrupted by a clean stop of their worker. */
   readonly stops?: number | undefined;
-  /** Set when a job with a group first starts. The log frees the group at the first write of this job that lacks the field. */
+  /**
+   * Set when a job with a group first starts. While it is set, no other job of the group may start. The first write of this
+   * job without the field frees the group.
+   */
   readonly holdsGroup?: true | undefined;
 }
 
 /** A job as a member sends it. */
 export interface StoredJob extends Omit<StoredKey, 'map'> {
   readonly state: JobStatus['state'];
-  /** Members up to 0.7.3 omit it. */
+  /** The number of jobs that wait behind this one in its group. Members up to release 0.7.3 omit it. */
   readonly blocked?: number;
 }
 
-/** Replaces a stored value that this release cannot read. Such a job is never run or overwritten. */
+/** The record that `recordIn` returns for a stored value that this release cannot read. Such a job is never run or overwritten. */
 export const unreadable: JobRecord = {
   format: 1,
   error: 'it is stored in an unknown format: install the release that wrote it, or cancel it',
@@ -81,11 +84,11 @@ export function claimedJob(
     token,
     overdueAt,
   } as ClaimedRun;
-  // A spread with further properties would take ten times as long.
+  // Use `Object.assign`, because an object spread with further properties would take ten times as long.
   return Object.assign({}, holding(record), { at, plan, run, finishes: replaced === 'finish' || undefined });
 }
 
-/** Replaces `last.error` of a permanently failed job, so that the error is stored only once. Only older releases show this text. */
+/** A permanently failed job stores its error only once, in `error`, and has this text in `last.error` instead. Only older releases show this text. */
 const errorPointer = "see the job's error";
 
 /** Returns the record after a run that has not succeeded. */
@@ -97,7 +100,10 @@ export function endedJob(record: JobRecord, run: ClaimedRun, policy: RunPolicy, 
   return { ...record, run: undefined, last, notBefore: next?.notBefore, error, stops };
 }
 
-/** Returns how many bytes of a job's error and stack exceed the allowance of two brief errors. Older releases store the error twice. */
+/**
+ * Returns the number of bytes by which a job's errors and stack exceed twice `briefErrorBytes`. The allowance is doubled because
+ * older releases store the error twice.
+ */
 export function longErrorBytesOf({ error = '', last }: JobRecord): number {
   if (last === undefined) return 0;
   return Math.max(0, bytesOf(`${error}${last.error ?? ''}${last.stack ?? ''}`) - 2 * briefErrorBytes);

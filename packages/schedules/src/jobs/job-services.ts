@@ -16,7 +16,9 @@ const isFetchRequest = ({ now, count, own }: FetchRequest): boolean =>
 const isRange = ({ state, after, count }: JobRange): boolean =>
   [null, 'waiting', 'running', 'failed'].includes(state) && typeof after === 'string' && isCount(count);
 
-/** A worker also needs the right `plan`, because it could not record the result of a run without it. */
+/**
+ * The rights that `authorize` must grant to a worker. They include `plan`, because a worker could not record the result of a run without that right.
+ */
 const handling = ['handle', 'plan'] as const;
 const listing = ['listJobs'] as const;
 
@@ -55,7 +57,7 @@ export function jobServices(
     }),
     // A long poll that only signals a change. It reserves no job, so a worker can abort it at any time.
     news: service<FetchRequest & NextPoll>(handling, isFetchRequest, (view, known) => view.hasNews(known) || undefined),
-    // This service needs only the rights of a worker, which may not be allowed to list jobs.
+    // Returns the key of a group's first job. It needs only the rights of a worker, because a worker may not be allowed to list jobs.
     front: service<{ kind: string; group: string }>(
       handling,
       ({ group }) => typeof group === 'string',
@@ -67,7 +69,7 @@ export function jobServices(
       (view, { kind, key }) => view.get(kind, key),
     ),
     jobs: service(listing, isRange, (view, range) => view.page(range)),
-    // An older member would ignore `group` in the service `jobs`.
+    // Lists the jobs of one group. It is a separate service, because an older member would ignore `group` in a request to the service `jobs`.
     group: service<JobRange>(
       listing,
       (range) => isRange(range) && typeof range.group === 'string',

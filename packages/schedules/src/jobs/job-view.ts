@@ -8,7 +8,7 @@ import type { JobQueue } from './job-queue.ts';
 import type { StoredJob } from './job-record.ts';
 import type { QueuedJob } from './queued-job.ts';
 
-/** An answer has at most this many jobs, which is about 1 MiB. */
+/** A member's answer to one query has at most this many jobs, which take up to about 1 MiB. */
 export const answerJobsMax = 64;
 /** After a member has offered a job, it does not offer that job again for this many milliseconds. */
 export const offerMs = 1_000;
@@ -28,15 +28,18 @@ const withoutJobs = {
 /** A worker's request for the due jobs of one kind. */
 export interface FetchRequest {
   readonly kind: string;
-  /** The time that the cluster has reached. */
+  /** The cluster time, in milliseconds since 1970. Jobs with a date up to this time are due. */
   readonly now: number;
   /** The number of jobs that the process can start. */
   readonly count: number;
-  /** The keys that the worker runs, each with the `plan` number that it has last seen, or 0 for a deleted job. */
+  /**
+   * The keys of the jobs that the worker is running. Each comes with the `plan` number that the worker has last seen for it, or 0 for a deleted job.
+   * A different number tells the member that the job was replaced.
+   */
   readonly own: readonly (readonly [key: string, plan: number])[];
   /** True if the worker wants no more jobs that are suspected of crashes. A member of 0.6 ignores it. */
   readonly skipsSuspects?: boolean;
-  /** A process of 0.6 omits it, and gets no job with a group. */
+  /** True if the worker can run jobs that have a group. A worker of release 0.6 omits it, and gets no such job. */
   readonly takesGroups?: boolean;
 }
 
@@ -45,7 +48,7 @@ export interface NextPoll {
   readonly nextAt: number | null;
   /** True if another worker holds a due job. That worker may die, so this one must poll. */
   readonly isShared: boolean;
-  /** True if failed runs must store brief errors. Members and processes up to 0.7.3 omit it. */
+  /** True if the quota for jobs is nearly full, so that failed runs must store shortened errors. Members and workers up to release 0.7.3 omit it. */
   readonly isNearLimit?: boolean;
 }
 
@@ -54,8 +57,8 @@ export interface FetchResponse<Job = StoredJob> extends NextPoll {
   /** True if the runs of a process may share one lock. A member of 0.5 omits it. */
   readonly sharesLocks?: boolean;
   /**
-   * The keys of `own` whose jobs were replaced or deleted. `plan` is 0 after a deletion. `by` is the token of the run that has enqueued the new
-   * job, or 0.
+   * The worker's running jobs that were replaced or deleted since it last saw them. `plan` is the number of the new job, or 0 after a deletion. `by`
+   * is the token of the run that has enqueued the new job, or 0.
    */
   readonly changed: readonly (readonly [key: string, plan: number, by: number])[];
 }
@@ -77,7 +80,7 @@ export interface OrphanedRun {
   readonly group: string | undefined;
   readonly token: number;
   readonly isCancelled: boolean;
-  /** The id and the label of its process. */
+  /** The id (`node`) and the label of the process that executes the run. */
   readonly node: string;
   readonly label: string | undefined;
 }
@@ -131,7 +134,7 @@ export class JobView {
     return { ...response, sharesLocks, isNearLimit: this.#isNearLimit, offers };
   }
 
-  /** Returns true if the answer has changed since the worker received `known`, so that the worker should fetch again now. */
+  /** Returns true if the worker should fetch jobs again now. `known` has the worker's request, and what the last answer told it about the next poll. */
   hasNews(known: FetchRequest & NextPoll): boolean {
     if (this.#isNearLimit && known.isNearLimit === false && known.own.length > 0) return true;
     const { offers, changed, nextAt, isShared } = this.#responseFor(known);
@@ -214,7 +217,7 @@ export class JobView {
     const from = last?.position?.group === group ? (last as GroupedJob) : undefined;
     for (const job of queue.groups.get(group)?.list(from) ?? []) {
       yield job;
-      // Only the first job can run or fail.
+      // Stop after the group's first job, because no other job of a group can be running or failed.
       if (state === 'running' || state === 'failed') return;
     }
   }
@@ -237,7 +240,7 @@ export class JobView {
     return new Set((mapsIn(this.#state).runs?.freeze() ?? []).map(([, , , token]) => token));
   }
 
-  /** Returns the first kinds that have jobs or are paused, and in any case the `wanted` ones. */
+  /** Returns the status of the first `kindsMax` kinds that have jobs or are paused, by name. The kinds in `wanted` are always included. */
   kinds(wanted: Iterable<string> = []): readonly JobKindStatus[] {
     const kinds: string[] = [];
     for (const kind of this.#kinds.from('')) if (kinds.push(kind) >= kindsMax) break;

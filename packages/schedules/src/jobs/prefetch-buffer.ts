@@ -21,8 +21,8 @@ export class PrefetchBuffer {
   }
 
   /**
-   * True if the worker should prefetch. It is false during a long run, or else the worker would fetch the same jobs again and again, and keep
-   * them from other workers.
+   * True if the worker should prefetch jobs, because its recent runs were short. It is false during a long run, or else the worker would fetch the
+   * same jobs again and again, and keep them from other workers.
    */
   get isWanted(): boolean {
     return this.#streak >= streakMin && this.#clock.now() < this.#endedAt + shortMs;

@@ -1,7 +1,10 @@
 import { type Due, digitsOf } from './due-order.ts';
 import { dueAtOf, isSuspect, type JobRecord, longErrorBytesOf } from './job-record.ts';
 
-/** `plannedAt` is capped at this many milliseconds ahead of the member's clock. Otherwise, a wrong clock could block a group until a distant date. */
+/**
+ * A job's `plannedAt`, the time of its enqueueing, counts as at most this many milliseconds ahead of the member's clock. Otherwise, a process with a
+ * wrong clock could block a group until a distant date.
+ */
 export const aheadMsMax = 10_000;
 
 /** The position of a job in its group. */
@@ -15,14 +18,14 @@ export interface GroupPosition {
   readonly joinsAt: number;
 }
 
-/** What a member remembers about a job. Its data stays in the map. */
+/** What a member's index keeps in memory about a job. The job's `data` is not included, and stays in the replicated map. */
 export interface QueuedJob extends Due {
   readonly key: string;
   readonly plan: number;
   readonly by: number | undefined;
-  /** The token of its run, whose process may be dead. */
+  /** The fencing token of the run that has claimed the job, if there is one. The process of that run may be dead. */
   readonly token: number | undefined;
-  /** True if a new job with the same key aborts that run. */
+  /** True if the job is running, and planning a new job with the same key would abort the run. */
   readonly isAbortable: boolean;
   readonly isSuspect: boolean;
   readonly longErrorBytes: number;
@@ -54,7 +57,7 @@ export function queuedJob(key: string, version: number, record: JobRecord, now: 
 export function positionOf(version: number, record: JobRecord, now: number): GroupPosition | undefined {
   const { group, holdsGroup, at = 0 } = record;
   if (group === undefined) return undefined;
-  // A job that the handler of a member module has enqueued lacks `plannedAt`, because such a handler has no clock.
+  // Use `now` if `plannedAt` is missing. That is so for a job that a state handler has enqueued while applying an entry, where it has no clock.
   const plannedAt = Math.min(record.plannedAt ?? now, now + aheadMsMax);
   const part = holdsGroup ? 'holder' : at > plannedAt ? 'later' : 'queue';
   const order = part === 'later' ? [digitsOf(at), digitsOf(version)].join('') : digitsOf(version);

@@ -17,15 +17,15 @@ export interface Closing {
 /** One attempt's exclusive right to run a key. Call `begin` to claim the job, `close` to record the result, and always `release`. */
 export interface RunHold {
   readonly lock: Lock;
-  /** Claims the job, and stores `recordOf(token)`. Resolves to `undefined` if the job has another version, or another run. */
+  /** Claims the job, and stores `recordOf(token)`. Resolves to `undefined` if the job no longer has `version`, or if another run has claimed it. */
   begin(recordOf: (token: number) => JobRecord, version: number): Promise<Begun | undefined>;
-  /** Records the result of the run. Resolves to false if the job has another version. */
+  /** Records the result of the run. Resolves to false if the job has changed since `closing.version`, so that nothing was recorded. */
   close(closing: Closing): Promise<boolean>;
   /** Lets the next run of the key begin. Never rejects. */
   release(): Promise<void>;
 }
 
-/** Resolves to `undefined` if the condition of a change is not met. */
+/** Resolves to the result of a compare-and-set write, or to `undefined` if the write has failed with a conflict. */
 export const unlessChanged = <Result>(change: Promise<Result>): Promise<Result | undefined> =>
   change.catch((error: unknown) => (isPaxakosError(error, 'PAXAKOS_MAP_CONFLICT') ? undefined : Promise.reject(error)));
 
@@ -35,7 +35,7 @@ export async function closeIn(jobs: VersionedMap, id: string, { record, version 
   return (await unlessChanged(change.then(() => true))) ?? false;
 }
 
-/** Returns a hold that uses one lock for one run, as a cluster with a member of 0.5 requires. */
+/** Returns a `RunHold` that has a lock of its own for one run. Runs cannot share a lock while the cluster has a member of release 0.5. */
 export function keyHold(jobs: VersionedMap, id: string, lock: Lock): RunHold {
   const { token } = lock;
   return {

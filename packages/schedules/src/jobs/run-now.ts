@@ -4,13 +4,15 @@ import { dueAtOf, type JobRecord, recordIn, type StoredJob } from './job-record.
 import { positionOf } from './queued-job.ts';
 import { unlessChanged } from './run-hold.ts';
 
-/** Returns the record with which a waiting job is due at `now`, or `undefined` if it needs no change. */
+/** Returns a new record that makes a waiting job due at `now`, or `undefined` if the job needs no change. */
 function dueRecord(job: StoredJob, now: number): JobRecord | undefined {
   const record = recordIn(job);
   if ((dueAtOf(record) ?? now) <= now) return undefined;
-  // A job that has started keeps its position in its group, even with a new version. Keep `at`, which its handler sees as `scheduledAt`.
+  // The job waits for a retry, so only end its backoff. A job that has started keeps its position in its group, although the write gives it a new
+  // version. Keep `at`, which its handler sees as `scheduledAt`.
   if (record.last !== undefined) return { ...record, notBefore: now };
-  // The process that enqueued the job had a fast clock. The job has already joined its group, and a new version would move it to the end.
+  // The job was due when it was enqueued, and its date is in the future only because the enqueueing process had a fast clock. Leave it alone: it is
+  // already queued in its group, and a write would move it to the end.
   if (positionOf(job.version, record, now)?.part === 'queue') return undefined;
   return { ...record, at: undefined, ...(record.group !== undefined && { plannedAt: now }) };
 }
@@ -22,14 +24,14 @@ function dueRecord(job: StoredJob, now: number): JobRecord | undefined {
  */
 export class RunNowWriter {
   readonly #jobs: VersionedMap;
-  /** Resolves when each earlier call has sent its write, or needs none. */
+  /** Resolves once each earlier call of `write` has sent its write to the cluster, or has found that it needs none. */
   #sent: Promise<unknown> = Promise.resolve();
 
   constructor(jobs: VersionedMap) {
     this.#jobs = jobs;
   }
 
-  /** `reading` resolves to the job, and to the time of the cluster. Resolves to true if the job has changed. */
+  /** Makes the job `id` due now. `reading` resolves to the stored job and the cluster time. Resolves to true if this call has changed the job. */
   async write(id: string, reading: Promise<[StoredJob | null, ClusterTime]>, options: SignalOptions): Promise<boolean> {
     const sending = abortable(Promise.all([reading, this.#sent]), options.signal).then(([[job, time]]) => {
       const record = job?.state === 'waiting' ? dueRecord(job, time.reached) : undefined;

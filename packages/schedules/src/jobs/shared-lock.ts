@@ -10,8 +10,8 @@ const idleMs = 1_000;
 const [encoder, placeholder] = [new TextEncoder(), '"token":-1'];
 
 /**
- * Returns the JSON of a claimed job, split at its token, which only the log can fill in. The job's data may contain the placeholder too, but
- * `run` comes after the data, so the last match is the right one.
+ * Returns the JSON of a claimed job in two parts, before and after the run's token. The token is known only when the claim is applied, and is
+ * inserted then. The job's data may contain the placeholder too, but `run` comes after the data, so the last match is the right one.
  */
 function around(recordOf: (token: number) => JobRecord): { readonly head: Uint8Array; readonly tail: Uint8Array } {
   const text = recipeTextOf(recordOf(-1));
@@ -83,7 +83,7 @@ class SharedHold implements RunHold {
   readonly lock: Lock;
   readonly #shared: SharedLock;
   readonly #key: string;
-  /** The token of the run, while the log may list that run. It is 0 if the result of the claim is unknown. */
+  /** The token of the run, from the claim until the end of the run is recorded. It is 0 if it is unknown whether the claim was committed. */
   #token: number | undefined;
 
   constructor(shared: SharedLock, key: string) {
@@ -101,7 +101,8 @@ class SharedHold implements RunHold {
       return begun;
     } catch (error) {
       if (Object(error).effect !== 'unknown') throw error;
-      // The token is unknown, so the end of this run would match any run of this key under this lock. Retire the lock, so that none follows.
+      // The claim may have been committed, but its token is unknown. Ending it with the token 0 would end any run of this key under this lock. So
+      // retire the lock, which ensures that no later run starts under it.
       this.#token = 0;
       void this.#shared.retire();
       throw error;

@@ -1,12 +1,12 @@
-// The changes of a record that only a schedule with a date has. The functions are pure, and return the same record if nothing changes.
+// The changes to the record of a schedule that runs only once, at a date. The functions are pure, and return the same record if nothing changes.
 import type { ClusterTime } from '../runs/cluster-clock.ts';
 import type { Schedule } from '../runs/run-arguments.ts';
 import { dateOf, endedKeptMs, hasEnded, isPauseSpan, type ScheduleRecord } from './schedule-record.ts';
 import { adapted, created, following, storedTimetable } from './tick-transitions.ts';
 
 /**
- * An older date is ignored, because it may have run already, and its record may have expired since. The margin of one day covers clocks that step
- * back.
+ * `run` ignores a date that is more than this many milliseconds ago. Such a date may have run already, and the record of that run may have expired
+ * since. The limit is one day shorter than the lifetime of the record, to cover clocks that step back.
  */
 const dateAgeMsMax = endedKeptMs - 86_400_000;
 
@@ -26,7 +26,8 @@ export function dated(
   const date = dateOf(timetable) as number;
   if (date < time.reached - dateAgeMsMax || stored?.expression === timetable.expression) return stored;
   const record = stored ? adapted(stored, withStoredDate(schedule, stored), time) : created(schedule, time, []);
-  // A process that restarts with an earlier date must neither repeat that run nor overwrite the present date.
+  // Ignore the date if it, or a later date, has already run. A process that restarts with an old date must neither repeat
+  // that run nor overwrite the stored date.
   if (record.spans.some((span) => !isPauseSpan(span) && span[1] >= date)) return stored;
   const cursor = Math.min(time.reached, date - 1);
   return following({ ...record, expression: timetable.expression, cursor }, timetable, time);

@@ -8,12 +8,18 @@ import type { RunEnd } from './schedule-record.ts';
 export const briefErrorBytes = 200;
 /** A quota counts as nearly full above this share. The Prometheus alert for limits fires at the same share. */
 const usedShareMax = 0.8;
-/** The long errors and the stacks of all jobs take at most this share of their quota, so that the rest stays free for later jobs. */
+/** The long errors and the stacks of all jobs may take at most this share of the quota for jobs, so that the rest stays free for later jobs. */
 const errorShareMax = 1 / 8;
-/** A failure with a brief error adds about this many bytes to a job. Each stored job may still fail. */
+/**
+ * A failed attempt adds about this many bytes to a job, even with a shortened error. The check below adds that much for each
+ * stored job, because each may still fail.
+ */
 const failureBytes = 512;
 
-/** Returns true if jobs must store brief errors. `errorBytes` is the total size of their long errors. */
+/**
+ * Returns true if the quota for jobs is so full that jobs must store shortened errors. `errorBytes` is the total
+ * size of the long errors stored so far.
+ */
 export function areJobsNearLimit({ room }: MapContent, errorBytes = 0): boolean {
   const { keys, bytes } = room.useOf('jobs');
   return bytes.used + keys.used * failureBytes > bytes.max * usedShareMax || errorBytes > bytes.max * errorShareMax;
@@ -24,7 +30,7 @@ export function areSchedulesNearLimit({ room }: MapContent): boolean {
   return bytes.used > bytes.max * usedShareMax;
 }
 
-/** Returns the end of a run with a shortened error, and without its stack. */
+/** Returns the result of a run with its error shortened to `bytes`, and without its stack. */
 export const briefEnd = <End extends RunEnd>(end: End, bytes: number = briefErrorBytes): End => ({
   ...end,
   error: end.error && shortened(end.error, bytes),

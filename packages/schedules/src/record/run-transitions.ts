@@ -50,7 +50,8 @@ export function nextAttemptOf(
   if (attempt >= schedule.attemptsMax || end.isUnrecoverable) return undefined;
   const next = { ...same, attempt: attempt + 1 };
   if (end.outcome === 'interrupted') return next;
-  // Only a failure extends the overlap. An interruption may be followed by an outage, and the option `missed` decides about the ticks of an outage.
+  // With `overlap: 'skip'`, ticks are dropped from `firstStartedAt` until the last retry ends. Set it only after a failure. An interruption may be
+  // followed by an outage, and the option `missed` must decide about the ticks of an outage.
   if (schedule.overlap === 'skip') next.firstStartedAt ??= run.startedAt;
   if (retryAt !== undefined) return { ...next, notBefore: retryAt, waitMs: retryAt - run.startedAt };
   return { ...next, notBefore: run.startedAt + (end.durationMs ?? 0) + backoffMsOf(schedule, attempt) };
@@ -61,8 +62,9 @@ export const repeats = (other: WaitingRun, run: WaitingRun): boolean =>
   other.scheduledAt === run.scheduledAt && other.isTriggered === run.isTriggered && other.attempt > run.attempt;
 
 /**
- * Records the late success of a run that was given up, and cancels the retries of its tick. It also corrects the count of the outcome that was
- * recorded first. If the history no longer has the run, `countedAs` gives that outcome. If both are missing, no count changes.
+ * Records that a handler has succeeded after its run was already recorded as failed or interrupted, and cancels the retries of its tick. It also
+ * moves the run from the count of that first outcome to `succeeded`. If the history no longer has the run, `countedAs` gives the first outcome. If
+ * both are missing, no count changes.
  */
 export function succeededLate(
   record: ScheduleRecord,

@@ -9,13 +9,16 @@ interface Follower {
   end(error?: unknown): void;
 }
 
-/** Beyond this number of watches, schedules share one watch of the whole map, because each watch of a client is an open request. */
+/**
+ * Up to this many schedules get a watch of their own. Further ones share one watch of the whole map, because each
+ * watch of a client is an open request.
+ */
 const ownWatchesMax = 128;
 
-/** The latest values of the keys with a prefix. */
+/** A local copy of the keys with one prefix in the map of schedules. A watch keeps the copy up to date. */
 class Mirror {
   readonly ending = new AbortController();
-  /** The followers, by the key prefix of their schedule. */
+  /** The listeners to notify of changes, by the key prefix of the schedule that they follow. */
   readonly followers = new Map<string, Set<Follower>>();
   readonly values: Values = { get: (key) => this.#items?.get(key)?.value };
   #items: Map<string, KeyValue<unknown>> | undefined;
@@ -47,7 +50,7 @@ export class ScheduleFeed {
   readonly #map: VersionedMap;
   /** The mirrors, by the key prefix that they watch. */
   readonly #mirrors = new Map<string, Mirror>();
-  /** False if `authorize` does not let this client list all schedules. */
+  /** True while schedules may share one watch of the whole map. It becomes false if `authorize` does not let this client list all schedules. */
   #mayShare = true;
 
   constructor(map: VersionedMap) {

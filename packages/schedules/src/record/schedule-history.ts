@@ -9,16 +9,22 @@ const bytesMax = 8 * 1024;
 /** The histories of all schedules share this many bytes, because they use space that the application's maps could use. */
 const totalBytes = 4 * 1024 * 1024;
 
-/** Returns the size that the history of one schedule may have. */
+/** Returns the number of bytes that the history of one schedule may take, if the cluster has `scheduleCount` schedules. */
 export const historyBytesOf = (scheduleCount: number): number => Math.min(bytesMax, totalBytes / scheduleCount);
 
-/** Returns the latest runs, the latest first. The stored history repeats `last` only if a process of 0.3 to 0.7.3 has written it. */
+/**
+ * Returns the runs that have ended, the latest first, beginning with `last`. A history that a process of release 0.3 to 0.7.3 has written already
+ * contains `last`, which is then not added twice.
+ */
 export function historyOf({ history = [], last }: ScheduleRecord): readonly EndedRun[] {
   const runs = history.map((run) => (run[0] === last?.token ? last : unpacked(run)));
   return last === null || runs.some(({ token }) => token === last.token) ? runs : [last, ...runs].slice(0, runsMax);
 }
 
-/** Returns a result in the size that `last` may store. With many schedules, its error and its stack shrink along with the history. */
+/**
+ * Shortens the error and the stack of a run's result, so that it can be stored as the record's `last`. Each may take a quarter of `historyBytes`,
+ * which shrinks if there are many schedules. With very little space, only a brief error remains.
+ */
 export function fittedEnd(end: RunEnd, historyBytes: number): RunEnd {
   const bytes = Math.floor(historyBytes / 4);
   if (bytes <= briefErrorBytes) return briefEnd(end);

@@ -8,13 +8,19 @@ export interface WaitingRun {
   readonly isTriggered: boolean;
   /** The end of the backoff after a failure. */
   readonly notBefore?: number;
-  /** The time from the start of the failed attempt until `notBefore`, if that attempt had a `retryAt`. Releases up to 0.7.3 ignore it. */
+  /**
+   * The time from the start of the failed attempt until `notBefore`, in milliseconds. It is set only if a `RetryAfterError` or `jitter` has chosen
+   * the time of the retry. Releases up to 0.7.3 ignore it.
+   */
   readonly waitMs?: number;
-  /** For `overlap: 'skip'`: the start of the first attempt that has failed. */
+  /** For `overlap: 'skip'`: the start time of the first failed attempt. Ticks from then until the end of the last retry are dropped. */
   readonly firstStartedAt?: number | undefined;
 }
 
-/** A run that a process has claimed. Each concurrent run of a schedule has its own lane, and the process holds that lane's lock with this token. */
+/**
+ * A run that a process has claimed. Concurrent runs of a schedule have different `lane` numbers, and each lane has a lock. The process holds the
+ * lock of this run's lane, and `token` is the fencing token of that lock.
+ */
 export interface ClaimedRun extends WaitingRun {
   readonly startedAt: number;
   readonly node: NodeId;
@@ -37,7 +43,7 @@ export interface RunEnd extends Pick<RunResult, 'outcome' | 'durationMs' | 'erro
 /** The result of a run whose process has lost its lock without reporting a result, usually because it died. */
 export const unreported: RunEnd = { outcome: 'interrupted', durationMs: null, error: null };
 
-/** A run in the history. It is a tuple, because each change of a record writes the whole history. */
+/** An ended run in the history. It is a tuple to save space, because each change of a record writes the whole history to the log again. */
 export type PastRun = readonly [
   token: number,
   scheduledAt: number,
@@ -59,25 +65,28 @@ export type Span = readonly [first: number, last: number];
  */
 export interface ScheduleRecord extends Pick<ScheduleStatus, 'expression' | 'timeZone' | 'counts'> {
   readonly format: 1;
-  /** The cluster in which the record was written. It differs after a restore. */
+  /** The id of the cluster in which the record was written. After a restore from a backup, it differs from the id of the present cluster. */
   readonly cluster: ClusterId;
   /** Each tick up to this time was started or missed. The cursor moves back if the cluster time does. */
   readonly cursor: number;
-  /** Sorted ranges that cover every tick that was ever started, so that no tick repeats if the clocks step back. */
+  /** Sorted ranges of time that cover every tick that was ever started, so that no tick repeats if the clocks step back. */
   readonly spans: readonly Span[];
   readonly nextAt: number | null;
-  /** The token of the last claim. */
+  /** The fencing token of the latest claim of a run. A claim is accepted only with a greater token. */
   readonly token: number;
   readonly waiting: readonly WaitingRun[];
   readonly running: readonly ClaimedRun[];
   readonly last: (ClaimedRun & RunEnd) | null;
-  /** The runs before `last`, the latest first. Older releases also have `last` in it. */
+  /** The runs that ended before `last`, the latest first. If an older release has written the list, it contains `last` too. */
   readonly history?: readonly PastRun[] | undefined;
   /** The processes, in the order in which they try to claim a run. Some may be dead. */
   readonly line?: readonly NodeId[];
   /** A liveness probe that `remove` sets. Any process that still runs the schedule clears it, and the removal then fails. */
   readonly rollCall?: number | undefined;
-  /** The timetable that the present one has replaced, and the time of that change. */
+  /**
+   * The expression and the time zone that the record had before its present ones, and the time of that change. During a rolling
+   * deploy, some processes may still use them.
+   */
   readonly rival?: Pick<ScheduleStatus, 'expression' | 'timeZone'> & { readonly at: number };
 }
 
@@ -86,7 +95,10 @@ export const pauseSpan: Span = [0, 221_845_392_000_000];
 export const isPauseSpan = ([, last]: Span): boolean => last === pauseSpan[1];
 export const isPaused = ({ spans }: ScheduleRecord): boolean => spans.some(isPauseSpan);
 
-/** Returns the date of a schedule that runs once. Its expression is the ISO string, and no cron expression has a colon. */
+/**
+ * Returns the date of a schedule that runs once, or `undefined` for a repeating schedule. A date is stored as an ISO string in `expression`, and is
+ * recognised by its colon, which no cron expression has.
+ */
 export const dateOf = ({ expression }: Pick<ScheduleRecord, 'expression'>): number | undefined =>
   typeof expression === 'string' && expression.includes(':') ? Date.parse(expression) : undefined;
 
@@ -94,7 +106,10 @@ export const dateOf = ({ expression }: Pick<ScheduleRecord, 'expression'>): numb
 export const hasEnded = (record: ScheduleRecord): boolean =>
   record.cursor >= (dateOf(record) ?? Number.POSITIVE_INFINITY) && record.waiting.length + record.running.length === 0;
 
-/** The time to live of a record that has ended, in milliseconds. Meanwhile, it keeps a restarted process from repeating the run. */
+/**
+ * The record of a schedule that runs once is kept for this many milliseconds after it has ended, so that a
+ * restarted process does not repeat the run.
+ */
 export const endedKeptMs: number = 8 * 86_400_000;
 
 export const isTime = (value: unknown): boolean => typeof value === 'number' && Math.abs(value) <= 8.64e15;

@@ -10,9 +10,9 @@ import { briefEnd, briefErrorBytes } from './error-quota.ts';
 import { ScheduleFeed } from './schedule-feed.ts';
 import { endedKeptMs, hasEnded, isRecord, type ScheduleRecord } from './schedule-record.ts';
 
-// `reservedNames` reads these keys and locks, to tell `authorize` what a client does.
+// `reservedNames` parses the key names and lock names below, to tell `authorize` which schedule a client accesses. Keep the two in agreement.
 
-/** No name contains a line break, so as a prefix this key matches only the keys of its own schedule. */
+/** Returns the key of a schedule's record. No name contains a line break, so as a prefix this key matches only the keys of its own schedule. */
 const recordKeyOf = (name: string): string => `${name}\n`;
 const triggerKeyOf = (name: string): string => `${name}\ntrigger`;
 export const lockOf = (name: string, lane: number): string => `${reservedNames.schedules.locks.prefix}${lane}/${name}`;
@@ -23,7 +23,7 @@ export interface Stored {
   readonly hasTrigger: boolean;
 }
 
-/** The result of a change. The store writes `record` unless it is the stored one. */
+/** The new record that a change of a schedule asks for. The store writes `record`, unless it is the same object as the stored record. */
 export interface Change {
   readonly record: ScheduleRecord | undefined;
   readonly usesTrigger?: boolean;
@@ -42,7 +42,9 @@ const recordsIn = (items: Items): readonly Named[] =>
 
 const plainAttemptsMax = 12;
 
-/** Even in a full quota, an error of this many bytes fits, because the end of a run frees the space of its claim. */
+/**
+ * If the quota is full, a run's error is finally cut to this many bytes. That always fits, because ending a run frees the space that its claim took.
+ */
 const leastErrorBytes = 40;
 
 const trimmed = (record: ScheduleRecord, errorBytes: number): ScheduleRecord => ({
@@ -61,7 +63,7 @@ export class ScheduleStore {
 
   static readonly #stores = new WeakMap<RecipeData, ScheduleStore>();
 
-  /** Returns the store of a process. */
+  /** Returns the one `ScheduleStore` of a member or a client, and creates it on first use. */
   static of(data: RecipeData): ScheduleStore {
     const store = ScheduleStore.#stores.get(data) ?? new ScheduleStore(data);
     ScheduleStore.#stores.set(data, store);
@@ -78,7 +80,10 @@ export class ScheduleStore {
     return this.#feed.follow(recordKeyOf(name), signal, (values) => onChange(storedIn(values, name)));
   }
 
-  /** Changes a schedule atomically. May call `change` several times. Resolves to its last result, and to the record that it received. */
+  /**
+   * Changes a schedule's record in a transaction, which may call `change` several times. Resolves to the result of the last call, together with the
+   * record that this call received (`before`).
+   */
   async change(name: string, change: (stored: Stored) => Change, signal?: AbortSignal): Promise<Changed> {
     const attempt = (errorBytes?: number): Promise<Changed> =>
       this.#data.transaction((map) => {
@@ -118,19 +123,22 @@ export class ScheduleStore {
     return this.change(name, change, signal);
   }
 
-  /** A client needs the right to run this schedule, or to list all. */
+  /**
+   * Resolves to the record of a schedule, or to `undefined` if it has none. A client needs the right to run this schedule, or to list all schedules.
+   */
   async get(name: string, signal: AbortSignal | undefined): Promise<ScheduleRecord | undefined> {
     const { map } = this.#data;
     const options = signal && { signal };
     const item = await map.get(recordKeyOf(name), options).catch(async (error: unknown) => {
       if (!isPaxakosError(error, 'PAXAKOS_FORBIDDEN')) throw error;
-      // The line break sorts before each character of a longer name.
+      // Fall back to a listing. If the record exists, it is the first key with this prefix, because its line break sorts
+      // before any character of a longer name.
       return (await map.entries({ prefix: name, limit: 1, ...options }))[0];
     });
     return storedIn({ get: (key) => (key === item?.key ? item.value : undefined) }, name).record;
   }
 
-  /** Resolves to whether a schedule exists, or to `'ended'` if its date is over. An older client reads `'ended'` as true. */
+  /** Resolves to whether a schedule exists, or to `'ended'` if it runs only once and its date is over. An older client reads `'ended'` as true. */
   async has(name: string, signal: AbortSignal | undefined): Promise<boolean | 'ended'> {
     const item = await this.#data.map.get(recordKeyOf(name), signal && { signal });
     return isRecord(item?.value) && hasEnded(item.value) ? 'ended' : item !== undefined;
@@ -157,8 +165,8 @@ export class ScheduleStore {
   }
 
   /**
-   * Deletes a schedule, and resolves to whether it existed. If `objection` returns a record, that record is stored and returned instead. A record
-   * in an unknown format is always deleted.
+   * Deletes a schedule, and resolves to whether it existed. `objection` can veto the deletion by returning a record, which is then stored, and
+   * becomes the result. A record in an unknown format is always deleted.
    */
   remove(
     name: string,

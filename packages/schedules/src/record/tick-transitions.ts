@@ -14,11 +14,17 @@ import {
   type WaitingRun,
 } from './schedule-record.ts';
 
-/** If the cluster time steps back by more than this many milliseconds, the cursor moves back too. After a smaller step, the schedule waits. */
+/**
+ * If the cluster time steps back by more than this many milliseconds, the record's `cursor` moves back too, so that ticks continue. After a smaller
+ * step, the schedule just waits until the time has caught up.
+ */
 const stepMs = 10_000;
-/** Beyond this number, the earliest spans are merged. The ticks between them can then no longer run. */
+/**
+ * A record keeps at most this many spans (ranges of ticks that have started). Beyond that, the earliest two are merged, and the
+ * ticks between them can no longer run.
+ */
 const spansMax = 8;
-/** The number of runs that may overlap. Further ticks wait. */
+/** With `overlap: 'allow'`, at most this many runs of one schedule are in progress at once. Further ticks wait. */
 const lanesMax = 16;
 
 /** Returns the record of a new schedule. Its first tick is the first one after `time`. */
@@ -30,21 +36,26 @@ export function created({ timetable }: Schedule, time: ClusterTime, spans: reado
   return following({ format: 1, expression, timeZone, nextAt: null, ...record }, timetable, time);
 }
 
-/** Adapts a record to a restore, and to a time that has gone back. */
+/** Returns the record, corrected if it was restored from a backup, or if the cluster time has stepped back. Otherwise returns it unchanged. */
 export function adapted(record: ScheduleRecord, schedule: Schedule, time: ClusterTime): ScheduleRecord {
   const { cluster, ceiling } = time;
   if (record.cluster !== cluster) {
-    // The record comes from a backup. The original cluster may have started any tick since then.
+    // The record comes from a backup, and the original cluster may have started any tick since then. With `interrupted: 'skip'`, no tick may start
+    // twice, so mark all ticks up to now as used.
     const doubtful = schedule.interrupted === 'skip' && { ...coveredUntil(record, ceiling), waiting: [] };
     return following({ ...record, ...doubtful, cluster }, schedule.timetable, time);
   }
-  // The cursor of a schedule with a date never moves back, so a date that was started or missed stays over.
+  // If the time has stepped back, move the cursor back too. Not so for a schedule that runs once: its date must stay
+  // over once it was started or missed.
   return record.cursor > ceiling + stepMs && dateOf(record) === undefined
     ? following({ ...record, cursor: ceiling }, schedule.timetable, time)
     : record;
 }
 
-/** Marks the ticks from the cursor up to `end` as used. A span records them too, in case the clocks step back. */
+/**
+ * Marks the ticks from the cursor up to `end` as used, so that they never start. It also adds them to `spans`, because the cursor
+ * moves back if the clocks step back.
+ */
 function coveredUntil({ cursor, spans }: ScheduleRecord, end: number): Pick<ScheduleRecord, 'cursor' | 'spans'> {
   if (end <= cursor) return { cursor, spans };
   const [earlier, later] = [spans.filter(([first]) => first <= cursor), spans.filter(([first]) => first > cursor)];
@@ -54,9 +65,11 @@ function coveredUntil({ cursor, spans }: ScheduleRecord, end: number): Pick<Sche
 }
 
 /**
- * Switches a record to the timetable of a process that begins to run the schedule. If that timetable is new, the previous one decides which ticks
- * were due until now. The record's `rival` does not count as new for `rivalMs` after it was replaced, nor while a run from before then is in
- * progress, because that run may block the rival's process.
+ * Switches a record to the timetable of a process that begins to run the schedule. If that timetable is new, the stored one first
+ * decides which ticks were due until now.
+ * That step is skipped if the timetable is the record's `rival`, the one that was last replaced, as when two versions of a program run side by side.
+ * This exception lasts for `rivalMs` after the replacement. It also lasts while a run from before the replacement is in progress, because that run
+ * may block the process that has the rival timetable.
  */
 export function redefined(
   record: ScheduleRecord,
@@ -87,7 +100,7 @@ export const hasTimetable = (
   timetable: Timetable,
 ): boolean => expression === timetable.expression && timeZone === timetable.timeZone;
 
-/** Stops the ticks. Those that are due already count as missed. */
+/** Returns the record of the paused schedule. Ticks that are already due, but have not started, count as missed. */
 export function paused(record: ScheduleRecord, time: ClusterTime): ScheduleRecord {
   if (isPaused(record)) return record;
   const due = storedTimetable(record)?.count(positionOf(record, time), time.reached) ?? 0;
@@ -96,7 +109,7 @@ export function paused(record: ScheduleRecord, time: ClusterTime): ScheduleRecor
   return { ...record, spans: [pauseSpan, ...record.spans], nextAt: null, waiting, counts };
 }
 
-/** Continues with the first tick after `time`. */
+/** Returns the record with its pause ended. The schedule continues with the first tick after `time`. */
 export function resumed(record: ScheduleRecord, time: ClusterTime): ScheduleRecord {
   if (!isPaused(record)) return record;
   const spans = record.spans.filter((span) => !isPauseSpan(span));
@@ -110,12 +123,12 @@ export function storedTimetable({ expression, timeZone }: ScheduleRecord): Timet
     const date = dateOf({ expression });
     return timetableOf(date === undefined ? expression : new Date(date), timeZone);
   } catch {
-    // Another runtime may know more time zones.
+    // This process cannot parse the stored timetable. For example, the process that wrote it may run on a runtime that knows more time zones.
     return undefined;
   }
 }
 
-/** Returns the time from which to search for the next tick. It is never inside a span, so no tick starts twice. */
+/** Returns the time from which to search for the next tick. It is never inside one of the `spans` of used ticks, so no tick starts twice. */
 function positionOf({ cursor, spans }: ScheduleRecord, { reached }: ClusterTime): number {
   return spans.reduce((position, [first, last]) => (first <= reached ? Math.max(position, last) : position), cursor);
 }
@@ -158,7 +171,10 @@ function withDueTicks(record: ScheduleRecord, schedule: Schedule, time: ClusterT
   return following({ ...record, ...changes }, timetable, time);
 }
 
-/** Returns the time up to which `overlap` drops ticks. It drops none while older ticks wait. */
+/**
+ * Returns the time up to which `overlap: 'skip'` drops ticks, which is the end of the last run. Returns minus infinity if no tick is dropped: with
+ * another `overlap`, or if the first due tick was already due when the last run began.
+ */
 function overlapEndOf({ last }: ScheduleRecord, { overlap }: Schedule, firstDue: number): number {
   if (overlap !== 'skip' || last === null || firstDue <= (last.firstStartedAt ?? last.startedAt))
     return Number.NEGATIVE_INFINITY;
@@ -166,8 +182,8 @@ function overlapEndOf({ last }: ScheduleRecord, { overlap }: Schedule, firstDue:
 }
 
 /**
- * Adds a tick to the spans. After many missed ticks, it begins a new span: the clocks may have jumped ahead, and the skipped ticks must still run
- * if the clocks are corrected.
+ * Adds a started tick to the spans, the ranges of ticks that must never start again. After many missed ticks, it begins a new span instead of
+ * extending the last one: the clocks may have jumped ahead, and the skipped ticks must still run if the clocks are corrected.
  */
 function withTick(spans: readonly Span[], tick: number, timetable: Timetable): readonly Span[] {
   const earlier = spans.filter(([first]) => first < tick);
@@ -177,19 +193,23 @@ function withTick(spans: readonly Span[], tick: number, timetable: Timetable): r
     return [...earlier.slice(0, -1), [previous[0], tick], ...later];
   const all: Span[] = [...earlier, [tick, tick], ...later];
   if (all.length <= spansMax) return all;
-  // The ticks that come next must stay outside the spans.
+  // There are too many spans, so merge the first two. If the new tick is the first span, merge the next two instead, because the ticks that follow
+  // the new one must stay outside the spans.
   const at = earlier.length > 0 ? 0 : 1;
   return all.toSpliced(at, 2, [(all[at] as Span)[0], (all[at + 1] as Span)[1]]);
 }
 
-/** The next step of a schedule. If it has a `lane`, the holder of that lane's lock may claim the first waiting run of `record`. */
+/**
+ * The next step of a schedule, as its updated `record`. If a run may start, `lane` is a free slot for concurrent runs, and the process that takes
+ * the lock of that lane may claim the first waiting run.
+ */
 export interface Offer {
   readonly record: ScheduleRecord;
   readonly lane?: number;
   readonly usesTrigger?: boolean;
 }
 
-/** Decides the next step of a schedule. `busy` has the runs that are in progress in this process, even if the record has given them up. */
+/** Decides the next step of a schedule. `busy` has the runs whose functions still run in this process, even if the record no longer lists them. */
 export function offerOf(
   record: ScheduleRecord,
   schedule: Schedule,
@@ -204,7 +224,7 @@ export function offerOf(
   const { waiting } = record;
   const ready = waiting.find((run) => waitMsOf(run, record, schedule, time) === 0);
   if (ready !== undefined) return { record: withFirst(record, ready), lane };
-  // A tick that waits for a retry still counts as using a lane. So ticks stay in order, and retries do not pile up.
+  // A tick that waits for a retry counts towards the limit of concurrent runs (`lanes`). So ticks stay in order, and retries do not pile up.
   const ticked = used.size + waiting.length >= lanes ? record : withDueTicks(record, schedule, time, 1);
   const tick = ticked.waiting[waiting.length];
   // Ticks and triggers alternate, so that neither starves the other.
@@ -218,10 +238,10 @@ function withFirst(record: ScheduleRecord, run: WaitingRun): ScheduleRecord {
   return { ...record, waiting: [run, ...record.waiting.filter((each) => each !== run)] };
 }
 
-/** Returns the time until a waiting run may start, in milliseconds. During a pause, only a trigger may. */
+/** Returns the time until a waiting run may start, in milliseconds. While the schedule is paused, that time is infinite, except for a triggered run. */
 export function waitMsOf(run: WaitingRun, record: ScheduleRecord, schedule: Schedule, time: ClusterTime): number {
   if (isPaused(record) && !run.isTriggered) return Number.POSITIVE_INFINITY;
   const leftMs = (run.notBefore ?? time.reached) - time.reached;
-  // A longer wait means that the clocks have gone back.
+  // If the remaining wait is longer than the whole backoff, the clocks have stepped back. Start at once in that case.
   return leftMs > (run.waitMs ?? backoffMsOf(schedule, run.attempt)) + stepMs ? 0 : Math.max(0, leftMs);
 }

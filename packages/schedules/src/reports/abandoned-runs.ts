@@ -5,7 +5,7 @@ import type { Task } from '../runs/run-arguments.ts';
 import { hidesNames, listOf } from './problem-text.ts';
 import { nameOfRun } from './schedule-reports.ts';
 
-/** Only this many runs are kept by name, because a run may never end. Further runs are only counted. */
+/** The health report remembers the names of at most this many abandoned runs, because such a run may never end. Further runs are only counted. */
 const keptMax = 1_000;
 const remedy =
   'pass signal to each slow call of the handler, and send token with each write. To end such a run now, restart its process';

@@ -35,9 +35,9 @@ const problemText = (count: number): string =>
  */
 export class HangingRuns {
   readonly #context: MemberContext;
-  /** The orphaned runs that the last scan has found, by token. */
+  /** The runs that the last scan found still in progress after their jobs were cancelled or replaced, by token. */
   #sightings = new Map<number, Sighting>();
-  /** The tokens of the replaced runs that have `replaced: 'finish'`. */
+  /** The tokens of runs whose jobs were replaced, but that may go on because of `replaced: 'finish'`. They are not reported as hanging. */
   #finishing = new Set<number>();
   #scanAt = Number.NEGATIVE_INFINITY;
 
@@ -46,12 +46,15 @@ export class HangingRuns {
     context.host.problems?.add(() => this.#problem());
   }
 
-  /** Notes that a replaced run has `replaced: 'finish'`. The state loses that fact when the job is replaced. */
+  /**
+   * Notes that a run may go on although its job was replaced, because it has `replaced: 'finish'`. This must be remembered here, because the new job
+   * overwrites the stored record that had this flag.
+   */
   letFinish(token: number): void {
     this.#finishing.add(token);
   }
 
-  /** Returns true at most once in `scanMs`, and only if there are runs to check. */
+  /** Returns true if it is time to call `scan`: at most once in `scanMs` milliseconds, and only if there are runs to check. */
   isScanDue(maps: MapContent): boolean {
     const now = this.#context.clock.now();
     if (now < this.#scanAt) return false;
@@ -63,7 +66,8 @@ export class HangingRuns {
     const now = this.#context.clock.now();
     const [former, finishing] = [this.#sightings, this.#finishing];
     this.#sightings = new Map();
-    // A run that has enqueued its own key is not orphaned yet, but a later plan may replace that job.
+    // Forget a token in `#finishing` only once its run has ended, and not just because the run is not orphaned now. A run that has enqueued its own
+    // key is not orphaned, but becomes so if a later `plan` replaces that new job.
     const running = view.runTokens();
     this.#finishing = new Set([...finishing].filter((token) => running.has(token)));
     const newlyHanging: OrphanedRun[] = [];

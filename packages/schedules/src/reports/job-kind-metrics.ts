@@ -7,7 +7,7 @@ import type { RunEnd } from '../record/schedule-record.ts';
 
 type Reading = NonNullable<ProbeReading['jobKinds']>[number];
 
-/** This many kinds have their own series. The others are added up under `otherKinds`. */
+/** At most this many kinds of job have metric series of their own. All further kinds are added up under the label `otherKinds`. */
 const kindsMax = 100;
 const otherKinds = '(other)';
 /** If `kindsMax` is reached, a kind loses its series after this many milliseconds without a job. */
@@ -53,7 +53,7 @@ export class JobKindMetrics {
     if (Object.hasOwn(runs, outcome)) runs[outcome as RunEnd['outcome']] += count;
   }
 
-  /** Resolves to `undefined` while the node has no state. It needs no majority. */
+  /** Resolves to the metrics of each kind of job, or to `undefined` while the node has no state. It needs no majority. */
   read(): Promise<readonly Reading[] | undefined> {
     return this.#index.read((view) => this.#readFrom(view), []);
   }

@@ -76,7 +76,8 @@ export class JobProblems {
     const isReplaced =
       before.isAbortable && after !== undefined && after.plan !== before.plan && after.by !== before.token;
     if (isReplaced) this.#noteReplaced(kind, before.key);
-    // The run was not aborted, so reset the count: it has deleted its job, recorded a failure, or enqueued its key again.
+    // The job has changed without a run being aborted: it was deleted, or its run recorded a failure or enqueued its
+    // key again. Reset the count of aborts.
     else if (
       this.#replaced.size > 0 &&
       (after === undefined || (before.token !== undefined && after.token === undefined))

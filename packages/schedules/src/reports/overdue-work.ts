@@ -24,7 +24,10 @@ export function watchOverdueWork(
   const { clock, host } = context;
   let startedAt: number | undefined;
   let overdue: readonly string[] = [];
-  /** The overdue work of the previous check. Two checks must agree, because a job with an old date may have been enqueued a moment ago. */
+  /**
+   * The work that the previous check found overdue. Work is reported only if two checks in a row find it, because a job with an old date may
+   * have been enqueued just a moment ago.
+   */
   let suspected = new Set<string>();
   let quietUntil = Number.NEGATIVE_INFINITY;
   const text = (): string =>
@@ -42,7 +45,7 @@ export function watchOverdueWork(
       ...kinds.filter(({ isOverdue }) => isOverdue).map(({ kind }) => `jobs of the kind ${showText(kind)}`),
       ...schedules.map((name) => `the schedule ${showText(name)}`),
     ];
-    // Without a majority, no process can pick up work, so the advice to start a worker would be wrong.
+    // Postpone a new report while there is no majority. No process can pick up work then, so the advice to start a worker would be wrong.
     const hasNews = found.some((each) => suspected.has(each) && !former.has(each));
     if (hasNews && !(await host.node.health().catch(() => undefined))?.hasQuorum) quietUntil = clock.now() + startMs;
     overdue = found.filter((each) => former.has(each) || (suspected.has(each) && clock.now() >= quietUntil));

@@ -8,7 +8,7 @@ import type { RunPolicy, Schedule, Task } from '../runs/run-arguments.ts';
 
 /** The maximum size of an error's text in a warning, so that the remedy still fits into a log line. */
 const quoteBytes = 800;
-/** A lower limit for warnings that also carry the error object. */
+/** The maximum size of an error's text in the warnings that also carry the error object itself, in bytes. */
 const briefBytes = 260;
 
 const secondsOf = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
@@ -29,7 +29,9 @@ export class ScheduleReports {
     this.warnOnce = warnOnce((reason) => reportTrouble({ type: 'warning', reason }));
   }
 
-  /** Reports a change that this process has made to a record. */
+  /**
+   * Compares a schedule's record before and after a write of this process. Warns of ticks that were skipped or missed, and of clocks that went back.
+   */
   changed(policy: RunPolicy, before: ScheduleRecord, after: ScheduleRecord): void {
     if (after.cluster !== before.cluster && after.cursor > before.cursor)
       this.#warn(
@@ -107,7 +109,10 @@ export class ScheduleReports {
     this.warnOnce(`${name}\novertaken`, `the handler of the jobs ${JSON.stringify(name)} ${problem}. ${remedy}`);
   }
 
-  /** Called for each run that has thrown or timed out. */
+  /**
+   * Called for each run that has thrown or timed out. Warns once if the caller has set `attemptsMax` without
+   * `failed: 'retry'`, so that no retry follows.
+   */
   adviseRetries(policy: RunPolicy): void {
     if (!policy.expectsRetries || this.#advised.has(policy.origin)) return;
     this.#advised.add(policy.origin);
@@ -163,7 +168,10 @@ export class ScheduleReports {
     this.#warn(policy, `${problem}. Find out why the job hangs, or raise timeoutMs`, false, { error });
   }
 
-  /** Reports a handler that has probably caught the error of its aborted signal. */
+  /**
+   * Warns of a handler that has returned normally although its signal was aborted. It has probably caught the abort
+   * error, and left its work incomplete.
+   */
   returnedAfterAbort(task: Task, run: ClaimedRun, reason: unknown): void {
     const problem = `counts ${nameOfRun(task, run)} as a success, because the handler has returned, although its signal was aborted (${textOf(reason, briefBytes)})`;
     const remedy = 'If the handler catches errors, call check() in its catch block, so that an aborted run throws';

@@ -6,16 +6,19 @@ import { storedTimetable } from '../record/tick-transitions.ts';
 import type { RunPolicy, Schedule } from '../runs/run-arguments.ts';
 import type { RunResult, RunStatus, ScheduleStatus } from '../schedules-api.ts';
 
-/** A run without `timeoutMs` is overdue at the next tick, but within these bounds in milliseconds. Slow earlier runs extend that time. */
+/**
+ * A run without `timeoutMs` counts as overdue at the next tick, but no sooner than `allowedMsMin` and no later than `allowedMsMax` after its start.
+ * If earlier runs were slow, it gets more time.
+ */
 const allowedMsMin = 5_000;
 const allowedMsMax = 3_600_000;
-/** A schedule without a run is overdue if its tick is late by this many milliseconds. */
+/** If no run is in progress, a schedule counts as overdue once its next tick is late by this many milliseconds. */
 export const unclaimedMsMax = 60_000;
 
 const allowedMsOf = (startedAt: number, nextAt: number): number =>
   Math.max(allowedMsMin, Math.min(nextAt - startedAt, allowedMsMax));
 
-/** Returns the time after which a run with `timeoutMs` is overdue. */
+/** Returns the milliseconds after its start at which a run with `timeoutMs` counts as overdue. Returns `undefined` if there is no `timeoutMs`. */
 export const overdueMsOf = ({ timeoutMs, graceMs }: RunPolicy): number | undefined =>
   Number.isFinite(timeoutMs) ? Math.ceil(timeoutMs + graceMs) + allowedMsMin : undefined;
 
@@ -29,8 +32,8 @@ export function overdueAtOf(record: ScheduleRecord, schedule: Schedule, startedA
 }
 
 /**
- * Returns the time from which a schedule counts as having no process, unless its record changes or a run still holds its lock. It may be
- * infinite.
+ * Returns the time at which a member may conclude that no process runs this schedule, provided that the record stays unchanged and no run holds
+ * its lock. The result may be infinite.
  */
 export function untakenFrom(record: ScheduleRecord): number {
   const { nextAt, running, waiting, last } = record;
@@ -39,7 +42,7 @@ export function untakenFrom(record: ScheduleRecord): number {
     ...running.map(({ startedAt }) => startedAt),
     ...waiting.map((run) => run.notBefore ?? run.scheduledAt),
   ];
-  // Later ticks wait for the retries of an earlier tick and for the end of a long run, so those count first.
+  // If runs are in progress or wait for a retry, measure from the earliest of them. The next tick has to wait for these runs, so its time says nothing.
   const dueAt = open.length > 0 ? Math.min(...open) : (nextAt ?? Number.POSITIVE_INFINITY);
   return Math.max(dueAt, last === null ? 0 : last.startedAt + (last.durationMs ?? 0)) + unclaimedMsMax;
 }
@@ -49,7 +52,7 @@ export function overdueFrom(record: ScheduleRecord): number {
   const { running } = record;
   const nextAt = record.nextAt ?? Number.POSITIVE_INFINITY;
   if (running.length === 0) return isPaused(record) ? Number.POSITIVE_INFINITY : nextAt + unclaimedMsMax;
-  // The claim of an older release has no `overdueAt`.
+  // A run that an older release has claimed lacks `overdueAt`, so compute that time from its start and the next tick.
   return Math.min(
     ...running.map(({ startedAt, overdueAt }) => overdueAt ?? startedAt + allowedMsOf(startedAt, nextAt)),
   );

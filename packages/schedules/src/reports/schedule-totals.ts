@@ -11,14 +11,17 @@ interface Summary {
   readonly paused: number;
   readonly overdueFrom: number;
   readonly untakenFrom: number;
-  /** The lanes of its runs. */
+  /** The lane number of each run in progress. It names the lock that the run holds. */
   readonly lanes: readonly number[];
 }
 
-/** The first load yields to the event loop after this many keys. */
+/** While the totals are first computed from the stored schedules, that work yields to the event loop after this many keys. */
 const sliceKeys = 256;
 
-/** Tracks the schedules whose `overdueFrom` or `untakenFrom` has passed. */
+/**
+ * Tracks the schedules for which a deadline has passed. `from` selects the deadline: the time from which a schedule is overdue (`overdueFrom`), or
+ * from which no process seems to run it (`untakenFrom`).
+ */
 class LateSchedules {
   readonly #from: 'overdueFrom' | 'untakenFrom';
   readonly #late = new Set<Summary>();
@@ -39,7 +42,7 @@ class LateSchedules {
   }
 
   at(now: number): ReadonlySet<Summary> {
-    // The wall clock may have stepped back.
+    // If the wall clock has stepped back, some schedules may no longer be late. Put these back into the queue.
     for (const summary of now < this.#checkedAt ? this.#late : [])
       if (now < summary[this.#from] && this.#late.delete(summary)) this.add(summary);
     this.#checkedAt = now;
@@ -49,7 +52,7 @@ class LateSchedules {
   }
 }
 
-/** The sums over all schedules. A change of one record costs the same with any number of them. */
+/** The sums over all schedules. They are updated incrementally, so the cost of one changed record does not depend on the number of schedules. */
 class Totals {
   missed = 0;
   failed = 0;
@@ -85,7 +88,7 @@ class Totals {
     return this.#overdue.at(now);
   }
 
-  /** Returns the schedules that seem to have no process at `now`. The caller must still check whether a run holds the lock of its lane. */
+  /** Returns the schedules that no process seems to run at `now`. The caller must still check whether one of their runs holds its lock. */
   untakenAt(now: number): ReadonlySet<Summary> {
     return this.#untaken.at(now);
   }
@@ -115,7 +118,7 @@ function summaryOf(key: string, record: unknown): Summary | undefined {
 export class ScheduleTotals {
   static readonly #all = new WeakMap<RecipeData, ScheduleTotals>();
   readonly #context: MemberContext;
-  /** `undefined` before the first use, and after an error of the watch. The next use then begins again. */
+  /** The current totals. They are `undefined` before the first use, and after the watch has failed. The next use then starts a new watch. */
   #totals: Totals | undefined;
 
   static of(context: MemberContext): ScheduleTotals {
@@ -128,12 +131,12 @@ export class ScheduleTotals {
     this.#context = context;
   }
 
-  /** The number of schedules and open triggers. It is too low while they are being loaded. */
+  /** The number of schedules plus the number of triggers that wait for their run. It is too low until the watch has loaded all keys. */
   get count(): number {
     return this.#current().keyCount;
   }
 
-  /** Resolves to `undefined` while the node has no state. It needs no majority. */
+  /** Resolves to the totals once all schedules are loaded, or to `undefined` while the node has no state. It needs no majority. */
   async read(): Promise<Pick<Totals, 'missed' | 'failed' | 'paused' | 'overdueAt' | 'untakenAt'> | undefined> {
     const { clock, stopping } = this.#context;
     for (
@@ -168,7 +171,7 @@ export class ScheduleTotals {
   async #follow(totals: Totals): Promise<void> {
     const { clock, data, stopping } = this.#context;
     let unloaded = await this.#keyCount();
-    // Without `onReset`, the watch begins with the member's own state, so it also works in an outage.
+    // Pass no `onReset`. The watch then begins with the keys in this member's own state, so it also works while there is no majority.
     for await (const { key, value } of data.map.watch({ prefix: '' }, { signal: stopping })) {
       totals.set(key, value);
       unloaded -= 1;

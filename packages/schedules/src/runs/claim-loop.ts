@@ -33,21 +33,27 @@ export interface LoopParts extends RunParts, WorkParts {
 type Write = (name: string, change: (stored: Stored) => Change) => Promise<Changed>;
 
 /**
- * The first process in the record's `line` gets up to this head start, in milliseconds. The others then usually see its claim, and append
- * nothing.
+ * The record's `line` ranks the processes of a schedule. All but the first wait up to this many milliseconds before they try to claim a run. By
+ * then, they usually see the claim of the first process, and append nothing.
  */
 const headStartMs = 250;
 /** After a write, the loop waits up to this many milliseconds for the watch to deliver the change. */
 const watchDelayMs = 100;
-/** A wait for a lock returns its permit after this many milliseconds, so that the locks of a dead process do not delay other schedules. */
+/**
+ * A semaphore limits the concurrent claims of a process. A claim that waits for its lock returns its permit after this many milliseconds, so that
+ * the locks of a dead process do not delay other schedules.
+ */
 const permitMsMax = 5_000;
 /**
- * If another process writes a different expression, the loop waits before it writes its own again. These are the bounds of that wait, in
- * milliseconds. It doubles each time.
+ * If another process writes a different cron expression into the record, this loop waits, and then writes its own expression again. The wait begins
+ * at `rivalMsMin` milliseconds, and doubles each time, up to `rivalMsMax`.
  */
 const rivalMsMin = 250;
 const rivalMsMax = 4_000;
-/** That wait is at least this many milliseconds for each schedule in the cluster, to limit the rate of log entries. */
+/**
+ * The wait before the loop writes its own expression again is at least this many milliseconds times the number of schedules in the cluster.
+ * That limits the rate of log entries.
+ */
 const rivalMsEach = 10;
 
 function otherKind(name: string, hasDate: boolean): InvalidError {
@@ -71,17 +77,26 @@ export class ClaimLoop extends WorkLoop {
   #onRegistered: (() => void) | undefined;
   #isWatching = false;
   #seen: Stored | undefined;
-  /** The version of the schedule for which this process has already waited out the head start of the others. */
+  /**
+   * The stored state of the schedule for which this process has already let the processes ahead of it try first.
+   * It does not wait twice for one state.
+   */
   #deferred: Stored | undefined;
-  /** A copy of the record's spans. If the record is removed and created again, they prevent a tick from running twice. */
+  /**
+   * A copy of the record's `spans`, the ranges of ticks that have started. If the record is removed and created again, the copy
+   * keeps those ticks from running twice.
+   */
   #spans: readonly Span[] = [];
   /** Aborts the wait for a lock. */
   #lockWait: AbortController | undefined;
-  /** A random number that decides this process's position in the record's `line`. */
+  /** A random number from 0 to 1. It decides this process's position in the record's `line`, the order in which processes try to claim a run. */
   readonly #fraction: number;
-  /** False once the quota is too full to add this process to the record's `line`. */
+  /** True while this process should add itself to the record's `line`, the order in which processes try to claim. A full quota makes it false. */
   #joins = true;
-  /** If the record has a different expression, the time on this process's clock at which the loop writes its own again. */
+  /**
+   * While the record has the expression of another process: the time on this process's clock at which the loop
+   * overwrites it with its own expression.
+   */
   #assertsAt = Number.POSITIVE_INFINITY;
   #rivalMs = rivalMsMin;
 
@@ -160,7 +175,10 @@ export class ClaimLoop extends WorkLoop {
     return watchDelayMs;
   }
 
-  /** The watch may lag. So only a read tells whether a date has to be stored, or whether the loop has to end. */
+  /**
+   * Returns true if the loop must read the record from the cluster, because the watch may lag. That is so before the loop stores the date of a
+   * schedule that runs once, and before it concludes that it has to end.
+   */
   #needsRead({ record, hasTrigger }: Stored): boolean {
     return this.#isOtherKind(record) || (this.hasDate && (this.isNew || isOver(record, hasTrigger)));
   }
@@ -179,7 +197,7 @@ export class ClaimLoop extends WorkLoop {
     return watchDelayMs;
   }
 
-  /** Resolves to the record afterwards. */
+  /** Brings the stored record up to date, without claiming a run. Resolves to the record after that write. */
   #update(): Promise<ScheduleRecord | undefined> {
     const signal = this.ending;
     const choose = (offer: Offer): Change | undefined => (offer.lane === undefined ? offer : undefined);
@@ -189,7 +207,7 @@ export class ClaimLoop extends WorkLoop {
   }
 
   async #watch(): Promise<void> {
-    // The time is known only once all members can apply the entries of schedules.
+    // Read the cluster time first. A member answers only once all members can apply the entries of schedules, so this also waits for that.
     await this.readTime();
     this.#isWatching = true;
     const onChange = (stored: Stored): void => {
@@ -207,8 +225,9 @@ export class ClaimLoop extends WorkLoop {
   }
 
   /**
-   * Processes with different expressions, as in a rolling deploy, overwrite each other's expression in the record. An old expression therefore
-   * disappears soon after its last process stops, and a process that starts later does not count the old ticks as missed.
+   * Sets the time at which this loop writes its own expression again, if the record has another one. Processes with different expressions, as in a
+   * rolling deploy, thus keep overwriting each other. An old expression disappears soon after its last process stops, and a process that starts
+   * later does not count the ticks of the old expression as missed.
    */
   #noteExpression(record: ScheduleRecord | undefined): void {
     const { clock, scheduleCount } = this.#parts;
@@ -220,7 +239,10 @@ export class ClaimLoop extends WorkLoop {
     }
   }
 
-  /** The offer has no lane until the record is up to date, so that an update never waits for a lock. */
+  /**
+   * Decides the next step of the schedule. If the record needs an update, the result has that update and no `lane` to claim. So an update never
+   * has to wait for the lock of a lane.
+   */
   #offerOf({ record: stored, hasTrigger }: Stored, time: ClusterTime): Offer {
     const record = this.#updated(stored ?? created(this.#schedule, time, this.#spans), time);
     if (record !== stored) return { record };
@@ -251,7 +273,7 @@ export class ClaimLoop extends WorkLoop {
       Math.max(1, this.#assertsAt - this.#parts.clock.now()),
       ...record.waiting.map((run) => waitMsOf(run, record, this.#schedule, time)),
     ];
-    // Ignore times that have passed: such a tick waits for the end of a run, which wakes the loop.
+    // Ignore times that have passed. A tick that is due, but could not start, waits for the end of a run, and that end wakes the loop.
     const sleepMs = Math.min(...times.filter((ms) => ms > 0));
     this.idleUntil = time.reached + sleepMs;
     return sleepMs;
@@ -270,7 +292,7 @@ export class ClaimLoop extends WorkLoop {
     return msMax * (0.4 + 0.6 * (rankOf(record, id) ?? random()));
   }
 
-  /** Waits for the lock of a lane, unless the record changes first. Then claims a run, if one is still due. */
+  /** Waits for the lock of a lane (a slot for one concurrent run), unless the record changes first. Then claims a run, if one is still due. */
   async #lockAndClaim(lane: number): Promise<void> {
     const { clock, semaphores, locks } = this.#parts;
     const { name } = this.#schedule;
@@ -300,7 +322,7 @@ export class ClaimLoop extends WorkLoop {
 
   async #claim(lane: number, lock: Lock): Promise<ClaimedRun | undefined> {
     const { token } = lock;
-    // The wait for the lock may have been long.
+    // Read the time again, because the wait for the lock may have been long.
     const time = await abortable(this.#parts.clusterClock.read(), lock.signal);
     const write: Write = (name, change) => this.#parts.store.change(name, change);
     const record = await this.#change(write, time, (offer) => {
@@ -312,7 +334,10 @@ export class ClaimLoop extends WorkLoop {
     return record?.running.find((run) => run.token === token);
   }
 
-  /** Passes the current offer to `choose`, and writes the change that it returns, if any. Resolves to the record afterwards. */
+  /**
+   * Decides the next step from the stored record, passes that step to `choose`, and writes the change that `choose` returns, if any.
+   * Resolves to the record after the write.
+   */
   async #change(
     write: Write,
     time: ClusterTime,
@@ -322,16 +347,18 @@ export class ClaimLoop extends WorkLoop {
     const readAt = clock.now();
     const change = (stored: Stored): Change => {
       if (this.#isOtherKind(stored.record)) {
-        // The schedule with a date was removed, and a repeating schedule has taken its name before this process noticed.
+        // This loop's schedule, which runs once, was removed, and a repeating schedule has taken its name before this process noticed. Change nothing.
         if (this.hasDate && !this.isNew) return { record: stored.record };
         throw otherKind(this.#schedule.name, this.hasDate);
       }
       const record = this.hasDate && this.isNew ? dated(stored.record, this.#schedule, time) : stored.record;
-      // A process that has missed the run of a date and the removal of its record must not repeat that run.
+      // Do not create the record of a schedule that runs once a second time. This process may have missed both its run and the removal of its record.
       if (this.hasDate && record === undefined) return { record };
-      // A finished date moves to the quota of jobs even if that quota is full. So the limit must be enforced here, when the date is created.
+      // Once a schedule with a date has ended, its record counts towards the quota of jobs, even if that quota is full. So that quota can be
+      // enforced only here, when the schedule is created.
       if (this.hasDate && stored.record === undefined && time.isFull) throw new MapFullError(true);
-      // Add the elapsed time. Otherwise, a slow transaction would mistake the progress of other processes for a backward step of the clocks.
+      // Add the time that has passed since `time` was read. Otherwise, a slow transaction would find that other processes have moved the record past
+      // that time, and would conclude that the clocks have stepped back.
       const ceiling = time.ceiling + Math.ceil(clock.now() - readAt);
       return choose(this.#offerOf({ ...stored, record }, { ...time, ceiling })) ?? { record };
     };

@@ -4,20 +4,26 @@ import type { Clock } from '@paxakos/core/contracts';
 
 /** The cluster time as a member reports it, together with facts that schedules need. */
 export interface ClusterTime extends MembersTime {
-  /** The number of schedules in the cluster. It travels with the time, which each claim reads. An older member omits it. */
+  /** The number of schedules in the cluster. It is sent with the time, because each claim reads the time anyway. An older member omits it. */
   readonly scheduleCount?: number;
   /** True if the quota allows no further schedule with a date. */
   readonly isFull?: boolean;
-  /** The quotas that have space only for brief errors. An older member omits it. */
+  /** Whether the quota for jobs, and the quota for schedules, is so full that runs must store shortened errors. An older member omits it. */
   readonly nearLimit?: { readonly jobs: boolean; readonly schedules: boolean } | undefined;
 }
 
-/** While the process runs schedules, it reads the time at least this often, in milliseconds, to notice steps. */
+/** While the process runs schedules, it reads the cluster time at least this often, in milliseconds, to notice if the members' clocks jump. */
 const pollMs = 5_000;
-/** The listeners of `follow` are called if their timers turn out to be late by `lateMs`, or early by `earlyMs`. */
+/**
+ * The listeners of `follow` set their timers by an estimate of the cluster time. They are called if a new reading shows that these timers are late
+ * by more than `lateMs`, or early by more than `earlyMs`.
+ */
 const lateMs = 250;
 const earlyMs = 5_000;
-/** An answer that took longer than this many milliseconds is discarded. After a pause of the process, it would look like a backward clock step. */
+/**
+ * If a request for the time takes longer than this many milliseconds, its answer is discarded, and the request is repeated. After a pause of the
+ * process, such an old answer would look as if the clocks had stepped back.
+ */
 const answerMsMax = 5_000;
 
 /** The time of the cluster, as one process sees it. The process's own wall clock plays no part. */
@@ -29,7 +35,7 @@ export class ClusterClock {
   /** The cluster time minus the process's monotonic time. `#offsets` is the range of that offset since the listeners were last called. */
   #offset = 0;
   #offsets = { min: Number.POSITIVE_INFINITY, max: Number.NEGATIVE_INFINITY };
-  /** The upper bound of the offset. It assumes that the member read its clock at the moment when the last request was sent. */
+  /** The upper bound of `#offset`. It assumes that the member read its clock at the earliest possible moment, when the last request was sent. */
   #offsetMax = 0;
   #cancelPoll: (() => void) | undefined;
 
@@ -46,22 +52,22 @@ export class ClusterClock {
     return this.#last?.nearLimit;
   }
 
-  /** Returns the probable time, which is good enough to set a timer. Requires an earlier reading. */
+  /** Returns an estimate of the cluster time without asking a member, which is good enough to set a timer. `read` must have resolved once before. */
   estimate(): ClusterTime {
     const last = this.#last as ClusterTime;
     const reached = Math.floor(this.#clock.now() + this.#offset);
     return { ...last, reached, ceiling: reached + last.ceiling - last.reached };
   }
 
-  /** Returns the latest time that the cluster may have reached. `estimate` lags behind by the delay of an answer. */
+  /** Returns an upper bound of the present cluster time. `estimate` can be too early, by the time that the member's answer took to arrive. */
   latest(): number {
     return Math.ceil(this.#clock.now() + this.#offsetMax);
   }
 
-  /** Resolves to a time that the members had after the call. */
+  /** Asks a member for the cluster time. Resolves to a time that was read after this call began, and never to an older reading. */
   readonly read: () => Promise<ClusterTime> = freshReads(() => this.#read().finally(() => this.#poll()));
 
-  /** Calls `onStep` if earlier estimates were wrong. Returns a function that ends this. */
+  /** Calls `onStep` whenever a reading shows that earlier estimates of the time were wrong. Returns a function that removes the listener. */
   follow(onStep: () => void): () => void {
     this.#followers.add(onStep);
     return () => {

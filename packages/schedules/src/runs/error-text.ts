@@ -1,9 +1,9 @@
 /**
- * The maximum size of a stored error, and of its stack, in bytes of JSON. Together they must fit into the 8 KiB by which a job may grow in a full
- * quota.
+ * The maximum size of a stored error, and also of its stack, in bytes of JSON. A job may grow by only 8 KiB while the quota is full, and the error
+ * and the stack together must fit into that.
  */
 export const errorBytesMax = 2_000;
-/** A longer chain of causes is cut in the middle: the first two and the last two stay. */
+/** An error's text shows at most this many messages of its chain of causes. Of a longer chain, the first two and the last two stay. */
 const textsMax = 5;
 const depthMax = 32;
 const gap = ' … ';
@@ -37,7 +37,7 @@ function messagesOf(error: unknown): readonly string[] {
   for (let each = error; chain.size === 0 || (each !== undefined && !chain.has(each) && chain.size < depthMax); ) {
     const { name, message, cause, errors } = Object(each) as Partial<AggregateError>;
     chain.set(each, typeof message === 'string' ? `${name ?? 'Error'}: ${message}` : String(each));
-    // If no address of a host answers, Node.js throws an `AggregateError` without a message.
+    // Without a cause, use the first of `errors`. If no address of a host answers, Node.js throws an `AggregateError` that has no message of its own.
     each = cause ?? (Array.isArray(errors) ? errors[0] : undefined);
   }
   const texts = [...chain.values()];

@@ -9,15 +9,24 @@ export interface Sleeper {
   readonly wakeAt: number | undefined;
   /** The jobs in progress. */
   readonly jobs: Iterable<object>;
-  /** True for a worker of jobs. A job may have been enqueued without its knowing yet, so each advance wakes it first. */
+  /**
+   * True for the loop of `handle`. Each advance of the fake clock wakes such a loop first, because it may not know
+   * yet of a job that was just enqueued.
+   */
   readonly isPlanned?: boolean;
   readTime(): Promise<unknown>;
   wake(): void;
 }
 
-/** An advance of up to this many milliseconds never leaps, so that all timeouts of the nodes fire as usual. */
+/**
+ * A long advance of the fake clock leaps over idle time, without firing the nodes' short timers, such as heartbeats. An advance of up to this many
+ * milliseconds never leaps, so that all timeouts of the nodes fire as usual.
+ */
 const leapsFromMs = 300_000;
-/** The nodes work as usual for this many milliseconds on both sides of a leap, to notice new keys and to delete expired ones. */
+/**
+ * Before and after each leap over idle time, the timers of the nodes fire as usual for this many milliseconds. The nodes need that time to notice
+ * new keys, and to delete expired ones.
+ */
 const edgeMs = 1_000;
 /**
  * How long an advance waits, counted in real timers of 1 ms, so that a slow machine gets more time. `time` is for the cluster time, whose arrival
@@ -28,12 +37,15 @@ const waitLimits = { time: 1_000, work: 30_000, job: 1_000, sleepingJob: 25 };
 
 const sleepers = new Set<Sleeper>();
 const adapted = new WeakSet<FakeClock>();
-/** The sleepers and jobs for which a wait has already timed out. */
+/** The loops and jobs for which an advance has already waited in vain. Later waits skip them. */
 const stuck = new WeakSet<object>();
-/** The sleepers whose request for the cluster time has no answer yet. During an outage, an advance does not wait for them. */
+/** The loops whose request for the cluster time has no answer yet. An advance does not wait for them, so it also works during an outage. */
 const unanswered = new WeakSet<Sleeper>();
 
-/** If the timers are fake, lets their advances wait for `sleeper`. Returns a function that ends this. */
+/**
+ * If the timers are fake, makes each advance of the fake clock wait until this loop has done what is due. Returns a
+ * function that unregisters the loop.
+ */
 export function followFakeTime(sleeper: Sleeper): () => void {
   const clock = fakeTime.clock();
   if (clock === undefined) return () => {};
@@ -62,7 +74,7 @@ async function advance(clock: FakeClock, tick: FakeClock['tickAsync'], ms: numbe
   const mayLeap = ms > leapsFromMs;
   for (const sleeper of sleepers) if (sleeper.isPlanned) sleeper.wake();
   await settle(clock, fakeTime.foreignTimers());
-  // A test that has timed out may have removed its fake timers.
+  // Stop if the fake clock was uninstalled, which happens if the test has timed out during this advance.
   for (let leftMs = ms; leftMs > 0 && fakeTime.clock() === clock; ) {
     const timers = fakeTime.foreignTimers();
     const waits = Array.from(sleepers, ({ wakeAt = 0 }) => Math.ceil(wakeAt - clock.now)).filter((each) => each > 0);
@@ -91,7 +103,7 @@ async function settle(clock: FakeClock, timers: number): Promise<void> {
   const due = (): Sleeper[] =>
     responsive().filter((each) => (each.wakeAt ?? Infinity) <= clock.now && woken.get(each) !== each.wakeAt);
   for (let isUnsettled = hasWork(); isUnsettled || due().length > 0; ) {
-    // This round trip also gives the watches time to deliver the last change.
+    // Let each loop read the cluster time. That round trip also gives the watches time to deliver the last change.
     await readTime();
     for (const sleeper of due()) {
       woken.set(sleeper, sleeper.wakeAt);
@@ -120,7 +132,7 @@ async function waitForJobs(started: readonly object[], timers: number): Promise<
   for (const job of started) stuck.add(job);
 }
 
-/** Resolves once `isSo` returns true, or after this number of real timers. */
+/** Resolves once `isSo` returns true, or at the latest after `timersMax` real timers of 1 ms. */
 async function until(isSo: () => boolean, timersMax: number): Promise<void> {
   for (let timers = 0; timers < timersMax && !isSo(); timers += 1)
     await new Promise<void>((resolve) => void realTime.setTimeout(resolve, 1));

@@ -23,7 +23,10 @@ export interface CallParts extends Pick<RecipeContext, 'record'> {
 /** The interval at which a run checks the clock, in milliseconds. A gap of twice this length counts as a blocked event loop. */
 const beatMs = 250;
 
-/** The runs under one lock share one error object, because creating its stack costs as much as running an empty job. */
+/**
+ * The error with which the signal of a finished run is aborted, by lock. All runs under one lock share the error object, because creating its stack
+ * costs as much as running an empty job.
+ */
 const releasedErrors = new WeakMap<Lock, Error>();
 
 /**
@@ -54,7 +57,7 @@ export class JobCall {
   #hasCheckThrown = false;
   /** True if the job was cancelled or replaced, so that its outcome does not matter. */
   #isObsolete = false;
-  /** After the loss of the lock, the time at which the run is reported as abandoned. Other processes may then run the job. */
+  /** After the lock is lost, other processes may run the job. If the function still runs here at this time, the run is reported as abandoned. */
   #abandonAt = Number.POSITIVE_INFINITY;
   #isAbandoned = false;
 
@@ -85,17 +88,23 @@ export class JobCall {
     this.#aborting.abort(reason);
   }
 
-  /** True if `run` or `handle` must wait for `end` even after the run is given up. That applies to a stop, unless the job has `timeoutMs`. */
+  /**
+   * True if `run` or `handle` must wait for the function to end, even after `graceMs` is over and the run is given up. That is so if a stop has
+   * interrupted the run, unless the job has `timeoutMs`.
+   */
   get isAwaited(): boolean {
     return this.#isStopped && !Number.isFinite(this.#task.timeoutMs);
   }
 
-  /** Gives up the run if it uses this lock, which is about to be released. Otherwise, other processes would mistake the stop for a crash. */
+  /**
+   * Ends the run as interrupted, without waiting for its function, if it uses this lock, which is about to be released. Without a recorded result,
+   * other processes would mistake the stop for a crash.
+   */
   giveUpUnder(lock: Lock): void {
     if (lock === this.#lock) this.#giveUp();
   }
 
-  /** Aborts the signal of a finished run. A shared lock stays held, so its release cannot do that. */
+  /** Aborts the signal of a finished run. The release of the lock would normally do that, but a lock that several runs share stays held. */
   release(): void {
     this.#unwatchLock();
     const { name, token } = this.#lock;
@@ -104,7 +113,7 @@ export class JobCall {
     this.#aborting.abort(error);
   }
 
-  /** True if the loop is ending (see `ending`), and the lock was not lost or revoked before. */
+  /** True if the process is stopping, or the caller has aborted the `signal` of `run` or `handle`, and the lock was not lost or revoked before that. */
   get #isStopped(): boolean {
     return this.#ending.aborted && reasonOf(this.#lock.signal.reason) === 'ended';
   }
@@ -119,7 +128,7 @@ export class JobCall {
     const { token, attempt, isTriggered } = this.#run;
     const { signal } = this.#aborting;
     const check = (): void => {
-      // The timer is late if the job has blocked the event loop.
+      // Check the timeout here too, because its timer cannot fire while the job blocks the event loop.
       if (this.#elapsedMs >= timeoutMs) this.#timeOut();
       try {
         this.#lock.check();
@@ -133,7 +142,7 @@ export class JobCall {
     try {
       const given = { name, scheduledAt: new Date(this.#run.scheduledAt), attempt, isTriggered, token, signal, check };
       await probe.observe({ type: 'run', ...given }, () => runPlannedJob(this.#lock, this.#task.run, () => job(given)));
-      // Warn only if the job has used its signal or `check`. Otherwise, it cannot have cut its work short.
+      // The job has returned despite an abort. Warn only if it has used its signal or `check`, because otherwise it cannot have cut its work short.
       if (isAborted(signal) && (wasUsed(signal) || this.#hasCheckThrown) && !this.#isObsolete)
         reports.returnedAfterAbort(this.#task, this.#run, signal.reason);
       return this.#conclude('succeeded', { error: null });
@@ -174,7 +183,7 @@ export class JobCall {
     const { clusterClock, random } = this.#parts;
     const waitMs = ownWaitMsOf(this.#task, this.#run.attempt, namedMs, random);
     if (waitMs === undefined) return undefined;
-    // Use the present time. `startedAt` was read before the claim committed, so `startedAt` plus the duration would end the wait too early.
+    // Count the wait from the present time. `startedAt` plus the duration would be too early, because `startedAt` was read before the claim committed.
     return { retryAt: Math.max(clusterClock.latest(), this.#run.startedAt) + waitMs };
   }
 
@@ -213,8 +222,9 @@ export class JobCall {
   }
 
   /**
-   * Cancels the timers, which must not keep a stopped process alive. The lock signals the end of `graceMs`. A job with `timeoutMs` also gets its
-   * own grace timer, so that it is given up even if the lock is lost.
+   * Called when the process stops, or the caller aborts `signal`. Cancels the timers, which must not keep a stopped process alive.
+   * No timer is needed for `graceMs`, because the lock signals its end. Only a job with `timeoutMs` gets its own grace timer, so
+   * that it is given up even if the lock is lost.
    */
   #onEnding(): void {
     for (const timer of ['beat', 'timeout'] as const) {

@@ -3,10 +3,13 @@
 import type { NodeId } from '@paxakos/core/contracts';
 import type { ScheduleRecord } from '../record/schedule-record.ts';
 
-/** The maximum length of `line`. Processes that are not in it try at a random time after the first process. */
+/** The record's `line` ranks at most this many processes. Other processes try to claim a run after a random delay, later than the first in `line`. */
 const lineMax = 8;
 
-/** Inserts a new process at a random position, so that different schedules spread over the processes. `fraction` is from 0 to 1. */
+/**
+ * Inserts a new process into `line`, the order in which processes try to claim a run. The random `fraction`, from 0 to 1, chooses the position, so
+ * that different schedules spread over the processes.
+ */
 export function joined(record: ScheduleRecord, id: NodeId, fraction: number): ScheduleRecord {
   if (record.line?.includes(id)) return record;
   const line = (record.line ?? []).slice(0, lineMax - 1);
@@ -19,7 +22,10 @@ export function rejoined(record: ScheduleRecord, id: NodeId): ScheduleRecord {
   return line.includes(id) || line.length >= lineMax ? record : { ...record, line: [...line, id] };
 }
 
-/** Called when `id` claims a run. Drops the processes ahead of it, which may be dead. Those that are alive will rejoin. */
+/**
+ * Called when the process `id` claims a run. Drops the processes ahead of it from `line`, because they did not claim the run, and may be dead. Those
+ * that are alive add themselves again.
+ */
 export function overtakenBy(record: ScheduleRecord, id: NodeId): ScheduleRecord {
   const { line = [] } = record;
   return line[0] === id || line.length === 0 ? record : { ...record, line: line.slice(Math.max(1, line.indexOf(id))) };

@@ -33,7 +33,7 @@ export interface Schedule extends Task, Required<Pick<ScheduleOptions, 'missed' 
   readonly timetable: Timetable;
 }
 
-/** The greatest `missedMax`. */
+/** The maximum number of runs that may wait in a schedule's record. It is also the greatest value of the option `missedMax`. */
 export const waitingMax = 1_000;
 export const policyNames: readonly string[] = [
   'interrupted',
@@ -111,7 +111,7 @@ export function checkedPolicy(
 }
 
 interface OptionChecks {
-  /** The first choice is the default. */
+  /** Returns the value of an option, and throws if it is not one of `choices`. The first choice is the default. */
   choice<Choice extends string>(this: void, option: keyof ScheduleOptions, ...choices: readonly Choice[]): Choice;
   needs(this: void, option: keyof ScheduleOptions, isMet: boolean, condition: string): void;
 }
@@ -134,7 +134,10 @@ export function backoffMsOf({ backoffMs }: RunPolicy, attempt: number): number {
   return Math.ceil(backoffMs * 2 ** Math.min(attempt - 1, 6));
 }
 
-/** Returns the wait after a failure if it is not the plain backoff. `namedMs` is the delay of a `RetryAfterError`, which is a minimum. */
+/**
+ * Returns the milliseconds until the retry of a failed attempt if a `RetryAfterError` or `jitter` decides them, and `undefined` if the plain backoff
+ * applies. `namedMs` is the delay of the `RetryAfterError`, which jitter may only lengthen.
+ */
 export function ownWaitMsOf(
   policy: RunPolicy,
   attempt: number,

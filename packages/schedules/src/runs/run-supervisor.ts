@@ -14,26 +14,32 @@ export interface RunParts extends CallParts {
   readonly locks: Locks;
   readonly store: ScheduleStore;
   /**
-   * Limit the concurrent writes, so that schedules do not crowd out the process's other calls. Each kind of write has its own semaphore, so that
-   * registering many schedules delays no run.
+   * These semaphores limit the concurrent writes of schedules, so that they do not crowd out the process's other calls. Each kind of write has its
+   * own semaphore, so that registering many schedules delays no run.
    */
   readonly semaphores: Readonly<Record<'updates' | 'claims' | 'ends', Semaphore>>;
   /** Returns the number of schedules in the cluster, as far as the process knows it. */
   scheduleCount(this: void): number;
-  /** Returns true if a schedule must store only a brief error. */
+  /** Returns true if the quota is so full that this schedule must store the error of a run in shortened form. */
   isNearLimit(this: void, record: ScheduleRecord): boolean;
 }
 
 /** The result of a run of this process. */
 interface OwnEnd {
   readonly end: RunEnd | 'unstarted';
-  /** Set only for a success, which must be recorded even if the run was given up. */
+  /** The run itself. It is set only for a success, which must be recorded even if the record no longer lists the run because it was given up. */
   readonly run?: ClaimedRun;
-  /** The outcome that was counted if the run was given up. It is cleared before a write, so that a retry does not correct the count twice. */
+  /**
+   * For a success: the outcome under which the run was counted if it was given up before. Recording the success corrects that count. The field is
+   * cleared before the write, so that a retry of the write does not correct the count twice.
+   */
   countedAs?: RunEnd['outcome'] | undefined;
 }
 
-/** Once another process's run has lasted this many milliseconds, this process queues for its lock. Shorter runs cost the other processes nothing. */
+/**
+ * Once another process's run has lasted this many milliseconds, this process queues for that run's lock, to notice if the other process dies.
+ * Shorter runs thus cost the other processes nothing.
+ */
 const monitorDelayMs = 500;
 
 /**
@@ -59,7 +65,10 @@ export class RunSupervisor {
   readonly #monitors = new Map<number, AbortController>();
   readonly #tasks = new Set<Promise<void>>();
 
-  /** `onEnd` is called after each piece of work, with its error if it has failed. */
+  /**
+   * `onEnd` is called whenever a background task has ended, such as a run or the wait for another process's run. If the task
+   * has failed, `onEnd` gets its error.
+   */
   constructor(parts: RunParts, schedule: Schedule, onEnd: (error?: unknown) => Promise<void>) {
     this.#parts = parts;
     this.#schedule = schedule;
@@ -105,7 +114,7 @@ export class RunSupervisor {
     this.#monitor(run);
   }
 
-  /** Called if the result of a claim is unknown. If the claim has committed, the run is put back as unstarted. */
+  /** Called if it is unknown whether the claim with this token was committed. If the run turns up in the record, it is put back as not started. */
   abandon(token: number): void {
     this.#ends.set(token, { end: 'unstarted' });
   }
@@ -131,7 +140,7 @@ export class RunSupervisor {
   /** Resolves once the jobs of this process have ended, or are given up. */
   async close(): Promise<void> {
     for (const waiting of this.#monitors.values()) waiting.abort(null);
-    // A late success adds a task.
+    // Loop, because a handler that succeeds after its run was given up adds another task, which records that success.
     while (this.#tasks.size > 0) await Promise.all(this.#tasks);
   }
 
@@ -145,8 +154,8 @@ export class RunSupervisor {
   }
 
   /**
-   * Records this process's own result for a run. Without one, it waits for the run's lock, and records an interruption if the run is still
-   * listed.
+   * Records the end of a run. If this process has a result for the run, it writes that result. Otherwise, it waits for the run's lock, and records
+   * an interruption if the record still lists the run then.
    */
   async #recordWhenOver(run: ClaimedRun, signal: AbortSignal): Promise<void> {
     const { clock, locks } = this.#parts;

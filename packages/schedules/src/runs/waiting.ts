@@ -16,7 +16,7 @@ export class Alarm {
     this.#clock = clock;
   }
 
-  /** True if the next sleep would end at once. */
+  /** True if `ring` was called since the last sleep, so that the next sleep would end at once. */
   get hasRung(): boolean {
     return this.#hasRung;
   }
@@ -53,7 +53,7 @@ export class Semaphore {
     return this.#free > 0;
   }
 
-  /** Rejects with an `AbortedError` if `signal` is aborted during the wait. */
+  /** Waits for a permit, runs `task`, and returns the permit. Rejects with an `AbortedError` if `signal` is aborted during the wait. */
   async withPermit<Result>(task: () => Promise<Result>, signal?: AbortSignal): Promise<Result> {
     if (this.#free > 0) this.#free -= 1;
     else await this.#waitForPermit(signal);

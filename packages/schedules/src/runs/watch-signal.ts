@@ -2,7 +2,7 @@
 // A proxy would not work either, because the platform's calls accept only a real signal.
 
 const used = new WeakSet<AbortSignal>();
-/** The tracking prototype for each `AbortSignal.prototype`, which differs between the environments of a test runner. */
+/** For each `AbortSignal.prototype`, the derived prototype that records uses of a signal. A test runner may have several, one for each environment. */
 const prototypes = new WeakMap<object, object>();
 
 function watchingPrototype(base: AbortSignal): object {
@@ -27,7 +27,7 @@ function watchingPrototype(base: AbortSignal): object {
   });
 }
 
-/** Lets `wasUsed` work for this signal. */
+/** Begins to record whether any code uses this signal, so that `wasUsed` can tell. */
 export function watchSignal(signal: AbortSignal): void {
   const base = Object.getPrototypeOf(signal) as AbortSignal;
   if (!prototypes.has(base)) prototypes.set(base, watchingPrototype(base));

@@ -23,7 +23,7 @@ const finalCodes: readonly string[] = [
   'PAXAKOS_EXILED',
   'PAXAKOS_OUTDATED',
 ];
-/** These errors end a loop only while `isNew` is true. Later, the loop retries after them. */
+/** These errors end a loop only while it is still setting up (`isNew`). Later, the loop retries after them. */
 const setupCodes: readonly string[] = ['PAXAKOS_INVALID', 'PAXAKOS_MAP_FULL'];
 
 /**
@@ -33,7 +33,7 @@ const setupCodes: readonly string[] = ['PAXAKOS_INVALID', 'PAXAKOS_MAP_FULL'];
 export abstract class WorkLoop implements Sleeper {
   readonly ending: AbortSignal;
   protected readonly alarm: Alarm;
-  /** Set while the loop sleeps with nothing to do. */
+  /** The cluster time of the next step. It is set only while the loop sleeps with nothing to do. */
   protected idleUntil: number | undefined;
   readonly #parts: WorkParts;
   readonly #policy: RunPolicy;

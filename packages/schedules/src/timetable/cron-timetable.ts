@@ -5,21 +5,27 @@ import { changeIn, offsetOf } from './zone-offset.ts';
 const dayMs = 86_400_000;
 /** `count` takes one step for each day with ticks, and two more for each change of the UTC offset. At this limit, it returns a partial count. */
 const countStepsMax = 4_000;
-/** If this many steps find no tick, the expression has none left: each of its times falls into an hour that daylight saving time skips. */
+/**
+ * The search for the next tick gives up after this many steps. The expression then has no tick left, because each of its times falls into an
+ * hour that daylight saving time skips.
+ */
 const searchStepsMax = 200;
 
-/** Croner is used only to find matching local times. Its own handling of time zones loses a tick in a skipped hour that ends at midnight. */
+/**
+ * A cron expression, parsed by the library Croner. Croner is used only to find matching local times, because its own handling of time zones loses a
+ * tick in a skipped hour that ends at midnight.
+ */
 interface Parsed {
   readonly cron: Cron;
   readonly pattern: CronPattern;
 }
 
-/** A parsed expression takes 160 kB, so the process keeps only the latest ones. */
+/** The process caches at most this many parsed expressions, the latest ones, because each takes 160 kB. */
 const parsedMax = 16;
 const parsed = new Map<string, Parsed>();
 
 function parse(expression: string): Parsed {
-  // With this rule, `30 2,14 * * *` has fixed times too.
+  // With `'no-wildcard'`, an expression that lists several times of day, such as `30 2,14 * * *`, counts as having fixed times too.
   const options = { fixedTimeRule: 'no-wildcard', sloppyRanges: true } as const;
   const result = parsed.get(expression) ?? {
     cron: new Cron(expression, { ...options, utcOffset: 0 }),
@@ -30,10 +36,13 @@ function parse(expression: string): Parsed {
   return result;
 }
 
-/** A time, and the first tick after it. That is also the first tick after each time in between. */
+/** A time `from`, and the first tick after it. That tick is also the next tick for every time between the two. */
 type TickInterval = readonly [from: number, tick: number];
 
-/** Caches a recent interval for each valid timetable, so that starting many schedules parses each expression once. A full cache is cleared. */
+/**
+ * Caches a recently computed next tick for each valid expression and time zone, so that starting many schedules parses each expression
+ * only once. A full cache is cleared.
+ */
 const intervals = new Map<string, TickInterval>();
 const intervalsMax = 16_384;
 
@@ -54,11 +63,11 @@ export class CronTimetable implements Timetable {
 
   /** Returns the reason why the expression is invalid, if it is. */
   problem(): string | undefined {
-    // To croner, a string with a colon is a single date.
+    // Refuse a colon, because the cron library would read such a string as a single date.
     if (this.expression.includes(':')) return 'it has a colon';
     if (intervals.has(this.#key)) return undefined;
     try {
-      // The process's clock is used only to fill the cache with the interval that is probably needed next.
+      // Search from the present time, which also caches the tick that is probably needed next. The result does not depend on this process's clock.
       if (Number.isFinite(this.#next(Date.now() - 1_000))) return undefined;
       return Number.isFinite(this.#matchAfter(0)) ? undefined : 'no date matches it';
     } catch (error) {
@@ -92,7 +101,10 @@ export class CronTimetable implements Timetable {
     return parse(this.expression).cron.nextRun(new Date(local))?.getTime() ?? Number.POSITIVE_INFINITY;
   }
 
-  /** A fixed time is due when the local clock first reaches or passes it. */
+  /**
+   * Returns the next tick of an expression with fixed times of day. Such a time is due when the local clock first reaches or passes it, so it runs
+   * once even if daylight saving time skips or repeats its hour.
+   */
   #nextFixed(time: number): number {
     const { timeZone } = this;
     const recent = changeIn(timeZone, time - dayMs, time);
@@ -104,7 +116,10 @@ export class CronTimetable implements Timetable {
     return local - change.before < change.at ? local - change.before : Math.max(change.at, local - change.after);
   }
 
-  /** An expression without fixed times is due whenever the local clock shows a matching time, even twice in a repeated hour. */
+  /**
+   * Returns the next tick of an expression without fixed times of day. It is due whenever the local clock shows a matching time, even twice in an
+   * hour that daylight saving time repeats.
+   */
   #nextShown(time: number): number {
     let from = time;
     for (let steps = 0; steps < searchStepsMax; steps += 1) {
@@ -114,7 +129,8 @@ export class CronTimetable implements Timetable {
       const change = changeIn(this.timeZone, from + 1, seenTo);
       if (change !== undefined) from = change.at - 1;
       else if (tick === seenTo || !Number.isFinite(tick)) return tick;
-      // Two UTC offsets differ by less than two days, so no tick can be earlier than this.
+      // The match is far ahead, and the UTC offset may change until then. Skip to two days before the match: two UTC offsets differ by less than
+      // two days, so no tick can be earlier.
       else from = tick - 2 * dayMs;
     }
     return Number.POSITIVE_INFINITY;
@@ -147,7 +163,10 @@ export class CronTimetable implements Timetable {
     return earlier;
   }
 
-  /** Counts a whole local day in one step, or the part of the day before the UTC offset changes. */
+  /**
+   * Returns the number of ticks in the range (`from`, `to`]. Each step counts a whole local day, or the part of
+   * the day before the UTC offset changes.
+   */
   count(from: number, to: number): number {
     const { expression, timeZone } = this;
     let count = 0;
@@ -155,7 +174,8 @@ export class CronTimetable implements Timetable {
       const { pattern } = parse(expression);
       const offset = offsetOf(timeZone, tick);
       const dayEnd = Math.min(to, (Math.floor((tick + offset) / dayMs) + 1) * dayMs - offset - 1);
-      // A tick that a skipped hour has postponed may belong to the day before, so it says nothing about the day on which it runs.
+      // If the UTC offset changes exactly at this tick, count the tick alone. A skipped hour may have postponed it from the day before, so it does
+      // not prove that the expression matches the day on which it runs.
       const change = changeIn(timeZone, tick - 1, dayEnd);
       const end = change === undefined ? dayEnd : Math.max(tick, change.at - 1);
       count += 1 + ticksOfDayUpTo(pattern, end + offset) - ticksOfDayUpTo(pattern, tick + offset);

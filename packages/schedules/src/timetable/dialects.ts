@@ -5,7 +5,7 @@ import { CronTimetable } from './cron-timetable.ts';
 
 const days = ['SUN', 'MON', 'TUE', 'WED', 'THU', 'FRI', 'SAT'];
 const months = ['JAN', 'FEB', 'MAR', 'APR', 'MAY', 'JUN', 'JUL', 'AUG', 'SEP', 'OCT', 'NOV', 'DEC'];
-/** Matches the numbers of weekdays, but no step and no ordinal. */
+/** Matches the numbers in a weekday field that stand for weekdays. It skips a step, such as the 2 in `1/2`, and an ordinal, such as the 3 in `5#3`. */
 const dayNumbers = /(?<![#/\d])\d+/g;
 const units: readonly (readonly [RegExp, number])[] = [
   [/^(ms|millisecond)s?$/, 1],
@@ -22,7 +22,10 @@ const isValid = (text: string): boolean => new CronTimetable(text, 'UTC').proble
 const named = (field: string, sunday: number): string =>
   field.replace(dayNumbers, (number) => (Number(number) <= 7 && days[(Number(number) - sunday) % 7]) || number);
 
-/** AWS has a year instead of seconds, and needs a `?` in one of its two fields for days. */
+/**
+ * Converts a cron expression of AWS to our syntax. Returns `undefined` if the fields do not look like AWS, which has a year as its sixth field
+ * instead of seconds as its first, and needs a `?` in one of its two fields for days.
+ */
 function fromAws(fields: readonly string[]): string | undefined {
   const [minute, hour, day, month, weekday = '', year = ''] = fields;
   const isAws = day === '?' || weekday === '?';
@@ -52,7 +55,7 @@ function differenceIn(fields: readonly string[]): string | undefined {
     `'${fields.with(dayAt, days).with(weekdayAt, weekdays).join(' ')}'`;
   const isAny = (field: string): boolean => /^[*?](,|$)/.test(field);
   if (!isAny(day) && !isAny(weekday) && !weekday.startsWith('+')) {
-    // Crontab needs both fields to match if one begins with a star, and Spring always does.
+    // Here, the day or the weekday must match. Crontab agrees, unless one of the two begins with a star. Spring, which has seconds, always needs both.
     if (!hasSeconds && !/^[*?]/.test(day) && !/^[*?]/.test(weekday)) return undefined;
     const [plainDay, plainWeekday] = [day, weekday].map((field) => field.replace(/^[*?]\/1$/, '*')) as [string, string];
     const hasStar = plainDay === '*' || plainWeekday === '*';
@@ -62,7 +65,7 @@ function differenceIn(fields: readonly string[]): string | undefined {
     return `${problem}. Write ${both} for that meaning, or ${either} for this one`;
   }
   const numbers: readonly string[] = weekday.match(dayNumbers) ?? [];
-  // Quartz needs the question mark, and has no weekday 0.
+  // Quartz numbers the weekdays from Sunday as 1. An expression can come from Quartz only if it has the question mark, and no weekday 0.
   if (hasSeconds && day === '?' && numbers.length > 0 && !numbers.includes('0'))
     return `Weekday 1 is Monday, but in Quartz Sunday. Write ${spelled(day, named(weekday, 1))} for that meaning, or ${spelled(day, named(weekday, 0))} for this one`;
   const step = /^\*\/([2-6])$/.exec(weekday)?.[1];
@@ -70,7 +73,7 @@ function differenceIn(fields: readonly string[]): string | undefined {
   return `The step begins on Sunday, but in Spring on Monday. Write ${spelled(day, `MON-SUN/${step}`)} for that meaning, or ${spelled(day, `SUN-SAT/${step}`)} for this one`;
 }
 
-/** Returns our spelling of an invalid expression, as text for a message, if its meaning is clear. */
+/** Returns how to write an invalid expression in this library's syntax, as text for an error message. Returns `undefined` if its meaning is unclear. */
 export function ownSpellingOf(given: string): string | undefined {
   const text = given.replace(/^(?:cron|rate)\((.*)\)$|^["'](.*)["']$/i, '$1$2').replace(/ #.*/, '');
   const intervalMs = intervalIn(text.toLowerCase());
@@ -94,7 +97,7 @@ export function ownSpellingOf(given: string): string | undefined {
   return found ? `'${found}'` : undefined;
 }
 
-/** Some tools read `6M` as months, and `60` as seconds. */
+/** Returns a hint for the error message if the interval has a second reading, or else `''`. Some tools read `6M` as months, and `60` as seconds. */
 function otherReadingOf(interval: string): string {
   if (/^[1-9]\d{0,2}$/.test(interval)) return `, or as ${interval}000 for ${interval} seconds`;
   const count = Number(/^(?:@?every )?(\d+) ?M$/.exec(interval)?.[1]);
@@ -103,7 +106,10 @@ function otherReadingOf(interval: string): string {
   return `, for ${count} minutes, or as ${monthly} for ${count} months`;
 }
 
-/** Reads `@every 1h30m`, `5 minutes`, `60000`, and a step that is too long for its field. */
+/**
+ * Returns the milliseconds of an interval such as `@every 1h30m`, `5 minutes` or `60000`, or of a cron step that is too long for its field.
+ * Returns `undefined` for any other text.
+ */
 function intervalIn(text: string): number | undefined {
   if (/^\d+$/.test(text)) return Number(text);
   const [, seconds, minutes, hours] =
@@ -118,7 +124,10 @@ function intervalIn(text: string): number | undefined {
   return ms > 0 ? Math.round(ms) : undefined;
 }
 
-/** Shortens names, splits ranges that wrap around, and replaces the `H` of Jenkins and the lone `L` of Quartz. */
+/**
+ * Rewrites the fields of another cron dialect in our syntax. It shortens the names of days and months, splits ranges that wrap around, and replaces
+ * the `H` of Jenkins and the lone `L` of Quartz.
+ */
 function normalized(text: string): string {
   const fields = text.split(' ');
   if (fields.length < 5) return text;

@@ -6,12 +6,15 @@ import { ownSpellingOf } from './dialects.ts';
 
 const intervalMsMin = 10;
 const intervalMsMax = 366 * 24 * 3_600_000;
-/** A date must lie inside `pauseSpan`, which ends in the year 9000. */
+/** The latest date that `run` accepts. A pause is stored as a range of time (`pauseSpan`) that ends in the year 9000, and must cover every date. */
 const dateMax = Date.UTC(8999, 11, 31);
 const expressionLengthMax = 255;
 const usualRemedy = "pass a cron expression such as '0 3 * * *', an interval as a number of milliseconds, or a Date";
 
-/** Throws an `InvalidError` if the expression or the time zone is invalid, or if the expression has no tick at all. */
+/**
+ * Returns the timetable for a cron expression, an interval or a date. Throws an `InvalidError` if the expression or the time zone is invalid, or
+ * if the expression has no tick at all.
+ */
 export function timetableOf(expression: unknown, timeZone?: unknown): Timetable {
   if (timeZone !== undefined) checkZone('run.timeZone', timeZone);
   // `instanceof` fails for a date from another realm, such as a test of Jest.
@@ -34,7 +37,10 @@ export function timetableOf(expression: unknown, timeZone?: unknown): Timetable 
   throw refusal(spelling === undefined ? `${problem}; ${usualRemedy}` : `write it as ${spelling}`);
 }
 
-/** Caches valid time zones, because the check costs more than the rest of `run`. The bound fits all zones, but not all their spellings. */
+/**
+ * Caches valid time zones, because checking one costs more than the rest of `run`. The cache's limit is enough for all zones,
+ * though not for all their spellings.
+ */
 const validZones = new Set(['UTC']);
 const validZonesMax = 1_000;
 
@@ -63,7 +69,7 @@ function dateTimetable(date: Date): Timetable {
   };
 }
 
-/** The ticks are the multiples of the interval, so that they do not depend on the start of any process. */
+/** Returns the timetable for an interval. Its ticks are the multiples of the interval since 1970, so they do not depend on when any process started. */
 function intervalTimetable(intervalMs: number): Timetable {
   const indexOf = (time: number): number => Math.floor(time / intervalMs);
   const count = (from: number, to: number): number => Math.max(0, indexOf(to) - indexOf(from));

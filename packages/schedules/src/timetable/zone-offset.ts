@@ -5,9 +5,9 @@ const daysMax = 4_096;
 
 interface Zone {
   readonly format: Intl.DateTimeFormat;
-  /** The offset at the start of a day of UTC, by the number of that day. */
+  /** Caches the zone's UTC offset at the start of each UTC day, by the number of that day since 1970. */
   readonly days: Map<number, number>;
-  /** The change during a day of UTC or at its end, by the number of that day. No zone has two in one day. */
+  /** Caches the change of the zone's offset during a UTC day or at its end, by the number of that day. No zone has two changes in one day. */
   readonly changes: Map<number, OffsetChange>;
 }
 
@@ -68,7 +68,7 @@ export function offsetOf(timeZone: string, time: number): number {
   return change !== undefined && time >= change.at ? change.after : offsetAt(zone, day);
 }
 
-/** Returns the first change in the range (`from`, `to`]. It looks at each day, so keep the range short. */
+/** Returns the first change of the zone's UTC offset in the range (`from`, `to`]. It looks at each day, so keep the range short. */
 export function changeIn(timeZone: string, from: number, to: number): OffsetChange | undefined {
   if (timeZone === 'UTC') return undefined;
   const zone = zoneOf(timeZone);
