@@ -1,10 +1,16 @@
-/** A timeout is counted in up to this many steps, so an undetected block of the event loop uses up at most one step of it. */
+/**
+ * A timeout is divided into up to this many timer steps. A block of the event loop that goes undetected then
+ * uses up at most one step of the timeout.
+ */
 const steps = 8;
 /** A step that is late by this many milliseconds counts as a block of the event loop. */
 const blockMsMin = 50;
-/** At most this many blocked steps are not counted, so that a call times out even if the event loop stays blocked. */
+/**
+ * A timer step in which the event loop was blocked does not count towards the timeout. At most this many steps are excused in that way, so that a
+ * call times out even if the event loop stays blocked.
+ */
 const blocksMax = 16;
-/** Creating a signal is costly, so calls that begin within this fraction of a step share one. */
+/** Calls that begin within this fraction of a timer step share one `AbortSignal`, because creating a signal is costly. */
 const sharedPart = 0.02;
 
 export interface Limit {
@@ -53,7 +59,10 @@ export class CallTimer {
     limit.timer = undefined;
   }
 
-  /** Starts the timer in the next tick. A cached read has ended by then, and a timer would cost as much as that read. */
+  /**
+   * Starts the timer in the next tick, and only if a call is still open. A cached read has ended by then, and a
+   * timer would cost as much as that read.
+   */
   #startSoon(limit: Limit, now: number): void {
     limit.sharedUntil = now + this.stepMs * sharedPart;
     process.nextTick(() => {

@@ -20,7 +20,7 @@ export interface Found<Value> {
 }
 
 const dayMs = 86_400_000;
-/** A key with a longer lifetime gets no `ttlMs`. */
+/** A value that expires more than this many milliseconds (ten years) from now is stored without `ttlMs`. */
 export const lifetimeMsMax: number = 3_650 * dayMs;
 const keyLengthMax = 512;
 
@@ -33,7 +33,10 @@ export function fittingKey(text: string): string {
   return text.slice(0, keyLengthMax - 64) + createHash('sha256').update(text, 'utf16le').digest('hex');
 }
 
-/** Rounds a long TTL up to whole days. Otherwise, the map would warn that a value from 1.7e9 to 2^31 looks like a date in seconds. */
+/**
+ * Returns the `ttlMs` for a lifetime of `ms`. A long lifetime is rounded up to whole days, because the map would warn that a value from
+ * 1.7e9 to 2^31 looks like a date in seconds.
+ */
 export const ttlFor = (ms: number): number =>
   ms > 19 * dayMs ? Math.ceil(ms / dayMs) * dayMs : Math.max(1, Math.ceil(ms));
 
@@ -91,7 +94,10 @@ export class DatedMap<Value extends Dated> {
     }
   }
 
-  /** Awaits calls that queue behind each other. Each success restarts the timeouts, so none of them times out while there is progress. */
+  /**
+   * Awaits a batch of calls that queue behind each other. Each success restarts the timeouts of all open calls, so
+   * none times out while there is progress.
+   */
   many<Result>(calls: readonly Promise<Result>[]): Promise<Result[]> {
     const renew = (result: Result): Result => {
       this.#timer.renew();
@@ -120,8 +126,8 @@ export class DatedMap<Value extends Dated> {
   }
 
   /**
-   * A read-modify-write with compare-and-set, which retries after a conflict. It writes nothing if `change` returns its argument. `known` saves
-   * the first read.
+   * Reads a key, passes its value to `change`, and writes the result with compare-and-set. It retries after a conflict, and writes nothing if
+   * `change` returns its argument. If the caller has already read the key, it can pass that item as `known`, which saves the first read.
    */
   async update(
     key: string,
@@ -163,7 +169,7 @@ export class DatedMap<Value extends Dated> {
   /** Expires a key by overwriting it, for a client that may set keys but not delete them. */
   async expire(key: string, signal: AbortSignal): Promise<void> {
     await this.#map.set(key, { expiresAt: 0 }, { ttlMs: 1, signal }).catch((error: unknown) => {
-      // This value is smaller than any that it replaces, so a full map refuses it only if the key is absent.
+      // Ignore a full map. The empty value is smaller than any that it replaces, so a full map refuses it only if the key is absent anyway.
       if (codeOf(error) !== 'PAXAKOS_MAP_FULL') throw error;
     });
   }
@@ -172,10 +178,13 @@ export class DatedMap<Value extends Dated> {
     await this.call((signal) => this.order.all(() => this.#deleteAll(prefix, signal)));
   }
 
-  /** Deleting many keys can exceed the timeout. So this polls the cluster with reads, and each answer restarts the timeout. */
+  /**
+   * Deletes all keys with a prefix. That can take longer than the timeout, so this method polls the cluster with reads meanwhile,
+   * and each answer restarts the timeout.
+   */
   async #deleteAll(prefix: string, signal: AbortSignal): Promise<void> {
-    // Poll with `getExpiry`, because a replica may answer `get` from its cache. If a member is too old for `getExpiry`, there is no cache, so `get`
-    // works.
+    // Poll with `getExpiry`, because a replica may answer `get` from its cache, without asking the cluster. If a member is too old for `getExpiry`,
+    // there is no such cache, so `get` works.
     const get = (): Promise<unknown> => this.#map.get(prefix, { signal });
     const unlessTooOld = (error: unknown): Promise<unknown> =>
       codeOf(error) === 'PAXAKOS_UPGRADE' ? get() : Promise.reject(error);

@@ -20,13 +20,13 @@ interface RefusedWrite {
   readonly growth: Growth;
   /** True if this map's own limit has refused the write, and false if the shared limit of all maps has. */
   readonly isOwnLimit: boolean;
-  /** True if the write has not waited for an eviction batch yet. */
+  /** True if the map has refused this write for the first time, so that no eviction has run for it yet. */
   readonly isFirst: boolean;
 }
 
 interface Batch {
   readonly writes: (RefusedWrite & { readonly bytes: number })[];
-  /** The signal of the latest write, because that write times out last. */
+  /** The abort signal for the calls of this batch. It is the signal of the write that joined last, because that write times out last. */
   signal: AbortSignal;
   readonly result: Promise<BatchResult>;
 }
@@ -34,16 +34,21 @@ interface Batch {
 interface BatchResult {
   readonly hasFreed: boolean;
   readonly bytesMax: number;
-  /** If the limits cannot be read, the bytes that one batch can free. A larger write may never fit, so it must not empty the map. */
+  /**
+   * The size of the largest write for which eviction goes on. If the map's limits cannot be read, it is the number of bytes that one batch can free:
+   * a larger write may never fit, so it must not empty the map by trying again and again.
+   */
   readonly evictableBytes?: number;
 }
 
 /** A batch evicts up to this many keys, which fit into one log entry. */
 const batchKeysMax = 1_024;
-/** A batch evicts at least this share of the keys, because the member has to scan all keys to find the oldest ones. */
+/**
+ * An eviction batch deletes at least this share of the map's keys. The member has to scan all keys to find the oldest ones, so batches must be rare.
+ */
 const batchShareMin = 0.01;
 
-/** What an eviction needs of its store. */
+/** What `Eviction` needs from the store whose map it frees. */
 export interface EvictionParts {
   readonly map: StoreMap;
   readonly sweep: ExpirySweep;
@@ -67,7 +72,10 @@ export class Eviction {
     this.#parts = parts;
   }
 
-  /** Resolves to `'never'` if the write is larger than the map's limit, and to `'nothing'` if the batch has found no key to delete. */
+  /**
+   * Adds a refused write to the next eviction batch, and waits for that batch. Resolves to `'some'` if the batch has freed space, to `'nothing'` if
+   * it has found no key to delete, and to `'never'` if the write is too large ever to fit.
+   */
   async freeSpace(write: RefusedWrite, signal: AbortSignal): Promise<'some' | 'nothing' | 'never'> {
     if (this.#next === undefined) {
       const next: Batch = { writes: [], signal, result: this.#last.then(() => this.#run(next)) };
@@ -78,25 +86,29 @@ export class Eviction {
     batch.writes.push({ ...write, bytes });
     batch.signal = signal;
     const { hasFreed, bytesMax, evictableBytes = bytesMax } = await batch.result;
-    // The first refusal may be due to the limit of keys, for which one eviction is enough.
+    // After the first refusal, give up only if the write exceeds the map's byte limit. The map may just have too many keys, and then one
+    // eviction is enough even for a large write.
     if (bytes > (write.isFirst ? bytesMax : evictableBytes)) return 'never';
     return hasFreed ? 'some' : 'nothing';
   }
 
   async #run(batch: Batch): Promise<BatchResult> {
     const { map, scanMsMax, sweep } = this.#parts;
-    // `authorize` may forbid reading the limits. Any other error can be ignored too, because the next read fails with it again.
+    // Go on without the limits if they cannot be read, because `authorize` may forbid that. Any other error is not
+    // lost: the next read fails with it again.
     const use = (await map.getLimits?.({ signal: batch.signal }).catch(() => undefined)) as Use | undefined;
     this.#next = undefined;
     const { signal } = batch;
     const { keyCount = 0, keysMax = 0, bytes: used = 0, bytesMax = Number.POSITIVE_INFINITY } = use ?? {};
     const writes = batch.writes.filter(({ bytes }) => bytes <= bytesMax);
     if (writes.length === 0) return { hasFreed: false, bytesMax };
-    // If the shared limit of all maps is reached, free space within this map's own limits does not help.
+    // Count the space that is left within this map's own limits only if these limits have refused the writes. It does not
+    // help if all maps together are full.
     const isOwn = use !== undefined && writes.every(({ isOwnLimit }) => isOwnLimit);
     const keys = writes.length - (isOwn ? keysMax - keyCount : 0);
     const bytes = writes.reduce((sum, write) => sum + write.bytes, 0) - (isOwn ? bytesMax - used : 0);
-    // An earlier batch has freed enough meanwhile. If that estimate is wrong, the next batch evicts.
+    // The writes fit now, because an earlier batch has freed enough meanwhile. If that estimate is wrong, they are
+    // refused again, and the next batch evicts.
     if (keys <= 0 && bytes <= 0 && writes.every(({ isFirst }) => isFirst)) return { hasFreed: true, bytesMax };
     const wanted = { keys: Math.max(keys, 1), bytes };
     const keysMin = Math.floor(keyCount * batchShareMin);
@@ -117,7 +129,8 @@ export class Eviction {
   async #evict(victims: readonly Item[], signal: AbortSignal): Promise<void> {
     const { map, onEvicted } = this.#parts;
     const results = await Promise.all(victims.map((item) => deleteItem(map, item, signal)));
-    // Do not count numbers: each is the counter of a rate limit's window, and the window itself is counted.
+    // Do not count values that are plain numbers as evictions. Each is the hit counter of a rate limit's window, and that
+    // window has its own key, which counts.
     const { length } = victims.filter(({ value }, at) => results[at] && typeof value !== 'number');
     if (length > 0) onEvicted(length);
   }

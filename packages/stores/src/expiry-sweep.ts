@@ -15,7 +15,10 @@ interface Candidate extends Pick<Item, 'key' | 'version'> {
 const scanIntervalMs = 60_000;
 /** A scan remembers up to this many values that will expire soon. The next scan finds the others. */
 const upcomingMax = 4_096;
-/** If a key's `ttlMs` ends more than this many milliseconds after its `expiresAt`, the cluster must have been down. */
+/**
+ * A key's `ttlMs` stops counting while the cluster is down. If it ends more than this many milliseconds after the value's
+ * `expiresAt`, the cluster must have been down.
+ */
 const lagMsMin = 1_000;
 
 /**
@@ -80,16 +83,20 @@ export class ExpirySweep {
     }
   }
 
-  /** Avoids needless scans: a cache that evicts is always full, and must not read its whole map each minute. */
+  /**
+   * Resolves to true if a new scan of the whole map for expired values is worthwhile. A cache that evicts is always full, and must
+   * not read its whole map each minute.
+   */
   async #isScanDue(oldest: readonly Item[] | undefined, signal: AbortSignal): Promise<boolean> {
-    // The wall clock may step back.
+    // Scan at most once per interval. `Math.abs` is needed because the wall clock may step back.
     if (this.#scannedAt !== undefined && Math.abs(Date.now() - this.#scannedAt) < scanIntervalMs) return false;
     if (oldest === undefined) return true;
-    // The oldest key has existed during every downtime that affects any other key. So if its `ttlMs` is on time, all are.
+    // Only downtime leaves expired values in the map, because `ttlMs` stops counting then. The oldest key has existed during every downtime that
+    // affects any other key. So if its `ttlMs` agrees with its expiry date, no key needs a scan.
     const dated = oldest.find(({ value }) => expiryOf(value) !== undefined);
     if (dated === undefined) return this.#hasSeenDates || this.#scannedAt === undefined;
     const leftMs = (expiryOf(dated.value) as number) - Date.now();
-    // The key may just have expired, or the member may be too old for this call. A needless scan does no harm.
+    // Scan if the expiry is unknown: the key may just have expired, or the member may be too old for `getExpiry`. A needless scan does no harm.
     const expiry = await this.#map.getExpiry?.(dated.key, { signal }).catch(() => undefined);
     return (expiry?.expiresInMs ?? Number.POSITIVE_INFINITY) - leftMs > lagMsMin;
   }

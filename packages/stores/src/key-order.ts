@@ -1,9 +1,10 @@
-// A Redis store sends one command for each call, so programs rely on the order of calls that they do not await. Here, a change may read
-// before it writes, and a later call must not overtake it: a `destroy` after a `set` would leave the session alive.
+// Keeps the calls of a store in order. A Redis store sends one command for each call, so programs rely on the order even of calls that they do not
+// await. In this store, a change may have to read before it writes, so a later call could overtake it. For example, a `destroy` that overtook an
+// earlier `set` would leave the session alive.
 
 interface QueuedChange {
   readonly result: Promise<unknown>;
-  /** Never rejects. */
+  /** Resolves when the change has succeeded or failed. Unlike `result`, it never rejects. */
   readonly ended: Promise<unknown>;
 }
 
@@ -12,7 +13,7 @@ const ignore = (): void => {};
 /** Runs the changes of each key in the order of their calls. */
 export class KeyOrder {
   readonly #last = new Map<string, QueuedChange>();
-  /** The last change of each key, if it is a `put` that has not begun. */
+  /** For each key whose last queued change is a `put` that has not begun: that `put`. A newer `put` replaces its `steps`. */
   readonly #waiting = new Map<string, { steps: () => Promise<unknown> }>();
   #cleared: Promise<unknown> | undefined;
 
@@ -30,7 +31,10 @@ export class KeyOrder {
     return result;
   }
 
-  /** Queues a write that does not depend on the old value. It replaces a `put` that still waits, so a thousand cache misses cost two writes. */
+  /**
+   * Queues a write that does not depend on the old value. If the key's last change is a `put` that has not begun, this write replaces it. So a
+   * thousand concurrent writes of one key, as after a cache miss, cost only two.
+   */
   put(key: string, steps: () => Promise<unknown>): Promise<unknown> {
     const earlier = this.#waiting.get(key);
     if (earlier !== undefined) {

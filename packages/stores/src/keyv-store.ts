@@ -16,7 +16,9 @@ export interface KeyvStore {
   on(event: string, listener: (error: Error) => void): this;
 }
 
-/** The quotes keep `clear()` of the namespace `a` from deleting the keys of the namespace `a:b`. */
+/**
+ * Returns the prefix of a namespace's keys in the map. The quotes keep `clear()` of the namespace `a` from deleting the keys of the namespace `a:b`.
+ */
 const prefixOf = (namespace: string | undefined): string => `keyv ${JSON.stringify(namespace ?? '')}:`;
 
 class PaxakosKeyvStore implements KeyvStore {
@@ -38,9 +40,9 @@ class PaxakosKeyvStore implements KeyvStore {
   }
 
   /**
-   * Detects Keyv 6, which reads this property before it checks which methods the store has. If it finds all methods, it sends keys without their
-   * namespace. The store could not then tell the keys of two instances apart. So it hides some methods from a second instance, which makes that
-   * instance prefix its keys itself.
+   * Detects Keyv 6, which reads this property before it checks which methods the store has. If Keyv 6 finds all methods, it sends keys without their
+   * namespace, and the store could not tell the keys of two Keyv instances apart. So the store hides some methods from a second instance, which
+   * makes that instance prefix its keys itself.
    */
   get capabilities(): undefined {
     this.#isShared6 = this.#isVersion6;
@@ -76,7 +78,7 @@ class PaxakosKeyvStore implements KeyvStore {
 
   on(event: string, listener: (error: Error) => void): this {
     if (event === 'error') this.#listeners.push(listener);
-    // Every version of Keyv calls `on` after it has checked the methods, so they can be restored now.
+    // Show the methods again that `capabilities` may have hidden. Every version of Keyv calls `on` only after it has checked which methods exist.
     this.#offerCallsOf6(this.#isVersion6);
     return this;
   }
@@ -103,7 +105,7 @@ class PaxakosKeyvStore implements KeyvStore {
     });
   }
 
-  /** Emits the error of a read. Keyv 5 would otherwise treat it as a cache miss, and not report it. */
+  /** Emits the error of a read, and rethrows it. Without the event, Keyv 5 would treat the error as a cache miss, and not report it. */
   readonly #failRead = (error: Error): never => {
     if (!this.#isVersion6) for (const listener of this.#listeners) listener(error);
     throw error;
@@ -124,7 +126,8 @@ class PaxakosKeyvStore implements KeyvStore {
       try {
         await this.#map.set(mapKey, entry, signal);
       } catch (error) {
-        // Delete the old value, which is now stale. The application may not notice the failure, because cache-manager hides it.
+        // The new value was refused, so delete the old one, which is now stale. The application may not notice the
+        // failure, because cache-manager hides it.
         const isRefused = ['PAXAKOS_INVALID', 'PAXAKOS_MAP_FULL'].includes(codeOf(error) as string);
         if (isRefused && this.#map.evicts) await this.#remove(key, mapKey, signal);
         throw error;

@@ -7,9 +7,9 @@ import { codeOf } from './store-map.ts';
 /** A stored value of Keyv. */
 export interface Entry extends Dated {
   readonly value: unknown;
-  /** The original key of Keyv. It is omitted if it can be derived: the namespace, a colon, and the end of the map's key. */
+  /** The key as Keyv has passed it. It is omitted if it equals the namespace, a colon, and the part of the map's key after the prefix. */
   readonly key?: string;
-  /** Marks a key without a namespace that contains `::`, so that it is not mistaken for a legacy key. */
+  /** True if the key contains `::`, but comes from a Keyv without a namespace. Such a key could be mistaken for a `NAMESPACE::KEY` of release 0.1. */
   readonly isBare?: boolean;
 }
 
@@ -17,10 +17,13 @@ const forbidden = 'PAXAKOS_FORBIDDEN';
 const prefixOf = (namespace: string): string => `keyv "":\n${namespace}::`;
 const isLegacy = (entry: Entry | undefined): entry is Entry => entry !== undefined && entry.isBare !== true;
 
-/** Reads and removes the legacy keys of a map. A Keyv without a namespace has none. */
+/** Reads and removes the keys that release 0.1 has stored as `NAMESPACE::KEY` (legacy keys). A Keyv without a namespace has no such keys. */
 export class LegacyKeys {
   readonly #map: DatedMap<Entry>;
-  /** Caches whether a namespace has legacy keys, so that one without any costs one read. If listing is forbidden, it is assumed to have some. */
+  /**
+   * Caches whether each namespace has legacy keys, so that a namespace without any costs only one read in total. If `authorize` forbids listing
+   * keys, the namespace is assumed to have some.
+   */
   readonly #hasAny = new Map<string, Promise<boolean>>();
 
   constructor(map: DatedMap<Entry>) {
@@ -33,7 +36,7 @@ export class LegacyKeys {
     return isLegacy(found?.value) ? found : undefined;
   }
 
-  /** Resolves to whether the key has existed. */
+  /** Deletes the value that release 0.1 has stored for a key. Resolves to true if there was one. */
   async delete(namespace: string | undefined, key: string, signal: AbortSignal): Promise<boolean> {
     if (namespace === undefined || !(await this.#exist(namespace))) return false;
     const change = (entry: Entry | undefined): Entry | undefined => (isLegacy(entry) ? undefined : entry);
@@ -76,7 +79,8 @@ export class LegacyKeys {
       await this.#map.many(keys.map((key) => this.#map.delete(key)));
     } catch (error) {
       if (codeOf(error) !== forbidden) throw error;
-      // This also deletes keys with `isBare`, which only look like legacy keys.
+      // This client may not list the keys or delete them singly, so delete the whole prefix. That also deletes keys with
+      // `isBare`, which only look like legacy keys.
       await this.#map.clear(prefix);
     }
   }

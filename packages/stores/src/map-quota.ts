@@ -5,9 +5,15 @@ import { codeOf, type StoreMap } from './store-map.ts';
 
 /** The default limits of a store's map: a quarter of a new cluster's quota, so that three stores leave a quarter to the application. */
 const limits = { keysMax: 16_384, bytesMax: 16 * 2 ** 20 };
-/** The store sets its limits again at this interval, because a restore can remove them, and an upgrade can make them available. */
+/**
+ * The store sets the default limits of its map again after this many milliseconds. A restore from a backup can remove the limits, and members that
+ * were too old for limits may have been upgraded.
+ */
 const checkMs = 60_000;
-/** A write fails after this many eviction batches in a row have found nothing. One is not enough: another process may just have emptied the map. */
+/**
+ * A write to a full map fails after this many eviction batches in a row have found no key to delete. One such batch is not enough, because another
+ * process may just have emptied the map.
+ */
 const emptyBatchesMax = 3;
 /** A write spends at most this share of its time limit on a scan for expired values, and then evicts live ones. */
 const scanShareMax = 0.2;
@@ -53,7 +59,7 @@ export class MapQuota {
     }
   }
 
-  /** The writes that wait at the same time share one sweep. */
+  /** Deletes expired values, and resolves to the amount freed. Writes that wait for space at the same time share one such sweep. */
   #deleteExpired(signal: AbortSignal): Promise<Amount> {
     this.#sweeping ??= this.#sweep.free({ keys: 1, bytes: 0 }, signal, Number.POSITIVE_INFINITY).finally(() => {
       this.#sweeping = undefined;
@@ -61,13 +67,16 @@ export class MapQuota {
     return this.#sweeping;
   }
 
-  /** Sets the default limits. Only writes call this, so that it does not replace limits that the application sets at its start. */
+  /**
+   * Sets the default limits of the map, at most once in `checkMs`. Only writes call this method, and the constructor does not, so that the defaults
+   * do not replace limits that the application sets at its start.
+   */
   limit(signal: AbortSignal): Promise<void> {
     if (this.#limiting !== undefined && performance.now() - this.#limitedAt < checkMs) return this.#limiting;
     const limit = async (): Promise<void> => {
       const evicts = this.#eviction !== undefined;
       if (this.#map.setDefaultLimits !== undefined) await this.#map.setDefaultLimits({ ...limits, evicts }, { signal });
-      // The maps of 0.6 lack that call.
+      // The maps of release 0.6 lack `setDefaultLimits`. There, set the limits only if the map has none yet.
       else if ((await this.#map.getLimits?.({ signal })) === undefined) await this.#map.setLimits?.(limits, { signal });
     };
     this.#limitedAt = performance.now();

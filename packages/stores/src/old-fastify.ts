@@ -6,7 +6,10 @@ const markKey = '__paxakosRead';
 export const isOfOldFastify = (session: object): boolean =>
   'encryptedSessionId' in session && !('isPersisted' in session);
 
-/** The mark is inherited, so that a program which calls `get` itself does not see it. A session of 11.2 or later needs none. */
+/**
+ * Marks a session as loaded from the store. The mark is on the prototype, so that a program which calls `get` itself does not see it. A session of
+ * `@fastify/session` 11.2 or later needs no mark.
+ */
 export const withMark = (session: object): object =>
   '__fastifySessionMetadata' in session ? session : Object.setPrototypeOf(session, { [markKey]: () => {} });
 

@@ -8,7 +8,7 @@ import { checkedMs, checkNames, invalid, type StoreOptions } from './store-optio
 /** The options of `rateLimitStore`. */
 export interface RateLimitStoreOptions extends StoreOptions {
   /**
-   * Limiters on one map share their counts exactly if they have the same prefix. Up to 200 characters.
+   * The prefix of this limiter's keys, of up to 200 characters. Limiters on one map share their counts if, and only if, they have the same prefix.
    * @defaultValue the `windowMs` and the `limit` of the limiter
    */
   readonly prefix?: string;
@@ -30,12 +30,15 @@ type Window = Required<Dated>;
 /** A counter lives this many milliseconds longer than its window, so that a process with a slow clock does not count from 0 again. */
 const lateMs = 5_000;
 
-/** `express-rate-limit` warns if two stores with the same prefix count one request. So the prefix that it sees includes a number for each map. */
+/**
+ * A number for each map, which is part of the `prefix` that `express-rate-limit` sees. That library warns if two stores with the same prefix count
+ * one request, which would be wrong for stores on different maps.
+ */
 const mapNumbers = new WeakMap<object, number>();
 let mapCount = 0;
-/** For each map, the default prefixes that the stores of this process have got. */
+/** For each map, the default prefixes that stores of this process already use. A second store with the same default prefix causes a warning. */
 const defaultPrefixes = new WeakMap<object, Set<string>>();
-/** Beyond this number, a store drops its oldest cached window. The next request of that visitor reads the window again. */
+/** A store caches the current window of at most this many visitors, and then drops the oldest. That visitor's next request reads the window again. */
 const knownWindowsMax = 16_384;
 
 class PaxakosRateLimitStore implements RateLimitStore {
@@ -90,7 +93,7 @@ class PaxakosRateLimitStore implements RateLimitStore {
     });
   }
 
-  /** Resolves to the window and the number of its later requests. */
+  /** Counts a request, and opens a new window if the key has none. Resolves to the window, and to the number of its requests after the first one. */
   async #count(key: string, signal: AbortSignal): Promise<[Found<Window>, number]> {
     const open = (window?: Window): Window => window ?? { expiresAt: Date.now() + this.#checkedWindowMs() };
     const { former, found } = await this.#windows.update(key, open, signal);
@@ -114,11 +117,12 @@ class PaxakosRateLimitStore implements RateLimitStore {
   }
 
   /**
-   * Gets the version of a key from the conflict of a write whose condition always fails. That write shares the log entry of the increment, which
-   * saves a read. It is a `set`, because `authorize` may forbid a limiter to delete.
+   * Resolves to the present version of a window's key. It sends a write whose condition always fails, and takes the version from the conflict
+   * error. That write shares one log entry with the increment of the counter, which saves a read. It is a `set` and not a `delete`, because
+   * `authorize` may forbid a limiter to delete.
    */
   async #versionOf({ key, value }: Found<Window>, signal: AbortSignal): Promise<number | undefined> {
-    // The increment awaits this too, so both writes are sent in the same turn of the event loop.
+    // The concurrent increment of the counter awaits `limit` too. Awaiting it here sends both writes in the same turn of the event loop.
     await this.#windows.quota.limit(signal);
     try {
       await this.#map.set(key, value, { if: Number.MAX_SAFE_INTEGER, signal });
@@ -129,11 +133,14 @@ class PaxakosRateLimitStore implements RateLimitStore {
     return undefined;
   }
 
-  /** Never rejects: the library calls it after the response, where a rejection would end the process. After a failure, the request stays counted. */
+  /**
+   * Takes back the count of one request. It never rejects, because `express-rate-limit` calls it after the response, where a rejection would end the
+   * process. After a failure, the request stays counted.
+   */
   decrement(key: string): Promise<void> {
     const steps = async (signal: AbortSignal): Promise<void> => {
       const window = await this.#windows.get(this.#keyOf(key), signal);
-      // The count must not fall below 0, for example after `resetKey`.
+      // Undo the decrement if it takes the total below 0, as after `resetKey`. The total is the counter plus 1, so the counter may go down to -1.
       if (window !== undefined && (await this.#add(window, -1, signal)) < -1) await this.#add(window, 1, signal);
     };
     return this.#windows.call(steps).catch(() => {});
@@ -152,8 +159,8 @@ class PaxakosRateLimitStore implements RateLimitStore {
   }
 
   /**
-   * The library's types say that a reset returns nothing, so programs do not await it. A failure is logged, and must not be an unhandled
-   * rejection.
+   * Runs a reset, and keeps its failure from becoming an unhandled rejection. The types of `express-rate-limit` say that a reset returns nothing, so
+   * programs do not await it. The failure is still logged.
    */
   #reset(steps: () => Promise<void>): Promise<void> {
     const result = (async () => steps())();
@@ -176,7 +183,10 @@ class PaxakosRateLimitStore implements RateLimitStore {
     );
   }
 
-  /** The quotes ensure that no limiter's prefix is the beginning of another's. */
+  /**
+   * Returns the common beginning of this limiter's keys. The quotes around the prefix ensure that it is not also the
+   * beginning of another limiter's keys.
+   */
   #base(): string {
     return `rate ${JSON.stringify(this.#prefix ?? this.#checkedWindowMs())}`;
   }

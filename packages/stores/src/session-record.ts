@@ -7,13 +7,16 @@ interface Cookie {
   readonly originalMaxAge?: number | null;
 }
 
-/** A stored session. Its data is JSON, as both libraries expect, so it does not depend on the codec of the cluster. */
+/** A stored session. `data` is JSON text, as `express-session` and `@fastify/session` expect, so it does not depend on the codec of the cluster. */
 export interface SessionRecord extends Required<Dated> {
   readonly cookie: Cookie;
   readonly data: string;
 }
 
-/** A cookie without a date lasts until the browser closes, which no server learns. Its session ends after `idleMs`. */
+/**
+ * Converts a session to its stored form, which expires with its cookie. A cookie without a date lasts until the browser closes, which no server
+ * learns, so such a session expires after `idleMs`.
+ */
 export function recordOf(session: object, idleMs: number): SessionRecord {
   const { cookie = {}, ...data } = JSON.parse(JSON.stringify(session)) as { cookie?: Cookie & { maxAge?: unknown } };
   const date = new Date(cookie.expires || Number.NaN).getTime();
@@ -23,27 +26,32 @@ export function recordOf(session: object, idleMs: number): SessionRecord {
 
 export const sessionOf = ({ cookie, data }: SessionRecord): object => ({ ...JSON.parse(data), cookie: { ...cookie } });
 
-/** `express-session` derives the lifetime from the clock again with each request, so it can lose some milliseconds. */
+/**
+ * Returns true if the cookies of two sessions have the same lifetime, within 100 ms. The tolerance is needed because `express-session` derives the
+ * lifetime from the clock again with each request, and can lose some milliseconds.
+ */
 const hasSameLifetime = (one: SessionRecord, other: SessionRecord): boolean =>
   Math.abs((one.cookie.originalMaxAge ?? 0) - (other.cookie.originalMaxAge ?? 0)) < 100;
 
 /**
- * Returns the stored session with the new cookie of a request that has changed no data, or `stored` itself if there is nothing to write. `loaded`
- * is the session as that request has read it, if known.
+ * Returns what to store after a request that has changed no session data: the `stored` data with the cookie of `given`, or `stored` itself if there
+ * is nothing to write. `loaded` is the session as that request has read it, if known.
  */
 export function touched(stored: SessionRecord, given: SessionRecord, loaded: SessionRecord | undefined): SessionRecord {
   const withCookie = { ...given, data: stored.data };
-  // The request has changed `maxAge`, as "remember me" does. The library does not count that as a change, but it must be stored.
+  // The request has changed the cookie's `maxAge`, as "remember me" does. The session library does not count that as a change, but it must be stored.
   if (loaded !== undefined && !hasSameLifetime(given, loaded)) return withCookie;
   if (loaded !== undefined && !hasSameLifetime(stored, loaded)) return stored;
-  // Skip tiny extensions, or else each request of a page would write. A browser knows the date of a cookie only to the second anyway.
+  // Do not write if the expiry date moves only a little, or else each request of a page would write. A browser knows
+  // that date only to the second anyway.
   const gainMsMin = Math.min(1_000, (given.expiresAt - Date.now()) / 100);
   return given.expiresAt - stored.expiresAt > Math.max(0, gainMsMin) ? withCookie : stored;
 }
 
 /**
- * Guesses which session a request of `@fastify/session` has read. That library copies sessions, so the store knows only the expiry date that was
- * read. If the stored date differs, another request has written since, and any difference in lifetime is attributed to that request.
+ * Guesses the session as a request of `@fastify/session` has read it. That library copies sessions, so the store knows only the expiry date that the
+ * request has read. If the stored session still has that date, this returns `stored`. Otherwise, another request has written since, and this returns
+ * `given`, so that any difference in lifetime counts as the other request's change.
  */
 export const presumedRead = (stored: SessionRecord, given: SessionRecord): SessionRecord =>
   (given.cookie.originalExpires ?? null) === (stored.cookie.expires ?? null) ? stored : given;

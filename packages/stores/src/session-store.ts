@@ -38,16 +38,19 @@ interface ExpressStore {
 const prefix = 'session:';
 const keyOf = (id: string): string => fittingKey(`${prefix}${id}`);
 
-/** What a request has last read or written. */
+/** The session as one request has last read it from the store, or written it. */
 interface Loaded {
   readonly id: string;
   readonly record: SessionRecord;
-  /** The map's item at that time. */
+  /** The item in the map after that read or write. Its version lets the next write skip a read. */
   readonly found: Found<SessionRecord> | undefined;
 }
 
 class Sessions {
-  /** What each request has loaded, by its session object or by that object's mark (see `old-fastify.ts`). */
+  /**
+   * The session that each request has loaded, by the request's session object. `@fastify/session` before 11.2 copies that object, so there the key
+   * is a mark that survives the copy (see `old-fastify.ts`).
+   */
   readonly loaded = new WeakMap<object, Loaded>();
   readonly map: DatedMap<SessionRecord>;
   readonly #idleMs: number;
@@ -68,7 +71,10 @@ class Sessions {
     return session;
   }
 
-  /** A request that has loaded a session never recreates it, because a logout may have destroyed the session meanwhile. */
+  /**
+   * Stores a session, or with `isTouch` only extends its expiry. If the request has loaded the session and it is gone by now, this does not create
+   * it again, because a logout may have destroyed it.
+   */
   async save(id: string, session: object, isTouch: boolean): Promise<undefined> {
     const [key, given] = [keyOf(id), recordOf(session, this.#idleMs)];
     if (this.#isForFastify) this.#checkVersion(session);
@@ -94,7 +100,8 @@ class Sessions {
 
   async compareAndSet(id: string, generation: string, session: { isModified?(): boolean }): Promise<undefined> {
     const given = recordOf(session, this.#idleMs);
-    // With `rolling`, the library saves each session that it has read. That must not undo the change of another request.
+    // With its option `rolling`, `@fastify/session` saves each session that it has read, even an unchanged one. Treat that as a touch, which only
+    // extends the expiry, so that it does not undo the change of another request.
     const isTouch = session.isModified?.() === false && generationOf(given, id) === generation;
     const isExpected = (stored?: SessionRecord): stored is SessionRecord =>
       stored !== undefined && generationOf(stored, id) === generation;
@@ -117,7 +124,10 @@ class Sessions {
     return known?.id === id ? known : undefined;
   }
 
-  /** Queues the changes of a session in order. A touch overwrites no data, so it is not queued, and the requests of one page run concurrently. */
+  /**
+   * Runs a change of a session after the earlier changes of that session. A touch only extends the expiry and overwrites no data, so later changes
+   * do not wait for it, and the requests of one page run concurrently.
+   */
   #change(id: string, isTouch: boolean, steps: (signal: AbortSignal) => Promise<void>): Promise<void> {
     const { order } = this.map;
     return this.map.call(async (signal) => {
@@ -136,8 +146,8 @@ class Sessions {
 
 function callsOf(sessions: Sessions): SessionStore {
   /**
-   * Calls a callback exactly once, and logs what it throws. It throws, for example, if a Fastify handler replies twice, which must not crash the
-   * server.
+   * Passes the result or the error of `call` to `callback`, exactly once. If the callback throws, as when a Fastify handler replies twice, the error
+   * is only logged, because it must not crash the server.
    */
   const answer = <Result>(call: Promise<Result>, callback: Callback<Result> | undefined): void =>
     void call
@@ -192,7 +202,7 @@ export function sessionStore(
   if (typeof Store !== 'function') throw invalid('sessionStore.session', options.session, remedy);
   const store = new Store();
   const inflate = store.createSession?.bind(store);
-  // The library copies the result of `get` into the object that it later saves.
+  // `express-session` copies the result of `get` into a new object, which it later saves. Link that object to what the request has loaded.
   store.createSession = (request, stored) => {
     const [session, known] = [inflate(request, stored), sessions.loaded.get(stored)];
     if (known !== undefined) sessions.loaded.set(session, known);
@@ -203,7 +213,10 @@ export function sessionStore(
 
 const remedy = "for express-session, pass its default export: import session from 'express-session'";
 
-/** Only `express-session` calls `on`. So this call means that the application has forgotten the option `session`. */
+/**
+ * The `on` method of a store for Fastify, which throws. Only `express-session` calls `on`, so the application must
+ * have forgotten the option `session`.
+ */
 function lacksModule(): never {
   throw invalid('sessionStore.session', undefined, remedy);
 }

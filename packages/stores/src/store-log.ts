@@ -1,11 +1,14 @@
 import { codeOf } from './store-map.ts';
 
-/** Further failures with the same code are only counted until the minute is over. */
+/** A store warns of at most this many failures with the same code per minute. Further ones are only counted until the minute is over. */
 const warningsPerMinuteMax = 5;
 /** A store warns of evictions at most once in this many milliseconds. */
 const evictionWarningMs = 3_600_000;
 
-/** The words for the warning about evictions, by store. Keyv has none, because a cache is meant to evict. */
+/**
+ * For each store, the words for its warning about evictions: what was evicted, and the effect. Keyv gets no
+ * warning, because a cache is meant to evict.
+ */
 const evictionCosts: Readonly<Record<string, readonly [noun: string, effect: string]>> = {
   sessionStore: ['live session', 'logs users out'],
   rateLimitStore: ['live window', 'resets the counts of visitors'],
@@ -15,7 +18,7 @@ const evictionCosts: Readonly<Record<string, readonly [noun: string, effect: str
 export class StoreLog {
   readonly #store: string;
   readonly #kinds = new Map<string, { readonly since: number; count: number }>();
-  /** Ensures that each error is logged once, although it may pass several layers and fail many calls. */
+  /** The errors that are already logged. One error may pass several layers and fail many calls, but is logged only once. */
   readonly #logged = new WeakSet<object>();
   #evictionsWarnedAt: number | undefined;
   #unreportedEvictions = 0;
@@ -28,7 +31,7 @@ export class StoreLog {
     const [cost, warnedAt] = [evictionCosts[this.#store], this.#evictionsWarnedAt];
     if (cost === undefined) return;
     this.#unreportedEvictions += count;
-    // The wall clock may step back.
+    // Warn at most once per interval. `Math.abs` is needed because the wall clock may step back.
     if (warnedAt !== undefined && Math.abs(Date.now() - warnedAt) < evictionWarningMs) return;
     const [[noun, effect], total] = [cost, this.#unreportedEvictions];
     const amount = `${total} ${noun}${total === 1 ? '' : 's'}${warnedAt === undefined ? '' : ' since the last such warning'}`;
@@ -44,7 +47,8 @@ export class StoreLog {
     this.#logged.add(Object(error));
     const given = codeOf(error);
     const code = typeof given === 'string' ? given : '';
-    // Group only by our own codes. The application's callbacks may throw any number of codes, which would grow the map without bound.
+    // Count failures by their code only for `PAXAKOS_` codes. The application's callbacks may throw any number of codes,
+    // which would grow `#kinds` without bound.
     const kind = code.startsWith('PAXAKOS_') ? code : what;
     const [now, former] = [performance.now(), this.#kinds.get(kind)];
     const minute = former !== undefined && now - former.since < 60_000 ? former : { since: now, count: 0 };

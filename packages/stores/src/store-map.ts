@@ -36,7 +36,7 @@ export const expiryOf = (value: unknown): number | undefined => (value as { expi
 
 export const isOver = ({ value }: Item): boolean => (expiryOf(value) ?? Number.POSITIVE_INFINITY) <= Date.now();
 
-/** Estimates the size as the map counts it with the default codec. */
+/** Estimates the bytes that a key and its value add to the map's quota, assuming the default codec. */
 export function bytesOf({ key, value }: Pick<Item, 'key' | 'value'>): number {
   try {
     return key.length + Buffer.byteLength(JSON.stringify(value)) + 32;

@@ -15,7 +15,10 @@ export interface StoreOptions {
   readonly whenFull?: 'reject' | 'evict';
 }
 
-/** This package cannot import `InvalidError`, so its errors only have the same fields. */
+/**
+ * Returns the error for an invalid option. It is a `TypeError` with the `code` and the `option` of an `InvalidError`, because
+ * this package cannot import that class.
+ */
 export function invalid(option: string, value: unknown, remedy: string): TypeError {
   const shown = inspect(value, { depth: 0, maxStringLength: 80, breakLength: Number.POSITIVE_INFINITY }).slice(0, 120);
   return Object.assign(new TypeError(`${option} is ${shown}: ${remedy}`), { code: 'PAXAKOS_INVALID', option });
