@@ -27,7 +27,7 @@ export { openStopped, type StoppedDirectory } from './stopped-directory.ts';
  */
 export const replicaNames = { folder: 'replicas', operatorSocket: 'admin.sock', starter: 'starting.pid' } as const;
 
-/** The calls of `node:fs` that do not wait for libuv's pool once a storage has opened. */
+/** Replacements for functions of `node:fs`. Once a storage has opened, they run on the storage's own threads, and do not wait for libuv's pool. */
 export const files: Pick<
   typeof calls,
   'chmod' | 'lstat' | 'mkdir' | 'readdir' | 'readText' | 'rename' | 'stat' | 'unlink' | 'writeFile'

@@ -38,7 +38,7 @@ export interface StableStorageOptions {
   readonly directory: string;
   readonly segmentBytes: number;
   readonly retain: RetentionLimits;
-  /** True if a node without peers retains nothing. */
+  /** True if `retain` applies only to a node with peers. A sole member then keeps no log files that a snapshot covers. */
   readonly retainsOnlyForPeers?: boolean;
   /** Runs before the directory is locked. May choose another directory than `directory`, or refuse it. */
   readonly locate?: () => Promise<Located>;
@@ -46,7 +46,7 @@ export interface StableStorageOptions {
   readonly prepare?: (directory: string) => Promise<StorageTrouble | undefined>;
   readonly wait?: DirectoryWait | undefined;
   readonly pool?: { readonly waitMs: number };
-  /** See `HolderTraits`. */
+  /** True if a `paxakos` CLI command, and not a node, opens the directory. See `HolderTraits`. */
   readonly isCommand?: boolean;
 }
 
@@ -90,7 +90,10 @@ export class StableStorage implements Storage {
   #onFailure: ((error: StorageError) => void) | undefined;
   #onTrouble: ((trouble: StorageTrouble) => void) | undefined;
   #onProgress: ((progress: StorageProgress) => void) | undefined;
-  /** The trouble that was found before the first change to the directory. A listener that is added later still receives it. */
+  /**
+   * The warnings about the directory that arose while it was opened and prepared. They are kept, so that an `onTrouble` listener that is added later
+   * still receives them.
+   */
   #startupTrouble: StorageTrouble[] = [];
   #defersChanges = false;
   #formats: HolderTraits['formats'];
@@ -194,8 +197,9 @@ export class StableStorage implements Storage {
   }
 
   /**
-   * Converts the directory. The fence is set before an upgrade and removed after a downgrade, so an earlier release never starts without its
-   * snapshot.
+   * Converts the directory to another format version. The fence is the version in segment 1, which makes earlier releases refuse the directory. An
+   * upgrade sets the fence before it renames the snapshots, and a downgrade removes the fence afterwards. So an earlier release never starts while it
+   * cannot see the snapshot.
    */
   async #convert({ fence, snapshots, writer }: OpenLog, version: DirectoryVersion): Promise<void> {
     if (version === snapshots.version) return;
@@ -225,8 +229,8 @@ export class StableStorage implements Storage {
   }
 
   /**
-   * Returns the blocks that may contain records of these rounds. If frames that `open` has skipped may contain some too, the reader indexes them
-   * first.
+   * Returns the blocks that may contain records of these rounds. `open` has not indexed the frames that the snapshot covers. If those frames may
+   * contain such records too, `blocks` is a function that indexes them first.
    */
   #blocksOf(segment: Segment, rounds: RoundRange): SegmentBlocks {
     const { skipped } = segment;
@@ -326,7 +330,10 @@ export class StableStorage implements Storage {
     }
   }
 
-  /** Poisons the storage. While it is still opening, this does nothing: `open` or the first append then fails its own check of the lock. */
+  /**
+   * Makes all pending and future writes fail, and tells the `onFailure` listener. Does nothing while the storage is still opening: if the lock was
+   * lost, `open` or the first append notices that in its own check of the lock.
+   */
   #fail(error: unknown): void {
     const failure = this.#log?.writer.poison(error);
     if (failure !== undefined) this.#onFailure?.(failure);

@@ -35,7 +35,10 @@ const readOnly: FileSystem = {
   },
 };
 
-/** Rejects as `open` of a storage does, but never creates the directory, and never waits. Only `'change'` takes the lock. */
+/**
+ * Opens the storage of a stopped service. Rejects with the same errors as `Storage.open`, but never creates the directory, and never waits for its
+ * lock. Only the purpose `'change'` takes the lock.
+ */
 export async function openStopped(directory: string, purpose: 'read' | 'change'): Promise<StoppedDirectory> {
   useNativeBytes(Buffer);
   await refuseEarlyFormat(nodeFileSystem, directory);

@@ -68,8 +68,8 @@ export function isFull(error: unknown): boolean {
 const lacking: readonly string[] = ['ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EINVAL'];
 
 /**
- * Returns true if an error may mean that the file system does not support hard links or sockets. Many file systems report that as a permission
- * error. If a permission is really missing, the fallback fails too.
+ * Returns true if an error may mean that the file system does not support hard links or sockets. Many file systems report that as a permission error.
+ * If a permission is really missing, the caller's attempt to work without the link or the socket fails too.
  */
 export function isUnsupported(error: unknown): boolean {
   return [...lacking, 'EPERM', 'EACCES', 'EMLINK', 'EXDEV'].includes(codeOf(error) ?? '');

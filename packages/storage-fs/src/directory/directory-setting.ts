@@ -40,7 +40,8 @@ export class DirectorySetting {
     if ('problem' in this.#reading) return await this.#locateSuspicious(literal, this.#reading.problem);
     const { expected } = this;
     const hasData = await holdsData(expected);
-    // If both hold data, the literal one has the votes that the node cast when it last ran with this option.
+    // Prefer the literal path even if the cleaned path also holds data. The node used the literal path when it last ran with this option, so its
+    // latest votes are there.
     if (literal !== expected && (await this.#isLiteralAccessible()) && (await holdsData(literal)))
       return this.#instead(literal, hasData);
     if (hasData) return await this.#fromPackage(expected, true);
@@ -55,8 +56,8 @@ export class DirectorySetting {
   }
 
   /**
-   * Resolves to false if the literal path is relative and the working directory is inaccessible, as can happen under `sudo -u`. Taken literally,
-   * a `file:` URL or `~/data` is such a relative path.
+   * Resolves to false if the option, taken literally, is a relative path and the working directory is inaccessible, as can happen under `sudo -u`.
+   * Taken literally, a `file:` URL or `~/data` is a relative path too.
    */
   async #isLiteralAccessible(): Promise<boolean> {
     return (
@@ -79,7 +80,10 @@ export class DirectorySetting {
     return { directory: literal, trouble: { type: 'misspelled', reason } };
   }
 
-  /** Refuses an empty directory if the path is probably wrong: a subdirectory holds a node's data, or the parent holds a restored backup. */
+  /**
+   * Checks a directory that holds no data. Rejects if the path is probably wrong: a subdirectory holds a node's data, or the parent holds a restored
+   * backup.
+   */
   async #locateEmpty(directory: string): Promise<Located> {
     const below = await nodesBelow(directory);
     if (below.length > 0) {
@@ -94,14 +98,16 @@ export class DirectorySetting {
     if (above === undefined) return await this.#fromPackage(directory, false);
     const problem = `that directory holds no data, and lies in ${showText(above)}, which holds a node's data. A node here begins empty`;
     const remedy = `to use that data, name ${showText(above)}; for another node, choose a directory outside it`;
-    // Refuse only for a backup, and otherwise warn: a program may keep further nodes inside its first node's directory, and start them in any order.
+    // Refuse only if the parent holds a restored backup. For other data, just warn: a program may keep further nodes inside its first node's
+    // directory, and start them in any order.
     if (await holdsBackup(above)) throw this.#refusal(problem, remedy);
     return { directory, trouble: { type: 'misspelled', reason: this.#refusal(problem, remedy).message } };
   }
 
   /**
-   * Warns if a relative path was probably meant to start at the program's package, and not at the working directory. That is the case if the
-   * path leads to other data from the package, or if it leads to an empty directory outside the package.
+   * Resolves to `directory`, and adds a warning if the option is a relative path that was probably meant to start at the program's package, and not
+   * at the working directory. There are two signs: starting at the package, the path leads to other data; or `directory` is empty and lies outside
+   * the package.
    */
   async #fromPackage(directory: string, hasData: boolean): Promise<Located> {
     const path = 'path' in this.#reading ? this.#reading.path : directory;
@@ -152,7 +158,10 @@ async function holdsOtherData(other: string, directory: string): Promise<boolean
   return one !== own;
 }
 
-/** Resolves to true if all suspicious names in a path are parent directories that already exist, such as a user's home directory. */
+/**
+ * Resolves to true if each name in `path` that looks like a typo (see `pathProblemOf`) belongs to a parent directory that already exists, such as a
+ * user's home directory. The name is then probably intended.
+ */
 async function isBelowOddParent(path: string, base: string): Promise<boolean> {
   const names = path.split(separator);
   const oddEnd = names.findLastIndex((name) => pathProblemOf(name) !== undefined) + 1;
@@ -166,7 +175,8 @@ async function misspellingsOf(directory: string, base: string): Promise<readonly
   const { root } = parse(directory);
   const absolute = namesOf(directory.slice(root.length));
   const fromBase = namesOf(relative(base, directory));
-  // A quote or a space in front of an absolute path makes the path relative.
+  // The ways in which the option may have named the directory, as paths from `base`. Absolute forms are included, because a stray quote or space in
+  // front of an absolute path makes that path relative.
   const spellings = [
     fromBase,
     ['.', ...fromBase],
@@ -178,7 +188,10 @@ async function misspellingsOf(directory: string, base: string): Promise<readonly
   return [...new Set(found.flat())].filter((each) => each !== directory).sort();
 }
 
-/** Returns the directories with data to which `names` lead from `parent`, if quotes and invisible characters are ignored. */
+/**
+ * Descends from `parent` along the path segments in `names`, and resolves to the directories with data that it reaches. A name on disk also matches
+ * if it differs only by surrounding quotes or spaces, or by invisible characters.
+ */
 async function follow(parent: string, names: readonly string[]): Promise<readonly string[]> {
   const [name = '', ...rest] = names;
   const listed = await readdir(parent).catch((): string[] => []);

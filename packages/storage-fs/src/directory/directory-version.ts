@@ -1,8 +1,11 @@
-// The two versions of a directory. They differ in the names of the snapshots, and in the first segment.
+// A data directory has format version 1 or 8. The versions differ in the file names of the snapshots, and in the first file (segment) of the log.
 import { join } from 'node:path';
 import { numberIn, paddedNumber } from '../files/number-in.ts';
 
-/** There are no versions 2 to 7: `formatVersionMax` limits all formats with one number, and release 0.5 already uses 7 for another format. */
+/**
+ * The format version of a data directory. It jumps from 1 to 8, because the option `formatVersionMax` limits all formats of paxakos with one number,
+ * and release 0.5 already uses the number 7 for another format.
+ */
 export type DirectoryVersion = 1 | 8;
 
 export const latestVersion = 8;
@@ -13,8 +16,8 @@ const endings = { 1: 'snap', 8: 'state' } as const;
 const snapshotName = /^snapshot-(\d{16})\.(?:snap|state)$/;
 
 /**
- * The snapshot number of a backup that `paxakos restore --data` has placed. Older releases read the file as the newest snapshot, and refuse its
- * header.
+ * `paxakos restore --data` stores a backup as a snapshot file with this number. An older release takes that file for the newest snapshot, and refuses
+ * its header instead of starting without the backup.
  */
 export const backupNumber: number = Number.MAX_SAFE_INTEGER;
 
@@ -26,13 +29,13 @@ export function snapshotPath(directory: string, number: number, version: Directo
   return join(directory, snapshotNameOf(number, version));
 }
 
-/** A snapshot or a placed backup. */
+/** The parts of the file name of a snapshot, or of a backup that `paxakos restore --data` has put into the directory. */
 export interface SnapshotName {
   readonly number: number;
   readonly version: DirectoryVersion;
 }
 
-/** Returns the snapshots and the placed backups among some names, the oldest first. Any snapshot is newer than a backup. */
+/** Returns the snapshots and the restored backups among these file names, the oldest first. A backup counts as older than any snapshot. */
 export function snapshotsAmong(names: readonly string[]): SnapshotName[] {
   const found = names.flatMap((name): SnapshotName | [] => {
     const number = numberIn(snapshotName, name);

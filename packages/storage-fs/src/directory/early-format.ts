@@ -19,7 +19,10 @@ import { segmentPath } from '../log/segment.ts';
 import { storageErrors } from '../storage-errors.ts';
 import { backupNumber, snapshotPath, snapshotsAmong } from './directory-version.ts';
 
-/** The bytes with which core begins a snapshot's data. The early format has no blocks, so there they follow the file's header directly. */
+/**
+ * The bytes with which core begins a snapshot's data. In the format of the early release, these bytes directly follow the file's header. The current
+ * format splits the data into blocks, and puts a checksum first.
+ */
 const earlySnapshotStart = Uint8Array.of(0x50, 0x58, 0x53, 0x97, 1);
 /** The number of bytes to read from the start of a file. The first frame of a log contains only the node's identity, which is much shorter. */
 const headBytes = 4_096;
@@ -43,7 +46,10 @@ async function isEarly(files: FileSystem, directory: string): Promise<boolean> {
   return decodeSnapshotHeader(head) === undefined && startsWith(head.subarray(snapshotHeaderBytes), earlySnapshotStart);
 }
 
-/** An early identity consists of version 1, type 1, the cluster, the node and one id of 16 bytes. Later ones have a second id. */
+/**
+ * Returns true if the first record of a log file is a node identity in the early format: version 1, type 1, the cluster name, the node id and one id
+ * of 16 bytes. The identity records of later releases have a second id.
+ */
 function beginsWithEarlyIdentity(segment: Uint8Array): boolean {
   const header = decodeSegmentHeader(segment);
   const first = header && decodeFrameHeader(segment, segmentHeaderBytes, seedOf(header));

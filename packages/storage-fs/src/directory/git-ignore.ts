@@ -7,7 +7,10 @@ import { shareFile } from '../files/share-file.ts';
 
 export const gitIgnoreName = '.gitignore';
 
-/** Lists each pattern instead of `*`, which would also hide the user's own files if the directory contains source code. */
+/**
+ * The content of the `.gitignore` file. It lists each pattern instead of `*`, which would also hide the user's own files if the directory contains
+ * source code.
+ */
 const text = `# These files belong to paxakos, and may be the only copy of its data.
 /.gitignore
 /.old*
@@ -31,7 +34,10 @@ const text = `# These files belong to paxakos, and may be the only copy of its d
 /** A `.gitignore` that the user has written protects the data if it has one of these lines. */
 const covering = /^(\/?\*{1,2}|\/?log-\*\.seg\*?)\s*$/m;
 
-/** Writes `.gitignore`, unless the directory has one with any content. Never rejects: the node works without it. */
+/**
+ * Writes `.gitignore`, unless the directory has one with any content. Resolves to a warning if the file that it found did not protect the data. Never
+ * rejects, because the node works without the file.
+ */
 export async function hideFromGit(directory: string): Promise<StorageTrouble | undefined> {
   const path = join(directory, gitIgnoreName);
   const exposed = (problem: string, remedy: string): StorageTrouble => ({

@@ -14,7 +14,10 @@ export function isData(name: string): boolean {
 
 const namesIn = (path: string): Promise<readonly string[]> => readdir(path).catch(() => []);
 
-/** Skips hidden folders: file systems keep their own copies in `.snapshot` or `.zfs`, and an operator may have moved old data into `.old`. */
+/**
+ * Returns true for a folder that the search skips. That includes hidden folders: file systems keep their own copies in `.snapshot` or `.zfs`, and an
+ * operator may have moved old data into `.old`.
+ */
 const isIgnored = (name: string): boolean => name.startsWith('.') || ['lost+found', 'node_modules'].includes(name);
 
 /** Resolves to the nearest directories of nodes below `directory`. */

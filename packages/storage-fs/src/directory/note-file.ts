@@ -22,7 +22,7 @@ export async function readNote(files: FileSystem, path: string): Promise<Uint8Ar
   }
 }
 
-/** Does not sync, so a power cut may leave the former note, or a damaged one. */
+/** Replaces a note by writing a temporary file and renaming it. Does not sync, so a power cut may leave the former note, or a damaged one. */
 export async function writeNote(files: FileSystem, path: string, bytes: Uint8Array): Promise<void> {
   const file = await files.open(`${path}.new`, 'create');
   try {

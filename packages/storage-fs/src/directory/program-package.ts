@@ -27,8 +27,9 @@ export async function programPackage(): Promise<string | undefined> {
 const exists = async (path: string): Promise<boolean> => (await stat(path).catch(() => undefined)) !== undefined;
 
 /**
- * Resolves symbolic links, as `process.cwd()` does. The file may not exist under this name, because `node report` omits the extension. After
- * `node -e`, `program` is just an argument, so a relative path gives `undefined`.
+ * Resolves to the path of the running script with symbolic links resolved, as in `process.cwd()`. If no file has this name, resolves only the links
+ * of its folder: `node report` omits the extension of `report.js`. Resolves to `undefined` for a relative path, which occurs after `node -e`, where
+ * `program` is just an argument.
  */
 async function realPathOf(program: string): Promise<string | undefined> {
   if (!isAbsolute(program)) return undefined;

@@ -9,7 +9,10 @@ export type PathReading = { readonly path: string } | { readonly problem: string
 export const separator: RegExp = sep === '/' ? /\// : /[\\/]/;
 const margin = /^[\s"'`‘’“”]|[\s"'`‘’“”]$/;
 
-/** Reads a path as people type it into an environment variable or a file. */
+/**
+ * Interprets a path as people type it into an environment variable or a file: removes surrounding quotes and white space, and expands `~/` and
+ * `file:` URLs. Returns a problem instead if the text looks like a mistake.
+ */
 export function readPath(setting: string): PathReading {
   const text = cleanSetting(setting);
   if (text === '') return { problem: 'it is empty' };
@@ -31,7 +34,7 @@ export function pathProblemOf(path: string): string | undefined {
 }
 
 function readFileUrl(text: string): PathReading {
-  // The parser would take `file:data` for `/data`, and would drop all that follows `?` or `#`.
+  // The URL parser would take `file:data` for `/data`, and would drop all that follows `?` or `#`.
   if (!/^file:\/[^?#]*$/i.test(text)) return { problem: 'a file: URL must have an absolute path, and no ? or #' };
   try {
     return { path: fileURLToPath(text) };

@@ -12,7 +12,7 @@ export type FileStats = Pick<
 
 /** The maximum number of bytes to read or write in one call. Node.js accepts at most 2^31 - 1. */
 const onceBytesMax = 1_073_741_824;
-/** Inode numbers can exceed 2^53. */
+/** Makes `stat` return bigints, because inode numbers can exceed 2^53. */
 const exact = { bigint: true };
 
 function pooled<T>(name: keyof typeof fs, ...args: unknown[]): Promise<T> {
@@ -50,9 +50,10 @@ export const writeFile = (path: string, text: string, options?: { readonly flag:
   withPath('writeFile', path, text, options);
 
 /**
- * Inside a worker, `open` and `close` use libuv's pool instead of a file thread. A file thread inherits `trackUnmanagedFds` from its parent
- * worker. When it ends, it then closes every descriptor that it has opened, even if the log still uses that descriptor or another file has
- * reused the number. A worker that does not track descriptors sets `paxakos.untracked`, and can use the file threads.
+ * Chooses where `open` and `close` run: normally on a file thread, but in libuv's pool if the storage itself runs in a worker. A file thread inherits
+ * `trackUnmanagedFds` from its parent worker. When such a file thread ends, it closes every descriptor that it has opened, even if the log still uses
+ * that descriptor or another file has reused the number. A worker that does not track descriptors sets `paxakos.untracked`, and can use the file
+ * threads.
  */
 const openOrClose = isMainThread || getEnvironmentData('paxakos.untracked') === true ? withDescriptor : pooled;
 

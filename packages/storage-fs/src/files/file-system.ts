@@ -18,9 +18,11 @@ export interface OpenFile {
 
 /** The information about the holder that a directory's lock shows to other processes. */
 export interface HolderTraits {
-  /** The highest version that the service may use of each of its state's formats. */
+  /** For each data format of the state, the highest version that the process that holds the lock may use. */
   readonly formats?: Readonly<Record<string, number>> | undefined;
-  /** True for a command that changes the directory of a stopped service. Every start waits for such a holder. */
+  /**
+   * True if the holder is a `paxakos` CLI command that changes the directory of a stopped service. A starting node always waits for such a holder.
+   */
   readonly isCommand?: boolean | undefined;
 }
 
@@ -29,7 +31,7 @@ export interface DirectoryLock {
   readonly holders?: StorageHolders;
   /** True if the directory is a copy of the one that the last holder used. */
   readonly isOfCopy?: boolean;
-  /** See `DirectoryWait.onLock`. */
+  /** The number of processes of paxakos 0.4 or older that wait for this lock. See `DirectoryWait.onLock`. */
   readonly olderWaiters?: number;
   /** Called before the first change to the directory. Until then, `release` must leave the directory as the lock found it. */
   keep?(): Promise<void>;

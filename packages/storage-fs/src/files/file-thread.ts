@@ -3,7 +3,7 @@ import { Worker } from 'node:worker_threads';
 /** A call of the synchronous variant of a function of `node:fs`. */
 export interface FileCall {
   readonly name: string;
-  /** With `source` or `target`: the descriptor and the position. */
+  /** The arguments of the function. For a write (with `source`) or a read (with `target`), they are only the descriptor and the position. */
   readonly args: readonly unknown[];
   /** The bytes to write. */
   readonly source?: readonly Uint8Array[];
@@ -21,7 +21,10 @@ interface Reply {
 /** The size of the data buffer that a file thread shares with its parent. A longer read or write is partial, as a system call may also be. */
 const sharedBytes = 2_097_152;
 
-/** The indexes of a synced write's arguments in shared memory. Index 0 holds the signal word, on which the thread waits. */
+/**
+ * A write with a sync can be passed to the thread through shared memory. These are the indexes of its arguments there. Index 0 holds the signal word,
+ * an integer on which the thread blocks with `Atomics.wait`.
+ */
 const [descriptorAt, positionAt, lengthAt] = [1, 2, 3];
 /** The values of the signal word: keep waiting, perform a synced write, or go back to receiving messages. */
 const [idle, writes, listens] = [0, 1, 2];
@@ -74,7 +77,7 @@ export class FileThread {
   readonly #writeArgs = new Float64Array(new SharedArrayBuffer(32));
   readonly #word = new Int32Array(this.#writeArgs.buffer);
   readonly #worker: Worker;
-  /** True while the thread blocks on the signal word, and receives no messages. */
+  /** True while the thread blocks on `#word` with `Atomics.wait`. Until it is signalled, it receives no messages. */
   #awaitsWord = false;
   #settle: ((reply: Reply) => void) | undefined;
   #hasEnded = false;
@@ -144,7 +147,7 @@ export class FileThread {
     Atomics.notify(this.#word, 0);
   }
 
-  /** Copies as many bytes as fit into the shared memory. Returns the length of all buffers. */
+  /** Copies as many bytes of `buffers` as fit into the shared memory. Returns their total length, including the bytes that did not fit. */
   #share(buffers: readonly Uint8Array[]): number {
     let at = 0;
     for (const buffer of buffers) {

@@ -11,7 +11,9 @@ const addressSpaceMb = 160;
 const growDelayMs = 2;
 /** The interval between two sweeps, in milliseconds. A sweep ends the threads that have had no call since the previous sweep. */
 const sweepMs = 10_000;
-/** Until a storage opens, calls use libuv's pool, unless the measured wait for that pool reaches this many milliseconds. */
+/**
+ * Until a storage opens, file calls use libuv's pool. Once tasks wait this many milliseconds for that pool, the calls use the file threads instead.
+ */
 const poolWaitMsMax = 250;
 
 /**
@@ -23,14 +25,17 @@ const poolWaitMsMax = 250;
  */
 export class FileThreads {
   /**
-   * True if no thread can start. In Deno, threads do not share descriptors. With `--permission`, a thread would escape the limits of the
-   * process.
+   * True if all calls use libuv's pool, because a thread has failed to start or must not be used. In Deno, threads do not share descriptors. With
+   * `--permission`, a thread would escape the limits of the process.
    */
   usesPool: boolean = 'Deno' in globalThis || (process as { permission?: object }).permission !== undefined;
-  /** True until a storage opens. A process that only inspects a directory, as most replicas do, should not pay for a thread. */
+  /**
+   * True until a storage opens. Until then, calls use libuv's pool unless it is congested: a process that only inspects a directory, as most replicas
+   * do, should not pay for a thread.
+   */
   prefersPool: boolean;
   readonly pool: PoolProbe = new PoolProbe();
-  /** The most recently used thread is last, and gets the next call. */
+  /** The threads that run no call. The most recently used thread is last, and gets the next call. */
   #idle: FileThread[] = [];
   readonly #used = new Set<FileThread>();
   readonly #waiting: ((thread: FileThread | undefined) => void)[] = [];
@@ -85,7 +90,9 @@ export class FileThreads {
     } else if (this.#count > 0) {
       this.#countMax = this.#count;
     } else {
-      // Never switch back to threads: a worker closes the files that it opened through libuv's pool when it ends, so no other thread may close them.
+      // Not even one thread can start, so use libuv's pool, and never switch back. If this code runs in a worker, Node.js can track the files that
+      // the worker opens through that pool, and closes them when the worker ends. If a file thread had closed such a file, Node.js would close the
+      // descriptor a second time, when it may belong to another file.
       this.usesPool = true;
       for (const resolve of this.#waiting.splice(0)) resolve(undefined);
     }

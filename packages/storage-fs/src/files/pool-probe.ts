@@ -4,8 +4,8 @@ import { realTime } from '@paxakos/core/plugin-kit';
 /** The minimum time between two measurements, in milliseconds. */
 const intervalMs = 100;
 /**
- * The longest wait is remembered for this many milliseconds. That is longer than a node remembers a slow write, so the wait can still explain
- * that write.
+ * The probe remembers its longest wait for this many milliseconds. A node remembers a slow write for a shorter time, so whenever it reports one, the
+ * probe can still tell whether a busy thread pool was the cause.
  */
 const keptMs = 70_000;
 /** The interval at which the probe checks whether its task has run, in milliseconds. */
@@ -26,8 +26,8 @@ export class PoolProbe {
     if (this.#waitedMs !== undefined || realTime.now() < this.#startedAt + intervalMs) return;
     this.#waitedMs = 0;
     this.#startedAt = realTime.now();
-    // Poll the buffer to see when the pool has filled it. The callback can be late just because the event loop is blocked, as by `import()` in
-    // Node.js 24.
+    // The test task is `randomFill`, which runs in the pool. Poll its buffer to see when it has run. Its callback can be late just because the event
+    // loop is blocked, as by `import()` in Node.js 24.
     const bytes = new Uint8Array(8);
     const look = (): void => {
       const ms = realTime.now() - this.#startedAt;

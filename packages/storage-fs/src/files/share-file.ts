@@ -3,7 +3,9 @@ import { dirname, join } from 'node:path';
 import { segmentNumber } from '../log/segment.ts';
 import { chmod, close, type FileStats, fstat, lchown, lstat, open, readdir, stat } from './file-calls.ts';
 
-/** Set-group-id, and write access for the group. Kubernetes gives a volume with `fsGroup` these bits. */
+/**
+ * The mode bits of a directory that a group shares: set-group-id, and write access for the group. Kubernetes sets them on a volume with `fsGroup`.
+ */
 const groupBits = 0o2020;
 
 /** Resolves to true if the users of a group share this directory. */
@@ -12,11 +14,11 @@ export async function isOfGroup(directory: string): Promise<boolean> {
 }
 
 /**
- * Gives the other users of a directory access to a file or folder that this process has just created there. If this process is root, it
- * transfers the file to the owner of the log, whose service could otherwise never start again. In a directory that a group shares, the group
- * gets access.
+ * Gives the other users of a directory access to a file or folder that this process has just created there. If this process is root, it transfers the
+ * file to the owner of the log, because the service runs as that user, and could never start again with a file that belongs to root. In a directory
+ * that a group shares, the group gets access.
  *
- * Never rejects: many volumes and containers allow neither change, and this process can use the file anyway.
+ * Never rejects: many volumes and containers allow no change of owner or mode, and this process can use the file anyway.
  */
 export async function shareFile(path: string, kind: 'file' | 'folder' = 'file'): Promise<void> {
   try {
@@ -48,7 +50,10 @@ async function isInGroupVolume(folder: string): Promise<boolean> {
 
 const isRoot = (): boolean => process.geteuid?.() === 0;
 
-/** If this process is root, gives its new file to the owner of the log in `directory`, or else of that directory. Never rejects. */
+/**
+ * If this process is root, gives the new file at `path` to the user who owns the log in `directory`, or else to the owner of `directory`. Never
+ * rejects.
+ */
 export async function giveToOwner(path: string, directory: string = dirname(path)): Promise<void> {
   try {
     const owner = isRoot() ? await ownerOf(directory) : undefined;
@@ -77,8 +82,8 @@ async function chmodUnlessLink(path: string, mode: number): Promise<void> {
 }
 
 /**
- * Resolves to the stats of a log file, or else of the directory, whichever root does not own; `undefined` if root owns both. The log is tried
- * first, because a volume's directory may belong to root.
+ * Finds the user who should own new files. Resolves to the stats of a log file, or of the directory if there is no log or root owns it. Resolves to
+ * `undefined` if root owns the directory too. The log is tried first, because a volume's directory may belong to root.
  */
 async function ownerOf(directory: string): Promise<FileStats | undefined> {
   const segment = (await readdir(directory)).find((name) => segmentNumber(name) !== undefined);

@@ -43,7 +43,7 @@ export class ClaimFile {
   readonly #path: string;
   readonly #number: bigint;
   readonly #claimant: Claimant;
-  /** Keeps the inode in use, so that no other file can get its number. */
+  /** The open claim file. While it is open, no other file can get its inode number, by which `isInPlace` recognises the file. */
   readonly #descriptor: number;
 
   private constructor(directory: string, number: bigint, claimant: Claimant, descriptor: number) {
@@ -62,8 +62,8 @@ export class ClaimFile {
       await writeFile(draft, '');
       await writeFile(draft, encodeClaimant({ ...self, file: fileIdOf(await lstat(draft)) }));
       await shareFile(draft);
-      // Earlier releases expect a claim to appear atomically, which the hard link ensures. The fallback is safe, because they cannot run without
-      // hard links.
+      // Earlier releases expect a claim to appear atomically, which the hard link ensures. On a volume without hard links, write the claim directly.
+      // That is safe, because the earlier releases cannot run on such a volume.
       await link(draft, path).catch(async (error: unknown) => {
         if (!isUnsupported(error)) throw error;
         await writeFile(path, encodeClaimant(self), { flag: 'wx' });
@@ -79,7 +79,7 @@ export class ClaimFile {
     }
   }
 
-  /** Deletes the drafts and the lower claims among `names`. */
+  /** Deletes the leftovers of other attempts among the file names `names`: temporary claim files, and claims with a lower number than this one. */
   async replace(names: readonly string[]): Promise<void> {
     for (const name of names) {
       const isLower = numberOf(name) > 0n && numberOf(name) < this.#number;
@@ -138,7 +138,7 @@ export async function claimsIn(directory: string): Promise<readonly Claim[]> {
       for (const number of numbers) claims.push(await readClaim(directory, number));
       return claims;
     } catch (error) {
-      // A claim was withdrawn, or a higher one has replaced it.
+      // A claim file has vanished since the listing: it was withdrawn, or a higher claim has replaced it. List the directory again.
       if (codeOf(error) !== 'ENOENT') throw error;
     }
   }
@@ -152,8 +152,9 @@ export interface ClaimIdentity {
 }
 
 /**
- * Resolves to the claim of a holder, unless other machines can mount the volume. While its name leads to this file, no other process has
- * changed the log: each release deletes the lower claims before its first change.
+ * Resolves to the identity of the claim file of the holder with this id; `undefined` if there is none, or if other machines can mount the volume. As
+ * long as the claim's name leads to this same file, no other process has changed the log. That holds because in every release of paxakos, a new
+ * holder deletes the older claims before its first change.
  */
 export async function localClaimOf(directory: string, holderId: string): Promise<ClaimIdentity | undefined> {
   const claim = (await claimsIn(directory)).find(({ holder }) => holder?.id === holderId && holder.isLocal);
@@ -189,7 +190,7 @@ export function isAbsence(error: unknown): boolean {
   return ['ENOENT', 'ENOTDIR', 'ESTALE'].includes(codeOf(error) ?? '');
 }
 
-/** Deletes a draft or a lower claim. If that fails, the file does no harm. */
+/** Deletes a temporary or outdated claim file. Ignores errors, because such a file does no harm. */
 async function discard(path: string): Promise<void> {
   await unlink(path).catch(() => {});
 }

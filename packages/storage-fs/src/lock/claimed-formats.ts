@@ -1,5 +1,5 @@
-// A directory's last claim records which format versions its service may use. Each holder writes a new claim, so the record is also correct
-// after a rollback.
+// The lock file (claim) of a directory also records which format versions the service may use. Each process that locks the directory writes a new
+// claim, so the record is also correct after a rollback to an older release.
 import type { HolderTraits } from '../files/file-system.ts';
 import type { Claim } from './claim-file.ts';
 
@@ -13,8 +13,8 @@ export function formatsIfSmall(formats: Formats): Formats {
 }
 
 /**
- * Returns the formats if all claims agree on them. There can be several claims, because a process that is killed during its start leaves one
- * behind.
+ * Returns the format versions that these claims (lock files) record, or `undefined` if the claims disagree. There can be several claims, because a
+ * process that is killed during its start leaves one behind.
  */
 export function formatsIn(claims: readonly Claim[]): Formats {
   const [first, ...others] = claims.map(({ text }) => decoded(text));

@@ -1,4 +1,5 @@
-// A copy of a directory lacks everything that the node has acknowledged since the copy was made. The claim file reveals such a copy (H116).
+// A copy of a directory lacks everything that the node has acknowledged since the copy was made. The directory's lock file (claim) reveals such a
+// copy, because it records its own inode number and birth time, and copying changes them (H116).
 import type { StorageTrouble } from '@paxakos/core/contracts';
 import { showText } from '@paxakos/settings';
 import { lstat, stat } from '../files/file-calls.ts';
@@ -11,14 +12,19 @@ export async function hasCopiedClaim(directory: string, claims: readonly Claim[]
   return false;
 }
 
-/** Ignores the device number, which a reboot may change. Compares inode numbers only on a local disk, for the same reason. */
+/**
+ * Resolves to true if the claim file's inode number or birth time differs from the one that its holder recorded in it. If the holder recorded
+ * neither, compares the inode number of the directory. Device numbers are not compared, because a reboot may change them. On a shared volume, a
+ * reboot may also change inode numbers, so those are compared only on a local disk.
+ */
 async function isCopy(directory: string, { path, text }: Claim, self: Claimant): Promise<boolean> {
-  // A released claim has these fields too.
+  // `file` and `inode` are also present in a claim that its holder has released.
   const { file, inode } = JSON.parse(text) as Pick<Claimant, 'file' | 'inode'>;
   if (!file) return self.isLocal && inode.split(':')[1] !== self.inode.split(':')[1];
   const [, ino, birthNs] = file.split(':');
   const [found, folder] = [await lstat(path), await stat(directory)];
-  // Without statx, Node.js reports the change time as the birth time. The lock has just changed the directory, so real times differ.
+  // Find out whether birth times are real: without the system call statx, Node.js reports the change time as the birth time. Locking has just changed
+  // the directory, so its real birth time differs from its change time.
   const knowsBirths = folder.birthtimeNs !== 0n && folder.birthtimeNs !== folder.ctimeNs;
   // Compare the birth time too, because a copy often reuses the inode number of a deleted original.
   return (self.isLocal && ino !== String(found.ino)) || (knowsBirths && birthNs !== String(found.birthtimeNs));

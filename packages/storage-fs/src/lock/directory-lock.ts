@@ -21,8 +21,8 @@ interface Rival {
  * Locks a directory for this process. Claim files decide which process wins, and a socket shows whether the winner is still running. Until
  * `keep` is called, the lock only adds files, and `release` deletes them.
  *
- * Each process completes its claim first, and then looks at all others. It wins if they are lower, and their holders are gone. Of two
- * processes, at least one sees the claim of the other, so there is at most one holder.
+ * Each process first writes its numbered claim file completely, and then reads all other claims. It wins if those have lower numbers, and their
+ * holders are gone. Of two processes, at least one sees the claim of the other, so there is at most one holder.
  *
  * Rejects with a `StorageError` (`PAXAKOS_STORAGE_LOCKED`) if another holder is running, or may be running.
  */
@@ -40,7 +40,8 @@ export async function lockDirectory(
   let claim: ClaimFile | undefined;
   try {
     for (; ; claims = await staleClaims(directory, self)) {
-      // A CLI command copies the service's formats into its own claim, so that the next command still finds them.
+      // A CLI command does not know which format versions the service may use. It copies them from the existing claims into its own, so that the next
+      // command still finds them.
       const traits =
         isCommand === true ? { isCommand, formats: formatsIn(claims) } : { formats: formatsIfSmall(formats) };
       claim = await ClaimFile.make(directory, (claims[0]?.number ?? 0n) + 1n, { ...self, ...traits });
@@ -74,7 +75,7 @@ export async function holderOf(
 const isRunningCommand = (rival: Rival | undefined): boolean =>
   rival?.liveness === 'alive' && rival.claim?.holder?.isCommand === true;
 
-/** Resolves to false only if it is certain that no claim names this claimant. */
+/** Resolves to true if a claim file in the directory belongs to the claimant with this id, or if the claims cannot be read. */
 function mayHaveClaim(directory: string, id: string): Promise<boolean> {
   return claimsIn(directory).then(
     (claims) => claims.some(({ holder }) => holder?.id === id),
@@ -88,7 +89,7 @@ async function staleClaims(directory: string, self: Claimant): Promise<readonly 
     const claims = await claimsIn(directory);
     const rival = await rivalAmong(directory, claims, self);
     if (rival === undefined) return claims;
-    // The rival may have released or withdrawn its claim in the meantime.
+    // Refuse only if the claims are unchanged: the other process may have released or withdrawn its claim while it was being probed.
     const again = await claimsIn(directory);
     if (again.length === claims.length && again.every(({ text }, at) => text === claims[at]?.text))
       throw lockedError(directory, rival, self);
@@ -111,7 +112,10 @@ async function rivalAmong(directory: string, claims: readonly Claim[], self: Cla
   return (await probeSocket(directory)) === 'answers' ? { claim: undefined, liveness: 'alive' } : undefined;
 }
 
-/** Resolves to the id of the previous holder if it has provably ended. Several claims, as left by a restore or a killed start, prove nothing. */
+/**
+ * Resolves to the id of the previous holder if that process has provably ended. If there are several earlier claims, as after a restore or a killed
+ * start, the previous holder is not certain, and the result is `undefined`.
+ */
 async function endedHolder(directory: string, claims: readonly Claim[], self: Claimant): Promise<string | undefined> {
   const [claim] = claims;
   if (claim === undefined || claims.length > 1) return undefined;

@@ -69,8 +69,8 @@ interface Refusal {
 }
 
 /**
- * How long to wait for a CLI command whose state is unknown, in milliseconds. While a killed command exits, its socket briefly neither accepts
- * nor refuses connections. If that lasts longer, it has another cause.
+ * How long to wait for a CLI command that holds the lock, if it is unknown whether the command still runs, in milliseconds. While a killed command
+ * exits, its socket briefly neither accepts nor refuses connections. If that state lasts longer, it has another cause.
  */
 const commandExitMsMax = 5_000;
 
@@ -90,7 +90,7 @@ async function lockInTime(
   for (;;) {
     closing.throwIfAborted();
     if (signal?.aborted) throw new AbortedError('none', signal.reason, undefined, 'the directory');
-    // Only an attempt that begins after the timeout is the last one. The result of an attempt that began earlier may be out of date.
+    // Give up only if an attempt fails that began after the time limit. The refusal of an attempt that began earlier may be out of date.
     const isLast = timeUp.aborted;
     const result = await lock().catch((error: unknown) => {
       if (isPaxakosError(error, 'PAXAKOS_STORAGE_LOCKED') && (!isLast || awaitsCommand(error, last))) return error;
@@ -120,7 +120,10 @@ async function announced(lock: DirectoryLock, onLock: DirectoryWait['onLock']): 
   }
 }
 
-/** Resolves once the holder has hung up and `pauseMs` have passed. If a signal is aborted, waits only for the pause. */
+/**
+ * Waits until the next attempt to lock is due: the holder's socket has closed or cannot be reached, and `pauseMs` have passed. If a signal is
+ * aborted, waits only for the pause.
+ */
 async function untilChange(
   directory: string,
   pauseMs: number,

@@ -43,7 +43,10 @@ function isSameFile(id: string | undefined, stats: FileStats): boolean {
   return id !== '' && id === fileIdOf(stats);
 }
 
-/** Returns true for the same boot and the same directory. After a reboot, this disk could be a clone whose original is still in use. */
+/**
+ * Returns true if a claim was written for this very directory, and since this machine last booted. After a reboot, this disk could be a clone whose
+ * original is still in use.
+ */
 function isHere({ boot, inode }: Pick<Claimant, 'boot' | 'inode'>, self: Claimant): boolean {
   return self.boot !== '' && boot === self.boot && inode === self.inode;
 }

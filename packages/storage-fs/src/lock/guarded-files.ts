@@ -19,7 +19,10 @@ export function guardedFiles(files: FileSystem, lock: DirectoryLock): FileSystem
   };
 }
 
-/** Adds checks that always pass to a lock that has only `release`, as returned by a `FileSystem` that was written for the early release. */
+/**
+ * Returns the lock with `check` and `checkIfDue`. A `FileSystem` that was written for the early release returns a lock that has only `release`. Such
+ * a lock gets checks that always pass.
+ */
 export function withChecks(lock: DirectoryLock): DirectoryLock {
   if (typeof lock.check === 'function') return lock;
   return { check: () => Promise.resolve(), checkIfDue: () => undefined, release: () => lock.release() };

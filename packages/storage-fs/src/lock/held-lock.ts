@@ -6,9 +6,12 @@ import { storageErrors } from '../storage-errors.ts';
 import { type ClaimFile, isAbsence } from './claim-file.ts';
 import type { HolderSocket } from './holder-socket.ts';
 
-/** A write relies on a check that began at most this many ms earlier. A check for each write would slow down every append. */
+/**
+ * A write checks that the lock is still held, unless the last such check began less than this many ms ago. A check for each write would slow down
+ * every append.
+ */
 const checkValidMs = 100;
-/** The time between two checks that no write has caused, in ms. */
+/** The interval of the background check that the lock is still held, in ms. */
 const idleCheckMs = 1_000;
 
 /**
@@ -60,8 +63,8 @@ export class HeldLock implements DirectoryLock {
     const names = await readdir(this.#directory);
     this.#isKept = true;
     await this.#claim.replace(names);
-    // A CLI command keeps its candidate socket. `holder.sock` exists slightly longer than the claim, and a starting node that saw only that
-    // socket would fail instead of waiting for the command.
+    // A node renames its socket to `holder.sock`, but a CLI command does not. That socket exists slightly longer than the claim file, and only the
+    // claim says that the holder is a command. A starting node that saw only `holder.sock` would fail instead of waiting for the command.
     if (!this.#isCommand) await this.#socket.promote(names);
   }
 

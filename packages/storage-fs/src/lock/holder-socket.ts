@@ -34,8 +34,8 @@ export class HolderSocket {
     for (let attempt = 1; ; attempt += 1) {
       const server = await listenIn(directory, draft);
       try {
-        // Rename the socket, because Node.js deletes the original path when a thread ends. Only a file that remains and refuses connections
-        // proves that end.
+        // Rename the socket file, because Node.js deletes the original path when the listening thread ends. The file must remain: only a socket that
+        // refuses connections proves to other processes that its owner has ended.
         if (server !== undefined) await rename(join(directory, draft), join(directory, name));
         else await unlink(join(directory, draft)).catch(() => {});
         return new HolderSocket(directory, id, server);
@@ -51,7 +51,10 @@ export class HolderSocket {
     return this.#server !== undefined;
   }
 
-  /** The number of connected waiters that run paxakos 0.4 or older. They send nothing, whereas newer waiters send one byte. */
+  /**
+   * The number of processes of paxakos 0.4 or older that are connected to this socket to wait for the lock. They send nothing, whereas newer releases
+   * send one byte.
+   */
   get silentWatchers(): number {
     return [...(this.#server?.watchers ?? [])].filter(({ bytesRead }) => bytesRead === 0).length;
   }
@@ -61,7 +64,10 @@ export class HolderSocket {
     return lstat(join(this.#directory, this.#name)).then(fileIdOf, () => '');
   }
 
-  /** Renames this socket to `holder.sock`. Deletes the sockets among `names` that dead candidates have left behind. */
+  /**
+   * Renames this socket to `holder.sock`, once this process has won the lock. Deletes the sockets among `names` that dead competitors have left
+   * behind.
+   */
   async promote(names: readonly string[]): Promise<void> {
     if (this.#server === undefined) return;
     await rename(join(this.#directory, this.#name), join(this.#directory, holderName));
@@ -72,8 +78,8 @@ export class HolderSocket {
   }
 
   /**
-   * Opens a new socket if the file of this one was deleted, for example by a cleanup job. Without a socket, no other process could prove that
-   * this one has ended. The new socket keeps a candidate's name, because `holder.sock` may belong to another process by now.
+   * Opens a new socket if the file of this one was deleted, for example by a cleanup job. Without a socket, no other process could prove that this
+   * one has ended. The new socket keeps the name `candidate-ID.sock`, because `holder.sock` may belong to another process by now.
    */
   restore(): Promise<void> {
     const restore = async (): Promise<void> => {
@@ -90,8 +96,9 @@ export class HolderSocket {
   }
 
   /**
-   * Closes the socket. `keepsFile` must be true if the lock was lost, because the path may belong to another holder now. It must also be true if
-   * a claim may still name this process, because only a socket that refuses connections proves that the claim is stale.
+   * Closes the socket. Also deletes its file, unless `keepsFile` is true. `keepsFile` must be true if the lock was lost, because the path may belong
+   * to another holder now. It must also be true if a claim may still name this process, because only a socket that refuses connections proves that
+   * the claim is stale.
    */
   async close(keepsFile: boolean): Promise<void> {
     await this.#restoring;
@@ -109,7 +116,8 @@ export class HolderSocket {
 /** Connects to the socket of the claimant with this id. Without an id, connects to the socket of the holder. */
 export async function probeSocket(directory: string, id?: string): Promise<SocketState> {
   if (process.platform === 'win32') return 'missing';
-  // Try the candidate's name first. A socket is only renamed from that name to `holder.sock`, so a concurrent rename cannot hide it.
+  // Try `candidate-ID.sock` first, the name that a socket has until its process wins the lock. A socket is only renamed from that name to
+  // `holder.sock`, so a concurrent rename cannot hide it.
   const state = id === undefined ? 'missing' : await stateOf(directory, `candidate-${id}.sock`);
   return state === 'missing' ? await stateOf(directory, holderName) : state;
 }

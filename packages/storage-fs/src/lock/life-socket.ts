@@ -29,7 +29,7 @@ export interface LifeSocket {
  */
 export type LifeState = 'dead' | 'running' | 'closed' | 'void';
 
-/** Captures the PID, which is 0 if a refused connection is proof enough, and the hash. */
+/** Matches the file name `life-PID-HASH.sock`. The PID is 0 if a refused connection alone proves that the process has died. */
 const lifeName = /^life-(\d{1,10})-([0-9a-f]{24})\.sock$/;
 
 export const isLifeSocket = (name: string): boolean => lifeName.test(name);
@@ -39,8 +39,8 @@ export async function openLifeSocket(directory: string): Promise<LifeSocket | un
   const socket = await listenForLife(directory);
   if (socket === undefined) return undefined;
   try {
-    // Test both parts of the proof as a host will later: the final path is longer than the draft's, and on some volumes a rename changes the
-    // file's identity.
+    // Test the socket as another process will later: it must be reachable, and the hash in its name must match. The rename can break both: the final
+    // path is longer than the temporary one, and on some volumes a rename changes the file's identity.
     const [, pid, digest] = lifeName.exec(socket.name) ?? [];
     const isReached = (await stateOf(directory, socket.name)) === 'answers';
     if (isReached && digest === (await digestOf(directory, socket.name, Number(pid)))) return socket;
@@ -88,8 +88,8 @@ export async function lifeStateOf(directory: string, name: string): Promise<Life
 }
 
 /**
- * Hashes the identity of the file and of this machine. If the name has a PID, also hashes the PID namespace, outside of which a PID means
- * nothing.
+ * Resolves to the hash for a socket's name, or to `undefined` if a part is unknown. The hash covers the identity of the file and of this machine. If
+ * `pid` is not 0, it also covers the PID namespace, outside of which a PID means nothing.
  */
 async function digestOf(directory: string, name: string, pid: number): Promise<string | undefined> {
   const { platform, boot, host, pidSpace } = await thisClaimant(directory, '', false);

@@ -33,8 +33,8 @@ export function livenessOf(holder: Claimant, self: Claimant, socket: SocketState
 }
 
 /**
- * Decides by PID, for systems other than Linux. They have no boot id and no PID namespaces. The socket proves nothing there: Windows has none,
- * and macOS also refuses connections if a paused holder's backlog is full.
+ * Decides from its PID whether a holder is running, for systems other than Linux, which have no boot id and no PID namespaces. A failed connection to
+ * the holder's socket proves nothing there: Windows has no such socket, and macOS also refuses connections if a paused holder's backlog is full.
  */
 function livenessByPid(holder: Claimant, self: Claimant): Liveness {
   // A local disk counts as the same machine even under another host name, because a laptop's host name changes with its network.

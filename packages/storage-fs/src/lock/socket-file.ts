@@ -37,7 +37,10 @@ export function stateOf(directory: string, name: string): Promise<SocketState> {
   return withShortPath(directory, name, probe);
 }
 
-/** Resolves when the other side hangs up, cannot be reached, or `signal` is aborted. None of these proves the end of a process. */
+/**
+ * Connects to the socket `name`. Resolves when the other side hangs up or cannot be reached, or when `signal` is aborted. None of these events proves
+ * that the other process has ended.
+ */
 export function watchSocket(
   directory: string,
   name: string,
@@ -55,7 +58,10 @@ export function watchSocket(
   return withShortPath(directory, name, watch);
 }
 
-/** Resolves to `undefined` if the system or the file system has no Unix sockets. Rejects with EADDRINUSE if the file exists. */
+/**
+ * Listens on a new Unix socket `name` in `directory`. Resolves to `undefined` if the system or the file system has no Unix sockets. Rejects with
+ * EADDRINUSE if the file exists.
+ */
 export async function listenIn(
   directory: string,
   name: string,

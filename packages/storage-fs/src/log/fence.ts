@@ -9,7 +9,10 @@ import { decodeSegmentHeader, type SegmentHeader, segmentHeaderBytes, versionOff
 import { makeSegment } from './make-segment.ts';
 import { segmentPath } from './segment.ts';
 
-/** The header of a stub: a first segment that has no space for frames, and belongs to no log. See `Fence`. */
+/**
+ * The header of a stub: a placeholder for the first log file (segment 1) that holds no records, and belongs to no log. It keeps older releases from
+ * opening the directory (see `Fence`).
+ */
 export const stubHeader: SegmentHeader = { logId: new Uint8Array(16), number: 1, capacityBytes: segmentHeaderBytes };
 
 /** What the header of the first segment says. */
@@ -18,7 +21,10 @@ export interface FirstSegment {
   readonly isStub: boolean;
 }
 
-/** Resolves to `undefined` if the header is damaged. The scan of the log reports that, if it needs the file. */
+/**
+ * Reads the header of segment 1. Resolves to `undefined` if the header is damaged. The scan of the log reports that damage later, if it needs the
+ * file.
+ */
 export async function readFirstSegment(files: FileSystem, directory: string): Promise<FirstSegment | undefined> {
   const file = await files.open(segmentPath(directory, 1), 'read');
   const bytes = await readFully(file, 0, segmentHeaderBytes).catch(() => undefined);
@@ -29,12 +35,12 @@ export async function readFirstSegment(files: FileSystem, directory: string): Pr
 }
 
 /**
- * Prevents releases up to 0.5 from opening a directory of version 8 (H115). They do not recognise its snapshots, so they begin with segment 1,
- * and refuse the version in that segment's header. Segment 1 therefore acts as a fence, and must exist for as long as the directory has version
- * 8.
+ * Prevents releases up to 0.5 from opening a directory of version 8 (H115). Those releases do not recognise the snapshot files of version 8, so they
+ * read the log from segment 1, and refuse the version in that segment's header. Segment 1 therefore acts as a fence, and must exist for as long as
+ * the directory has version 8.
  *
- * `set` writes the version. Once the log no longer needs segment 1, `dropRecords` replaces it with a stub that has only a header, or deletes it
- * in version 1.
+ * `set` writes the version. Once the log no longer needs segment 1, `dropRecords` replaces it with a stub that has only a header. In a directory of
+ * version 1, `dropRecords` deletes it.
  */
 export class Fence {
   readonly #files: FileSystem;
@@ -99,7 +105,8 @@ export class Fence {
     try {
       await (await makeSegment(this.#files, this.#directory, stubHeader, () => false, version))?.close();
     } catch (error) {
-      // On a full disk, the old segment stays as the fence until the next start.
+      // The disk is too full for the stub, so write the version into the old segment 1. That file keeps older releases out until the next start
+      // replaces it.
       if (!isFull(error)) throw error;
       await this.#overwrite(version).catch(() => Promise.reject(error));
     }

@@ -41,7 +41,7 @@ export class LogWriter {
   readonly #encoder: FrameEncoder = new FrameEncoder();
   readonly #preallocator: SegmentPreallocator;
   #beginning: Promise<void> | undefined;
-  /** The file and the mark exist once `begin` has resolved. */
+  /** The open file of the last segment. This field and `#mark` are set once `begin` has resolved. */
   #file!: OpenFile;
   #mark: SyncMark | undefined;
   readonly #groups: Group[] = [];
@@ -175,14 +175,15 @@ export class LogWriter {
     // `#nextSequence` also counts the records of later groups, which are not durable yet.
     this.#mark?.advance(this.#active.endSequence - 1);
     this.#groups.shift()?.resolve();
-    // Callers that were waiting may append again in this turn. Their records share the next group.
+    // Start the next group only at the end of this turn of the event loop. The callers whose appends have just resolved may append again, and their
+    // records then join that group.
     if (this.#groups.length > 0) this.#files.atEndOfTurn(() => this.#startGroup());
   }
 
   async #write(records: readonly LogRecord[], kind: LogFrameKind, bytesLength: number): Promise<void> {
     if (this.#mark === undefined) await this.begin();
     const { endOffset, firstFrame, endFrame, header, path } = this.#active;
-    // Writes and syncs of an open file succeed even if the file was deleted or replaced.
+    // Check that the segment is still in place, because writes and syncs of an open file succeed even if the file was deleted or replaced.
     const checked = this.#lock.checkIfDue(path, this.#file);
     if (checked !== undefined) await checked;
     // Each segment reserves space for the frame that marks its end. A frame that is larger than a segment makes its segment longer.
@@ -194,14 +195,15 @@ export class LogWriter {
   }
 
   /**
-   * Continues the log in the next segment. The new segment must exist before the current one is sealed, and the seal must be durable before
-   * the log continues.
+   * Continues the log in the next segment. The current segment ends with a `seal` frame, which says that the log continues. So the new segment must
+   * exist before the seal is written, and the seal must be durable before the new segment gets a frame.
    */
   async #startNextSegment(): Promise<void> {
     const { number } = this.#active;
     const next = await this.#preallocator.take(number + 1);
     try {
-      // The next segment may have been open for a long time. If its file is gone, a seal would make the whole log unreadable.
+      // The next segment may have been open for a long time. If its file is gone, the seal would point to a missing segment, and the whole log would
+      // be unreadable.
       await this.#lock.check(segmentPath(this.#directory, number + 1), next.file);
       await this.#writeFrame([], frameKinds.seal);
       await this.#file.close();

@@ -31,7 +31,7 @@ export async function makeSegment(
     }
   } catch (error) {
     await file.close().catch(() => {});
-    // The log needs the space if the disk is full.
+    // Delete the incomplete file. If the disk is full, the log needs that space.
     await files.remove(temporary).catch(() => {});
     throw error;
   }

@@ -88,7 +88,10 @@ function isExcluded(header: FrameHeader, selection: RecordSelection): boolean {
   return header.from === 0 || header.to < selection.rounds.from || header.from > selection.rounds.to;
 }
 
-/** Yields copies of the records. Otherwise, keeping one record would keep its whole block in memory. */
+/**
+ * Yields the selected records of a frame. Each is a copy, because a view would keep its whole block in memory for as long as the caller keeps the
+ * record.
+ */
 function* selectedOf(frame: Uint8Array, header: FrameHeader, selection: RecordSelection): Generator<Uint8Array> {
   const view = viewOf(frame);
   let start = frameHeaderBytes + header.count * tableEntryBytes;

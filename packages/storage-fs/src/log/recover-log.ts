@@ -29,22 +29,22 @@ export interface RecoveredLog extends Pick<ScannedLog, 'retainedFrom' | 'segment
   /** True if the directory has a backup that `paxakos restore --data` has placed. The first snapshot replaces it. */
   readonly hasBackup: boolean;
   /**
-   * The version of the directory: that of the newest snapshot's name, or else that of the first segment. `repair` writes it into the first
-   * segment.
+   * The format version of the directory. The file extension of the newest snapshot determines it, or else the header of the first segment. `repair`
+   * writes the version into that header.
    */
   readonly version: DirectoryVersion;
   readonly fence: Fence;
   /** True if the log ends with a `close` or `seal` frame, or has no frames. Unless more is appended, it needs no `close` frame. */
   readonly isClean: boolean;
-  /** The number of records that the sync mark states. */
+  /** The number N in the name of the file `synced-N` (see `SyncMark`): at least this many records were durable. */
   readonly markedRecords: number;
   /** Clears the remains of a crash, or creates the log if it is new. Resolves to the last segment, open for writing. */
   repair(): Promise<OpenFile>;
 }
 
 /**
- * Reads the log in a directory, and changes nothing. Rejects with a `StorageError` if a record not covered by the snapshot has damage that
- * a crash cannot explain. If only covered records are damaged, the log begins after them. With `skipsCovered`, most of them stay unchecked.
+ * Reads the log in a directory, and changes nothing. Rejects with a `StorageError` if a record not covered by the snapshot has damage that a crash
+ * cannot explain. If only covered records are damaged, the log begins after them. With `skipsCovered`, most covered records are not checked.
  */
 export async function recoverLog(
   files: FileSystem,
@@ -94,10 +94,14 @@ export async function recoverLog(
   return { ...log, snapshot, hasBackup, version, fence, repair };
 }
 
-/** Returns the version that the first segment durably has, or `undefined` if the segment must be written again. */
+/**
+ * Returns the directory version that is certainly durable in the header of segment 1, or `undefined` if that header must be written again. `isNeeded`
+ * is true if the log still needs the records of segment 1.
+ */
 function durableVersion(first: FirstSegment | undefined, isNeeded: boolean, hasSnapshot: boolean): number | undefined {
   if (!isNeeded) return first?.isStub ? first.version : undefined;
-  // Without a snapshot, version 8 may not be durable: a process may have died before syncing it. Snapshots are renamed only after that sync.
+  // Version 8 in the header may not be durable, because a process may have died before syncing it. A snapshot settles that doubt: snapshot files are
+  // renamed to version 8 only after that sync.
   return hasSnapshot || first?.version === 1 ? first?.version : undefined;
 }
 
@@ -168,7 +172,7 @@ async function writeAgain(file: OpenFile, { offset, bytesLength }: LastFrame): P
   }
 }
 
-/** Deletes files that a crash has left incomplete, and files that the newest snapshot has replaced, except for the fence. */
+/** Deletes files that a crash has left incomplete, and files that the newest snapshot has replaced, except for segment 1, which `Fence` manages. */
 async function removeLeftovers(
   files: FileSystem,
   directory: string,

@@ -28,7 +28,7 @@ export function countDropped(
   limits: RetentionLimits,
 ): number {
   const keptFrom = round - limits.entries + 1;
-  // The last segment is already sealed while the writer moves to the next one.
+  // Exclude the last segment explicitly. `isSealed` is not enough, because that segment is already sealed while the writer moves to the next one.
   const candidates = segments.slice(0, -1).filter((segment) => segment.isSealed && segment.endSequence <= position);
   let bytes = candidates.reduce((sum, segment) => sum + segment.endOffset, 0);
   let dropped = 0;

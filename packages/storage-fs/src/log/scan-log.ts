@@ -39,8 +39,8 @@ export interface ScannedLog {
  * Scans the segments in a directory. The node needs every record that the snapshot does not cover. Rejects with a `StorageError` if such a
  * record has damage that a crash cannot explain. If only covered records are damaged, the log begins after them.
  *
- * `numbers` are the numbers of the segments, in ascending order. `markedRecords` is the number in the sync mark. With `skipsCovered`,
- * most records that the snapshot covers stay unchecked.
+ * `numbers` are the numbers of the segments, in ascending order. `markedRecords` is the number of records that are known to have been durable (see
+ * `SyncMark`). With `skipsCovered`, most records that the snapshot covers stay unchecked.
  */
 export async function scanLog(
   files: FileSystem,
@@ -68,9 +68,9 @@ export async function scanLog(
 /**
  * Checks the segments of a log in ascending order. Call `scan` for each segment, `skip` for missing ones, and `checkEnd` last.
  *
- * Damage is harmless if it affects only records that the snapshot covers, but only a later segment can show that. So the scanner remembers the
- * first error instead of throwing it. If the log resumes in time, it forgets the error and the earlier segments. Otherwise, `checkEnd` throws
- * the error. `segments` is always a part of the log without gaps.
+ * Damage is harmless if it affects only records that the snapshot covers, but only a later segment can show that. So the scanner remembers the first
+ * error instead of throwing it. If intact frames resume before any needed record is lost, the scanner forgets the error and the earlier segments.
+ * Otherwise, `checkEnd` throws the error. `segments` is always a part of the log without gaps.
  */
 class LogScanner implements ScannedLog {
   readonly #files: FileSystem;
@@ -148,7 +148,8 @@ class LogScanner implements ScannedLog {
   #add(segment: Segment, { last, lostThrough, tornEnd }: ScannedSegment): void {
     const before = this.segments.at(-1);
     if (segment.firstFrame !== this.#end.frame) {
-      // The snapshot covers all the lost records. The segments that precede them are dropped too.
+      // The log resumes in this segment after a gap, and the snapshot covers all records in that gap. `segments` must have no gap, so drop the
+      // earlier segments.
       this.segments = [];
       this.#damage = undefined;
     } else if (this.#damage !== undefined) {

@@ -59,7 +59,8 @@ export async function scanSegment(
     const { header, offset } = later;
     const isLater = header.number >= segment.endFrame && header.sequence >= segment.endSequence && !segment.isSealed;
     if (!isLater || header.sequence > position) throw damageOf(segment, header);
-    // If the log already began at this frame when the snapshot was saved, no further records are lost.
+    // Record the loss, unless this is the frame that the log expects next. In that case, the log already began at this frame when the snapshot was
+    // saved, so no further records are lost.
     if (!isNext(header, segment)) lostThrough = header.to;
     segment.beginAt(offset, header);
   }

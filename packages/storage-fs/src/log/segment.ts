@@ -22,7 +22,7 @@ export interface SkippedFrames {
   /** The position after these frames. Its `highestRound` is only an upper bound. */
   readonly end: LogPosition;
   readonly endOffset: number;
-  /** The index of these frames, once a reader has needed them. */
+  /** The index of these frames. It is built when a reader first needs one of them. */
   index?: Promise<Segment> | undefined;
 }
 

@@ -53,7 +53,10 @@ async function frameAt(file: OpenFile, offset: number, seed: number): Promise<Fr
   return decodeFrameHeader(await readFully(file, offset, frameHeaderBytes), 0, seed);
 }
 
-/** Returns the first frame of the next segment. The log continues there only after the seal of this segment is durable. */
+/**
+ * Resolves to the header of the next segment's first frame, or to `undefined` if there is none. Such a frame proves that this segment is complete,
+ * because the writer moves on only after this segment's final `seal` frame is durable.
+ */
 async function firstFrameAfter(
   files: FileSystem,
   directory: string,

@@ -6,7 +6,9 @@ import { codeOf } from '../storage-errors.ts';
 
 const markName = /^synced-(\d{16})$/;
 
-/** The delay between a sync of the log and the update of the mark, in ms. Updating the mark with each sync would double the number of syncs. */
+/**
+ * The delay between a sync of the log and the rename of the mark file `synced-N`, in ms. A rename after each sync would double the number of syncs.
+ */
 const moveDelayMs = 1_000;
 
 /** Returns the number of records that the sync mark among these names states, or 0 if there is no mark. */
@@ -27,10 +29,10 @@ export class SyncMark {
   readonly #failures: BackgroundFailures;
   /** The number in the name of the file, or 0 if there is no file. */
   #named: number;
-  /** The number of the last complete move. This is lower than `#named` if the directory sync has failed. */
+  /** The number that is durably in the name of the file. It is lower than `#named` if the directory sync after a rename has failed. */
   #marked: number;
   #durable: number;
-  /** Defined from the moment at which a move is scheduled until that move has ended. */
+  /** Cancels the scheduled rename of the mark file. Defined from the moment at which a rename is scheduled until that rename has ended. */
   #cancel: (() => void) | undefined;
   #moving: Promise<void> = Promise.resolve();
   #isStopped = false;
@@ -43,23 +45,23 @@ export class SyncMark {
     this.#named = marked;
     this.#marked = marked;
     this.#durable = durable;
-    // With a delay, a node that keeps crashing soon after its start would never move the mark.
+    // Update an outdated mark at once. With the usual delay, a node that keeps crashing soon after its start would never update it.
     if (durable > marked) this.#schedule(0);
   }
 
-  /** Schedules a move in the background. The first `durable` records must be durable. */
+  /** Schedules a rename of the mark file to `synced-<durable>`. The first `durable` records must be durable. */
   advance(durable: number): void {
     this.#durable = durable;
     this.#schedule(moveDelayMs);
   }
 
-  /** Prevents all further moves. */
+  /** Prevents all further renames of the mark file. */
   stop(): void {
     this.#isStopped = true;
     this.#cancel?.();
   }
 
-  /** Waits for a move in progress. Then moves the mark a last time, unless `stop` was called before. */
+  /** Waits for a rename in progress. Then updates the mark file a last time, unless `stop` was called before. */
   async close(): Promise<void> {
     const wasStopped = this.#isStopped;
     this.stop();
@@ -76,7 +78,7 @@ export class SyncMark {
 
   async #moveInBackground(): Promise<void> {
     const to = this.#durable;
-    // Only the next append or `close` repeats a failed move, so that an idle log causes no work.
+    // A failed rename of the mark file is not retried on a timer, so that an idle log causes no work. The next append or `close` tries again.
     await this.#move(to).then(
       () => this.#failures.succeeded('record the length of the log'),
       (error: unknown) => this.#isStopped || this.#failures.failed('record the length of the log', error),
@@ -97,7 +99,7 @@ export class SyncMark {
     try {
       if (this.#named > 0) return await this.#files.rename(this.#pathOf(this.#named), this.#pathOf(to));
     } catch (error) {
-      // The mark was deleted, or an earlier rename took effect although it reported an error.
+      // ENOENT: the mark file was deleted, or an earlier rename took effect although it reported an error. Create a new file below.
       if (codeOf(error) !== 'ENOENT') throw error;
     }
     await (await this.#files.open(this.#pathOf(to), 'create')).close();

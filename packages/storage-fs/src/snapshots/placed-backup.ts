@@ -19,15 +19,18 @@ export interface PlacedFile {
   readonly header: Uint8Array;
 }
 
-/** The backup's bytes follow a snapshot header of version 2. Releases up to 0.3 do not support placed backups, and refuse that version. */
+/**
+ * The name and the header of the file into which `paxakos restore --data` writes a backup. The header is that of a snapshot of version 2. Releases up
+ * to 0.3 cannot start from such a backup, and refuse that version.
+ */
 export const placedBackup: PlacedFile = {
   name: snapshotNameOf(backupNumber, latestVersion),
   header: Uint8Array.of(...snapshotMagic, 2, 0, 0, 0),
 };
 
 /**
- * The stub of segment 1 (see `Fence`). Write it before the backup: releases up to 0.5 do not see the backup, and would otherwise found an empty
- * cluster.
+ * An empty first log file whose version makes older releases refuse the directory (see `Fence`). Write it before the backup: releases up to 0.5 do
+ * not see the backup, and would otherwise found an empty cluster.
  */
 export const placedFence: PlacedFile = {
   name: basename(segmentPath('', 1)),
@@ -36,7 +39,7 @@ export const placedFence: PlacedFile = {
 
 const chunkBytes = 1_048_576;
 
-/** Yields the bytes of the backup, which has its own checksums. */
+/** Yields the bytes of the backup without verifying them, because a backup contains its own checksums. */
 export async function* readPlacedBackup(
   files: FileSystem,
   directory: string,

@@ -46,7 +46,7 @@ export async function writeSnapshot(
     await file.sync();
   } catch (error) {
     await file.close().catch(() => {});
-    // The log needs the space if the disk is full.
+    // Delete the incomplete file. If the disk is full, the log needs that space.
     await files.remove(temporary).catch(() => {});
     throw error;
   }
@@ -76,7 +76,8 @@ async function writeBlocks(file: OpenFile, seed: number, data: AsyncIterable<Uin
     if (upTo >= synced + blocksPerSync) await file.sync().then(() => (synced = upTo));
     writing = undefined;
   };
-  // Only one write is in flight. A busy event loop notices its end late, so further blocks are collected for the next write in the meantime.
+  // Only one write is in flight. A busy event loop notices late that a write has finished, so the blocks that arrive in the meantime are collected
+  // into one larger write.
   const flush = async (): Promise<void> => {
     await writing;
     writing = write(full, index);

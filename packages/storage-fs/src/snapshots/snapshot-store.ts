@@ -68,15 +68,19 @@ export class SnapshotStore {
     if (previous !== undefined) await this.#removeIfUnread(previous.number);
   }
 
-  /** Deletes a placed backup. After a crash during `rename`, it may have either name. */
+  /**
+   * Deletes the backup that `paxakos restore --data` has put here. Tries the extensions of both versions, because a crash during `rename` can leave
+   * either.
+   */
   async removeBackup(): Promise<void> {
     for (const version of [1, 8] as const)
       await this.#naming.run(() => removeIfThere(this.#files, snapshotPath(this.#directory, backupNumber, version)));
   }
 
   /**
-   * Renames all snapshots to the extension of this version. The order ensures that after a crash, a release that knows only version 1 sees
-   * either the newest snapshot or none. If it saw only an older snapshot, it would resume from an outdated state.
+   * Renames all snapshots to the extension of this version. A downgrade renames the newest snapshot first, and an upgrade renames it last. So after a
+   * crash, a release that knows only version 1 sees either the newest snapshot or none. If it saw only an older snapshot, it would resume from an
+   * outdated state.
    */
   rename(version: DirectoryVersion): Promise<void> {
     return this.#naming.run(async () => {
