@@ -23,7 +23,8 @@ export function attempt<Connection extends { close(): Promise<void> }>(
   signal: AbortSignal,
   work: (options: Pick<NodeConnectionOptions, 'tls'>) => Promise<Connection>,
 ): Promise<Connection> {
-  // Without the `tls` option, the client still begins TLS if the server offers it. Node.js then checks the certificate against this field.
+  // Sets the host name on a plain socket. Even without the `tls` option, the NATS client begins TLS if the server offers it, and Node.js then checks
+  // the server's certificate against the socket's `_host`.
   const name = (socket: Socket): unknown => Object.assign(socket, { _host: names[0] });
   const connect = async (current: () => AbortSignal | undefined): Promise<Connection> => {
     if (!tls) return work({});

@@ -44,7 +44,7 @@ export async function connectToServer(
     try {
       const connection = await connectToAny(client, limit.leftMs, signal);
       guardReconnections(connection, client, signal, (cause, server) => {
-        // The connection itself reports refused credentials.
+        // Skip a refused login, which `ConnectionMonitor` reports from the status events of the connection.
         const reason = isRefusedLogin(cause)
           ? undefined
           : (finalReason(cause, client, server) ?? certificateReason(cause, server));

@@ -10,11 +10,11 @@ interface Permission {
 
 interface BusStatus {
   readonly type: string;
-  /** Set by `@nats-io/transport-node`. */
+  /** The error, if `type` is `error`. Only the client `@nats-io/transport-node` sets this field. */
   readonly error?: Error & Permission;
   /** The host and port of the server, if `type` is `disconnect`. */
   readonly server?: unknown;
-  /** Set only by the older client, `nats`: the code of an error, or that server. */
+  /** Set only by the older client, `nats`: the code of an error, or the host and port of the server if `type` is `disconnect`. */
   readonly data?: unknown;
   /** Set only by the older client, `nats`: the operation that the server refused. */
   readonly permissionContext?: Permission;

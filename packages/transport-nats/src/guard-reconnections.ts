@@ -18,11 +18,13 @@ export function guardReconnections(
   const { protocol } = connection as NatsConnectionImpl;
   const dial = protocol.dial.bind(protocol);
   let lastName = isIP(protocol.server.hostname) === 0 ? protocol.server.hostname : undefined;
-  // `target` has the IP address, and `protocol.server` has the name that was resolved to it.
+  // The client calls `dial` for each attempt to reconnect. `target` has the IP address, and `protocol.server` has the host name that was resolved to
+  // it.
   protocol.dial = async (target) => {
     const { hostname, gossiped, listen } = protocol.server;
     const isName = isIP(hostname) === 0;
-    // Servers announce each other by IP address, but their certificates usually contain the name of the whole cluster.
+    // Servers announce each other by IP address, but their certificates usually contain the name of the whole cluster. So for an announced server,
+    // also accept the host name of the last connection.
     const names = gossiped && !isName && lastName !== undefined ? [lastName, hostname] : [hostname];
     target.tlsName = serverNameOf(names[0] as string) ?? '';
     try {

@@ -1,9 +1,9 @@
 import type { NatsConnection, NatsConnectionImpl } from '@nats-io/transport-node';
 
 /**
- * Keeps the client reconnecting if the wall clock steps back (H95). The client records each attempt with `Date.now()`, and makes no
- * further attempt until the clock has passed that time. It asks for the delay before each of these checks, so a record that lies in the
- * future can be corrected then. The delay itself uses a monotonic timer.
+ * Keeps the client reconnecting if the wall clock steps back (H95). The client records each attempt with `Date.now()`, and makes no further attempt
+ * until the clock has passed that time. Before each such check, the client calls `reconnectDelayHandler`. This function wraps that handler, and
+ * resets each recorded time that lies in the future. The delay itself uses a monotonic timer.
  */
 export function ignoreClockSteps(connection: NatsConnection): void {
   const { options, servers } = (connection as NatsConnectionImpl).protocol;

@@ -41,7 +41,10 @@ export function natsTransport(options: NatsTransportOptions = {}): NatsTransport
 /** The oldest supported server version. */
 const serverVersionMin = [2, 2] as const;
 
-/** The delay before retrying a refused subscription that is needed only for groups, in milliseconds. */
+/**
+ * The delay before retrying a refused subscription to a group or control subject, in milliseconds. These subjects only serve to send one frame to
+ * several nodes at once, so the transport works without them.
+ */
 const groupsRetryMs = 60_000;
 
 class Nats implements NatsTransport {

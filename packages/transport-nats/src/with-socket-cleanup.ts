@@ -29,7 +29,8 @@ export async function withSocketCleanup<Connection extends { close(): Promise<vo
     if (owner.getStore() !== true) return;
     const { socket } = message as { readonly socket: Socket };
     onSocket?.(socket);
-    // Node.js announces the socket before it starts connecting, so destroying it has to wait a moment.
+    // Node.js publishes a socket on the diagnostics channel before the socket starts connecting. If the attempt is already aborted, destroy the
+    // socket a moment later, once it has started.
     if (end.signal.aborted) setImmediate(() => socket.destroy());
     else end.signal.addEventListener('abort', () => socket.destroy());
   };
