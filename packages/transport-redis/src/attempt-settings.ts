@@ -21,7 +21,8 @@ export class AttemptSettings {
     this.#options = options;
     this.#given = { tls, family };
     if (!options.sentinels) return;
-    // The library passes the address of the primary through `natMap` right before it connects there.
+    // With sentinels, the host is not known in advance. ioredis passes the address of the primary through `natMap` right before it connects there, so
+    // that hook sets the TLS server name.
     options.natMap = (key) => {
       const mapped = (typeof natMap === 'function' ? natMap(key) : natMap?.[key]) ?? null;
       this.#name(mapped?.host ?? key.slice(0, key.lastIndexOf(':')));
@@ -45,8 +46,8 @@ export class AttemptSettings {
   learn(error: unknown): boolean {
     if (!(error instanceof Error)) return false;
     const options = this.#options;
-    // Node.js waits only 250 ms for each IP address of a name, except the last. If one timed out, set its family: Node.js then tries a single
-    // address for the whole timeout.
+    // Node.js waits only 250 ms for each IP address of a name, except the last. If an address timed out, restrict the next attempt to that address's
+    // family (IPv4 or IPv6). Node.js then tries a single address for the whole timeout.
     const attempts: readonly { code?: string; address?: string }[] =
       error instanceof AggregateError ? error.errors : [];
     const abandoned = attempts.find(({ code }) => code === 'ETIMEDOUT')?.address;

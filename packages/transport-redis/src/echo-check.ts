@@ -8,8 +8,8 @@ const checksWithoutEchoMax = 3;
  * Detects that the messages of a node no longer reach its own subscriber, for example because its two connections lead to different
  * servers (H93).
  *
- * The check uses order instead of time, because an echo may wait behind many frames. If the server has acknowledged an echo, it delivers
- * the echo before it answers a later command of the subscriber.
+ * The node regularly publishes an echo message to itself. The check uses order instead of a timeout, because an echo may wait behind many frames. If
+ * the server has acknowledged an echo, it delivers the echo before it answers a later command of the subscriber.
  */
 export class EchoCheck {
   readonly #onLost: () => void;

@@ -30,8 +30,8 @@ export interface FlowControlParts {
 }
 
 /**
- * The state of one receiver. The byte counters say how much was published for it (`sent`), is covered by a mark (`marked`), and is acknowledged
- * (`read`).
+ * The state of one receiver. `sent` counts the bytes that were published for it. `marked` is the count in the last `mark` message to the receiver,
+ * and `read` is the highest count that the receiver has confirmed.
  */
 interface Peer {
   readonly id: NodeId;
@@ -78,12 +78,12 @@ export class FlowControl {
     else this.#onRead(this.#peers.get(id), Number(bytes));
   }
 
-  /** Sends a new mark to each slow peer, because the previous mark or its answer may have been lost. */
+  /** Asks each peer with waiting frames again how much it has read, because the previous `mark` message or its answer may have been lost. */
   repeatMarks(): void {
     for (const peer of this.#slow) this.#mark(peer);
   }
 
-  /** Drops and reports all waiting frames, and forgets all positions. Called when the connection is lost. */
+  /** Drops and reports all waiting frames, and forgets the byte counts of all receivers. Called when the connection is lost. */
   clear(reason: string): void {
     for (const peer of this.#peers.values()) this.#forget(peer, reason);
   }
@@ -115,7 +115,7 @@ export class FlowControl {
   #mark(peer: Peer): void {
     const { sent } = peer;
     peer.marked = sent;
-    // The server buffers nothing for a node that is not subscribed.
+    // If the mark reaches no subscriber, count all bytes as read: the server buffers nothing for a node that is not subscribed.
     this.#sendControl(peer.id, `mark ${sent}`, (subscribers) => subscribers === 0 && this.#onRead(peer, sent));
   }
 
@@ -125,7 +125,7 @@ export class FlowControl {
   }
 
   #onRead(peer: Peer | undefined, bytes: number): void {
-    // Ignore a position beyond `sent`: it answers a mark from before a restart or a reconnection.
+    // Ignore a byte count above `sent`: it answers a `mark` message from before a restart or a reconnection, which reset the counters.
     if (peer === undefined || bytes > peer.sent) return;
     peer.read = Math.max(peer.read, bytes);
     while (isWindowOpen(peer)) {

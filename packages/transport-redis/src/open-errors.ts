@@ -101,7 +101,7 @@ function certificateError(error: unknown, { server, certificates }: OpenErrorCon
   if (!certificates || !certificateErrors.test(errorTextOf(error))) return undefined;
   const problem = new CertificateCheck(certificates).problem();
   if (problem === undefined) return undefined;
-  // Keep only the code. OpenSSL's message contains a memory address, which would make each attempt look like a new problem.
+  // Show only the error's code. OpenSSL's message contains a memory address, which would make each attempt look like a new problem.
   const [code] = errorTextOf(error).split(':', 1);
   const message = `no TLS connection to the Redis server at ${server}: ${problem} (${code})`;
   return new TransportError(message, { cause: new Error(errorTextOf(error)) });

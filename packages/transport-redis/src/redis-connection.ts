@@ -53,7 +53,7 @@ export class RedisConnection {
   #wasReady = false;
   /** The number of losses and failed attempts since the connection was last usable. */
   #losses = 0;
-  /** Cancels the start of the next attempt, or the time limit of the credentials. */
+  /** Cancels the current timer: either the delay before the next attempt, or the time limit for reading the credentials. */
   #cancelTimer: (() => void) | undefined;
   #heardBytes = 0;
   #silentProbes = 0;
@@ -130,8 +130,8 @@ export class RedisConnection {
   }
 
   /**
-   * ioredis 5 does not negotiate a protocol, and emits `ready` before the server has answered the login. So wait for the answer to one more
-   * command.
+   * Calls `#onReady` once the server has answered the login. ioredis 5 does not negotiate a protocol, and emits `ready` before that answer. With that
+   * version, this method therefore waits for the answer to one more command.
    */
   #awaitLogin(): void {
     const { redis } = this;
@@ -180,7 +180,10 @@ export class RedisConnection {
     this.followRedirect(error);
   }
 
-  /** The timeout includes the DNS lookup. With a fixed timeout, a slow resolver would make every attempt fail. */
+  /**
+   * Doubles the timeout for connecting, up to `connectMsMax`. The timeout includes the DNS lookup, so with a fixed one, a slow resolver would make
+   * every attempt fail.
+   */
   #extendConnectTimeout(): void {
     const { options } = this.redis;
     options.connectTimeout = Math.min((options.connectTimeout ?? connectMsMin) * 2, connectMsMax);
@@ -227,8 +230,8 @@ export class RedisConnection {
   }
 
   /**
-   * Counts unanswered probes instead of seconds. A process that was blocked for a long time has not read the answers yet, so the
-   * elapsed time does not show that the server is silent.
+   * Probes the server, and reconnects if it has been silent for too long. Counts unanswered probes instead of seconds. A process that was blocked for
+   * a long time has not read the answers yet, so the elapsed time does not show that the server is silent.
    */
   #onProbeTimer(): void {
     const { redis } = this;

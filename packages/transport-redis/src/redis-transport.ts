@@ -41,7 +41,8 @@ export function redisTransport(options: RedisTransportOptions = {}): RedisTransp
 
 /**
  * Uses two connections: a `Subscriber`, which is opened first, and a `Publisher`, which sends through `FlowControl`. The transport counts as
- * connected only while both are usable. If its own echoes stop arriving, it reconnects both. An instance can be opened only once.
+ * connected only while both are usable. It regularly publishes a message to itself, and reconnects both if these messages stop arriving. An instance
+ * can be opened only once.
  */
 export class OverRedis implements RedisTransport {
   readonly frameBytesMax: number;
@@ -137,7 +138,8 @@ export class OverRedis implements RedisTransport {
         this.#onChange();
       },
       onError: (error: unknown, at?: Endpoint, tls?: TlsCertificates) => {
-        // Ignore a redirect once an error has named another server. Otherwise, the redirect would hide that server's error.
+        // Ignore a `MOVED` redirect if an earlier error came from another server than the first one. The message would otherwise show the redirect
+        // instead of that server's error.
         if (error instanceof Error && error.message.startsWith('MOVED ') && context.server !== server) return;
         if (at !== undefined)
           context.server = `${textOf(at)}${selector?.isFollowed(at) ? ', to which the cluster redirects,' : ''}`;
