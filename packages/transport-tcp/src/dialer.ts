@@ -56,13 +56,16 @@ export class Dialer {
   readonly #endpoint: Endpoint;
   readonly #context: TcpContext;
   readonly #lookup: LookupFunction;
-  /** The frames that wait for the end of the greeting. */
+  /** The frames that wait until a connection has completed its greeting (the handshake). */
   readonly #queue = new FrameQueue();
   #connection: TcpConnection | undefined;
   #isUp = false;
   /** True from a failed attempt until the peer shows that it is running. */
   #isDown = false;
-  /** The wrong setting that `watchSilence` suspected after the last failure. It is reported only if the next failure has the same suspicion. */
+  /**
+   * The text of the wrong setting that `watchSilence` suspected after the last failed attempt. It is reported only if the next attempt leads to the
+   * same suspicion.
+   */
   #suspicion: string | undefined;
   /**
    * Evidence that the peer is running: its connection to this node, and the start time of the first attempt that failed while that connection
@@ -77,7 +80,7 @@ export class Dialer {
   #isClosed = false;
   #retryMs = retryMsMin;
   #retry: NodeJS.Timeout | undefined;
-  /** The number of ticks since a frame was last sent or received. */
+  /** The number of ticks of the transport's timer since a frame was last sent or received. The transport closes a dialer that stays idle. */
   idleTicks = 0;
 
   constructor(peer: DialedPeer, address: string, endpoint: Endpoint, context: TcpContext) {
@@ -135,7 +138,8 @@ export class Dialer {
     connection.socket.once('connect', () => {
       this.#ungreeted += 1;
     });
-    // Some host names resolve to a different IP address each time. So the attempt after a cancelled one is not watched, and gets its full timeout.
+    // Cancel the attempt if the host name gets other IP addresses meanwhile, but never twice in a row. Some names resolve to a different address each
+    // time, so no attempt would ever get its full timeout.
     if (!this.#hasMoved) watchName(connection.socket, this.#lookup, () => this.#moved(connection));
     this.#hasMoved = false;
     const suspicionOf = watchSilence(connection, this.#context.credentials !== undefined);
@@ -153,7 +157,8 @@ export class Dialer {
     const target = { ...endpoint, ...families, lookup };
     if (credentials === undefined) return connect(target);
     const servername = 'host' in endpoint ? serverNameOf(endpoint.host) : undefined;
-    // The greeting checks the certificate against the id of the node, which need not be its host name.
+    // Turn off the host name check of Node.js. The greeting checks the certificate against the id of the node instead, which need not be its host
+    // name.
     return connectTls({
       ...target,
       ...credentials.current,
@@ -204,7 +209,7 @@ export class Dialer {
     if (this.#attemptMs >= this.#context.options.silenceMs) this.#attemptMs = attemptMsMin;
     const isConfirmed = suspicion !== undefined && suspicion === this.#suspicion && failure.isRefusal !== true;
     this.#suspicion = suspicion;
-    // A peer that refuses the certificate of this node does not say why.
+    // A peer that refuses the certificate of this node does not say why, so look for a problem in this node's own certificates.
     const own = hasConnected ? this.#context.credentials?.problem() : undefined;
     const cause = own ?? (isConfirmed ? suspicion : undefined);
     // Report nothing if the peer is connected at another address: this dialer then has the old address of a peer that has moved.

@@ -3,7 +3,10 @@ import { lengthBytes } from './frame-splitter.ts';
 /** The estimated memory that a waiting frame takes in addition to its bytes. */
 const overheadBytes = 128;
 
-/** A frame of this size or more is written from its own memory. Smaller frames are copied together, because each buffer costs more. */
+/**
+ * A frame of this size or more is written from its own memory. Smaller frames are copied together, because passing one more buffer to the socket
+ * costs more than the copy.
+ */
 const copiedBytesMax = 16_384;
 
 /** The frames that wait for a connection. */

@@ -46,7 +46,7 @@ export class FrameSplitter {
   /** Consumes bytes of the current frame's body, and returns the position in `chunk` after them. */
   #takeBody(chunk: Uint8Array, at: number): number {
     const count = Math.min(this.#length - this.#filled, chunk.length - at);
-    // A plain view, because `slice` of a Buffer does not copy.
+    // Create a plain `Uint8Array` view, and not a Buffer. A receiver may call `slice` to copy the frame, and `slice` of a Buffer does not copy.
     const part = new Uint8Array(chunk.buffer, chunk.byteOffset + at, count);
     if (count < this.#length) {
       this.#partial ??= new Uint8Array(this.#length);

@@ -46,8 +46,8 @@ export async function cannotListen(endpoint: Endpoint, cause: unknown): Promise<
 }
 
 /**
- * After a plain `lstatSync` of a socket, Node.js stops following links in its imports. Under pnpm, the next lazy import would load a second
- * copy of a package. `bigint` avoids that.
+ * Returns true if the file at `path` is a Unix socket. The option `bigint` avoids a bug: after a plain `lstatSync` of a socket, Node.js stops
+ * following symbolic links in its imports. Under pnpm, the next lazy import would then load a second copy of a package.
  */
 function isSocket(path: string): boolean {
   try {
@@ -57,7 +57,10 @@ function isSocket(path: string): boolean {
   }
 }
 
-/** Uses `unlinkSync`, because `rmSync` would call a plain `lstatSync` (see `isSocket`). */
+/**
+ * Deletes a socket file, if it exists. Uses `unlinkSync`, because `rmSync` would call a plain `lstatSync`, which breaks later imports (see
+ * `isSocket`).
+ */
 function removeSocket(path: string): void {
   try {
     unlinkSync(path);

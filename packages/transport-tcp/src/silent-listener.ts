@@ -4,7 +4,10 @@ import type { TcpConnection } from './tcp-connection.ts';
 /** How long to wait for the listener's greeting before sending a probe, and then for the listener to close the connection, in milliseconds. */
 const probeTimeoutMs = 500;
 
-/** A node reads these bytes as two empty frames, and skips them. A TLS or HTTP server reads them as a malformed request. */
+/**
+ * The probe for a listener that does not greet. A paxakos node reads these bytes as two empty frames, and skips them. A TLS or HTTP server reads them
+ * as a malformed request.
+ */
 const probe = new Uint8Array(8);
 
 /**
@@ -25,7 +28,8 @@ export function watchSilence(connection: TcpConnection, isTls: boolean): () => s
     socket.write(probe);
     expectEnd();
   };
-  // In TLS 1.3, the handshake of the caller succeeds before the listener has checked its certificate.
+  // In TLS 1.3, the caller's handshake succeeds before the listener has checked the caller's certificate. So a listener that closes the connection
+  // right afterwards has probably refused that certificate.
   if (isTls) socket.once('secureConnect', expectEnd);
   else
     socket.once('connect', () => {

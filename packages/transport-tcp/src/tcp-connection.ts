@@ -18,7 +18,7 @@ export const ticksPerSilence = 5;
 /** The time that `end` waits for the other side, in milliseconds. */
 const lingerMs = 250;
 
-/** The default of `silenceMs`. A peer of version 1 does not say which value it has. */
+/** The default of `silenceMs`. It is also assumed for a peer of greeting version 1, which does not send its own value. */
 export const silenceMsDefault = 5_000;
 
 /** The shortest keep-alive interval that a peer can ask for, in milliseconds. */

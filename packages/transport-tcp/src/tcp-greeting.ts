@@ -60,7 +60,10 @@ export interface GreetingAnswers {
  */
 export class TcpGreeting {
   readonly #identity: GreetingIdentity;
-  /** The key exactly as it was given, for version 1, and the key without surrounding white space and quotes, for later versions. */
+  /**
+   * Two spellings of the shared key. Version 1 of the greeting uses the key exactly as it was given. Later versions use it without surrounding white
+   * space and quotes.
+   */
   readonly #keys: readonly [given: string, clean: string];
 
   constructor(identity: GreetingIdentity) {

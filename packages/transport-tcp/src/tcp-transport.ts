@@ -109,10 +109,11 @@ class Tcp implements TcpTransport {
     const used = this.#options.addressOf(node);
     if (used === undefined && this.#listed !== undefined) throw unlistedNode(node.id, this.#listed);
     const endpoint = checkedEndpoint(`address of ${showText(node.id)}`, used);
-    // Also check the node's own address: a peer whose bus address does not list this node connects there.
+    // The bus address of this process lists the nodes, but that of a peer may omit `node`. Such a peer connects to `node.address`, so check that
+    // address too.
     if (this.#listed !== undefined && node.address !== undefined)
       return endpointText(checkedEndpoint(`address of ${showText(node.id)}`, node.address));
-    // If `addressOf` does not simply return the address, the address may have any form.
+    // Normalise `node.address` only if the transport connects to it directly. A custom `addressOf` may give it any form, so it then stays unchanged.
     return used === node.address ? endpointText(endpoint) : node.address;
   }
 
@@ -122,7 +123,7 @@ class Tcp implements TcpTransport {
       const address = this.#addressOf(node);
       return address === undefined ? [] : { id: node.id, address };
     });
-    // Also include the nodes' own addresses: a peer whose bus address does not list a node connects there.
+    // If the bus address lists the nodes, also return each node's own `address`. A peer whose list omits a node connects to that address.
     return this.#listed === undefined ? called : [...called, ...nodes];
   }
 
@@ -228,8 +229,8 @@ class Tcp implements TcpTransport {
 
   #onCaller(id: NodeId): void {
     const dialers = this.#dialers.get(id) ?? [];
-    // An incoming connection clears an earlier refusal. It does not prove that this node can reach the peer, so report nothing while all dialers
-    // are down.
+    // The peer has connected to this node, so report `reconnected`, which clears an earlier refusal. Skip the report while all dialers of the peer
+    // are down: an incoming connection does not prove that this node can reach the peer.
     if (dialers.length === 0 || dialers.some(({ isUp }) => isUp)) this.#trouble.reconnected(id);
     for (const dialer of dialers) dialer.wake();
   }
@@ -262,7 +263,10 @@ class Tcp implements TcpTransport {
     this.#reportCertificates(context);
   }
 
-  /** Open connections survive the expiry of a certificate, so without this report the node would fail only at its next connection. */
+  /**
+   * Reports a new problem with this node's certificates, such as their expiry. Open connections survive an expiry, so without this report the problem
+   * would show only at the next connection.
+   */
   #reportCertificates({ credentials }: TcpContext): void {
     const reason = credentials?.problem();
     if (reason !== undefined && reason !== this.#certificateProblem)

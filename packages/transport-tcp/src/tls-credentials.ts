@@ -48,7 +48,7 @@ export class TlsCredentials {
     if (!texts.every((text) => String(text).includes('-----BEGIN ')))
       throw new Error('ca, cert or key is not PEM text');
     if (this.current.ca !== undefined) {
-      // OpenSSL silently ignores a certificate that is cut off.
+      // Reject a half-written file here, because OpenSSL silently ignores a certificate that is cut off.
       for (const text of [ca, cert]) checkWhole(String(text));
       // A half-written file can end after a complete certificate, and look valid. So a CA is removed only if two reads in a row return the same text.
       if (!isSteady && !String(ca).includes(String(this.current.ca).trim())) return false;
