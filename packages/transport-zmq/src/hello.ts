@@ -19,7 +19,9 @@ export interface Hello {
   readonly to: NodeId;
   /** The endpoint at which the sender listens. */
   readonly endpoint: string;
-  /** Set if the receiver has dialled the sender's endpoint, but expected another node there: the id of that node. Otherwise empty. */
+  /**
+   * Usually empty. If the receiver of this hello has connected to the sender's endpoint but expected another node there, this is the id of that node.
+   */
   readonly mistakenFor: NodeId;
 }
 

@@ -11,15 +11,19 @@ import { readEvents } from './read-events.ts';
 import type { SenderCheck } from './sender-check.ts';
 
 /**
- * ZeroMQ must never stop reading from a connection, so its own queue has no limit. If a connection that it has stopped reading from is
- * reset, ZeroMQ aborts the process at the next probe among the unread bytes (libzmq issue 4364, H96). The inbox limits the backlog instead.
+ * 0 means that ZeroMQ's own receive queue has no limit, so ZeroMQ never stops reading from a connection. If it did stop and the connection were
+ * reset, ZeroMQ would abort the process at the next heartbeat probe among the unread bytes (libzmq issue 4364, H96). `Inbox` limits the backlog
+ * instead.
  */
 const receiveHighWaterMark = 0;
 
 /** The maximum number of messages that move into the inbox between two deliveries. */
 const readsAtOnceMax = 4_096;
 
-/** The limits for one turn of the event loop. Even a few frames can take a long time if each is expensive to handle. */
+/**
+ * Delivery yields to the event loop after this many frames, or after `turnMsMax` ms. Even a few frames can take a long time if each is expensive to
+ * handle.
+ */
 const framesPerTurnMax = 1_000;
 const turnMsMax = 4;
 const messagesAtOnceMax = 32;
@@ -134,7 +138,7 @@ export class ListeningSocket {
 
   #onEvent(event: Event): void {
     if (event.type === 'accept' && !this.#isClosed) this.onAccept?.();
-    // A port scan, or a peer that stops, also breaks off a handshake.
+    // Do not report a broken handshake as a wrong setting: a port scan, or a peer that stops, causes one too.
     if (event.type === 'handshake:error:other')
       this.#trouble.dropped(undefined, 1, 'a connection ended during its handshake');
     if (event.type !== 'handshake:error:auth' && event.type !== 'handshake:error:protocol') return;

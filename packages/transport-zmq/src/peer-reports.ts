@@ -6,8 +6,8 @@ import type { Hello } from './hello.ts';
 /** The maximum number of peers whose hellos are remembered, because a stranger can invent ids. */
 const peersMax = 256;
 /**
- * The interval at which the refusals of connected peers are reported again, in milliseconds. `TroubleReporter` clears a refusal that does not
- * recur.
+ * The interval at which the wrong settings of connected peers are reported again, in milliseconds. `TroubleReporter` considers such a problem solved
+ * if the report does not recur.
  */
 const renewMs = 5_000;
 /**
@@ -41,7 +41,7 @@ interface PeerProblems {
   occupant?: MixUp;
   /** The node that the peer expects at the endpoint of this node. */
   expects?: MixUp;
-  /** Where the peer listens, if its hello has arrived while this node could not reach it. */
+  /** The endpoint that the peer named in its last hello, and when that hello arrived. Set only if this node could not reach the peer at that time. */
   unreached?: { readonly endpoint: string; readonly at: number } | undefined;
 }
 
@@ -58,7 +58,9 @@ export class PeerReports {
     this.#parts = parts;
   }
 
-  /** Returns the other node that a peer expects at the endpoint of this node, or an empty text. */
+  /**
+   * If `peer` has recently connected to this node but expected another node here, returns the id of that node. Otherwise, returns an empty string.
+   */
   mistakenBy(peer: NodeId): NodeId {
     return recent(this.#problems.get(peer)?.expects) ?? '';
   }
@@ -134,7 +136,8 @@ export class PeerReports {
     for (const [peer, { occupant }] of this.#problems) {
       if (!this.#parts.isUp(peer)) continue;
       this.#report(peer);
-      // Send another hello. If the wrong node still listens at that address, its reply renews the record.
+      // Another node was found at this peer's address. Send another hello: if that node still listens there, its reply keeps `occupant` from
+      // expiring.
       if (recent(occupant) !== undefined) this.#parts.greetAgain(peer);
     }
   }

@@ -54,7 +54,10 @@ export function zmqTransport(options: ZmqTransportOptions = {}): ZmqTransport {
   return new Zmq(resolveOptions(options), undefined);
 }
 
-/** Creates a transport whose `addressOf` reads a list, and falls back to the address of a node. */
+/**
+ * Creates a transport for a bus address that lists the nodes. `listed` has their ids. `options.addressOf` looks a node up in that list, and falls
+ * back to the node's own `address`.
+ */
 export function listedZmqTransport(options: ZmqTransportOptions, listed: readonly NodeId[]): ZmqTransport {
   return new Zmq(resolveOptions(options), listed);
 }
@@ -62,7 +65,10 @@ export function listedZmqTransport(options: ZmqTransportOptions, listed: readonl
 /** The largest `heartbeatTimeToLive` that the ZeroMQ protocol allows, in ms. */
 const heartbeatTimeToLiveMax = 6_553_599;
 
-/** The minimum time between two calls of `retryNow` for all connections, in ms. Anyone who can connect to this node can trigger them. */
+/**
+ * The minimum time between two calls of `retryNow` for all connections, in ms. Each incoming connection triggers these calls, so anyone who can
+ * connect could otherwise cause a flood of attempts.
+ */
 const earlyRetryMs = 100;
 
 /** The maximum number of connections to peers that are down. Each of them keeps trying, and clients that have left never return. */
@@ -106,16 +112,17 @@ class Zmq implements ZmqTransport {
   checkedAddress(node: NodeInfo): string | undefined {
     const used = this.#options.addressOf(node);
     const endpoint = checkedEndpoint(`address of ${showText(node.id)}`, used);
-    // Also check the node's own `address`, because a peer whose list lacks the node dials that address.
+    // The bus address of this process lists the nodes, but that of a peer may omit `node`. Such a peer connects to `node.address`, so check that
+    // address too.
     if (this.#listed !== undefined && node.address !== undefined)
       return checkedEndpoint(`address of ${showText(node.id)}`, node.address);
-    // If `addressOf` does not simply return the address, the address may have any form.
+    // Normalise `node.address` only if the transport connects to it directly. A custom `addressOf` may give it any form, so it then stays unchanged.
     return used === node.address ? endpoint : node.address;
   }
 
   addressesOf(nodes: readonly NodeInfo[]): readonly NodeInfo[] {
     const all = nodes.concat(this.#listed?.map((id) => ({ id })) ?? []);
-    // With a list, also return the nodes' own addresses, because a peer whose list lacks a node dials that address.
+    // If the bus address lists the nodes, also return each node's own `address`. A peer whose list omits a node connects to that address.
     const found = this.#listed === undefined ? [] : [...nodes];
     for (const node of all) {
       const address = this.#addressOf(node);
@@ -164,7 +171,8 @@ class Zmq implements ZmqTransport {
     const options: SocketOptions<Pull> = {
       ...this.#common(),
       ipv6: bind.includes('['),
-      // A part contains one frame, several frames, or their lengths. Encryption adds 33 bytes.
+      // The limit applies to each part of a ZeroMQ message. A part contains one frame, a batch of frames, or the lengths of a batch. Encryption adds
+      // 33 bytes.
       maxMessageSize: Math.max(frameBytesMax, batchBytesMax, 4 * batchFramesMax) + 64,
     };
     if (curve !== undefined) {
