@@ -17,15 +17,18 @@ export interface AddressRules {
 
 /** The parts that every address has. */
 export interface BusAddress {
-  /** One of the schemes of the rules. */
+  /** The scheme of the address, in lower case. It is one of `AddressRules.schemes`. */
   readonly scheme: string;
-  /** The cleaned value of each parameter, under the name that the rules give it. */
+  /** The value of each parameter, without surrounding white space and quotes. The keys are spelled as in `AddressRules.parameters`. */
   readonly parameters: Readonly<Partial<Record<string, string>>>;
 }
 
 /** The address of a broker: `scheme://user:password@host:port,host:port/path?parameters`. */
 export interface ServerAddress extends BusAddress {
-  /** The decoded text before and after the first colon of the login. Pass a secret to `secretSpellings`. */
+  /**
+   * `user` and `password` are the percent-decoded text before and after the first colon of the login. They may contain stray white space or quotes,
+   * so pass them to `secretSpellings`.
+   */
   readonly user: string | undefined;
   readonly password: string | undefined;
   readonly servers: readonly { readonly host: string; readonly port: number }[];
@@ -142,12 +145,15 @@ function entriesOf(list: string): readonly string[] {
   return list.replace(/,\s*$/, '').split(',');
 }
 
-/** Lists of servers often repeat the scheme: `nats://a:4222,nats://b:4222`. */
+/** Removes the scheme after each comma, because lists of servers often repeat it: `nats://a:4222,nats://b:4222`. */
 function withoutRepeatedScheme(list: string, scheme: string): string {
   return list.replace(new RegExp(`,\\s*${scheme.replace(/[+.]/g, '\\$&')}://`, 'gi'), ',');
 }
 
-/** Splits at the last `@`. If each server repeats the login, the logins must be the same. */
+/**
+ * Splits an address into its login and its hosts, at the last `@`. Each server of a list may repeat the login. Throws an `InvalidError` if those
+ * logins differ.
+ */
 function splitLogin(body: string, { option }: AddressRules): readonly [login: string, hosts: string] {
   const at = body.lastIndexOf('@');
   if (!/@[^@]*,[^@]*@/.test(body)) return [body.slice(0, Math.max(0, at)), body.slice(at + 1)];
@@ -189,7 +195,8 @@ function readNodes(list: string, scheme: string, rules: PeerAddressRules): Reado
     nodes.set(id, host);
     return [decoded(literal, rules), host] as const;
   });
-  // Also keep each id as it was written. An existing cluster may have an id such as ` b`, from a list with spaces after the commas.
+  // Also register each id exactly as it was written, with any white space or quotes. An existing cluster may have an id such as ` b`, from a list
+  // with spaces after the commas.
   for (const [literal, host] of entries) if (!nodes.has(literal)) nodes.set(literal, host);
   return nodes;
 }
