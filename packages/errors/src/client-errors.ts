@@ -2,7 +2,9 @@ import { type AppendEffect, type ClusterId, PaxakosError } from '@paxakos/core/c
 
 /** A member has refused the request of a client. The client does not repeat it. Code: `PAXAKOS_FORBIDDEN`. */
 export class ForbiddenError extends PaxakosError {
-  /** `'unknown'` only if another copy of the request was in flight, and another member may have allowed that copy. */
+  /**
+   * Whether the request has taken effect. It is `'unknown'` only if another copy of the request was in flight, which another member may have allowed.
+   */
   readonly effect: AppendEffect = 'none';
 
   /** `what` is the forbidden action. The message reads "this client may not <what>". */
@@ -16,7 +18,7 @@ export class ClusterReplacedError extends PaxakosError {
   readonly formerId: ClusterId;
   /** The id of the new cluster. */
   readonly clusterId: ClusterId;
-  /** The effect on the former cluster. The call has no effect on the new one. */
+  /** Whether the failed call has taken effect in the former cluster. It has no effect on the new one. */
   readonly effect: AppendEffect;
 
   /** `hasMoved` is true if the client uses the new cluster from now on. */

@@ -6,9 +6,12 @@ export class DivergedError extends PaxakosError {
   static readonly usualCauses: string =
     'The usual causes are an apply that uses the clock, random numbers or anything else outside the entry and the state, code that changes ' +
     'the state outside apply, a freeze or thaw that loses data, and members with different code';
-  /** The round after the last checkpoint with equal states; 1 if there has been none since this node got its state. */
+  /**
+   * The round after the last checkpoint at which the nodes compared their states and found them equal. It is 1 if there has been no such checkpoint
+   * since this node got its state.
+   */
   readonly from: RoundNum;
-  /** The checkpoint at which the states differed. */
+  /** The round of the checkpoint at which the nodes found that their states differ. */
   readonly to: RoundNum;
 
   constructor(from: RoundNum, to: RoundNum) {

@@ -4,7 +4,7 @@ import { type NodeId, PaxakosError } from '@paxakos/core/contracts';
  * The reason why this node cannot read under a lease.
  * - `'notLeading'`: this node does not lead.
  * - `'behind'`: this node leads, but has not yet applied every entry that an earlier leader may have committed.
- * - `'noMajority'`: too few members have promised, their promises have expired, or it is not known yet whether their clocks are
+ * - `'noMajority'`: too few members have granted this node a lease, their grants have expired, or it is not known yet whether their clocks are
  *   correct.
  * - `'expired'`: the lease ended before the read was complete.
  */
