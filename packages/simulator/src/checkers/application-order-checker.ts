@@ -1,5 +1,5 @@
-// Order of application: a state applies each of the log's application entries once, in round order. It never applies an entry before the
-// entry is committed (P12). It skips exactly those entries whose session tickets are used up, have expired, or come out of turn.
+// Order of application: a state applies each of the log's application entries once, in round order. It never applies an entry before the entry is
+// committed (P12). It skips exactly those entries whose session tickets were used before, have expired, or arrive out of their session's order.
 import type { RoundNum } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
 import type { InferredLog } from '../observe/inferred-log.ts';

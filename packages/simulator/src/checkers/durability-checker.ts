@@ -43,10 +43,12 @@ class StorageContents {
   }
 }
 
-/** The pending writes of a life. */
+/** The writes of one run of a node's process (a life) that are not durable yet. */
 interface Writes {
   pending: number;
-  /** The number of pending writes whose commits have been superseded by a snapshot. */
+  /**
+   * How many of the pending writes began before the latest snapshot. A snapshot replaces their commit records, so those need not survive a restart.
+   */
   covered: number;
 }
 

@@ -13,7 +13,10 @@ export class HonestyChecker implements Checker {
   readonly #denied = new Set<string>();
   /** The rounds of committed entries, by entry id. */
   readonly #rounds = new Map<string, number>();
-  /** For each entry id, the number of appends that have not failed without effect. */
+  /**
+   * For each entry id, the number of appends that may have an effect: all appends of the entry, except those that have failed with the effect
+   * `'none'`.
+   */
   readonly #open = new Map<string, number>();
   #checked = 0;
 

@@ -34,8 +34,8 @@ export class InvariantsChecker implements Checker {
   #isIntruded = false;
   #hasOtherFormat = false;
   /**
-   * The lives with old code that have ejected their state. They fetch a snapshot, and must refuse it if it contains an entry that their code does
-   * not handle.
+   * The node processes that run old code and have ejected (discarded) their state. They fetch a snapshot, and must refuse it if it contains an entry
+   * that their code does not handle.
    */
   readonly #ejectedWithOldCode = new Set<Life>();
 

@@ -45,7 +45,8 @@ export function isLinearizable(model: SequentialModel, calls: readonly Call[]): 
     for (let index = start; index < sorted.length; index += 1)
       if (!isDone[index]) soonest = Math.min(soonest, (sorted[index] as Call).to);
     const next: number[] = [];
-    // Once the search has moved past an unanswered operation's `place`, it tries that operation last.
+    // Returns the order in which to try an operation: normally its `place` in the log. An unanswered operation comes last if the search has already
+    // taken an operation with a later `place`.
     const rankOf = (index: number): number => {
       const place = places[index] as number;
       return place < reached && sorted[index]?.to === Number.POSITIVE_INFINITY ? Number.POSITIVE_INFINITY : place;

@@ -1,5 +1,5 @@
-// Mandate: a node proposes in a round only after a majority of the round's governing cluster has promised the proposal's coordination
-// number (P5). A node never proposes in a round before the log has determined which cluster governs that round (P9).
+// Mandate: a node proposes in a round only after a majority of that round's voters has promised the proposal's coordination number (P5). A node never
+// proposes in a round before the log has determined the voters of that round (P9).
 import type { CoordNum, IncarnationId, Message, RoundNum } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
 import { type InferredLog, nameOf } from '../observe/inferred-log.ts';

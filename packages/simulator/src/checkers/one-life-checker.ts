@@ -1,4 +1,4 @@
-// One life: if two lives of one incarnation run at the same time, only one of them votes (P15).
+// One life: if two processes run at the same time with copies of one storage (two lives of one incarnation), only one of them votes (P15).
 import { type IncarnationId, StorageError } from '@paxakos/core/contracts';
 import type { Life } from '../engine/life.ts';
 import type { Checker, Observation, ReportViolation } from '../observe/observation.ts';
@@ -8,9 +8,15 @@ export class OneLifeChecker implements Checker {
   readonly name = 'one life';
   readonly #reportViolation: ReportViolation;
   readonly #voters = new Map<IncarnationId, Life>();
-  /** The lives that have halted permanently, and answer no challenge. To the other nodes, a process on a copy of such a disk looks like a restart. */
+  /**
+   * The processes that have halted permanently, and so no longer answer when a peer checks whether they run. Another process may vote with a copy of
+   * such a disk, because to the other nodes, that looks like a restart.
+   */
   readonly #failed = new Set<Life>();
-  /** The lives that have promised or accepted. A life that has only abstained or rejected may halt in favour of its copy. */
+  /**
+   * The processes that have promised or accepted. A process that has only abstained or rejected may still halt, and let a process with a copy of its
+   * disk vote instead.
+   */
   readonly #bound = new Set<Life>();
 
   constructor(reportViolation: ReportViolation) {

@@ -39,7 +39,8 @@ export class PromisesChecker implements Checker {
         if (observation.image.promised !== undefined) this.#find(observation.life, observation.image.promised);
         return;
       case 'ended': {
-        // After a restart, each write that was pending has either reached the storage or been lost entirely.
+        // The process has ended, and its pending writes may be lost. So forget the greatest number written. The next start sets it again from what
+        // the storage returns.
         const memory = this.#memoryOf(observation.life);
         if (memory !== undefined) this.#written.delete(memory);
       }

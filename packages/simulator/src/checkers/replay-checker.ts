@@ -34,7 +34,8 @@ export class ReplayChecker implements Checker {
     if (type === 'restored') start.snapshotBytes = observation.bytes ?? 0;
     else if (type === 'recovered') for (const record of observation.records) start.entryBytes += entryBytesOf(record);
     else if (type === 'running') start.isRunning = true;
-    // Skip a life that stores a snapshot, or that gets its state from a peer. The latter had no state from which to take a snapshot.
+    // Stop checking a process that stores a snapshot, as required. Also stop if it gets its state from a peer, because it then had no state from
+    // which to take a snapshot.
     else if (type === 'saving' || (type === 'thawed' && start.isRunning)) this.#starts.delete(life);
     else if (type === 'applied' && start.isRunning) this.#judge(life, start);
   }

@@ -12,7 +12,10 @@ export function startClientProcesses(world: SimulatedEnvironment, hasFaults: boo
   for (const id of ['client-1', 'client-2']) new ClientProcess(world, id).begin(hasFaults);
 }
 
-/** A process on the bus that is not a node. Its faults are drawn separately, so it does not change the fault plan of a seed. */
+/**
+ * A process on the bus that is not a node. Its faults come from a separate random sequence, so adding such a process does not change the other faults
+ * of a seed.
+ */
 class ClientProcess {
   readonly #world: SimulatedEnvironment;
   readonly #id: string;

@@ -174,7 +174,8 @@ export class Clients {
       return;
     }
     const { code, effect } = error;
-    // The client that holds a ticket repeats the append itself.
+    // If the append had no effect, sometimes repeat it on a random node. Skip an append with a session ticket, which `SessionClients` repeats by
+    // itself.
     const mayRepeat = effect === 'none' && !this.#isOver && operation.hasTicket !== true;
     const other = mayRepeat && this.#random.chance(0.5) ? this.someHost() : undefined;
     const isFinal = other === undefined;

@@ -115,7 +115,9 @@ export class Host {
     if (this.life !== undefined) this.#harmed(this.life, 'flip');
   }
 
-  /** True if no peer retains the entries that the node lacks. A node reports this only once for each round. */
+  /**
+   * True if no peer retains the entries that the node lacks. This is derived from `#lacks`, because a node emits `stranded` only once for each round.
+   */
   get isStranded(): boolean {
     return this.#lacks !== undefined && (this.node?.round ?? 0) < this.#lacks;
   }
@@ -198,8 +200,8 @@ export class Host {
   #redeploy(life: Life, afterMs: number): void {
     this.#world.scheduler.after(afterMs, () => {
       if (!life.isAlive || this.#world.isOver) return;
-      // Postpone the restart of a node without a disk until the cluster is founded. Before that, a stop has no final snapshot, so the founder would
-      // lose its data. Faults avoid this too.
+      // Postpone the restart of a node without a disk until the cluster is founded. Such a node restarts from the snapshot that `stop()` returns.
+      // Before the founding, there is no such snapshot, so the node would lose its data. The planned faults follow the same rule.
       const wouldForget = this.isVolatile && !this.#world.log.isFoundedIn(this.#world.plan.founders);
       if (this.processStatus === 'starting' || wouldForget) this.#redeploy(life, restartAfterMs);
       else this.stop(0);

@@ -29,7 +29,8 @@ export class IncarnationTracker {
   mayLose(host: Host): boolean {
     const { hosts, log, plan } = this.#world;
     if (!host.hasStarted) return false;
-    // If founders lose their data while they meet, they may disagree about the founding. The cluster could then never be founded.
+    // If a founder loses its data while the founders agree on the initial configuration, they may never agree. The cluster could then never be
+    // founded.
     if (!log.isFoundedIn(plan.founders)) return false;
     let safe = 0;
     for (const other of hosts) if (other !== host) safe = Math.max(safe, other.safelyCommitted);
@@ -117,10 +118,12 @@ export class IncarnationTracker {
       const host = this.#world.host(id);
       return !next.has(id) && (host === without || host.isMemoryAtRisk || host.isContested || host.hasForgotten);
     });
-    // Former members may still be voters, but they stop voting once the log has recorded enough of the current members' incarnations.
+    // Count only current members. A removed member may still vote, but it stops once the log has recorded the incarnations of a majority of the
+    // current voting members.
     const staying = intact.filter((voter) => named.some(({ id }) => id === voter) && !this.#leaving.includes(voter));
     const dead = next.size - intact.length + lost.length;
-    // The last voter cannot leave the cluster.
+    // A count of 0 on both sides means that all voters are intact, but are being removed. That is safe, because the last voter cannot leave the
+    // cluster.
     return staying.length > dead || staying.length + dead === 0;
   }
 

@@ -105,7 +105,7 @@ export class Operator {
   async #remove(id: NodeId, text: string, begin: Call): Promise<boolean> {
     const end = this.#world.incarnations.beginRemoval([id]);
     const isDone = end !== undefined && (await this.#call(text, begin));
-    // If the call fails, its entry may still be committed.
+    // End the removal only on success. After a failed call, its entry may still be committed, so the node must still count as leaving.
     if (isDone) end();
     return isDone;
   }

@@ -10,15 +10,18 @@ import type { World } from './world.ts';
 interface TicketedEntry {
   readonly entry: AnyLogEntry;
   readonly ticket: SessionTicket;
-  /** The lives that were running when the first append succeeded; `undefined` until then. */
+  /**
+   * The node processes that were running when the first append of the entry succeeded; `undefined` until then. Once all of them have ended, a
+   * repeated append tests that the ticket survives restarts.
+   */
   witnesses: readonly Life[] | undefined;
 }
 
 const clientCount = 3;
 const attemptsMax = 5;
-/** A flood pauses while this many operations are in progress. */
+/** `flood`, which appends thousands of entries, pauses while this many operations are in progress. */
 const floodPendingMax = 128;
-/** An unfinished flood ends this long after the faults, in simulated milliseconds. */
+/** If `flood` has not finished, it gives up this long after the faults have ended, in simulated milliseconds. */
 const floodOvertimeMs = 20_000;
 
 /** Clients that append with session tickets, lose answers, and repeat their appends on other nodes. */
@@ -80,7 +83,7 @@ export class SessionClients {
   }
 
   /**
-   * Appends so many entries that the nodes must forget some of them, and then repeats the first entries. A flood of `'sessions'` uses a
+   * Appends so many entries that the nodes must forget some sessions or tickets, and then repeats the first entries. A flood of `'sessions'` uses a
    * new session for each entry. A flood of `'tickets'` uses one session, and acknowledges nothing.
    */
   async flood(kind: 'sessions' | 'tickets'): Promise<void> {

@@ -41,7 +41,10 @@ export interface EnvironmentParts {
     | 'tuning'
   >;
   readonly onLine: ((line: string) => void) | undefined;
-  /** The enclosing environment. This environment shares its clock and reports violations to it. */
+  /**
+   * The environment of the run's main cluster, if this one belongs to a further cluster. This environment shares that clock, and reports its
+   * violations there.
+   */
   readonly outer?: SimulatedEnvironment;
   /** The snapshot from which the founders restore the cluster. */
   readonly backup?: Backup;
@@ -161,7 +164,7 @@ export class SimulatedEnvironment {
     });
   }
 
-  /** Returns the application's access to the world during one life. */
+  /** Returns the context that the application's `drive` or `driveClient` hook receives for one run of a process. */
   driveContext(life: Life, random: SeededRandom): DriveContext {
     const reportViolation = (problem: string): void => {
       if (life.isAlive) this.reportViolation('application', `${life.node}: ${problem}`);

@@ -6,7 +6,9 @@ import type { Observation } from '../observe/observation.ts';
 export class StoredCommits {
   #rounds = new Set<RoundNum>();
   #through: RoundNum = 0;
-  /** The number of pending writes. `#replaced` is how many of them a snapshot has superseded. */
+  /**
+   * The number of writes that are not durable yet. `#replaced` is how many of them began before the latest snapshot, which replaces their records.
+   */
   #pending = 0;
   #replaced = 0;
 

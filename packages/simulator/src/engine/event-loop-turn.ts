@@ -5,7 +5,7 @@
 export const eventLoopTurn: (callback: () => void) => void =
   typeof setImmediate === 'function' ? (callback) => void setImmediate(callback) : turnsByMessage();
 
-/** Browsers lack `setImmediate`, and they delay nested timeouts by 4 ms. */
+/** Returns a replacement for `setImmediate`, which browsers lack. It uses a `MessageChannel`, because browsers delay nested timeouts by 4 ms. */
 function turnsByMessage(): (callback: () => void) => void {
   const waiting: (() => void)[] = [];
   const { port1, port2 } = new MessageChannel();

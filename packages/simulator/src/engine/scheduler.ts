@@ -76,7 +76,7 @@ export class Scheduler {
       return false;
     }
     this.#pop();
-    // A timer without a delay may still advance the time a little.
+    // Count the events within one whole millisecond, and not at one exact time: even a timer without a delay may advance the time a little.
     this.#moment = Math.floor(next.at) > Math.floor(this.now) ? 0 : this.#moment + 1;
     if (this.#moment > momentEventsMax)
       throw new Error(

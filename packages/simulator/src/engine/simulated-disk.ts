@@ -206,7 +206,7 @@ export class SimulatedDisk {
           if (this.#holder !== undefined) throw new StorageError('PAXAKOS_STORAGE_LOCKED', 'the disk is in use');
           this.#holder = life;
           return {
-            // A simulated disk is wiped or replaced only while its node is down.
+            // The lock cannot be lost, so its checks do nothing: a simulated disk is wiped or replaced only while its node is down.
             check: async () => {},
             checkIfDue: () => undefined,
             release: async () => {

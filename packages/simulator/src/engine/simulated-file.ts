@@ -17,7 +17,10 @@ export class SimulatedFile {
   readonly #flipped = new Set<number>();
   /** The number of writes so far. A sync covers the writes that were made before it began. */
   writes = 0;
-  /** The start of the last durable write that is not all zeros. If a bit is flipped there, the write looks truncated. */
+  /**
+   * The start of the last durable write that is not all zeros. In a log file, bits are flipped only before this offset, because damage in the last
+   * write looks like a write that a crash has cut off.
+   */
   lastWriteAt = 0;
 
   /** Returns a file with the durable contents of this one. */

@@ -38,7 +38,7 @@ export class ApplicationChanges {
       (id) => this.#changes.dismiss?.(id, node),
       () => this.#listed.delete(node),
     );
-    // If the append fails, its entry may still be committed.
+    // Take the node off the list at once, and not only on success: even if the append fails, its entry may still be committed.
     if (isBegun) this.#listed.delete(node);
     return isBegun;
   }

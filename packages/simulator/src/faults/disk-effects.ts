@@ -23,7 +23,7 @@ export class DiskEffects {
     for (const host of world.hosts) host.disk.faults.onEffect = (effect) => this.#met(host, effect);
   }
 
-  /** Counts the fault when it affects a call for the first time. */
+  /** Notes that a disk fault has begun on `host`. The fault counts towards coverage when it first affects a call. */
   await(host: Host, kind: DiskEffect): void {
     this.#due.add(`${host.id} ${kind}`);
   }

@@ -17,7 +17,7 @@ const codesOf: Readonly<Record<DuplicateKind, readonly string[]>> = {
   second: ['PAXAKOS_OCCUPIED'],
 };
 
-/** The time that a second set of nodes gets to start and to hear from the running cluster, in simulated milliseconds. */
+/** The time that the duplicates of all founders (see `beginSet`) get to start and to hear from the running cluster, in simulated milliseconds. */
 const answerMs = 500;
 
 /** The parts of the world that duplicates of its nodes use. */
@@ -36,7 +36,7 @@ export class DuplicateProcesses {
   readonly #world: DuplicateWorld;
   readonly #duplicates = new Map<NodeId, Duplicate>();
   #count = 0;
-  /** The time by which the running cluster has answered the second set of nodes. */
+  /** The time by which the running cluster must have answered the processes that `beginSet` has started. Until then, no other fault begins. */
   #answeredAt = 0;
 
   constructor(world: DuplicateWorld) {
@@ -49,8 +49,8 @@ export class DuplicateProcesses {
   }
 
   /**
-   * True while no other fault may happen. The members can detect a clone only if they can reach both processes. And a second set of
-   * nodes forms its own cluster unless the running cluster answers it.
+   * True while no other fault may happen. The members can detect a clone only if they can reach both processes. And the empty duplicates of all
+   * founders (see `beginSet`) form their own cluster unless the running cluster answers them.
    */
   get needQuiet(): boolean {
     return (
@@ -137,7 +137,7 @@ export class DuplicateProcesses {
     if (duplicate.kind === 'clone') return this.#endClone(host, duplicate.process);
     this.#duplicates.delete(ended.id);
     ended.crash(false);
-    // The second process has replaced the first one.
+    // If the library has stopped the original process, the duplicate's machine becomes the machine of this node.
     if (ended === host) world.replace(host, duplicate.process);
   }
 

@@ -7,7 +7,10 @@ type Way = readonly [from: string, to: string];
 const fates = ['is dead', 'flaps', 'hears nobody', 'reaches nobody', 'has cut links', 'has lossy links'] as const;
 type Fate = (typeof fates)[number];
 
-/** The seed selects one item from each of these two lists. Any 90 consecutive seeds cover each combination, with an odd and with an even seed. */
+/**
+ * The seed selects one item from `slowParts` and one from `settings`. Any 90 consecutive seeds cover each combination, with an odd and with an even
+ * seed.
+ */
 const slowParts = ['nothing', 'nothing', 'links', 'disks', 'both'] as const;
 const settings = [
   'leader link',
@@ -56,7 +59,10 @@ export class Hardship {
     return this.#setting === 'lossy leader';
   }
 
-  /** True if the chosen majority should include the leader. The other nodes must lag, and a leader never does. */
+  /**
+   * True if the chosen majority should include the leader. In the setting `laggards`, the nodes outside the majority must fall behind, which a leader
+   * never does.
+   */
   get keepsLeader(): boolean {
     return this.#setting === 'laggards';
   }
@@ -84,7 +90,7 @@ export class Hardship {
     this.#note('the majority restarts');
   }
 
-  /** Stops the flapping, and lets dead nodes start again. `endFaults` ends the other faults. */
+  /** Stops cutting and mending links periodically, and lets dead nodes start again. `endFaults` ends the other faults. */
   end(): void {
     for (const cancel of this.#flapping.values()) cancel();
     for (const host of this.#world.hosts) host.isDead = false;

@@ -173,7 +173,7 @@ const resizings: readonly (readonly [number, Maker])[] = [
 export function planFaults(plan: PlanBasis, limits: FaultLimits, random: SeededRandom): Fault[] {
   const { horizonMs } = plan;
   const count = { none: 0, calm: 3, rough: 12, storm: 40 }[limits.profile];
-  // Some runs have only three kinds of faults.
+  // 60 % of the runs mix all kinds of faults. The others use only three kinds, chosen at random.
   const isMixed = random.chance(0.6);
   const own = [...(limits.canAdmit ? admissions : []), ...(limits.canResize ? resizings : [])];
   const all = [...makers, ...operations, ...own];

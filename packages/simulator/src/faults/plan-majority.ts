@@ -4,8 +4,8 @@ import { type Plan, type PlanLimits, planOf } from './plan.ts';
 import { planFaults } from './plan-faults.ts';
 
 /**
- * The faults that a majority plan omits. They need an operator afterwards, or shrink the window until a slow cluster needs minutes to drain its
- * queue.
+ * The faults that a run with `heals: 'majority'` omits. Some need an operator afterwards, which such a run lacks. The others reduce `concurrency`, so
+ * that a slow cluster would need minutes to commit its queued appends.
  */
 const leftOut: ReadonlySet<Fault['kind']> = new Set<Fault['kind']>([
   'clone',

@@ -2,7 +2,7 @@ import type { Tuning } from '@paxakos/core';
 import type { Weather } from '../engine/simulated-network.ts';
 import type { Fault } from './fault.ts';
 
-/** The parts of a plan that an opening may fix. The seed decides the rest. */
+/** The settings of a plan that an `Opening` (a script of faults at the start of a run) may prescribe. The seed decides the rest. */
 interface OpeningSettings {
   readonly founders: readonly string[];
   readonly spares: readonly string[];
@@ -46,8 +46,8 @@ const repeated = (count: number, faultOf: (index: number) => Fault): Fault[] =>
   Array.from({ length: count }, (_, index) => faultOf(index));
 
 /**
- * The nodes declare their versions, and refuse the new type of entry while one has old code. They refuse only before the first use of the type, so
- * the node `c` has old code from the start. Later `c` misses more entries than its peers retain, and an operator sends it a snapshot.
+ * The nodes declare their code versions, and so refuse a new type of entry while any member has old code. They refuse a type only until its first
+ * use, so the node `c` has old code from the start. Later `c` misses more entries than its peers retain, and an operator sends it a snapshot.
  */
 const declaredVersions: Opening = {
   forMs: 7_000,
@@ -134,8 +134,9 @@ const largeState: Opening = {
 };
 
 /**
- * The openings, keyed by the seed modulo 64. Each opening has two keys, so it occurs at least six times in 250 consecutive seeds. The keys avoid
- * other special plans, the first 40 seeds (which must detect the mutants), and seeds that once revealed a bug.
+ * The openings, keyed by the seed modulo 64. Each opening has two keys, so it occurs at least six times in 250 consecutive seeds. The keys avoid the
+ * seeds whose plans must stay as they are: those with another special plan, the first 40 (which must detect the bugs that mutation tests insert), and
+ * those that once revealed a bug.
  */
 const openings: ReadonlyMap<number, Opening> = new Map([
   [42, declaredVersions],

@@ -57,7 +57,7 @@ export interface PlanLimits extends FaultLimits {
 
 const ids: readonly string[] = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h', 'i'];
 
-/** The factor by which a `minority` plan lengthens the fault phase. */
+/** The fault phase lasts this many times longer in a plan of the kind `minority`, whose faults hit only a fixed minority of the nodes. */
 const minorityFactor = 3;
 
 /** A 2 MiB state and long entries. These are slow to simulate, so only one seed in every 64 uses them. */
@@ -69,13 +69,16 @@ const huge = { ...large, pages: 768 } as const;
 /** The settings for thousands of entries. Each snapshot then contains a large session table, so snapshots are less frequent. */
 const flooded = { window: 64, fillingBytesMax: 1, segmentBytes: 262_144, snapshotEveryBytes: 300_000 } as const;
 
-/** In one seed of 32, a node is killed again and again, and no life writes enough for a snapshot. */
+/**
+ * Returns true for the seeds with short lives, one in 32. In those runs, a node is killed again and again, each time before it has written enough to
+ * trigger a snapshot.
+ */
 const hasShortLives = (seed: number, profile: ProfileName): boolean => profile !== 'none' && seed % 32 === 19;
 const lifeMs = 250;
 const terse = { appendsPerSecond: 80, snapshotEveryBytes: 6_000, fillingBytesMax: 1 } as const;
 /**
- * Half of the seeds with short lives use these settings instead. They cause many snapshots of a state that shares objects with its frozen form, and
- * takes two slices to encode.
+ * Half of the seeds with short lives use these settings instead of `terse`. They cause many snapshots of a state that shares objects with the result
+ * of its `freeze`. That state is large enough that encoding it takes two steps, between which it can change.
  */
 const sharing = { ...terse, burstMax: 4, pages: 4, fillingBytesMax: 60_000 } as const;
 
@@ -141,8 +144,9 @@ export function planOf(seed: number, limits: PlanLimits): Plan {
 }
 
 /**
- * A disk is rolled back only if its node has voted for a new leader since the copy, and the cluster can survive the loss of its data. With stable
- * leaders, that rarely happens by chance. So one seed in 32 opens with 6 calm seconds, in which a blackout forces an election.
+ * Returns scripted faults that roll a disk back to an earlier copy, for one seed in 32. A rollback happens only if the node has voted for a new
+ * leader since the copy, and the cluster can survive the loss of its data. With stable leaders, that rarely happens by chance. So the run begins with
+ * 6 otherwise calm seconds, in which a blackout forces an election.
  */
 function rollBackOf(
   seed: number,
@@ -155,7 +159,10 @@ function rollBackOf(
   return { forMs: 6_000, faults: [...copies, { at: 1_100, kind: 'blackout', downMs: 50 }] };
 }
 
-/** Puts the faults of an opening before those of a plan. They come last in the list, because the `keep` option refers to positions. */
+/**
+ * Returns a plan in which the scripted faults of `opening` happen first, and the plan's own faults are postponed. The scripted faults still come last
+ * in the list, because the `keep` option selects faults by their index.
+ */
 function withOpening(plan: Plan, opening: Opening | undefined): Plan {
   if (opening === undefined) return plan;
   const later = plan.faults.map((fault) => ({ ...fault, at: fault.at + opening.forMs }));
@@ -188,7 +195,10 @@ function faultsOf(plan: PlanBasis, limits: PlanLimits, kind: PlanKind, random: S
   return [...confineFaults(faults, minority, lasting), ...planLastingFaults(minority, plan, lasting)];
 }
 
-/** Plans a second set of nodes for one seed in 32. Such a run is long, because the library stops the second processes after 30 s. */
+/**
+ * For one seed in 32, plans a fault that starts a second process, with an empty disk, for each founder. Such a run is long, because the library stops
+ * these processes only after 30 s.
+ */
 function secondSetOf(seed: number, { horizonMs }: PlanBasis, profile: ProfileName): readonly Fault[] {
   if (profile === 'none' || seed % 32 !== 27) return [];
   return [{ at: new SeededRandom(seed, 'second set').below(horizonMs / 2), kind: 'secondSet' }];

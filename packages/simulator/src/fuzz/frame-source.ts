@@ -7,8 +7,8 @@ const lifeOf = (random: SeededRandom): LifeId =>
   Array.from({ length: 32 }, () => random.below(16).toString(16)).join('');
 
 /**
- * False `entries` messages stay at least this many rounds away from the last committed round. A node may not yet have the real entry for a
- * more recent round, so it could not recognise a false one.
+ * False `entries` messages name only rounds that are at least this many rounds away from the last committed round. A node may not yet have the real
+ * entry for a more recent round, so it could not recognise a false one.
  */
 const newRounds = 64;
 

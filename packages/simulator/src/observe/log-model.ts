@@ -21,7 +21,10 @@ import { SessionModel, type SkipReason } from './session-model.ts';
 /** The results of a round, as derived from the log. */
 export interface ModelRound {
   readonly outcome: unknown;
-  /** The calls of `plan` and `cancel`. */
+  /**
+   * The jobs that the state planned or cancelled while it applied the round's entry: one text for each call of `context.plan` or `context.cancel`.
+   * Every node must make the same calls.
+   */
   readonly jobs?: readonly string[];
   /** The digest of the state after the round. */
   readonly digest: string;
@@ -40,8 +43,8 @@ export interface ModelParts {
 }
 
 /**
- * A simple model of rules P9, P10 and P12. It applies one log to one state, round by round. In this way, it determines the voters of each
- * round in the window, and the state that every node must have after each round.
+ * A simple reference model of the rules for membership and for applying entries (P9, P10, P12). It applies one log to one state, round by round. In
+ * this way, it determines the voters of each round in the window, and the state that every node must have after each round.
  */
 export class LogModel {
   readonly #state: AnyState;
@@ -55,7 +58,8 @@ export class LogModel {
   readonly entries: (AnyLogEntry | undefined)[];
   /** The application entries that have no effect because of their tickets, by round. */
   readonly skipped: Map<RoundNum, { readonly id: string; readonly reason: SkipReason }> = new Map();
-  // A restored cluster begins with an empty model, because no client uses a session of the former cluster there.
+  // The sessions begin empty even in a cluster that is restored from a backup, because no simulated client uses a session of the former cluster
+  // there.
   readonly #sessions = new SessionModel();
   readonly #reader = new ByteReader();
 
@@ -98,7 +102,7 @@ export class LogModel {
     return this.#membership.voters[round];
   }
 
-  /** The voters of the next round that the window will cover. Later entries can still change them. */
+  /** The voters of round `reach + 1`, the first round whose voters are not fixed yet. Later entries can still change them. */
   get nextVoters(): Voters {
     return this.#membership.nextVoters;
   }

@@ -18,13 +18,16 @@ export function isMajority(count: number, voters: Voters): boolean {
 }
 
 /**
- * A simple model of rules P9 and P10. It contains the members, the window and the incarnations in the log, and the voters of each round in
- * the window.
+ * A simple reference model of the membership rules (P9, P10). It contains the members, the window and the incarnations in the log, and the voters of
+ * each round in the window.
  */
 export class MembershipModel {
   #members: readonly Member[];
   #concurrency: number;
-  /** A record for each member, and for any other node that governed the window's last round. */
+  /**
+   * For each node, its incarnation and the round in which its membership or incarnation last changed. Covers the members, and former members that
+   * still vote in round `reach`.
+   */
   readonly #nodes: Map<NodeId, MemberFact>;
   readonly #voters: Voters[];
 
@@ -46,7 +49,7 @@ export class MembershipModel {
     return this.#concurrency;
   }
 
-  /** The last round that the window covers. */
+  /** The last round whose voters are fixed. Applying a round fixes the voters of the next `concurrency` rounds, which form the window. */
   get reach(): RoundNum {
     return this.#voters.length - 1;
   }
@@ -130,7 +133,7 @@ export class MembershipModel {
     if (reach <= this.reach) return;
     const next = this.nextVoters;
     while (this.reach < reach) this.#voters.push(next);
-    // If a former member returns, its old incarnation must not count.
+    // Forget each node that is neither a member nor a voter any more. If it is added again, its old incarnation must not count.
     for (const id of this.#nodes.keys())
       if (!next.has(id) && !this.#members.some((member) => member.id === id)) this.#nodes.delete(id);
   }

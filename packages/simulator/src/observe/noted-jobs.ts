@@ -1,8 +1,9 @@
 import type { ApplyContext } from '@paxakos/core/contracts';
 
 /**
- * Returns a context with the `plan` and `cancel` that the handlers of a member module expect. They only add their calls to `notes`, which must
- * be the same on all nodes. A state from `coordinated` replaces both, and stores the jobs.
+ * Returns `context` with the functions `plan` and `cancel`, with which the handlers of a member module schedule and cancel jobs. Here, these
+ * functions only record each call in `notes`, so that a checker can verify that all nodes make the same calls. A state from `coordinated` replaces
+ * both functions with its own, which store the jobs.
  */
 export function notingJobs(context: ApplyContext<never>, notes: string[]): ApplyContext<never> {
   const jobs = {

@@ -39,7 +39,7 @@ export type OperationResult =
 
 /** An event that is visible from outside the nodes. Observations are reported in the order in which they happen. */
 export type Observation =
-  /** A node begins a life. */
+  /** A node's process starts. `life` stands for this run of the process, and `as` says how the node starts, such as `'founder'` or `'join'`. */
   | { readonly type: 'started'; readonly life: Life; readonly as: string }
   /**
    * A node with an empty storage is given a snapshot taken by its former incarnation. The node may use only the snapshot's state and log.
@@ -86,7 +86,7 @@ export type Observation =
       readonly round: RoundNum;
       readonly entry: AnyLogEntry;
       readonly outcome: unknown;
-      /** The calls of `plan` and `cancel`, if there are any. */
+      /** The jobs that the state planned or cancelled for this entry, if any: one text for each call of `context.plan` or `context.cancel`. */
       readonly jobs?: readonly string[];
       readonly digest: string;
     }
@@ -100,7 +100,10 @@ export type Observation =
   /** The links of a node are slow. `waitingBytes` is the number of bytes that are still waiting to be sent. */
   | { readonly type: 'congested'; readonly life: Life; readonly waitingBytes: number }
   | { readonly type: 'invoked'; readonly operation: Operation }
-  /** An entry has passed through all decorations to the append function below them. The entry may itself come from a decoration. */
+  /**
+   * An append has passed through all decorations of a node, and reaches the node's own append function. A decoration may have created the entry
+   * itself.
+   */
   | { readonly type: 'offered'; readonly life: Life; readonly entry: AnyLogEntry }
   | { readonly type: 'settled'; readonly operation: Operation; readonly settled: OperationResult }
   /** A fault, or a note about the run. */

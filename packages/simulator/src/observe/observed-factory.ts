@@ -43,8 +43,8 @@ function observed(
   return withOverrides(inner, {
     apply,
     entryTypes: entryTypes?.filter((type) => type !== unknownType),
-    // A node warns if its state has a `cluster()` without parameters, which it ignores. The simulation does follow that method, so add a parameter
-    // to avoid the warning.
+    // A node ignores a `cluster()` method without parameters on its state, and warns about it. The simulation does apply that method's results (see
+    // `followingCluster`), so the wrapper declares a parameter to avoid the warning.
     ...(typeof cluster === 'function' && {
       cluster: (first?: unknown, ...rest: unknown[]) => cluster.call(inner, first, ...rest),
     }),

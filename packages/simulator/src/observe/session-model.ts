@@ -13,14 +13,14 @@ export type SkipReason =
 
 interface ModelSession {
   readonly since: RoundNum;
-  /** The remembered numbers, in log order. */
+  /** The ticket numbers that the session still remembers, in log order. */
   readonly numbers: number[];
-  /** Every number that has ever taken effect. */
+  /** Every ticket number whose entry has taken effect. */
   readonly used: Set<number>;
   /** The greatest number in `used`. */
   last: number;
   acknowledged: number;
-  /** The greatest number that the session has dropped. */
+  /** The greatest ticket number that the session has removed from `numbers`. */
   forgotten: number;
 }
 
@@ -28,7 +28,10 @@ interface ModelSession {
 export class SessionModel {
   /** The sessions, the least recently used one first. */
   readonly #sessions = new Map<string, ModelSession>();
-  /** The greatest `since` of any expired session. */
+  /**
+   * The greatest `since` of any expired session. `since` is a round that was committed before the session began. An unknown session whose `since` is
+   * not greater counts as expired too.
+   */
   #expiredSince = -1;
   #tickets = 0;
 

@@ -22,8 +22,8 @@ export interface DriveContext extends NodeContext {
   /** Returns true once the faults have ended. */
   isHealed(this: void): boolean;
   /**
-   * With `heals: 'majority'`, returns true for a node of that majority, once all its members have appended. A test double of this context may omit
-   * it.
+   * With `heals: 'majority'`, returns true if this node belongs to the majority that heals, but only once each member of that majority has appended
+   * an entry. A test double of this context may omit the method.
    */
   isInMajority?(this: void): boolean;
   /** Reports that a property of the application does not hold. The run fails. */
@@ -60,7 +60,7 @@ export interface Startable<S extends AnyState, Apis extends object> {
 
 /** The hooks that let an application build and use simulated nodes. */
 export interface Application<S extends AnyState, Apis extends object> {
-  /** Returns the option of this name for a node, to simulate a cluster of mixed releases. Called before each start of a node. */
+  /** Returns the `formatVersionMax` option for a node, to simulate a cluster of mixed releases. Called before each start of a node. */
   readonly formatVersionMax?: (context: NodeContext) => number | undefined;
   /**
    * Returns the `version` and the `state` of a node, to simulate deployments. Called before each start of a node. After `runsMs`, the node

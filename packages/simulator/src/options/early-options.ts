@@ -11,7 +11,7 @@ export interface EarlyOptions {
   readonly leadsAlone?: boolean;
 }
 
-/** Today's name of each renamed branch, with which a campaign can require it. */
+/** Maps the former name of each renamed coverage branch to its current name, so that a campaign's `requires` option accepts both. */
 export const renamedBranches: ReadonlyMap<string, string> = new Map([
   ['a snapshot is asked for in need', 'the operator installs a snapshot on a node that needs one'],
   ['a crash takes what was not synced', 'a crash loses unsynced data'],
@@ -23,8 +23,9 @@ interface EarlyState extends AnyState {
 }
 
 /**
- * If the states name the founders with `cluster()`, returns a factory whose states pass each change of `cluster()` and `concurrency()` to
- * their context. That is safe here, because all simulated nodes run the same code.
+ * Supports states of the early release, which declare their members with `cluster()` and their window with `concurrency()`. If `cluster()` returns
+ * the founders, returns a factory whose states pass each change of these results to `setMembers` and `setConcurrency`. That is safe here, because all
+ * simulated nodes run the same code. Otherwise, returns `factory`.
  */
 export function followingCluster(
   factory: StateFactory<AnyState>,

@@ -104,8 +104,8 @@ export interface SimulationOptions<S extends AnyState = AnyState, Apis extends o
    */
   readonly horizonMs?: number;
   /**
-   * With `'majority'`, only a random majority heals after the faults, and may stay slow. It must commit without an operator, with at most
-   * 4 elections a minute. That needs `decorate`. `unmetCondition` is not called.
+   * With `'majority'`, only a random majority heals after the faults, and may stay slow. It must commit without an operator, with at most 4 elections
+   * a minute. That needs `decorate`, because plain nodes neither keep a leader nor fetch snapshots. `unmetCondition` is not called.
    * @defaultValue `'all'`
    */
   readonly heals?: 'all' | 'majority';
@@ -127,7 +127,7 @@ export interface SimulationOptions<S extends AnyState = AnyState, Apis extends o
 /** The options with all defaults filled in. */
 export interface CheckedSimulation {
   readonly seed: number;
-  /** `pages` makes the testbed large. Other states ignore it. */
+  /** Creates the state factory. Each of the `pages` adds 32 KiB to the snapshot of the default state (the testbed). Other states ignore `pages`. */
   readonly state: (founders: readonly NodeInfo[], concurrency: number, pages: number) => StateFactory<AnyState>;
   /** `fillingBytesMax` makes entries of the testbed long. Other workloads ignore it. */
   readonly workload: (id: string, random: SeededRandom, fillingBytesMax: number) => AnyLogEntry;
@@ -259,7 +259,7 @@ function testbedOf(founders: readonly NodeInfo[], concurrency: number, pages: nu
 
 const digestOfTestbed = ({ digest }: TestbedState): string => digest;
 
-/** Returns true for the testbed with the default cluster, faults and load. Only such runs get scripted openings. */
+/** Returns true for the testbed with the default cluster, faults and load. Only such runs may begin with scripted faults (see `Opening`). */
 function isDefaultRun<S extends AnyState, Apis extends object>(options: SimulationOptions<S, Apis>): boolean {
   const {
     appendsPerSecond,

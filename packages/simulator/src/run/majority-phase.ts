@@ -11,7 +11,7 @@ import { MajorityWatch } from './majority-watch.ts';
 const readyWithinMs = 60_000;
 const checkEveryMs = 500;
 
-/** The second phase of a run in which only a majority heals. No operator helps, but the processes of that majority start. */
+/** The second phase of a run in which only a majority heals. No operator helps, except that processes that are down are started again. */
 export class MajorityPhase {
   readonly #world: World;
   readonly #nemesis: Nemesis;
@@ -66,7 +66,8 @@ export class MajorityPhase {
   #choose(): readonly Host[] {
     const { hosts, incarnations, leader } = this.#world;
     const order = [...this.#random.sample(hosts, hosts.length)];
-    // Nodes are dropped from the front, so this order keeps those that are furthest behind. That is the hardest case for a majority.
+    // The `reduce` below drops nodes from the front of `order`. So sorting the most advanced nodes first keeps those that are furthest behind, which
+    // is the hardest case for a majority.
     if (this.#random.chance(0.5)) order.sort((a, b) => b.safelyCommitted - a.safelyCommitted);
     if (this.#hardship.strikesLeader) order.sort((a, b) => Number(b === leader) - Number(a === leader));
     if (this.#hardship.keepsLeader) order.sort((a, b) => Number(a === leader) - Number(b === leader));
@@ -76,7 +77,10 @@ export class MajorityPhase {
     }, hosts);
   }
 
-  /** Resolves to `undefined` if the run fails, or if the nodes cease to be a majority. */
+  /**
+   * Begins the permanent faults, and checks that `majority` keeps committing. Resolves to the time until each of its members had appended. Resolves
+   * to `undefined` if the run fails, or if these nodes cease to be a majority.
+   */
   async #judge(majority: readonly Host[]): Promise<number | undefined> {
     const world = this.#world;
     this.#hardship.begin(majority);
@@ -87,13 +91,13 @@ export class MajorityPhase {
     world.onObservation = (observation) => watch.see(observation);
     for (let checks = 1; (await this.#pass()) && world.incarnations.canCommit(majority); checks += 1) {
       const problem = watch.look();
-      // Publish the majority only once all its members have appended. Before that, a voter may be catching up, and the others commit only with an
-      // outside node, or not at all.
+      // Set `world.majority`, which the application sees through `isInMajority`, only once all its members have appended. Before that, one of them
+      // may still be catching up, so the others can commit only with a node outside the majority, or not at all.
       if (watch.levelAfterMs !== undefined) world.majority = majority.map(({ id }) => id);
       if (problem !== undefined) world.reportViolation('liveness', `${problem} (${setting})`);
       else if (watch.isOver) return watch.levelAfterMs;
-      // The other nodes append too, because an append can cause a bid. Every 12th check appends on all nodes, so that none stays idle beyond its
-      // time limit by chance.
+      // Nodes outside the majority append too, because an append can start an election. Every 12th check appends on all members, so that none exceeds
+      // its time limit just because chance never picked it.
       for (const host of world.memberHosts)
         if (this.#random.chance(0.25) || checks % 12 === 0) void this.#appendAt(host, watch);
     }
@@ -104,7 +108,10 @@ export class MajorityPhase {
     for (const host of this.#world.hosts) if (host.hasStarted) host.start();
   }
 
-  /** Each process has at most one of these appends open, so the load follows the speed of the cluster. */
+  /**
+   * Appends an entry on `host`, and reports a success to `watch`. Does nothing while the process's previous append is pending, so that the load
+   * follows the speed of the cluster.
+   */
   async #appendAt(host: Host, watch: MajorityWatch): Promise<void> {
     const { life, node } = host;
     if (node === undefined || this.#appending.has(life)) return;

@@ -44,7 +44,10 @@ export class MajorityWatch {
     this.#from = world.scheduler.now;
   }
 
-  /** An election is a bid that another node answers with a promise. It counts if one of the two belongs to the majority. */
+  /**
+   * Records each election. An election is a candidate's request that another node answers with a promise. It counts if either of the two nodes
+   * belongs to the majority.
+   */
   see(observation: Observation): void {
     if (observation.type !== 'sent' || observation.message.type !== 'promise') return;
     const { number } = observation.message;

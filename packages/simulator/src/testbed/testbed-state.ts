@@ -24,14 +24,17 @@ export interface FrozenTestbed {
   readonly elements: readonly number[];
   /** Long strings that make the frozen state large. A small state has none. */
   readonly pages?: readonly string[];
-  /** Present if `pages` is. The state later mutates this same array, as a careless application would. */
+  /** Present if `pages` is. This is the state's own array, not a copy, and the state changes it after `freeze`, as a careless application would. */
   readonly tallies?: readonly number[];
 }
 
 /** The length of each page of a large testbed, in bytes. */
 const pageBytes = 32_768;
 
-/** The tallies are so long that the node needs several steps to copy them. The last one counts the writes, and the others stay 0. */
+/**
+ * The length of the `tallies` array. It is so long that a node needs several steps to copy it for a snapshot. The last element counts the writes, and
+ * the others stay 0.
+ */
 const talliesLength = 20_000;
 
 /** Returns the text of a page that was last changed in this round. */
