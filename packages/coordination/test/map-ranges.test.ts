@@ -115,3 +115,14 @@ test('authorize: an increment needs set and read, and a prefix needs delete with
   t.deepEqual(asked, ['set own', 'read own', 'delete own*', 'set o', 'read o', 'delete o*', 'read o*']);
   t.is(keysOf(await cluster.clock.run(cluster.node('a').maps.stock.entries())), 'other');
 });
+
+test('transaction: a range works before the member has declared its formats to the client', async (t) => {
+  const cluster = new ClientCluster();
+  await cluster.startAll();
+  await cluster.clock.run(cluster.node('a').maps.stock.set('k', 1));
+  cluster.network.setAll({ loss: 0.3 });
+  for (const id of 'stuvwxyz') {
+    const { maps } = await cluster.connect(id);
+    t.is(await cluster.clock.run(maps.transaction(({ stock }) => stock.entries({ prefix: 'k' }).length)), 1);
+  }
+});

@@ -28,7 +28,10 @@ export class ViewFetcher {
       ahead: [],
       results: await new OldMemberKeys(this.#link, this.#options).view(request.keys, sure),
     });
-    if ((this.#link.formatOf?.('clients') ?? 0) < viewClientsVersion) return fromOlder();
+    // Right after a connection, the member may not have declared its formats yet. The fallback has no ranges, so assume a current member then.
+    const assumed =
+      this.#link.formatOf !== undefined && request.keys.some(({ range }) => range) ? viewClientsVersion : 0;
+    if ((this.#link.formatOf?.('clients') ?? assumed) < viewClientsVersion) return fromOlder();
     const options = { ...this.#options, isBinary: true };
     const query = { service: 'maps/view', request: encodeView(request), keys: request.keys, options, decode } as const;
     try {
