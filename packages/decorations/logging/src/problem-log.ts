@@ -22,7 +22,7 @@ export interface LogDetails {
   readonly code: string;
   readonly peer?: string | undefined;
   readonly err?: unknown;
-  /** True if a job has thrown `err`. A logger without fields then gets the whole error after the line. */
+  /** True if a job has thrown `err`. A logger that takes only text, such as `console`, then gets the stack and the causes after the message. */
   readonly isThrown?: boolean | undefined;
 }
 

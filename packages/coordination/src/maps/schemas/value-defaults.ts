@@ -24,8 +24,8 @@ interface Sample {
 type Answer = boolean | undefined | Promise<boolean | undefined>;
 
 /**
- * Whether a default is constant is remembered for only this many field paths, because the keys of a record can be data. Further paths are tested
- * again in each read.
+ * The maximum number of field paths for which this module remembers whether the default is constant. A path can contain the keys of a
+ * record, such as user ids, so their number has no bound. Further paths are tested again in each read.
  */
 const pathsMax = 64;
 
