@@ -173,7 +173,7 @@ function inertApi({ name, inert }: AnyDecoration): object {
     const refusal = Promise.reject<never>(
       new DecorationError(
         'PAXAKOS_DECORATION_DISABLED',
-        `decoration "${name}" is switched off: set flags: { ${JSON.stringify(name)}: true }`,
+        `decoration "${name}" is switched off: set flags: { ${JSON.stringify(name)}: true }, and check the variables PAXAKOS_FLAGS and PAXAKOS_FLAG_…`,
       ),
     );
     // A caller that ignores the result must not cause an unhandled rejection.
