@@ -50,7 +50,7 @@ async function openTerminal(t, cwd, [program, id, ...args]) {
 /** Returns the blocks of the tutorial as `{ sample, kind, text }`, with free ports. */
 async function tutorialBlocks() {
   const [tutorial, guide] = [tutorialPage, createNodePage].map((path) => readFileSync(join(root, path), 'utf8'));
-  let page = tutorial.split('## Write a service')[0] + guide;
+  let page = tutorial.split('## Write a service')[0] + guide.split('## The decorations')[0];
   const ports = new Map();
   for (const port of new Set(page.match(/\b71\d\d\b/g))) ports.set(port, await freePort());
   page = page.replace(/\b71\d\d\b/g, (port) => ports.get(port));
