@@ -9,9 +9,7 @@ const imports = ['admin', 'faults/data'];
 export const staleResultMutants = [
   ...mutantsOf(
     `${cli}/stopped/stopped-member.ts`,
-    [
-      ['H1 a stopped member of several is read without --stale', 'if (!acceptsStale) {', 'if (false) {', '--stale'],
-    ],
+    [['H1 a stopped member of several is read without --stale', 'if (!acceptsStale) {', 'if (false) {', '--stale']],
     reads,
   ),
   ...mutantsOf(

@@ -14,7 +14,7 @@ class ArrayFeed implements InvalidationFeed {
   readonly unread: Uint8Array[] = [];
   unreadMax = Number.POSITIVE_INFINITY;
   unreadBytesMax = Number.POSITIVE_INFINITY;
-  onBytes = (_: Uint8Array): void => {};
+  onBytes: (bytes: Uint8Array) => void = () => {};
 
   readonly send = (bytes: Uint8Array): boolean =>
     this.unread.length < this.unreadMax &&

@@ -103,7 +103,9 @@ test.serial('H125: cached reads are linearizable through kills, takeovers and a 
     const blocking = machine.waitFor('the reader is blocked', 1, ({ type }) => type === 'blocked');
     writeFileSync(machine.gate, '');
     await blocking;
-    await inTime('the host ends', Promise.all([once(host, 'exit'), host.kill(signal)]));
+    const exited = once(host, 'exit');
+    host.kill(signal);
+    await inTime('the host ends', exited);
     if (heir === undefined) {
       const [from, value] = [now(), now()];
       await execute(process.execPath, [machine.command, 'map', 'set', 'm', 'x', `${value}`, '--data', machine.storage]);

@@ -11,6 +11,7 @@ const record = (call) => appendFileSync(history, `${JSON.stringify(call)}\n`);
 const block = (ms) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 
 let requests = 0;
+// oxlint-disable-next-line typescript/unbound-method -- the wrapper passes `this` on
 const { write } = Socket.prototype;
 Socket.prototype.write = function (bytes, ...more) {
   if (Buffer.from(bytes).includes('maps/')) requests += 1;

@@ -20,7 +20,7 @@ async function written(harness: StorageHarness): Promise<void> {
   expect((await storage.readNote?.('first')) === undefined, 'a note that was never written is undefined');
   await storage.writeNote?.('first', bytesOf(500, 1));
   await storage.writeNote?.('first-copy', bytesOf(300, 2));
-  await Promise.all([3, 4].map((seed) => storage.writeNote?.('first', bytesOf(300, seed))));
+  await Promise.all([3, 4].map(async (seed) => await storage.writeNote?.('first', bytesOf(300, seed))));
   await expectNote(storage, 'first', 4, 'after it has replaced others');
   await expectNote(storage, 'first-copy', 2, 'after a note with another name was written');
 }

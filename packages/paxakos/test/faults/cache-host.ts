@@ -6,7 +6,10 @@ import * as stores from '../../src/stores.ts';
 const kept = { paxakos, stores };
 
 process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
-process.on('message', async ([source, argument, file]: [string, unknown, string]) => {
+process.on('message', (message: [string, unknown, string]) => void answer(message));
+
+async function answer([source, argument, file]: [string, unknown, string]): Promise<void> {
+  // oxlint-disable-next-line typescript/no-implied-eval -- the test sends its functions as text
   const run = async (): Promise<unknown> => new Function(`return ${source}`)()(kept, argument);
   const result = await run().then(
     (value) => ({ value }),
@@ -14,4 +17,4 @@ process.on('message', async ([source, argument, file]: [string, unknown, string]
   );
   writeFileSync(`${file}.new`, JSON.stringify(result));
   renameSync(`${file}.new`, file);
-});
+}

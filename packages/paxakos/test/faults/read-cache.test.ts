@@ -23,7 +23,7 @@ interface Kept {
   readonly stores: typeof stores;
   maps: Reader['maps'];
   node: PaxakosNode;
-  stop(): Promise<unknown>;
+  stop: () => Promise<unknown>;
   isAllowed: boolean;
 }
 
@@ -66,7 +66,7 @@ class OtherProcess {
       });
       kept.isAllowed = true;
       const replica = await start({ ...given, member, maps: { m: true }, logger: false });
-      Object.assign(kept, { maps: replica.maps, stop: replica.stop });
+      Object.assign(kept, { maps: replica.maps, stop: () => replica.stop() });
     }, options);
   }
 
@@ -95,6 +95,7 @@ class OtherProcess {
 }
 
 let readRequests = 0;
+// oxlint-disable-next-line typescript/unbound-method -- the wrapper passes `this` on
 const { write } = Socket.prototype;
 Socket.prototype.write = function (this: Socket, ...args: Parameters<typeof write>) {
   if (typeof args[0] !== 'string' && Buffer.from(args[0]).includes('maps/')) readRequests += 1;

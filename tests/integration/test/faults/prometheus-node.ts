@@ -8,5 +8,5 @@ await node.locks.take(`<script>alert("${id}")</script>\n`);
 void node.schedules.run('tick', 1_000, () => {});
 void node.schedules.handle('mail', () => {});
 await node.schedules.plan('mail', `${id}-later`, { at: new Date('8000-01-01') });
-setInterval(() => node.schedules.plan('mail', id).catch(() => {}), 1_000);
+setInterval(() => void node.schedules.plan('mail', id).catch(() => {}), 1_000);
 console.log('ready');

@@ -361,7 +361,7 @@ export class SessionKeeper implements HandleSession {
       if (handle === undefined) continue;
       if (found !== undefined) this.onChange(claim, table);
       // The entry has added the claim, but the table no longer lists it: on a client, `table` can be newer than the entry. Do not refuse the
-    // caller. Its request stays queued in this process, and is sent again.
+      // caller. Its request stays queued in this process, and is sent again.
       else if (typeof results[index] === 'object' || typeof results[index] === 'number') continue;
       else if (results[index] === 'full') this.#refuse(handle, new LeaseTableFullError(names));
       else if (!names.some((name) => this.#parts.isFreeing?.(name)))
