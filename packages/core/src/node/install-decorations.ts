@@ -91,6 +91,7 @@ export async function installDecorations(
     if (!(Object.hasOwn(flags, name) ? flags[name] : stability === 'stable')) {
       apis[name] = inertApi(decoration);
       off.add(name);
+      core.missing.switchedOff.add(name);
       continue;
     }
     core.missing.installed.add(name);

@@ -22,6 +22,8 @@ const fetching = 'wait until the catchUp decoration has fetched one, which only 
 export class MissingDecorations {
   /** The names of the decorations that are on. */
   readonly installed: Set<string> = new Set();
+  /** The names of the decorations that the application has switched off on purpose. */
+  readonly switchedOff: Set<string> = new Set();
   readonly stranded: StrandedMembers;
   readonly #clock: Clock;
   readonly #replica: Replica;
@@ -38,7 +40,8 @@ export class MissingDecorations {
 
   note(event: ReplicaEvent): void {
     if (event.type === 'stranded') this.#warnOfStranded(this.#replica.view.self.id);
-    if (event.type === 'gaps' && !this.installed.has('autofill')) this.#watchGap(event.gaps[0]?.from);
+    if (event.type === 'gaps' && !this.installed.has('autofill') && !this.switchedOff.has('autofill'))
+      this.#watchGap(event.gaps[0]?.from);
   }
 
   #watchGap(round: RoundNum | undefined): void {
