@@ -34,8 +34,8 @@ export const identityMutants = [
   ...mutantsOf('packages/core/src/protocol/identity/rejoining.ts', [
     [
       'P15 an incarnation counts as dead because of a single challenge that it left unanswered long ago',
-      'if (isRecent && known.incarnation === incarnation) {',
-      'if (known?.incarnation === incarnation) {',
+      'if (isRecent && known.incarnation === incarnation && ',
+      'if (known?.incarnation === incarnation && ',
     ],
   ]),
   ...mutantsOf('packages/core/src/protocol/identity/forced-voting.ts', [

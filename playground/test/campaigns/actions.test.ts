@@ -27,12 +27,11 @@ test('a cut-off node reads an old value only if the read is stale, and only the 
 });
 
 test('a member is added and removed, and comes back with its old disk', async (t) => {
-  // For 4 s after a `rejoin` entry, the leader appends no other one for the same disk.
-  const run = await runOf(`${start()}_2000.add.f_5000.remove.f_8500.add.f`, 11_500);
+  const run = await runOf(`${start()}_2000.add.f_5000.remove.f_6000.add.f`, 7_000);
   t.like(nodeAt(run, 4_999, 'f'), { status: 'following', participation: { type: 'active' } });
   t.is(run.recording.momentAt(5_999).members.join(''), 'abcde');
   t.is(nodeAt(run, 5_999, 'f')?.process, 'stopped');
-  t.like(nodeAt(run, 11_500, 'f'), { status: 'following', participation: { type: 'active' } });
+  t.like(nodeAt(run, 7_000, 'f'), { status: 'following', participation: { type: 'active' } });
   t.is(leaderOf(run.present)?.id, 'a');
   t.is(run.present.violation, undefined);
 });

@@ -40,6 +40,8 @@ const requestGapMsMax = 10_000;
 /** A request from another node to rejoin. */
 interface Request {
   readonly incarnation: IncarnationId;
+  /** The round of the log's record that the request would replace. A node that was removed and added again names a later round. */
+  readonly since: RoundNum;
   readonly firstAt: number;
   heardAt: number;
   /**
@@ -170,7 +172,7 @@ export class Rejoining {
     // up, but it may have fallen behind again. With an older release, it even asks before it has any state.
     const lacked = (this.#shared.peers.get(sender.id)?.committed ?? 0) + 1;
     if (receiver.incarnation === undefined && lacked < this.#fetcher.retained) return;
-    const request = this.#requestOf(sender.id, incarnation);
+    const request = this.#requestOf(sender.id, incarnation, since);
     if (effects.now < request.grantedUntil) return;
     // Every voter, and not only the leader, checks whether the old incarnation still answers. So a voter already has the result if it must later
     // append the entry in place of the leader.
@@ -193,16 +195,17 @@ export class Rejoining {
     return rotation > 0 && voters[rotation % voters.length] === self.id;
   }
 
-  #requestOf(node: NodeId, incarnation: IncarnationId): Request {
+  #requestOf(node: NodeId, incarnation: IncarnationId, since: RoundNum): Request {
     const { now } = this.#shared;
     const known = this.#requests.get(node);
     const isRecent = known !== undefined && now < known.heardAt + requestGapMsMax;
-    if (isRecent && known.incarnation === incarnation) {
+    if (isRecent && known.incarnation === incarnation && known.since === since) {
       known.heardAt = now;
       return known;
     }
     const request = {
       incarnation,
+      since,
       // Keep the time of the first request although the incarnation has changed, because two processes with the same id may
       // send requests alternately.
       firstAt: isRecent ? known.firstAt : now,
