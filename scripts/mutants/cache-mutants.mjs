@@ -83,10 +83,19 @@ export const cacheMutants = [
   ...mutantsOf(
     `${coordination}/maps/cache/cached-items.ts`,
     [
-      ['H125 the cache has no limit of keys', 'this.#young.size === generationKeysMax || ', ''],
-      ['H125 the cache keeps a large value', 'if (length > valueBytesMax) return;', ''],
+      ['H125 the cache has no limit of keys', 'this.#count === generationItemsMax || ', ''],
+      ['H125 the cache keeps a large value', 'if ((item.value?.length ?? 0) > valueBytesMax) return;', ''],
     ],
     quick,
+  ),
+  ...mutantsOf(
+    `${coordination}/maps/cache/cached-items.ts`,
+    [
+      ['H125 a hit takes the item of another map', '!this.#hasText(at, map) || ', ''],
+      ['H125 a hit takes the item of another key', ' || !this.#hasText(at + map.length, key)', ''],
+      ['H125 a hit takes the item of a longer key', ' || this.#field(item, keyLength) !== key.length', ''],
+    ],
+    ['coordination', 'cached-items'],
   ),
   ...mutantsOf(
     'packages/paxakos/src/replica/cache/feed-server.ts',

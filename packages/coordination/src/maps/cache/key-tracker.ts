@@ -3,7 +3,7 @@ import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClientService } from '@paxakos/link';
 import { combinedState } from '../../state/combined/coordinated.ts';
 import type { ChangeObserver } from '../../state/entries/change-history.ts';
-import { idOf, type KeyAddress } from '../../state/entries/key-selection.ts';
+import type { KeyAddress } from '../../state/entries/key-selection.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
 import {
   allMark,
@@ -111,7 +111,7 @@ export class KeyTracker implements ChangeObserver, FeedRegistry {
 
   onChange(address: KeyAddress): void {
     if (this.#readers.size === 0) return;
-    const slot = slotOf(idOf(address));
+    const slot = slotOf(address);
     for (const { isTracked, due } of this.#readers.values()) {
       if (isTracked[slot] === 0) continue;
       isTracked[slot] = 0;

@@ -87,7 +87,7 @@ export class ReadCache {
    */
   lookUp(keys: readonly KeyAddress[], isLinearizable: boolean, use: (found?: readonly Cached[]) => void): void {
     if (this.#follow() === undefined) return use();
-    const items = keys.map((key) => this.#items.get(idOf(key)));
+    const items = keys.map((key) => this.#items.get(key, slotOf(key)));
     if (!items.some((item) => this.#isValid(item, isLinearizable))) return use();
     const check = (): void => {
       if (this.#follow()?.catchUp() !== true) return use();
@@ -115,8 +115,7 @@ export class ReadCache {
     const feed = this.#follow();
     if (feed === undefined || !keys.some(isCacheable)) return fetchKeys(this.#link, query);
     const askedAt = this.#count;
-    const ids = keys.map(idOf);
-    const slots = ids.map(slotOf);
+    const slots = keys.map(slotOf);
     const tracked = encodeTracked({ feedId: feed.id, isLinearizable: options.mode === 'linearizable', slots, request });
     let bytes: Uint8Array;
     try {
@@ -143,7 +142,7 @@ export class ReadCache {
         version: item?.version ?? 0,
         value: item?.value,
       };
-      this.#items.set(ids[at] as string, cached);
+      this.#items.set(keys[at] as KeyAddress, cached);
     });
     return answer;
   }

@@ -1,4 +1,5 @@
 import { checkRequest } from '@paxakos/link';
+import type { KeyAddress } from '../../state/entries/key-selection.ts';
 
 // The bytes with which a member keeps the read cache of a replica up to date.
 //
@@ -30,10 +31,11 @@ export interface TrackedRequest {
 
 const headerBytes = 11;
 
-/** Returns the slot of a key, given the key's id from `idOf`. The hash is FNV-1a. */
-export function slotOf(id: string): number {
+/** Returns the slot of a key. The hash is FNV-1a, over the name of the map and then the key. */
+export function slotOf({ map, key }: KeyAddress): number {
   let hash = 0x811c9dc5;
-  for (let at = 0; at < id.length; at += 1) hash = Math.imul(hash ^ id.charCodeAt(at), 0x01000193);
+  for (let at = 0; at < map.length; at += 1) hash = Math.imul(hash ^ map.charCodeAt(at), 0x01000193);
+  for (let at = 0; at < key.length; at += 1) hash = Math.imul(hash ^ key.charCodeAt(at), 0x01000193);
   return (hash ^ (hash >>> 15)) & (slotCount - 1);
 }
 
