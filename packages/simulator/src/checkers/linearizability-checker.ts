@@ -24,6 +24,9 @@ export interface Call {
 /** If the search takes more than this many steps, the history is reported as undecided. */
 const stepsMax = 200_000;
 
+/** One step of the search. It yields each further step that it wants to try, and receives the verdict of that step. */
+type Search = Generator<Search, boolean | undefined, boolean | undefined>;
+
 /** Returns true if a history of calls to one object is linearizable. Returns `undefined` if the search takes too many steps. */
 export function isLinearizable(model: SequentialModel, calls: readonly Call[]): boolean | undefined {
   const sorted = [...calls].sort((a, b) => a.from - b.from);
@@ -32,7 +35,7 @@ export function isLinearizable(model: SequentialModel, calls: readonly Call[]): 
   const tried = new Set<string>();
   let left = sorted.filter(({ to }) => to !== Number.POSITIVE_INFINITY).length;
   let steps = 0;
-  const search = (state: number | string | boolean, first: number, reached: number): boolean | undefined => {
+  function* search(state: number | string | boolean, first: number, reached: number): Search {
     if (left === 0) return true;
     steps += 1;
     if (steps > stepsMax) return undefined;
@@ -61,14 +64,28 @@ export function isLinearizable(model: SequentialModel, calls: readonly Call[]): 
       if (isAnswered ? outcome !== call.outcome : after === state) continue;
       isDone[index] = true;
       if (isAnswered) left -= 1;
-      const found = search(after, start, Math.max(reached, places[index] as number));
+      const found = yield search(after, start, Math.max(reached, places[index] as number));
       if (found !== false) return found;
       isDone[index] = false;
       if (isAnswered) left += 1;
     }
     return false;
-  };
-  return search(model.initial, 0, 0);
+  }
+  return verdictOf(search(model.initial, 0, 0));
+}
+
+/** Runs a search on a stack of its own. The search is as deep as the history is long, and the call stack has space for only about 6,000 steps. */
+function verdictOf(root: Search): boolean | undefined {
+  const stack = [root];
+  let verdict: boolean | undefined;
+  for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
+    const result = top.next(verdict);
+    if (result.done === true) {
+      stack.pop();
+      verdict = result.value;
+    } else stack.push(result.value);
+  }
+  return verdict;
 }
 
 function orderOf(one: number, other: number): number {

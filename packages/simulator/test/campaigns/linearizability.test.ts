@@ -181,3 +181,9 @@ test('isLinearizable: rejects random histories with a value that no client wrote
     t.is(isLinearizable(registerModel, calls), false, `seed ${seed}`);
   }
 });
+
+test('a history that is deeper than the call stack gets its verdict', (t) => {
+  const writes = Array.from({ length: 12_000 }, (_, at) => write(2 * at, 2 * at + 1, at));
+  t.true(isLinearizable(registerModel, [...writes, read(24_000, 24_001, 11_999)]));
+  t.false(isLinearizable(registerModel, [...writes, read(24_000, 24_001, 11_998)]));
+});
