@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { dataFolder, inTime, isVerifying, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
+import { UnrecoverableError } from 'paxakos';
 import { changeAll } from '../../src/cluster/job-batches.ts';
 import { ran } from '../run-command.ts';
 import { asCommand, crashedCopy, filesIn, get, moduleWith, startService } from './stopped-service.ts';
@@ -62,6 +63,39 @@ test('--data: exports, dry runs and checks change no file, and changes of many k
   t.deepEqual(await again.schedules.jobs('print'), []);
 });
 
+test('--data: run-now, and cancel and retry of a group, last and keep the order of the groups', async (t) => {
+  const directory = dataFolder(t);
+  const service = await startService(t, directory);
+  const { schedules } = service;
+  const [waiting, failing] = [
+    ['ada', 'bob', 'cat'],
+    ['dan', 'eve'],
+  ];
+  const fail = ({ group = '' }) =>
+    Promise.reject(failing.includes(group) ? new UnrecoverableError() : new Error('down'));
+  schedules.handle('mail', fail, { failed: 'retry', backoffMs: 3_600_000 }).catch(() => {});
+  for (const at of [2, 1])
+    await Promise.all([...waiting, ...failing].map((group) => schedules.plan('mail', `${group}${at}`, { group })));
+  await until('the failures', async () => (await schedules.jobs('mail')).filter(({ last }) => last).length === 5);
+  await service.stop();
+
+  const run = commandOn(t, directory);
+  t.like(await run('jobs run-now mail ada2'), { code: 0, out: 'the job is due now\n' });
+  t.like(await run('jobs cancel mail --group cat --state waiting'), { code: 0, out: '2 waiting jobs are cancelled\n' });
+  await asCommand(directory, async (client) => {
+    t.like(await changeAll(client, 'run-now', { kind: 'mail', group: 'bob' }), { count: 1 });
+    t.like(await changeAll(client, 'retry', { kind: 'mail', group: 'dan' }), { count: 1 });
+    t.like(await changeAll(client, 'cancel', { kind: 'mail', group: 'eve' }), { count: 1 });
+  });
+
+  const again = await startService(t, directory);
+  const runs: string[] = [];
+  again.schedules.handle('mail', ({ key, attempt }) => void runs.push(`${key}#${attempt}`)).catch(() => {});
+  await until('the runs', async () => (await again.schedules.jobs('mail')).length === 0);
+  const byGroup = [...waiting, ...failing].flatMap((group) => runs.filter((each) => each.startsWith(group)));
+  t.is(byGroup.join(' '), 'ada2#2 ada1#1 bob2#2 bob1#1 dan2#1 dan1#1 eve1#1');
+});
+
 test('H116: a change of a copy says so, and ends although the module keeps a timer', async (t) => {
   const directory = dataFolder(t);
   await (await startService(t, directory)).stop();
@@ -92,7 +126,14 @@ if (isVerifying)
       out: 'would import 1 key: 0 new, 1 replaced\n',
     });
     t.like(await run('map import config', output), { code: 6 });
-    for (const words of ['map delete config --prefix l', 'jobs retry mail --all', 'jobs cancel mail --all'])
+    const jobs = [
+      'retry mail --all',
+      'cancel mail --all',
+      'cancel mail --group ada',
+      'run-now mail ada',
+      'run-now mail --all',
+    ];
+    for (const words of ['map delete config --prefix l', ...jobs.map((each) => `jobs ${each}`)])
       t.like(await run(words), { code: 6 });
     t.deepEqual(filesIn(directory), before);
   });
