@@ -27,6 +27,18 @@ export const abortedRunMutants = [
     '',
     'may finish',
   ]),
+  ...of('jobs/job-view', 'aborted-runs', [
+    'a restarted member reports a run that may finish',
+    'lock.endsWith(finishingSuffix)',
+    'false',
+    'starts after the new plan',
+  ]),
+  ...of('jobs/job-index', 'aborted-runs', [
+    'the run of the last job hangs unseen after a restart',
+    ' + (maps.runs?.freeze().length ?? 0)',
+    '',
+    'cancellation of the last job',
+  ]),
   ...of('jobs/job-backlog', 'job-backlog', [
     'the jobs behind a backoff count as due',
     'isBackingOff ? size : counts.futureCount',

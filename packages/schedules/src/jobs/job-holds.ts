@@ -3,7 +3,7 @@ import { jobLockOf } from '@paxakos/coordination/jobs';
 import { isPaxakosError, type Random } from '@paxakos/core/contracts';
 import { randomId } from '@paxakos/core/plugin-kit';
 import type { Handling } from './handle-arguments.ts';
-import { keyHold, type RunHold } from './run-hold.ts';
+import { finishingSuffix, keyHold, type RunHold } from './run-hold.ts';
 import { SharedLock, type SharingParts } from './shared-lock.ts';
 
 interface HoldParts extends SharingParts {
@@ -31,8 +31,9 @@ export class JobHolds {
     const { jobs, random } = this.#parts;
     if (!this.isSharing) return this.#lock(id).then((lock) => lock && keyHold(jobs, id, lock));
     if (this.#shared?.isOpen) return this.#shared.hold(id);
+    const suffix = this.#handling.replaced === 'finish' ? finishingSuffix : '';
     // Name the shared lock like the lock of a single job, so that `authorize` treats it as a lock of this kind of job.
-    this.#taking ??= this.#lock(`${this.#handling.name}\n\n${randomId(random)}`)
+    this.#taking ??= this.#lock(`${this.#handling.name}\n\n${randomId(random)}${suffix}`)
       .then((lock) => {
         this.#shared = lock && new SharedLock(this.#parts, lock);
         return this.#shared;

@@ -20,6 +20,10 @@ const noticeMs = 5_000;
 /** A member remembers only this many deletions of running jobs. That is enough, because a worker asks about its running jobs within milliseconds. */
 const deletedMax = 4_096;
 
+/** Returns true if the state has nothing to report about jobs. A kind without jobs can be paused, and a run can go on after its job was cancelled. */
+const isUnused = (maps: MapContent): boolean =>
+  maps.sizeOf(jobsMap) + (maps.kinds?.paused.size ?? 0) + (maps.runs?.freeze().length ?? 0) === 0;
+
 /**
  * A member's in-memory index of the stored jobs, sorted by kind and due time, so that no worker has to read the backlog. It decides nothing,
  * because the log checks each claim. Unlike a watch, it never lags behind the state that a query reads: `viewOf` first processes all pending
@@ -76,12 +80,12 @@ export class JobIndex {
   }
 
   /**
-   * Calls `fn` with a view of this member's jobs, and resolves to its result. Resolves to `withoutJobs` if there are no jobs and the index is not
-   * built yet, and to `undefined` while the node has no state or loads its jobs. It needs no majority.
+   * Calls `fn` with a view of this member's jobs, and resolves to its result. Resolves to `withoutJobs` if the index is not built yet and the
+   * state has no jobs, runs or pauses. Resolves to `undefined` while the node has no state or loads its jobs. It needs no majority.
    */
   read<Result>(fn: (view: JobView) => Result, withoutJobs: Result): Promise<Result | undefined> {
     const look = (state: unknown): Result | undefined => {
-      if (this.#maps === undefined && mapsIn(state).sizeOf(jobsMap) === 0) return withoutJobs;
+      if (this.#maps === undefined && isUnused(mapsIn(state))) return withoutJobs;
       const view = this.viewOf(state);
       return view && fn(view);
     };

@@ -7,6 +7,7 @@ import type { GroupedJob } from './job-group.ts';
 import type { JobQueue } from './job-queue.ts';
 import type { StoredJob } from './job-record.ts';
 import type { QueuedJob } from './queued-job.ts';
+import { finishingSuffix } from './run-hold.ts';
 
 /** A member's answer to one query has at most this many jobs, which take up to about 1 MiB. */
 export const answerJobsMax = 64;
@@ -80,6 +81,8 @@ export interface OrphanedRun {
   readonly group: string | undefined;
   readonly token: number;
   readonly isCancelled: boolean;
+  /** True if the worker has `replaced: 'finish'`. For a worker of release 0.7.3 or older, it is always false. */
+  readonly finishes: boolean;
   /** The id (`node`) and the label of the process that executes the run. */
   readonly node: string;
   readonly label: string | undefined;
@@ -231,7 +234,8 @@ export class JobView {
       const claim = leasesIn(this.#state).holderOf(lock);
       if (claim === undefined || claim.token !== holder) continue;
       const process = { node: claim.holder, label: claimDetails(claim).label };
-      yield { id, kind, key, group: groupId?.slice(end + 1), token, isCancelled: job === undefined, ...process };
+      const flags = { isCancelled: job === undefined, finishes: lock.endsWith(finishingSuffix) };
+      yield { id, kind, key, group: groupId?.slice(end + 1), token, ...flags, ...process };
     }
   }
 

@@ -2,6 +2,12 @@ import type { Lock, VersionedMap } from '@paxakos/coordination';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import type { JobRecord } from './job-record.ts';
 
+/**
+ * A worker with `replaced: 'finish'` appends this text to the name of its shared lock. The state stores that name with each run, so every member can
+ * tell that the run may go on, even after a new job has overwritten the record of the old one.
+ */
+export const finishingSuffix = '/finish';
+
 /** The token of a run that has begun, and the version of its job after the claim. */
 export interface Begun {
   readonly token: number;

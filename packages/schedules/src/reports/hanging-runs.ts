@@ -47,8 +47,8 @@ export class HangingRuns {
   }
 
   /**
-   * Notes that a run may go on although its job was replaced, because it has `replaced: 'finish'`. This must be remembered here, because the new job
-   * overwrites the stored record that had this flag.
+   * Notes that a run may go on although its job was replaced, because it has `replaced: 'finish'`. This is needed for workers of release 0.7.3 or
+   * older. They store that flag only in the job's record, which the new job overwrites.
    */
   letFinish(token: number): void {
     this.#finishing.add(token);
@@ -72,7 +72,7 @@ export class HangingRuns {
     this.#finishing = new Set([...finishing].filter((token) => running.has(token)));
     const newlyHanging: OrphanedRun[] = [];
     for (const run of view.orphanedRuns()) {
-      if (!run.isCancelled && finishing.has(run.token)) continue;
+      if (!run.isCancelled && (run.finishes || finishing.has(run.token))) continue;
       const { since = now, isHanging: wasHanging = false } = former.get(run.token) ?? {};
       const isHanging = now >= since + hangingAfterMs;
       this.#sightings.set(run.token, { run, since, isHanging });

@@ -175,3 +175,37 @@ test('a long run that may finish is no problem if its own plan is replaced later
   await cluster.passTo(20);
   t.deepEqual([await problemOf(cluster, 'a', 'jobsHanging'), cluster.warnings], [undefined, []]);
 });
+
+test('a long run that may finish is no problem for a member that starts after the new plan', async (t) => {
+  const cluster = await jobCluster('clients');
+  await hang(cluster, 'replaced', { replaced: 'finish' });
+  await cluster.restartAs('c', {});
+  await cluster.passTo(15);
+  t.deepEqual([await problemOf(cluster, 'c', 'jobsHanging'), said(cluster, /has not ended/)], [undefined, []]);
+});
+
+test('a member that starts after the cancellation of the last job reports its run', async (t) => {
+  const cluster = await jobCluster('members');
+  void cluster.handle('a', { jobMs: 20_000 });
+  await cluster.plan('created');
+  await cluster.started(1);
+  await cluster.clock.run(removals.cancelled(cluster));
+  await cluster.restartAs('c', {});
+  await cluster.passTo(15);
+  t.regex((await problemOf(cluster, 'c', 'jobsHanging')) ?? '', /"created" of the kind "mail" blocks its key/);
+});
+
+test('a long run that may finish is no problem if its lock does not say so, as with a worker of 0.7.3', async (t) => {
+  const cluster = await new JobCluster('clients', 7, ['a']).begin();
+  const { locks } = cluster.worker('x');
+  const take = locks.take.bind(locks);
+  const names: string[] = [];
+  locks.take = (name: string, options) => {
+    names.push(name);
+    return take(name.replace(/\/finish$/, ''), options);
+  };
+  await hang(cluster, 'replaced', { replaced: 'finish' });
+  await cluster.passTo(15);
+  t.regex(names.join(), /\/finish$/);
+  t.deepEqual([await problemOf(cluster, 'a', 'jobsHanging'), cluster.warnings], [undefined, []]);
+});
