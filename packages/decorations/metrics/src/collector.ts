@@ -34,6 +34,21 @@ export function addFamilies(registry: AnyRegistry, added: Readonly<Record<string
 }
 
 /**
+ * Returns the labels of a node together with those of one sample. If both have the same label, the node's label gets the prefix `node_`, repeatedly
+ * if that name is taken too. Neither may be dropped, because two series could then have the same labels.
+ */
+function mergeLabels(ofNode: Labels, ofSample: Labels = {}): Labels {
+  const merged: Record<string, string | number> = {};
+  for (const [given, value] of Object.entries(ofNode)) {
+    let name = given;
+    if (Object.hasOwn(ofSample, name))
+      while ([ofSample, ofNode, merged].some((labels) => Object.hasOwn(labels, name))) name = `node_${name}`;
+    merged[name] = value;
+  }
+  return Object.assign(merged, ofSample);
+}
+
+/**
  * Collects the samples of all nodes that share one registry. A registry allows each metric name only once, so one metric object serves all these
  * nodes.
  */
@@ -77,7 +92,7 @@ class Collector {
     });
     return (await this.#reading).flatMap(([common, samples]) =>
       (samples[family as keyof Samples] ?? []).map(({ labels, suffix, value }) => ({
-        labels: { ...common, ...labels },
+        labels: mergeLabels(common, labels),
         value,
         ...(suffix && { metricName: `paxakos_${family}${suffix}` }),
       })),

@@ -10,7 +10,10 @@ export interface MetricsOptions {
    * @defaultValue a new registry for each node
    */
   readonly registry?: Registry<RegistryContentType> | undefined;
-  /** Further labels for all series of the node. Nodes that share a registry and an id need different ones. */
+  /**
+   * Further labels for all series of the node. Nodes that share a registry and an id need different ones. In a series that has a label of the same
+   * name, such as `kind`, `state` or `map`, the node's label gets the prefix `node_`.
+   */
   readonly labels?: Readonly<Record<string, string>> | undefined;
   /**
    * The time for which a scrape waits for the other members, in milliseconds.
@@ -23,7 +26,7 @@ export interface MetricsOptions {
   readonly limits?: { readonly [Name in 'queuedBytesMax' | 'openBytesMax' | 'delegatedBytesMax']?: number | undefined };
 }
 
-/** The labels that the metrics use themselves. */
+/** The refused labels. Do not add to them, because programs may use any other name. The collector renames a label that conflicts with a metric's own. */
 const ownLabels: readonly string[] = ['node_id', 'code', 'le', 'limit', 'outcome', 'peer', 'status', 'type'];
 
 /** Throws an `InvalidError` if an option is unknown or invalid. */

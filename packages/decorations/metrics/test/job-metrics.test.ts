@@ -1,5 +1,6 @@
 // Goal: an alert or an autoscaler can follow each kind of job, and the number of series has a bound. Method: clusters on a virtual clock.
 import test from 'ava';
+import { Registry } from 'prom-client';
 import { MeasuredCluster } from './measured-cluster.ts';
 
 const jobs = (kind: string, state: string): string => `job_kind_jobs{kind="${kind}",state="${state}"}`;
@@ -72,4 +73,33 @@ test('metrics: 100 kinds have their own series, and the others share one until a
     [jobs('k1100', 'due')]: 1,
     [jobs('(other)', 'due')]: 28,
   });
+});
+
+test('metrics: show a paused kind while the cluster has no jobs, and 0 once it is resumed', async (t) => {
+  const cluster = await new MeasuredCluster().settled();
+  const { schedules } = cluster.node('a');
+  await cluster.clock.run(schedules.pauseKind('mail'));
+  await cluster.clock.pass(1_000);
+  t.like(await cluster.scrape('b'), { 'job_kind_paused{kind="mail"}': 1, [jobs('mail', 'due')]: 0 });
+  await cluster.clock.run(schedules.resumeKind('mail'));
+  await cluster.clock.pass(1_000);
+  t.like(await cluster.scrape('b'), { 'job_kind_paused{kind="mail"}': 0 });
+});
+
+test('metrics: a label of the node gets the prefix node_ in a series that has such a label itself', async (t) => {
+  const registry = new Registry();
+  const start = (kind: string) =>
+    new MeasuredCluster({ registry, labels: { kind, state: 'ohio', node_state: 'live' } }, ['a']).settled();
+  const clusters = [await start('shop'), await start('blog')] as const;
+  for (const cluster of clusters) await cluster.clock.run(cluster.node('a').schedules.plan('mail', 'a'));
+  const scraping = registry.metrics();
+  for (const { clock } of clusters) await clock.pass(1_000);
+  const series = (await scraping).match(/^paxakos_.*(?= )/gm) as string[];
+  t.deepEqual(series, [...new Set(series)]);
+  for (const expected of [
+    'voters{node_id="a",kind="shop",state="ohio",node_state="live"}',
+    'job_kind_paused{node_id="a",node_kind="shop",state="ohio",node_state="live",kind="mail"}',
+    'job_kind_jobs{node_id="a",node_kind="blog",node_node_state="ohio",node_state="live",kind="mail",state="due"}',
+  ])
+    t.true(series.includes(`paxakos_${expected}`), expected);
 });
