@@ -17,14 +17,16 @@ const routinePaths: readonly string[] = [
   '/api/map/check-set',
 ];
 /** Only these fields of a request are logged, so the values of maps never appear in the log. */
-const loggedFields = ['kind', 'map', 'name', 'id', 'to', 'key', 'group', 'prefix', 'state', 'if', 'force'];
+const loggedFields = ['kind', 'map', 'name', 'id', 'member', 'to', 'key', 'group', 'prefix', 'state', 'if', 'force'];
 const loggedResults = ['isChanged', 'isRemoved', 'count', 'refusedCount', 'version'];
 
 export type ActionEnd = { readonly answer: unknown } | { readonly error: ErrorAnswer };
 
 function factsOf(source: unknown, names: readonly string[]): string {
   const facts = names.flatMap((name) => {
-    const value: unknown = Reflect.get(Object(source), name);
+    const given: unknown = Reflect.get(Object(source), name);
+    // Of a member, log only the id, because its address may contain a password.
+    const value: unknown = name === 'member' && typeof given === 'object' ? Reflect.get(Object(given), 'id') : given;
     if (typeof value === 'string') return `${name} ${showText(value)}`;
     return typeof value === 'number' || typeof value === 'boolean' ? `${name} ${value}` : [];
   });

@@ -145,4 +145,11 @@ test('actions: each change is one line in the log of the node, as a warning if t
     `${set}: failed (PAXAKOS_MAP_CONFLICT)`,
     'info a caller at 127.0.0.1 has requested map delete (map "config", key "c"): done',
   ]);
+  lines.length = 0;
+  await ask(url, '/api/members/add', { member: { id: 'b', votes: false, address: 'SECRET' }, force: true });
+  await ask(url, '/api/members/replace', { id: 'nobody', member: 'c' });
+  t.deepEqual(lines, [
+    'info a caller at 127.0.0.1 has requested members add (member "b", force true): done',
+    'info a caller at 127.0.0.1 has requested members replace (id "nobody", member "c"): failed (PAXAKOS_MEMBERS)',
+  ]);
 });
