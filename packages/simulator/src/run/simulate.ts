@@ -50,7 +50,11 @@ export interface SimulationResult {
   readonly judgedMs: number;
   /** The number of objects whose histories were too complex to check for linearizability. */
   readonly undecided: number;
-  /** The command that replays the run. It omits `--state`, so add that option if you simulate your own state or sessions. */
+  /**
+   * The command that replays the run. It has only the options that have a flag: `seed`, `profile`, `heals`, `nodes`, `horizonMs` and `keep`.
+   * If the run has others, such as `state`, `laggards` or `appendsPerSecond`, add `--state` with a module that exports them. That module must
+   * have a `state`, so repeat a run of the testbed with such options by calling `simulate` again.
+   */
   readonly replay: string;
 }
 
