@@ -174,10 +174,13 @@ function writeCommonJsForwards(own, target) {
  * of its own declaration. Under `node16`, the compiler follows such an import but reports it, although Node.js 20.19 can require the module.
  */
 function writeCommonJsTypes(own, target) {
+  // The directive suppresses that report (TS1479). A directive that expects an error would fail under `nodenext`, which reports none.
+  const directive =
+    '// @ts-ignore TS1479: module node16 reports this import of an ES module, which Node.js can require';
   const shared = pathsIn(target, 'dist').filter((path) => /^dist\/bundled\/.*\/index\.d\.ts$/.test(path));
   for (const file of [...entryPointsOf(own).map((each) => each.file), ...shared]) {
     const stem = file.replace(/\.(js|d\.ts)$/, '');
-    write(join(target, `${stem}.d.cts`), `// @ts-ignore\nexport * from './${posix.basename(stem)}.js';\n`);
+    write(join(target, `${stem}.d.cts`), `${directive}\nexport * from './${posix.basename(stem)}.js';\n`);
   }
 }
 
