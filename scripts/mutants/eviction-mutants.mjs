@@ -10,5 +10,13 @@ export const evictionMutants = [
     ['H24 a value that expires between two scans outlives live ones', 'Date.now() + scanIntervalMs', 'Date.now()'],
     ['H24 a write waits for the end of a scan', ' || Date.now() >= deadline', ''],
   ]),
-  ...of('eviction', [['H24 nothing shows an eviction', 'if (length > 0) onEvicted(length);', '']]),
+  ...of('eviction', [
+    ['H24 nothing shows an eviction', 'if (length > 0) onEvicted(length);', ''],
+    [
+      'H24 a store empties its map for a value that other maps leave no bytes for',
+      'Math.min(bytesMax, batch.sharedBytesMax)',
+      'bytesMax',
+    ],
+    ['H24 a store empties its map although other maps leave no key', 'free.keys + own.keys < 1 ? 0 : ', ''],
+  ]),
 ];

@@ -1,5 +1,5 @@
 import type { Amount, ExpirySweep } from './expiry-sweep.ts';
-import { bytesOf, deleteItem, type Item, isOver, type StoreMap } from './store-map.ts';
+import { bytesOf, deleteItem, type Item, isOver, pageKeys, type StoreMap } from './store-map.ts';
 
 /** What a write would add to its map. */
 export interface Growth {
@@ -26,8 +26,10 @@ interface RefusedWrite {
 
 interface Batch {
   readonly writes: (RefusedWrite & { readonly bytes: number })[];
-  /** The abort signal for the calls of this batch. It is the signal of the write that joined last, because that write times out last. */
+  /** The abort signal for the calls of this batch. It is the signal of the write that joined last, because that write usually times out last. */
   signal: AbortSignal;
+  /** The size of the largest write that would fit into the shared limits if this map were empty. */
+  sharedBytesMax: number;
   readonly result: Promise<BatchResult>;
 }
 
@@ -74,11 +76,16 @@ export class Eviction {
 
   /**
    * Adds a refused write to the next eviction batch, and waits for that batch. Resolves to `'some'` if the batch has freed space, to `'nothing'` if
-   * it has found no key to delete, and to `'never'` if the write is too large ever to fit.
+   * it has found no key whose deletion would help, and to `'never'` if the write is too large ever to fit.
    */
   async freeSpace(write: RefusedWrite, signal: AbortSignal): Promise<'some' | 'nothing' | 'never'> {
     if (this.#next === undefined) {
-      const next: Batch = { writes: [], signal, result: this.#last.then(() => this.#run(next)) };
+      const next: Batch = {
+        writes: [],
+        signal,
+        sharedBytesMax: Number.POSITIVE_INFINITY,
+        result: this.#last.then(() => this.#run(next)),
+      };
       this.#last = next.result.catch(() => {});
       this.#next = next;
     }
@@ -89,18 +96,21 @@ export class Eviction {
     // After the first refusal, give up only if the write exceeds the map's byte limit. The map may just have too many keys, and then one
     // eviction is enough even for a large write.
     if (bytes > (write.isFirst ? bytesMax : evictableBytes)) return 'never';
-    return hasFreed ? 'some' : 'nothing';
+    // A write for which other maps leave no space is not `'never'`, because their size is an estimate that a concurrent change can spoil.
+    return hasFreed && bytes <= batch.sharedBytesMax ? 'some' : 'nothing';
   }
 
   async #run(batch: Batch): Promise<BatchResult> {
     const { map, scanMsMax, sweep } = this.#parts;
     // Go on without the limits if they cannot be read, because `authorize` may forbid that. Any other error is not
     // lost: the next read fails with it again.
-    const use = (await map.getLimits?.({ signal: batch.signal }).catch(() => undefined)) as Use | undefined;
+    const reads = [map.getLimits?.({ signal: batch.signal }), map.getSharedLimits?.({ signal: batch.signal })];
+    const [use, shared] = (await Promise.all(reads.map((read) => read?.catch(() => undefined)))) as (Use | undefined)[];
     this.#next = undefined;
     const { signal } = batch;
     const { keyCount = 0, keysMax = 0, bytes: used = 0, bytesMax = Number.POSITIVE_INFINITY } = use ?? {};
-    const writes = batch.writes.filter(({ bytes }) => bytes <= bytesMax);
+    if (shared !== undefined) batch.sharedBytesMax = await this.#bytesLeftByOthers(batch, shared, use);
+    const writes = batch.writes.filter(({ bytes }) => bytes <= Math.min(bytesMax, batch.sharedBytesMax));
     if (writes.length === 0) return { hasFreed: false, bytesMax };
     // Count the space that is left within this map's own limits only if these limits have refused the writes. It does not
     // help if all maps together are full.
@@ -118,12 +128,32 @@ export class Eviction {
     const freed = await sweep.free(wanted, signal, scanMsMax, oldest);
     if (freed.keys >= wanted.keys && freed.bytes >= bytes) return { hasFreed: true, bytesMax };
     const live = oldest.filter((item) => !kept.has(item.key) && !isOver(item));
-    const evictableBytes = use === undefined ? live.reduce((sum, item) => sum + bytesOf(item), freed.bytes) : bytesMax;
+    const knowsLimits = use !== undefined || (shared !== undefined && !writes.some(({ isOwnLimit }) => isOwnLimit));
+    const evictableBytes = knowsLimits ? bytesMax : live.reduce((sum, item) => sum + bytesOf(item), freed.bytes);
     const tooLargeBytes = writes.reduce((sum, write) => sum + (write.bytes > evictableBytes ? write.bytes : 0), 0);
     const rest = { keys: Math.max(wanted.keys, keysMin) - freed.keys, bytes: bytes - tooLargeBytes - freed.bytes };
     const victims = firstItems(live, rest);
     await this.#evict(victims, signal);
     return { hasFreed: freed.keys > 0 || victims.length > 0 || oldest.some(isOver), bytesMax, evictableBytes };
+  }
+
+  /**
+   * Resolves to the bytes of the shared limit that other maps leave to this map, or to 0 if they leave no key. A larger write fails even in an
+   * empty map, so nothing must be evicted for it.
+   */
+  async #bytesLeftByOthers({ writes, signal }: Batch, shared: Use, use: Use | undefined): Promise<number> {
+    const free = { keys: shared.keysMax - shared.keyCount, bytes: shared.bytesMax - shared.bytes };
+    const own = { keys: use?.keyCount ?? 0, bytes: use?.bytes ?? 0 };
+    const largest = writes.reduce((most, { bytes }) => Math.max(most, bytes), 0);
+    // A map without limits of its own does not report its size. So add up its keys, but only until they are enough for each write.
+    let after = use === undefined ? '' : undefined;
+    while (after !== undefined && (free.keys + own.keys < 1 || free.bytes + own.bytes < largest)) {
+      const items = await this.#parts.map.entries({ prefix: '', after, limit: pageKeys, signal });
+      own.keys += items.length;
+      own.bytes += items.reduce((sum, item) => sum + bytesOf(item), 0);
+      after = items[pageKeys - 1]?.key;
+    }
+    return free.keys + own.keys < 1 ? 0 : free.bytes + own.bytes;
   }
 
   async #evict(victims: readonly Item[], signal: AbortSignal): Promise<void> {

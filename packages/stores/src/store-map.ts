@@ -21,6 +21,7 @@ export interface StoreMap {
   delete(keys: { readonly prefix: string }, options: Abortable): Promise<number>;
   delete(key: string, options: Abortable & { if?: number | undefined }): Promise<void>;
   getLimits?(options: Abortable): Promise<object | undefined>;
+  getSharedLimits?(options: Abortable): Promise<object>;
   setLimits?(limits: { keysMax: number; bytesMax: number }, options: Abortable): Promise<void>;
   setDefaultLimits?(limits: { keysMax: number; bytesMax: number; evicts: boolean }, options: Abortable): Promise<void>;
   getOldest?(count: number, options: Abortable): Promise<readonly Item[]>;

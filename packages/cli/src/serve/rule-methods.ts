@@ -6,7 +6,7 @@ import { spelled, wordLike } from './rule-spelling.ts';
 /** For each API, the operations that a rule must name to match a call of a method. Each inner key is a list of methods, separated by spaces. */
 const operationsOf: Readonly<Record<string, Readonly<Record<string, readonly Operation[]>>>> = {
   maps: {
-    'get getMany getExpiry getOldest entries read getLimits': ['read'],
+    'get getMany getExpiry getOldest entries read getLimits getSharedLimits': ['read'],
     'watch watchEntries': ['watch'],
     'set increment setLimits setDefaultLimits': ['set'],
     delete: ['delete'],

@@ -34,6 +34,7 @@ const calls: Record<string, Call> = {
   'maps.config.getMany': ({ maps }) => maps.config.getMany(['k', 'other']),
   'maps.config.watchEntries': ({ maps }) => first(maps.config.watchEntries({ reverse: true, limit: 1 })),
   'maps.config.getLimits': ({ maps }) => maps.config.getLimits(),
+  'maps.config.getSharedLimits': ({ maps }) => maps.config.getSharedLimits(),
   'maps.config.setLimits': ({ maps }) => maps.config.setLimits({ keysMax: 100 }),
   // A change of `evicts` is stored even if the map has its limits already.
   'maps.config.setDefaultLimits': ({ maps }) => maps.config.setDefaultLimits({ keysMax: 100, evicts: true }),

@@ -225,6 +225,7 @@ const inertMap: ClusterMap<never> = {
   setLimits: refuse,
   setDefaultLimits: refuse,
   getOldest: refuse,
+  getSharedLimits: refuse,
   countEvictions: () => {},
   watchEntries: disabledWatch('maps'),
   entries: refuse,

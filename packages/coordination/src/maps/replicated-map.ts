@@ -112,6 +112,11 @@ export class ReplicatedMap<Value> implements ClusterMap<Value> {
     return Object.hasOwn(maps, this.#format.name) ? maps[this.#format.name] : undefined;
   }
 
+  async getSharedLimits(options?: MapLimitsOptions): Promise<RoomUsage> {
+    const { keysMax, bytesMax, keyCount, bytes } = await limitCalls(this.#parts).getLimits(options);
+    return { keysMax, bytesMax, keyCount, bytes };
+  }
+
   async setLimits(limits: Partial<MapLimits>, options?: MapLimitsOptions): Promise<void> {
     checkNames('setLimits', limits, ['keysMax', 'bytesMax']);
     await limitCalls(this.#parts).setLimits({ ...limits, map: this.#format.name }, options);

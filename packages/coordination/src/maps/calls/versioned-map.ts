@@ -267,8 +267,17 @@ export interface MapRoomCalls<Value = unknown> {
   getOldest(count: number, options?: MapReadOptions): Promise<readonly KeyValue<Value>[]>;
 }
 
-/** The call of a map for a library that evicts its keys. A fake may leave it out. */
+/** The calls of a map for a library that evicts its keys. A fake may leave them out. */
 export interface MapEvictionCalls {
+  /**
+   * Resolves to the limits that all maps share, and their use. They show whether evicting keys of this map can free enough space.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.cache.getSharedLimits(); // { keysMax, bytesMax, keyCount, bytes }
+   * ```
+   */
+  getSharedLimits(options?: Pick<MapReadOptions, 'signal'>): Promise<RoomUsage>;
   /**
    * Reports that this process has deleted `count` values that were still in use, because the map was full. The member adds them to its
    * metrics and its status page. The call changes no key, and does not wait.
