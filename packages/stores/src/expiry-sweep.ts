@@ -52,8 +52,10 @@ export class ExpirySweep {
     this.#note(oldest ?? [], Date.now());
     for (;;) {
       const expired = [...this.#candidates.values()].filter(({ expiresAt }) => expiresAt <= Date.now());
-      for (const { key } of expired) this.#candidates.delete(key);
-      const results = await Promise.all(expired.map((item) => deleteItem(this.#map, item, signal)));
+      const results = await Promise.all(expired.map((item) => deleteItem(this.#map, item, signal))).finally(() => {
+        // After a timeout, keep the candidates for the next call, because no scan may be due that would find them again.
+        if (!signal.aborted) for (const { key } of expired) this.#candidates.delete(key);
+      });
       for (const { bytes } of expired.filter((_, at) => results[at])) {
         freed.keys += 1;
         freed.bytes += bytes;

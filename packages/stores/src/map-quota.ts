@@ -18,6 +18,20 @@ const emptyBatchesMax = 3;
 /** A write spends at most this share of its time limit on a scan for expired values, and then evicts live ones. */
 const scanShareMax = 0.2;
 
+/**
+ * Awaits work that several writes share. The work runs with the signal of one of them, so it fails if that write times out. Each other write then
+ * calls `join` again, which starts the work anew.
+ */
+async function awaitShared<Result>(signal: AbortSignal, join: () => Result): Promise<Awaited<Result>> {
+  for (;;) {
+    try {
+      return await join();
+    } catch (error) {
+      if (codeOf(error) !== 'PAXAKOS_ABORTED' || signal.aborted) throw error;
+    }
+  }
+}
+
 /** Sets the default limits of a store's map, and frees space when the map is full. Without eviction, it deletes only expired values. */
 export class MapQuota {
   readonly #store: string;
@@ -51,10 +65,13 @@ export class MapQuota {
       } catch (error) {
         if (codeOf(error) !== 'PAXAKOS_MAP_FULL') throw error;
         const isOwnLimit = 'map' in (error as Error);
-        const freed = await this.#eviction?.freeSpace({ growth, isOwnLimit, isFirst }, signal);
+        const freed = await awaitShared(signal, () =>
+          this.#eviction?.freeSpace({ growth, isOwnLimit, isFirst }, signal),
+        );
         emptyBatches = freed === 'nothing' ? emptyBatches + 1 : 0;
         if (freed === 'never' || emptyBatches === emptyBatchesMax) throw error;
-        if (freed === undefined && (await this.#deleteExpired(signal)).keys === 0) throw error;
+        if (freed === undefined && (await awaitShared(signal, () => this.#deleteExpired(signal))).keys === 0)
+          throw error;
       }
     }
   }
@@ -72,6 +89,10 @@ export class MapQuota {
    * do not replace limits that the application sets at its start.
    */
   limit(signal: AbortSignal): Promise<void> {
+    return awaitShared(signal, () => this.#limitIfDue(signal));
+  }
+
+  #limitIfDue(signal: AbortSignal): Promise<void> {
     if (this.#limiting !== undefined && performance.now() - this.#limitedAt < checkMs) return this.#limiting;
     const limit = async (): Promise<void> => {
       const evicts = this.#eviction !== undefined;

@@ -6,7 +6,9 @@ import { createCache } from 'cache-manager';
 import session from 'express-session';
 import { Keyv } from 'keyv';
 import { keyvStore, rateLimitStore, sessionStore } from '../src/index.ts';
-import { patient, replacing, startMaps, wallClock, warningsOf } from './store-cluster.ts';
+import { MapQuota } from '../src/map-quota.ts';
+import { StoreLog } from '../src/store-log.ts';
+import { gate, patient, replacing, startMaps, wallClock, warningsOf } from './store-cluster.ts';
 
 const evicting = { ...patient, whenFull: 'evict' } as const;
 const keysOf = async (map: { entries(): Promise<readonly { key: string }[]> }): Promise<string> =>
@@ -53,6 +55,70 @@ test.serial('keyvStore: if all maps together are full, evicts only its own keys,
   await t.throwsAsync(store.set('c', value), { code: 'PAXAKOS_MAP_FULL' });
   t.like(await other.getOldest(1), [{ key: '0' }]);
 });
+
+const unlimited = { keysMax: Number.POSITIVE_INFINITY, bytesMax: Number.POSITIVE_INFINITY };
+
+test.serial(
+  'keyvStore: evicts nothing for a value that does not fit into the bytes that other maps leave',
+  async (t) => {
+    const { map, other } = await startMaps(t);
+    const store = keyvStore(map, evicting);
+    // The other map leaves about 546,000 bytes.
+    for (let at = 0; at < 64; at += 1) await other.set(`${at}`, 'v'.repeat(1_040_000));
+    for (const limits of [{ bytesMax: 2 ** 24 }, { bytesMax: 650_000 }, unlimited]) {
+      await map.setLimits(limits);
+      await Promise.all(numbered('small', 400).map((key) => store.set(key, 'v'.repeat(1_000))));
+      await t.throwsAsync(store.set('large', 'v'.repeat(600_000)), { code: 'PAXAKOS_MAP_FULL' });
+      t.is((await map.entries()).length, 400);
+      t.true(await store.set('medium', 'v'.repeat(500_000)));
+      await store.clear();
+    }
+  },
+);
+
+test.serial('keyvStore: evicts nothing if other maps alone have all the keys of a lowered shared limit', async (t) => {
+  const { map, node, other } = await startMaps(t);
+  const store = keyvStore(map, evicting);
+  await node.maps.setLimits({ keysMax: 70_000 });
+  for (let at = 0; at < 64; at += 1) await Promise.all(numbered(`${at} `, 1_024).map((key) => other.set(key, 1)));
+  for (const key of 'abc') await store.set(key, 1);
+  await node.maps.setLimits({ keysMax: 65_536 });
+  for (const limits of [{ keysMax: 100 }, { keysMax: 3 }, unlimited]) {
+    await map.setLimits(limits);
+    await t.throwsAsync(store.set('d', 1), { code: 'PAXAKOS_MAP_FULL' });
+    t.is(await keysOf(map), 'abc');
+  }
+  await other.delete('0 0');
+  await store.set('d', 1);
+  t.is(await keysOf(map), 'd');
+});
+
+for (const [call, evicts, aborted] of [
+  ['setDefaultLimits', false, 0],
+  ['entries', false, 0],
+  ['delete', false, 0],
+  ['getOldest', true, 1],
+] as const)
+  test.serial(`a write survives the timeout of another write with which it shares a call of ${call}`, async (t) => {
+    const [{ map }, pause] = [await startMaps(t), gate()];
+    await map.setLimits({ keysMax: 1 });
+    await map.set('expired', { expiresAt: 1 });
+    async function paused(...args: unknown[]): Promise<unknown> {
+      await pause.wait();
+      return Reflect.apply(map[call], map, args);
+    }
+    const quota = new MapQuota('store', replacing(map, { [call]: paused }), new StoreLog('store'), evicts, 600_000);
+    const aborts = [new AbortController(), new AbortController()];
+    const writes = aborts.map(({ signal }) =>
+      quota.write({ key: 'k', value: 1 }, () => map.set('k', 1, { signal }), signal),
+    );
+    await pause.arrived;
+    aborts[aborted]?.abort();
+    pause.open();
+    const results = await Promise.allSettled(writes);
+    t.like(results[aborted], { reason: { code: 'PAXAKOS_ABORTED' } });
+    t.like(results[1 - aborted], { status: 'fulfilled' });
+  });
 
 test.serial('sessionStore: evicts the idlest session, which a slow request does not revive', async (t) => {
   const { map } = await startMaps(t);
