@@ -1,6 +1,7 @@
 // Goal: the read cache never returns the value of another key (H125). Method: put keys into one slot on purpose.
 import test from 'ava';
 import { CachedItems } from '../src/maps/cache/cached-items.ts';
+import { slotOf } from '../src/maps/wire/tracked-query.ts';
 
 const slot = 7;
 const itemOf = (version: number, value?: Uint8Array) => ({ slot, askedAt: 3, isLinearizable: true, version, value });
@@ -27,4 +28,8 @@ test('H125 cached items: a newer item hides the older ones of its key, and a ret
   for (let version = 2; version <= 20_000; version += 1) items.set(address, itemOf(version, Uint8Array.of(2)));
   t.is(items.get(address, slot)?.version, 20_000);
   t.deepEqual(first?.value, Uint8Array.of(1));
+});
+
+test('H125 cached items: the slots are part of the wire, because a host and a replica of different releases must agree on them', (t) => {
+  t.deepEqual([slotOf({ map: 'm', key: 'k' }), slotOf({ map: 'flags', key: 'größe/€' })], [9909, 18355]);
 });
