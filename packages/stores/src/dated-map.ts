@@ -107,7 +107,8 @@ export class DatedMap<Value extends Dated> {
   }
 
   async get(key: string, signal: AbortSignal): Promise<Found<Value> | undefined> {
-    await this.order.after(key);
+    const queued = this.order.after(key);
+    if (queued !== undefined) await queued;
     return this.#live(await this.#map.get(key, { signal }));
   }
 

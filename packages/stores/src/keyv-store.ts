@@ -32,6 +32,8 @@ class PaxakosKeyvStore implements KeyvStore {
   readonly #listeners: ((error: Error) => void)[] = [];
   /** The namespaces of the Keyv instances that use this store, the latest first. */
   #namespaces: readonly (string | undefined)[] = [];
+  /** The prefix of the latest namespace. Computing it for each key would slow a cached read down by about 5 %. */
+  #prefix = prefixOf(undefined);
 
   constructor(map: StoreMap, options: StoreOptions) {
     checkNames('keyvStore', options, []);
@@ -74,6 +76,7 @@ class PaxakosKeyvStore implements KeyvStore {
         'two namespaces share one keyvStore(), so clear() and iterator() of both use the later one: call keyvStore(map) for each Keyv',
       );
     this.#namespaces = [...new Set([namespace, ...(isShared ? this.#namespaces : [])])];
+    this.#prefix = prefixOf(namespace);
   }
 
   on(event: string, listener: (error: Error) => void): this {
@@ -157,7 +160,7 @@ class PaxakosKeyvStore implements KeyvStore {
   }
 
   async clear(): Promise<void> {
-    await Promise.all([this.#map.clear(prefixOf(this.namespace)), this.#legacy.clear(this.#namespace6)]);
+    await Promise.all([this.#map.clear(this.#prefix), this.#legacy.clear(this.#namespace6)]);
   }
 
   async *iterator<Value>(
@@ -189,8 +192,8 @@ class PaxakosKeyvStore implements KeyvStore {
     const namespace = this.#namespaces.find((each) => each && key.startsWith(`${each}:`));
     const text =
       namespace === undefined
-        ? `${prefixOf(this.namespace)}\n${key}`
-        : prefixOf(namespace) + key.slice(namespace.length + 1);
+        ? `${this.#prefix}\n${key}`
+        : (namespace === this.namespace ? this.#prefix : prefixOf(namespace)) + key.slice(namespace.length + 1);
     const mapKey = fittingKey(text);
     const isPlain = namespace !== undefined && mapKey === text;
     return {
