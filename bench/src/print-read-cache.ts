@@ -11,7 +11,8 @@ import { startRemote } from './remote.ts';
 import { type Operation, runLoad } from './run-load.ts';
 import { Scope } from './scope.ts';
 
-const [warmTurns, turns, turnMs] = [3, 7, 250];
+/** With shorter turns, a lone first read would run too rarely for V8 to optimise it. */
+const [warmTurns, turns, turnMs] = [3, 7, 1_000];
 /** More than the cache holds, so a key is dropped before it is read again. */
 const coldKeys = Array.from({ length: 20_000 }, (_, index) => `cold-${index}`);
 
