@@ -25,6 +25,13 @@ for (const [name, use] of Object.entries(uses))
     t.true(wasUsed(controller.signal));
   });
 
+test('watchSignal: notices the use by any after the abort', (t) => {
+  const controller = new AbortController();
+  watchSignal(controller.signal);
+  controller.abort();
+  t.deepEqual([AbortSignal.any([controller.signal]).aborted, wasUsed(controller.signal)], [true, true]);
+});
+
 test('watchSignal: an abort is no use, and the signal passes the checks of libraries', (t) => {
   const controller = new AbortController();
   const { signal } = controller;

@@ -5,6 +5,16 @@ const used = new WeakSet<AbortSignal>();
 /** For each `AbortSignal.prototype`, the derived prototype that records uses of a signal. A test runner may have several, one for each environment. */
 const prototypes = new WeakMap<object, object>();
 
+/**
+ * Returns the symbols that mark the signal of a timeout. On Node.js 24, `AbortSignal.any` reads no public property of its sources, but it asks each
+ * one for this mark. Other signals lack the mark, so that question reaches their prototype.
+ */
+function timeoutMarks(): readonly symbol[] {
+  const plain = new AbortController().signal;
+  // The `AbortSignal` of a test runner may lack `timeout`.
+  return Object.getOwnPropertySymbols(AbortSignal.timeout?.(0) ?? plain).filter((mark) => !(mark in plain));
+}
+
 function watchingPrototype(base: AbortSignal): object {
   const noting = (method: 'addEventListener' | 'throwIfAborted'): PropertyDescriptor => ({
     writable: true,
@@ -14,16 +24,17 @@ function watchingPrototype(base: AbortSignal): object {
       return Reflect.apply(base[method], this, given);
     },
   });
+  const notingRead = (name: string | symbol): PropertyDescriptor => ({
+    configurable: true,
+    get(this: AbortSignal): unknown {
+      used.add(this);
+      return Reflect.get(base, name, this);
+    },
+  });
   return Object.create(base, {
     addEventListener: noting('addEventListener'),
     throwIfAborted: noting('throwIfAborted'),
-    aborted: {
-      configurable: true,
-      get(this: AbortSignal): boolean {
-        used.add(this);
-        return Reflect.get(base, 'aborted', this);
-      },
-    },
+    ...Object.fromEntries(['aborted', ...timeoutMarks()].map((name) => [name, notingRead(name)])),
   });
 }
 
