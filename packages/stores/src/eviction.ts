@@ -105,7 +105,7 @@ export class Eviction {
     // Go on without the limits if they cannot be read, because `authorize` may forbid that. Any other error is not
     // lost: the next read fails with it again.
     const reads = [map.getLimits?.({ signal: batch.signal }), map.getSharedLimits?.({ signal: batch.signal })];
-    const [use, shared] = (await Promise.all(reads.map((read) => read?.catch(() => undefined)))) as (Use | undefined)[];
+    const [use, shared] = (await Promise.all(reads.map(async (read) => read?.catch(() => {})))) as (Use | undefined)[];
     this.#next = undefined;
     const { signal } = batch;
     const { keyCount = 0, keysMax = 0, bytes: used = 0, bytesMax = Number.POSITIVE_INFINITY } = use ?? {};
