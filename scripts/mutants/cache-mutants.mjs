@@ -32,6 +32,12 @@ export const cacheMutants = [
     cache,
     [
       ['H125 a run of hits never yields', 'void this.#turn.waiting.push(check)', 'check()', 'a repeated read'],
+      [
+        'H125 a blocked reader does not read the feed',
+        'this.#follow()?.catchUp() !== true',
+        'this.#follow() === undefined',
+        'each kind of change',
+      ],
       ['H125 getMany takes a miss for a hit', " || found.includes('miss')", '', 'a repeated read'],
     ],
     real,

@@ -8,18 +8,19 @@ import { connect, type MapReadOptions, startNode } from '../src/index.ts';
 
 const stale = { consistency: 'stale' } as const;
 
-/** Stays open even if its buffer is full, as a socket does that a forked child shares. */
+/** After a failed write, the member's end is closed. But the replica sees no end of the stream, as with a socket that a forked child shares. */
 class ArrayFeed implements InvalidationFeed {
   readonly id = 1;
   readonly unread: Uint8Array[] = [];
   unreadMax = Number.POSITIVE_INFINITY;
   unreadBytesMax = Number.POSITIVE_INFINITY;
   onBytes: (bytes: Uint8Array) => void = () => {};
+  #isClosed = false;
 
-  readonly send = (bytes: Uint8Array): boolean =>
-    this.unread.length < this.unreadMax &&
-    Buffer.concat(this.unread).length < this.unreadBytesMax &&
-    this.unread.push(bytes) > 0;
+  readonly send = (bytes: Uint8Array): boolean => {
+    this.#isClosed ||= this.unread.length >= this.unreadMax || Buffer.concat(this.unread).length >= this.unreadBytesMax;
+    return !this.#isClosed && this.unread.push(bytes) > 0;
+  };
 
   catchUp(): boolean {
     if (this.unread.length > 0) this.onBytes(Buffer.concat(this.unread.splice(0)));

@@ -118,8 +118,10 @@ const readValue = async ({ maps }: Reader, key: string, options?: paxakos.MapRea
   (await maps.m.get(key, options))?.value;
 
 /** Reads keys until they are cached, which includes the time that the feed needs to connect. */
-function cache({ maps }: Reader, keys: readonly string[], options?: paxakos.MapReadOptions): Promise<void> {
-  return until('the keys are cached', () => isHit(() => Promise.all(keys.map((key) => maps.m.get(key, options)))));
+async function cache({ maps }: Reader, keys: readonly string[], options?: paxakos.MapReadOptions): Promise<void> {
+  await until('the keys are cached', () => isHit(() => Promise.all(keys.map((key) => maps.m.get(key, options)))));
+  // Only the first hit of a turn is never deferred. A deferred one would let the event loop read the feed, which would hide a missing check.
+  await nextTurn();
 }
 
 /** Resolves to `'waits'` if a get has no result without a member. A hit needs at most one further turn. */
