@@ -243,7 +243,8 @@ export class RedisConnection {
       this.reconnect('it does not answer');
     } else if (redis.status !== 'ready' || !redis.stream.writable) return;
     else if (this.downReason === undefined) this.#probe();
-    else this.#prepare();
+    // Wait for the answer to the login. If that fails, a further command would get NOAUTH, which reads as if no password were set.
+    else if (this.#wasReady) this.#prepare();
   }
 
   #probe(): void {

@@ -121,6 +121,24 @@ test('trouble: a login that the server refuses after a restart is a refusal, and
   await until(t, 'the end is reported', () => troubles.at(-1)?.type === 'reconnected');
 });
 
+test('trouble: a wrong password is not reported as a missing one if the login takes longer than a probe interval', async (t) => {
+  const server = await serve(t, { args: ['--requirepass', 'p'] });
+  let [password, logins] = ['p', 0];
+  const front = createServer((near) => {
+    if (password === 'p') return void forward(near, server.port, (answer) => answer);
+    // Hold the commands back, so that the server answers them together.
+    near.on('error', () => {}).on('close', () => (logins += 1));
+    setTimeout(() => forward(near, server.port, (answer) => answer), 1_500);
+  });
+  const url = `redis://127.0.0.1:${await portOf(t, front)}`;
+  const { troubles } = await openNode(t, 'a', { url, password: () => password });
+  password = 'wrong';
+  await server.kill();
+  await server.start();
+  await until(t, 'both connections are refused', () => logins >= 2 && troubles.some(({ isRefusal }) => isRefusal));
+  for (const { isRefusal, reason } of troubles) if (isRefusal) t.regex(reason ?? '', /refused the login/);
+});
+
 test('connect: gives an address that Node.js has abandoned after 250 ms an attempt of its own', (t) => {
   const { options } = new Redis({ lazyConnect: true });
   const { family } = options;
