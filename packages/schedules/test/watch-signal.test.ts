@@ -43,3 +43,9 @@ test('watchSignal: an abort is no use, and the signal passes the checks of libra
   // node-fetch 2 compares this name.
   t.deepEqual([signal instanceof AbortSignal, Object.getPrototypeOf(signal).constructor.name], [true, 'AbortSignal']);
 });
+
+test('watchSignal: a signal whose reason starts as null, as in happy-dom 16, is not aborted', (t) => {
+  const signal = Object.assign(new (class extends EventTarget {})(), { aborted: false, reason: null }) as AbortSignal;
+  watchSignal(signal);
+  t.false(isAborted(signal));
+});

@@ -48,5 +48,10 @@ export function watchSignal(signal: AbortSignal): void {
 /** Returns true if any code has asked whether the signal is aborted, or has listened to it, as `fetch` does. */
 export const wasUsed = (signal: AbortSignal): boolean => used.has(signal);
 
-/** Works like `signal.aborted`, but does not count as a use. An aborted signal always has a reason. */
-export const isAborted = (signal: AbortSignal): boolean => signal.reason !== undefined;
+/** Works like `signal.aborted`, but does not count as a use. */
+export function isAborted(signal: AbortSignal): boolean {
+  const hadUse = used.has(signal);
+  const { aborted } = signal;
+  if (!hadUse) used.delete(signal);
+  return aborted;
+}
