@@ -8,6 +8,7 @@ export const evictionMutants = [
     ['H24 a sweep deletes a value before its date', 'expiresAt <= Date.now());', 'expiresAt !== undefined);'],
     ['H24 a store evicts live values after a downtime', '- leftMs > lagMsMin', '- leftMs < -lagMsMin'],
     ['H24 a value that expires between two scans outlives live ones', 'Date.now() + scanIntervalMs', 'Date.now()'],
+    ['H24 a scan uses up the timeout of a write', 'this.#onProgress();\n    this.#note(', 'this.#note('],
     ['H24 a write waits for the end of a scan', ' || Date.now() >= deadline', ''],
   ]),
   ...of('eviction', [

@@ -68,7 +68,7 @@ export class DatedMap<Value extends Dated> {
     this.#map = map;
     this.#timeoutMs = checkedMs(`${store}.timeoutMs`, timeoutMs, 2 ** 31 - 1);
     this.#timer = new CallTimer(this.#timeoutMs);
-    this.quota = new MapQuota(store, map, this.log, this.evicts, this.#timeoutMs);
+    this.quota = new MapQuota(store, map, this.log, this.evicts, this.#timeoutMs, () => this.#timer.renew());
   }
 
   /**

@@ -36,11 +36,6 @@ interface Batch {
 interface BatchResult {
   readonly hasFreed: boolean;
   readonly bytesMax: number;
-  /**
-   * The size of the largest write for which eviction goes on. If the map's limits cannot be read, it is the number of bytes that one batch can free:
-   * a larger write may never fit, so it must not empty the map by trying again and again.
-   */
-  readonly evictableBytes?: number;
 }
 
 /** A batch evicts up to this many keys, which fit into one log entry. */
@@ -54,7 +49,7 @@ const batchShareMin = 0.01;
 export interface EvictionParts {
   readonly map: StoreMap;
   readonly sweep: ExpirySweep;
-  /** A batch scans for expired values for at most this many milliseconds, so that its writes do not time out. */
+  /** A batch scans for expired values for at most this many milliseconds, because its writes wait meanwhile. */
   readonly scanMsMax: number;
   /** Called with the number of unexpired values that a batch has evicted. */
   readonly onEvicted: (count: number) => void;
@@ -92,10 +87,8 @@ export class Eviction {
     const [batch, bytes] = [this.#next, bytesOf(write.growth)];
     batch.writes.push({ ...write, bytes });
     batch.signal = signal;
-    const { hasFreed, bytesMax, evictableBytes = bytesMax } = await batch.result;
-    // After the first refusal, give up only if the write exceeds the map's byte limit. The map may just have too many keys, and then one
-    // eviction is enough even for a large write.
-    if (bytes > (write.isFirst ? bytesMax : evictableBytes)) return 'never';
+    const { hasFreed, bytesMax } = await batch.result;
+    if (bytes > bytesMax) return 'never';
     // A write for which other maps leave no space is not `'never'`, because their size is an estimate that a concurrent change can spoil.
     return hasFreed && bytes <= batch.sharedBytesMax ? 'some' : 'nothing';
   }
@@ -128,13 +121,10 @@ export class Eviction {
     const freed = await sweep.free(wanted, signal, scanMsMax, oldest);
     if (freed.keys >= wanted.keys && freed.bytes >= bytes) return { hasFreed: true, bytesMax };
     const live = oldest.filter((item) => !kept.has(item.key) && !isOver(item));
-    const knowsLimits = use !== undefined || (shared !== undefined && !writes.some(({ isOwnLimit }) => isOwnLimit));
-    const evictableBytes = knowsLimits ? bytesMax : live.reduce((sum, item) => sum + bytesOf(item), freed.bytes);
-    const tooLargeBytes = writes.reduce((sum, write) => sum + (write.bytes > evictableBytes ? write.bytes : 0), 0);
-    const rest = { keys: Math.max(wanted.keys, keysMin) - freed.keys, bytes: bytes - tooLargeBytes - freed.bytes };
+    const rest = { keys: Math.max(wanted.keys, keysMin) - freed.keys, bytes: bytes - freed.bytes };
     const victims = firstItems(live, rest);
     await this.#evict(victims, signal);
-    return { hasFreed: freed.keys > 0 || victims.length > 0 || oldest.some(isOver), bytesMax, evictableBytes };
+    return { hasFreed: freed.keys > 0 || victims.length > 0 || oldest.some(isOver), bytesMax };
   }
 
   /**

@@ -15,6 +15,8 @@ interface Candidate extends Pick<Item, 'key' | 'version'> {
 const scanIntervalMs = 60_000;
 /** A scan remembers up to this many values that will expire soon. The next scan finds the others. */
 const upcomingMax = 4_096;
+/** A sweep deletes up to this many values before it checks whether it has freed enough, or has run out of time. */
+const deletionsMax = 1_024;
 /**
  * A key's `ttlMs` stops counting while the cluster is down. If it ends more than this many milliseconds after the value's
  * `expiresAt`, the cluster must have been down.
@@ -28,14 +30,17 @@ const lagMsMin = 1_000;
  */
 export class ExpirySweep {
   readonly #map: StoreMap;
+  readonly #onProgress: () => void;
   readonly #candidates = new Map<string, Candidate>();
   /** The last key that the present scan has seen. It is empty between scans. */
   #after = '';
   #scannedAt: number | undefined;
   #hasSeenDates = false;
 
-  constructor(map: StoreMap) {
+  /** The sweep calls `onProgress` whenever the member has answered one of its steps. */
+  constructor(map: StoreMap, onProgress: () => void = () => {}) {
     this.#map = map;
+    this.#onProgress = onProgress;
   }
 
   noteWrite(value: unknown): void {
@@ -51,17 +56,20 @@ export class ExpirySweep {
     const freed = { keys: 0, bytes: 0 };
     this.#note(oldest ?? [], Date.now());
     for (;;) {
-      const expired = [...this.#candidates.values()].filter(({ expiresAt }) => expiresAt <= Date.now());
+      const due = [...this.#candidates.values()].filter(({ expiresAt }) => expiresAt <= Date.now());
+      const expired = due.slice(0, deletionsMax);
       const results = await Promise.all(expired.map((item) => deleteItem(this.#map, item, signal))).finally(() => {
         // After a timeout, keep the candidates for the next call, because no scan may be due that would find them again.
         if (!signal.aborted) for (const { key } of expired) this.#candidates.delete(key);
       });
+      if (expired.length > 0) this.#onProgress();
       for (const { bytes } of expired.filter((_, at) => results[at])) {
         freed.keys += 1;
         freed.bytes += bytes;
       }
       const isEnough = freed.keys >= wanted.keys && freed.bytes >= wanted.bytes;
       if (isEnough || Date.now() >= deadline) return freed;
+      if (due.length > expired.length) continue;
       if (this.#after === '' && !(await this.#isScanDue(oldest, signal))) return freed;
       await this.#scanPage(signal);
     }
@@ -69,6 +77,7 @@ export class ExpirySweep {
 
   async #scanPage(signal: AbortSignal): Promise<void> {
     const items = await this.#map.entries({ prefix: '', after: this.#after, limit: pageKeys, signal });
+    this.#onProgress();
     this.#note(items, Date.now() + scanIntervalMs);
     this.#after = items[pageKeys - 1]?.key ?? '';
     if (this.#after === '') this.#scannedAt = Date.now();
@@ -100,6 +109,7 @@ export class ExpirySweep {
     const leftMs = (expiryOf(dated.value) as number) - Date.now();
     // Scan if the expiry is unknown: the key may just have expired, or the member may be too old for `getExpiry`. A needless scan does no harm.
     const expiry = await this.#map.getExpiry?.(dated.key, { signal }).catch(() => undefined);
+    if (expiry !== undefined) this.#onProgress();
     return (expiry?.expiresInMs ?? Number.POSITIVE_INFINITY) - leftMs > lagMsMin;
   }
 }

@@ -43,8 +43,10 @@ export class MapQuota {
   #hasWarned = false;
   #sweeping: Promise<Amount> | undefined;
 
-  constructor(store: string, map: StoreMap, log: StoreLog, evicts: boolean, timeoutMs: number) {
-    const sweep = new ExpirySweep(map);
+  /** `renew` restarts the timeouts of the store's open calls. */
+  constructor(store: string, map: StoreMap, log: StoreLog, evicts: boolean, timeoutMs: number, renew?: () => void) {
+    // A write that can evict would succeed without the sweep, so the round trips of the sweep must not make it time out.
+    const sweep = new ExpirySweep(map, evicts ? renew : undefined);
     function onEvicted(count: number): void {
       map.countEvictions?.(count);
       log.evictions(count);

@@ -5,6 +5,7 @@ import test from 'ava';
 import { createCache } from 'cache-manager';
 import session from 'express-session';
 import { Keyv } from 'keyv';
+import { CallTimer } from '../src/call-timer.ts';
 import { keyvStore, rateLimitStore, sessionStore } from '../src/index.ts';
 import { MapQuota } from '../src/map-quota.ts';
 import { StoreLog } from '../src/store-log.ts';
@@ -235,6 +236,33 @@ test.serial('keyvStore: a write does not wait for the end of a long scan', async
   await store.set('b', 1);
   t.is(pages, 1);
 });
+
+test.serial(
+  'keyvStore: each step of a sweep restarts the timeout of an evicting write, and deletes at most 1,024 values',
+  async (t) => {
+    const [{ map }, clock] = [await startMaps(t), wallClock(t)];
+    await map.setLimits({ keysMax: 1_100 });
+    const store = keyvStore(map, evicting);
+    await store.set('a', 1);
+    await Promise.all(numbered('b', 1_099).map((key) => store.set(key, 1, hourMs)));
+    clock.ms += hourMs - 30_000;
+    let renewals = 0;
+    const renew = Object.getOwnPropertyDescriptor(CallTimer.prototype, 'renew') as PropertyDescriptor;
+    CallTimer.prototype.renew = () => {
+      renewals += 1;
+    };
+    t.teardown(() => void Object.defineProperty(CallTimer.prototype, 'renew', renew));
+    await store.set('c', 1);
+    // One question about the oldest date, and five pages.
+    t.is(renewals, 6);
+    const { length } = await map.entries();
+    await Promise.all(numbered('d', 1_100 - length).map((key) => store.set(key, 1)));
+    clock.ms += 30_000;
+    await store.set('e', 1);
+    // Of the 1,024 oldest candidates, the first eviction has already deleted 10.
+    t.deepEqual([renewals, (await map.entries()).length], [7, 1_100 - 1_014 + 1]);
+  },
+);
 
 test.serial('evictions of live sessions and windows are counted, and get one warning in an hour', async (t) => {
   const [{ map, other }, clock, warnings] = [await startMaps(t), wallClock(t), warningsOf(t)];

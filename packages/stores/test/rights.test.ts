@@ -8,7 +8,7 @@ import test, { type ExecutionContext } from 'ava';
 import session from 'express-session';
 import { Keyv } from 'keyv';
 import { keyvStore, rateLimitStore, type StoreMap, sessionStore } from '../src/index.ts';
-import { patient, wallClock, warningsOf } from './store-cluster.ts';
+import { patient, replacing, wallClock, warningsOf } from './store-cluster.ts';
 
 /** `list` and `clear` are `read` and `delete` of a prefix. */
 type Right = 'read' | 'set' | 'delete' | 'list' | 'clear';
@@ -132,20 +132,14 @@ test.serial('keyvStore: under Keyv 6, get, delete and clear reach the values of 
   t.deepEqual([(await unrestricted.entries()).map(({ key }) => key), warnings], [['keyv "":\nm::a'], []]);
 });
 
-test.serial(
-  'keyvStore: without the right to read the limits, a value that never fits does not empty the map',
-  async (t) => {
-    const { unrestricted } = await startClient(t);
-    await unrestricted.setLimits({ bytesMax: 20_000 });
-    const getLimits = () => Promise.reject(Object.assign(new Error('forbidden'), { code: 'PAXAKOS_FORBIDDEN' }));
-    const map = new Proxy(unrestricted, {
-      get: (target, name) =>
-        name === 'getLimits' ? getLimits : (Reflect.get(target, name)?.bind?.(target) ?? Reflect.get(target, name)),
-    });
-    const store = keyvStore(map, { ...patient, whenFull: 'evict' });
-    for (let at = 0; at < 50; at += 1) await store.set(`${at}`, 'x'.repeat(100));
-    await t.throwsAsync(store.set('large', 'x'.repeat(30_000)), { code: 'PAXAKOS_MAP_FULL' });
-    t.is((await unrestricted.entries()).length, 48);
-    for (let at = 0; at < 10; at += 1) t.true(await store.set(`medium ${at}`, 'x'.repeat(3_000)));
-  },
-);
+test.serial('keyvStore: without the right to read the limits, it evicts for each value that fits', async (t) => {
+  const { unrestricted } = await startClient(t);
+  await unrestricted.setLimits({ bytesMax: 20_000 });
+  const forbidden = () => Promise.reject(Object.assign(new Error('forbidden'), { code: 'PAXAKOS_FORBIDDEN' }));
+  const map = replacing(unrestricted, { getLimits: forbidden, getSharedLimits: forbidden });
+  const store = keyvStore(map, { ...patient, whenFull: 'evict' });
+  for (let at = 0; at < 50; at += 1) await store.set(`${at}`, 'x'.repeat(100));
+  // This value is larger than all others together.
+  t.true(await store.set('large', 'x'.repeat(18_000)));
+  await t.throwsAsync(store.set('too large', 'x'.repeat(30_000)), { code: 'PAXAKOS_MAP_FULL' });
+});
