@@ -55,7 +55,8 @@ async function roundTrip(t: ExecutionContext, count: number) {
     import: await measured('import', 'to', exported),
   };
   await measured('export', 'to', again);
-  const withoutTimes = (path: string): string => readFileSync(path, 'utf8').replace(/(?<="expiresInMs":86)\d{7}/g, '');
+  const times = /(?<="expiresInMs":86)\d{7}(,"expiresAt":"[^"]+")?/g;
+  const withoutTimes = (path: string): string => readFileSync(path, 'utf8').replace(times, '');
   for (const path of [exported, again]) t.true(withoutTimes(path) === withoutTimes(given));
   await replica.stop();
   return costs;
