@@ -125,10 +125,10 @@ test('trouble: a wrong password is not reported as a missing one if the login ta
   const server = await serve(t, { args: ['--requirepass', 'p'] });
   let [password, logins] = ['p', 0];
   const front = createServer((near) => {
-    if (password === 'p') return void forward(near, server.port, (answer) => answer);
+    if (password === 'p') return forward(near, server.port);
     // Hold the commands back, so that the server answers them together.
     near.on('error', () => {}).on('close', () => (logins += 1));
-    setTimeout(() => forward(near, server.port, (answer) => answer), 1_500);
+    setTimeout(() => forward(near, server.port), 1_500);
   });
   const url = `redis://127.0.0.1:${await portOf(t, front)}`;
   const { troubles } = await openNode(t, 'a', { url, password: () => password });
