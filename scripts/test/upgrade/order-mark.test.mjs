@@ -25,6 +25,8 @@ for (const { name, path } of runningReleases('aac1d530'))
     const network = memoryNetwork({ clock: clock.view(), random: seeded(1) });
     const disks = members.map(() => new TestDisk());
     for (const [life, { startNode }] of [present, former, present].entries()) {
+      // The release e08190f3 has no option `logger`.
+      const quiet = startNode === former.startNode && name === 'e08190f3' ? {} : { logger: false };
       const start = ({ id }, at) => {
         const storage = Object.assign(disks[at].storage(), { writeNote: undefined, readNote: undefined });
         const parts = {
@@ -33,7 +35,7 @@ for (const { name, path } of runningReleases('aac1d530'))
           clock: clock.view(),
           random: seeded(2 * life + at + 1),
         };
-        return startNode({ ...parts, id, members, state: { create: counter, thaw: counter }, logger: false });
+        return startNode({ ...parts, id, members, state: { create: counter, thaw: counter }, ...quiet });
       };
       const nodes = await Promise.all(members.map(start));
       await clock.pass(3_000);
