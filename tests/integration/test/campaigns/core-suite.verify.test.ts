@@ -13,6 +13,7 @@ const core = join(own, '../../packages/core');
 const suite = join(own, 'build/core-suite');
 
 const hasTicket = 'delegation: each append has a ticket, so it can be repeated';
+const installed = 'the test expects the name of a missing decoration, but that decoration is installed';
 
 /** The tests that cannot pass with decorations, with the reasons. All others must pass. */
 const differences: ReadonlyMap<string, string> = new Map([
@@ -66,6 +67,21 @@ const differences: ReadonlyMap<string, string> = new Map([
     hasTicket,
   ],
   ['route: after an attempt whose effect is unknown, an entry without a ticket gets no other attempt', hasTicket],
+  ['autofill: health names it while a gap holds up a committed entry', installed],
+  ['errors: name the decoration that would have handled their cause', installed],
+  ['health: names a voter that is too far behind, if the majority needs it', installed],
+  ['P10: a new member that cannot get the state gets no vote through promote, and all say why', installed],
+  ['stranded: a voter that still votes does not make the others unhealthy', installed],
+  ['stranded: if a needed voter has missed too much, the others name catchUp, and do not say to start it', installed],
+  ['stranded: the health, the reads and the appends of a member that has missed too much name catchUp', installed],
+  [
+    'P10: a new member that cannot get the state gets no vote through add, and all say why',
+    'delegation: the append of the passive member goes to the leader, and succeeds',
+  ],
+  [
+    'members: a removal waits for a new member that is joining, but not for one that is absent or stranded',
+    'catchUp: the removal waits for the snapshot of the new member, which the decoration `keeping` withholds',
+  ],
 ]);
 
 const lands = 'delegation: an append on a node that does not lead goes to the leader';
