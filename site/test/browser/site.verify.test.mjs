@@ -140,7 +140,7 @@ for (const [screen, viewport] of Object.entries({
   test.serial(`a ${screen} screen shows a program without scrolling`, async (t) => {
     const page = await open(t, base, { viewport });
     const { height, y } = await page
-      .locator('.language-ts .line', { hasText: /await start\w+\(/ })
+      .locator('.language-ts .line', { hasText: /\bstart(Node|Replica)\(/ })
       .first()
       .boundingBox();
     t.true(y + height < viewport.height, `the call is at ${y}`);
