@@ -88,20 +88,22 @@ test('backlog: if the likely leader refuses all appends, their node bids itself'
   await cluster.stopAll();
 });
 
-test('backlog: appends that have waited while their node was cut off go to the leader afterwards', async (t) => {
-  const cluster = await ledCluster();
-  const node = cluster.node('c');
-  cluster.network.cut('c');
-  const appends = Array.from({ length: 1_000 }, () => node.append(add()));
-  await cluster.clock.pass(7_000);
-  cluster.landed.length = 0;
-  // The bids of c are lost, but the leader answers its requests again.
-  cluster.onFrame = (from, _to, frame) => from !== 'c' || Buffer.from(frame).includes('delegation');
-  cluster.network.heal();
-  await cluster.clock.run(Promise.all(appends));
-  t.true(cluster.landed.filter(({ at }) => at === 'c').length <= 256);
-  await cluster.stopAll();
-});
+// The length of the outage decides in which step of their retries the appends are when it ends.
+for (const outageMs of [2_000, 7_000, 10_000])
+  test(`backlog: appends that have waited while their node was cut off for ${outageMs} ms go to the leader afterwards`, async (t) => {
+    const cluster = await ledCluster();
+    const node = cluster.node('c');
+    cluster.network.cut('c');
+    const appends = Array.from({ length: 1_000 }, () => node.append(add()));
+    await cluster.clock.pass(outageMs);
+    cluster.landed.length = 0;
+    // The bids of c are lost, but the leader answers its requests again.
+    cluster.onFrame = (from, _to, frame) => from !== 'c' || Buffer.from(frame).includes('delegation');
+    cluster.network.heal();
+    await cluster.clock.run(Promise.all(appends));
+    t.is(cluster.landed.filter(({ at }) => at === 'c').length, 0);
+    await cluster.stopAll();
+  });
 
 test('backlog: many entries that cannot be encoded all fail, and do not limit other appends', async (t) => {
   const cluster = await ledCluster();
