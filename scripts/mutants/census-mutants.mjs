@@ -54,6 +54,11 @@ export const censusMutants = [
     formats,
   ),
   ...mutantsOf(
+    'packages/core/src/plugin-kit/format-exchange.ts',
+    [['H123 each revision of the formats asks for an answer', 'now + askMsMin;', 'now;']],
+    ['paxakos', 'campaigns/order-readers'],
+  ),
+  ...mutantsOf(
     'packages/coordination/src/own/peer-types.ts',
     [['H106 the peers do not learn of an older standby', 'this.#question(this.#host.node.members.all);', '']],
     ['paxakos', 'new-entry-types'],

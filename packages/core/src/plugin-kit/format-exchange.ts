@@ -74,6 +74,8 @@ export class FormatExchange {
   /** The formats for which this process has declared a version above 1. If there are none, it need not ask its peers. */
   readonly #own = new Map<string, number>();
   readonly #peers = new Map<NodeId, PeerFormats>();
+  /** The time from which a revision asks the peers for an answer again. Before that time, a revision only informs them. */
+  #revisionAsksAt = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock, send: (peer: NodeId, bytes: Uint8Array) => void) {
     this.#clock = clock;
@@ -90,9 +92,14 @@ export class FormatExchange {
     const changed = [...versions].filter(([name, version]) => version !== this.own(name));
     if (changed.length === 0) return;
     for (const [name, version] of changed) this.#own.set(name, version);
+    // An answer can cause the next revision. If each revision were a question, two processes with one id and different answers would make the
+    // messages multiply.
+    const now = this.#clock.now();
+    const isQuestion = now >= this.#revisionAsksAt;
+    if (isQuestion) this.#revisionAsksAt = now + askMsMin;
     for (const id of this.#peers.keys()) {
       this.doubt(id);
-      this.#send(id, this.#encoded(true));
+      this.#send(id, this.#encoded(isQuestion));
     }
   }
 

@@ -1,6 +1,7 @@
 // Goal: appends overlap, in their order, while a member is down and the others have restarted. A member that may not read that order gets no
 // entry with it (H123). Method: nodes on a virtual clock, whose storages count their syncs and have only the required methods.
-import { createNode, defineDecoration, overTransport, type Storage } from '@paxakos/core';
+import { createNode, defineDecoration, overTransport, type Storage, type Transport } from '@paxakos/core';
+import type { Message } from '@paxakos/core/contracts';
 import { seeded, TestDisk } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { member, note, parts, upTo } from '../journal.ts';
@@ -14,6 +15,8 @@ interface Caller {
 const count = 300;
 /** Appends that go one by one take a sync each. */
 const sharedSyncsMax = count / 10;
+
+const isAboutFormats = (message: Message): boolean => message.type === 'channel' && message.channel === 'formats';
 
 class CountingCluster extends MemberCluster {
   hasNotes = false;
@@ -189,12 +192,45 @@ test('H123: a member that runs, and has not named its formats since its rollback
   t.false(cluster.hasStoredOrder);
 });
 
+test('H123: two processes with one id and different formats cause no endless exchange of formats', async (t) => {
+  const cluster = await Object.assign(new CountingCluster(), { hasNotes: true }).found();
+  const framesMax = 100;
+  let frames = 0;
+  const inner = cluster.network.transport('c');
+  const receivers: Parameters<Transport['open']>[1][] = [];
+  // As on a broker, both processes receive each frame for c.
+  const deliverToAll: (typeof receivers)[number] = (frame, sender) => {
+    for (const receive of receivers) receive(frame.slice(), sender);
+  };
+  const transport = (): Transport => ({
+    frameBytesMax: inner.frameBytesMax,
+    async open(self, deliver, name) {
+      if (receivers.push(deliver) === 1) await inner.open(self, deliverToAll, name);
+    },
+    send(to, frame) {
+      // Ends a loop, so that the test fails instead of running out of memory.
+      if (!Buffer.from(frame).includes('paxakos/tickets') || ++frames <= framesMax) inner.send(to, frame);
+    },
+    close: async () => {},
+  });
+  await cluster.restart('c', member, { formatVersionMax: 8, transport: transport() });
+  const { records, notes } = cluster.disks.get('c') as TestDisk;
+  const storage = Object.assign(new TestDisk(), { records: [...records], notes: new Map(notes) }).storage();
+  // The other messages of the second process are lost. Otherwise, the members would stop one of the two at once.
+  const communicator = overTransport(transport(), { cluster: 'paxakos' });
+  const send = communicator.send.bind(communicator);
+  communicator.send = (to, message) => (isAboutFormats(message) ? send(to, message) : undefined);
+  frames = 0;
+  await cluster.start('c', member, { storage, communicator, transport: undefined });
+  await cluster.clock.pass(500);
+  t.true(frames > 0 && frames < framesMax, `the two processes name their formats in ${frames} frames`);
+});
+
 /** Returns the options of a node whose messages about its formats are all lost. */
 function withoutFormats(cluster: MemberCluster, id: string): object {
   const inner = overTransport(cluster.network.transport(id), { cluster: 'paxakos' });
   const send = inner.send.bind(inner);
-  inner.send = (to, message) =>
-    message.type === 'channel' && message.channel === 'formats' ? undefined : send(to, message);
+  inner.send = (to, message) => (isAboutFormats(message) ? undefined : send(to, message));
   return { transport: undefined, communicator: inner };
 }
 
