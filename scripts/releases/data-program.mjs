@@ -13,7 +13,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { defineRecipe } from '@paxakos/coordination';
-import { applyWith, BytesMap, fsStorage, StateMap, startNode, startReplica } from 'paxakos';
+import { applyWith, BytesMap, fsStorage, RetryAfterError, StateMap, startNode, startReplica } from 'paxakos';
 import { keyvStore, rateLimitStore, sessionStore } from 'paxakos/stores';
 
 const [, , mode] = process.argv;
@@ -62,7 +62,7 @@ const machineMaps = { ...features.maps, exported: true, imported: true };
 const exportedKeys = [
   { key: 'bytes', value: { list: [Uint8Array.of(0, 1, 255)] } },
   { key: 'dollars', value: { $bytes: 'AQI=', $$map: [] } },
-  { key: 'expiring', value: 1.5, ttlMs: 86_400_000 },
+  { key: 'expiring', value: 1.5, ttlMs: 50 * 365 * 86_400_000 },
   { key: 'line\n"é€😀"', value: [null, true, 'line\n"é€😀"'] },
   { key: 'null', value: null },
 ];
@@ -154,6 +154,16 @@ async function handleUntil({ schedules }, kind, handler, isOver, options) {
   await handling;
 }
 
+/** Leaves a job that waits out a `RetryAfterError` for a year or more, and a job that waits behind it in its group. */
+async function planRetryAfter(node, part) {
+  const { schedules } = node;
+  const kind = `throttled ${part}`;
+  for (const key of ['first', 'second']) await schedules.plan(kind, key, { group: 'receiver', data: key });
+  const refuse = () => Promise.reject(new RetryAfterError(366 * 86_400_000, { cause: new Error('status 429: é') }));
+  const isWaiting = () => schedules.job(kind, 'first').then((job) => job.state === 'waiting' && job.attempt > 0);
+  await handleUntil(node, kind, refuse, isWaiting);
+}
+
 /** Leaves jobs that are due, that wait for a date or a retry, and that have failed for good. One job is cancelled. */
 async function planJobs(node, part) {
   const { maps, schedules } = node;
@@ -208,9 +218,19 @@ function runCommand(...words) {
   return promisify(execFile)(process.execPath, [program, ...words, '--data', 'machine', '--timeout', '60s']);
 }
 
+const exportedLines = async () =>
+  (await readFile('export.jsonl', 'utf8'))
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+
 async function writeExport({ maps }) {
   for (const { key, value, ...expiry } of exportedKeys) await maps.exported.set(key, value, expiry);
+  // The date of this key has passed before anybody imports it, although its `expiresInMs` would start again.
+  await maps.exported.set('expired', 0, { ttlMs: 20_000 });
   await runCommand('map', 'export', 'exported', 'export.jsonl');
+  const { expiresAt } = (await exportedLines()).find(({ key }) => key === 'expired');
+  await sleep(Date.parse(expiresAt) - Date.now());
 }
 
 /** Starts a job that ignores its signal, and so still runs at a backup, a stop or a kill. Resolves to the token of that run. */
@@ -299,6 +319,7 @@ async function writePart(node, part) {
 /** Resolves to the data of all features. Whether a schedule is overdue depends on the day of the test. */
 async function contentsOf({ drafts, maps, schedules }) {
   const statuses = await schedules.list();
+  const kinds = ['mail', 'charge', 'call', 'hook 0', 'hook 1', 'throttled 0', 'throttled 1'];
   const limited = [maps, maps.pair, maps.sessions, maps.requests, maps.cache];
   const limits = await Promise.all(limited.map((each) => each.getLimits()));
   return {
@@ -309,7 +330,7 @@ async function contentsOf({ drafts, maps, schedules }) {
     drafts: await drafts.all(),
     schedules: statuses.map((status) => ({ ...status, isOverdue: null })),
     histories: await Promise.all(statuses.map(({ name }) => schedules.history(name))),
-    jobs: await Promise.all(['mail', 'charge', 'call', 'hook 0', 'hook 1'].map((kind) => schedules.jobs(kind))),
+    jobs: await Promise.all(kinds.map((kind) => schedules.jobs(kind))),
   };
 }
 
@@ -342,6 +363,7 @@ async function useFeatures(node, part) {
   await countTogether(node);
   await planJobs(node, part);
   await planGroups(node, part);
+  await planRetryAfter(node, part);
   await node.drafts.write(`draft ${part}`, 'é');
   const { token } = await node.locks.take(`lock ${part}`, { value: part });
   const jobToken = await startEndlessJob(node, part);
@@ -358,6 +380,7 @@ async function write([a, b, c], [replica, shop, hall]) {
   const { token } = await c.locks.take('held', { value: 'by c', outlivesProcess: true });
   await c.presence.join('api', { url: 'é' });
   const present = await a.presence.list('api');
+  await a.members.add({ id: 'd' });
   await a.read(() => undefined, linearizable);
   await writeFile('backup', await a.takeSnapshot());
   const late = await writePart(b, 1);
@@ -425,6 +448,21 @@ async function checkGroups(node, part) {
   }
 }
 
+/** The delayed job has kept its cause, and its place at the head of its group. */
+async function checkRetryAfter(node, part) {
+  const { schedules } = node;
+  const kind = `throttled ${part}`;
+  assert.match((await schedules.job(kind, 'first')).last.error, /status 429: é/);
+  await schedules.runNow(kind, 'first');
+  const runs = [];
+  const isDone = async () => (await schedules.jobs(kind)).length === 0;
+  await handleUntil(node, kind, ({ data, attempt }) => runs.push([data, attempt]), isDone);
+  assert.deepEqual(runs, [
+    ['first', 2],
+    ['second', 1],
+  ]);
+}
+
 /** The job of the paused kind waits while that of the resumed kind runs, and runs after `resumeKind`. */
 async function checkPausedKind(node, part) {
   const { schedules } = node;
@@ -444,16 +482,18 @@ async function checkPausedKind(node, part) {
   assert.deepEqual(steps, [resumed, 'resumeKind', paused]);
 }
 
-/** An import of the export gives the same keys, values and kinds of expiry. */
+/** An import of the export gives the same keys, values and dates of expiry, and skips the key whose date has passed. */
 async function checkExport({ maps: { imported } }) {
   await runCommand('map', 'import', 'imported', 'export.jsonl');
   assert.deepEqual(
     (await imported.entries(linearizable)).map(({ key, value }) => [key, value]),
     exportedKeys.map(({ key, value }) => [key, value]),
   );
+  const dates = new Map((await exportedLines()).map(({ key, expiresAt }) => [key, Date.parse(expiresAt)]));
   for (const { key, ttlMs } of exportedKeys) {
     const { expiresInMs } = await imported.getExpiry(key);
-    assert.ok(ttlMs === undefined ? expiresInMs === undefined : expiresInMs > ttlMs / 2 && expiresInMs <= ttlMs, key);
+    if (ttlMs === undefined) assert.equal(expiresInMs, undefined, key);
+    else assert.ok(Math.abs(Date.now() + expiresInMs - dates.get(key)) < 3_600_000, key);
   }
 }
 
@@ -483,6 +523,7 @@ async function checkPart(node, part, facts) {
   await assert.rejects(node.maps.pair.set('third', 0), { code: 'PAXAKOS_MAP_FULL', map: 'pair' });
   await checkStores(node, part, facts);
   await checkGroups(node, part);
+  await checkRetryAfter(node, part);
   await checkPausedKind(node, part);
   await checkEndlessJob(node, part, facts);
 }
@@ -501,6 +542,20 @@ async function checkReplica(replica, { contents, runToken, token, ...facts }) {
   await checkJobs(replica);
   await checkPart(replica, 0, facts);
   await checkExport(replica);
+}
+
+/** Member d was added, but has never started. So a and b are a majority without it, and it gets the state once it starts. */
+async function checkNewcomer([a, , c], number) {
+  assert.deepEqual(
+    a.members.all.map(({ id }) => id),
+    [...ids, 'd'],
+  );
+  await c.stop();
+  await a.append(noteOf(number));
+  const d = await start('d');
+  while (d.participation.type !== 'active') await sleep(10);
+  assert.equal(await d.read(({ own }) => own.order.length, linearizable), number);
+  await d.stop();
 }
 
 async function check(nodes, [replica, shop, hall]) {
@@ -538,6 +593,7 @@ async function check(nodes, [replica, shop, hall]) {
   for (const [part, recorded] of parts.entries()) await checkPart(nodes[part], part, recorded);
   if (replica !== undefined) await checkReplica(replica, facts.machine);
   if (shop !== undefined) await checkShops(shop, hall, facts);
+  if (mode === 'open') await checkNewcomer(nodes, last + 2);
   console.log('all data is there');
 }
 

@@ -31,6 +31,7 @@ const traits = {
   '3ff7b0b6': { formatMax: 7, env: withSchedules },
   aac1d530: { formatMax: 8, env: withSchedules },
   '1e06c992': { formatMax: 9, env: withSchedules },
+  '3316240c': { formatMax: 9, env: withSchedules },
 };
 const formers = archives.map(({ name, path }, at) => ({
   name: `commit ${name}`,
