@@ -1866,6 +1866,9 @@ importers:
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
+      ignore:
+        specifier: 7.0.16
+        version: 7.0.16
       keyv:
         specifier: 6.2.0
         version: 6.2.0

@@ -2,9 +2,21 @@
 // installed, so it imports only built-in modules of Node.js.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { createRequire } from 'node:module';
-import { delimiter, dirname, join } from 'node:path';
+import { delimiter, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -113,40 +125,81 @@ function holderLives(lock) {
   }
 }
 
-function installTool(prefix, ...args) {
-  const quiet = ['--no-save', '--no-package-lock', '--no-audit', '--no-fund'];
-  mustRun('npm', ['install', '--prefix', prefix, ...quiet, ...args], root);
+/**
+ * Replaces `folder` by the files of a package. `npm install` would depend on the version of npm, and on settings of its user such as
+ * `ignore-scripts`, `omit` and `bin-links`. `npm pack` only downloads, from the user's registry.
+ */
+function unpackPackage(specifier, folder) {
+  const scratch = mkdtempSync(join(tools, 'download-'));
+  try {
+    const settings = ['--pack-destination=.', '--dry-run=false', '--json=false', '--workspaces=false'];
+    mustRun('npm', ['pack', specifier, ...settings, '--loglevel=error'], scratch);
+    const tarball = readdirSync(scratch).find((name) => name.endsWith('.tgz'));
+    mustRun('tar', ['-xzf', tarball, '--no-same-owner'], scratch);
+    rmSync(folder, { recursive: true, force: true });
+    mkdirSync(dirname(folder), { recursive: true });
+    renameSync(join(scratch, 'package'), folder);
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
 }
 
-function pnpmVersion() {
-  if (!existsSync(binPath('pnpm'))) return undefined;
-  const { stdout } = spawnSync(binPath('pnpm'), ['--version'], { cwd: tools, env: environment(), encoding: 'utf8' });
-  return stdout?.trim();
+/** Makes `link` lead to a program. The link is relative, so that it survives a copy of its folder. */
+function linkProgram(program, link) {
+  chmodSync(program, 0o755);
+  mkdirSync(dirname(link), { recursive: true });
+  rmSync(link, { force: true });
+  symlinkSync(relative(dirname(link), program), link);
 }
 
-/** Installs the version of pnpm in the `packageManager` field of the root `package.json`. */
+const versionOf = (program) =>
+  spawnSync(program, ['--version'], { cwd: tools, env: environment(), encoding: 'utf8' }).stdout?.trim();
+
+const platform = `${process.platform}-${process.arch}`;
+const usesMusl = () => process.platform === 'linux' && !process.report.getReport().header.glibcVersionRuntime;
+
+/**
+ * Installs the version of pnpm in the `packageManager` field of the root `package.json`. The package `pnpm` has only a placeholder, which
+ * its install script replaces, and which turbo cannot start. So this function takes the program from the package of the platform.
+ */
 export async function ensurePnpm() {
   const { packageManager } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const version = packageManager.replace(/^pnpm@/, '').replace(/\+.*$/, '');
-  if (pnpmVersion() === version) return;
+  const folder = join(tools, 'node_modules', 'pnpm-program');
+  const program = join(folder, 'pnpm');
+  // The link alone could lead to a placeholder, which also prints the version.
+  const works = () => existsSync(program) && versionOf(binPath('pnpm')) === version;
+  if (works()) return;
   await locked(() => {
-    if (pnpmVersion() === version) return;
-    installTool('.tools', `pnpm@${version}`);
+    if (works()) return;
+    unpackPackage(`@pnpm/exe.${platform}${usesMusl() ? '-musl' : ''}@${version}`, folder);
+    linkProgram(program, binPath('pnpm'));
   });
+  if (!works()) throw new Error(`pnpm ${version} does not start from ${folder}: check that programs may run there`);
 }
 
 /** Installs a version of Node.js into `.tools`. Resolves to the folder of its program. */
 export async function ensureNode(version) {
-  const platform = `${process.platform}-${process.arch}`;
   const name = platform === 'darwin-arm64' ? `node-bin-${platform}` : `node-${platform}`;
-  const prefix = join(tools, `node-${version}`);
-  const bin = join(prefix, 'node_modules', name, 'bin');
-  const works = () =>
-    spawnSync(join(bin, 'node'), ['--version'], { encoding: 'utf8' }).stdout?.trim() === `v${version}`;
-  await locked(() => works() || installTool(prefix, '--ignore-scripts', `${name}@${version}`));
+  const folder = join(tools, `node-${version}`);
+  const works = () => versionOf(join(folder, 'bin/node')) === `v${version}`;
+  await locked(() => works() || unpackPackage(`${name}@${version}`, folder));
   // Otherwise, a search in PATH would find the usual Node.js, and nobody would notice.
-  if (!works()) throw new Error(`Node.js ${version} does not start from ${bin}: delete ${prefix}, and try again`);
-  return bin;
+  if (!works()) throw new Error(`Node.js ${version} does not start from ${folder}: delete that folder, and try again`);
+  return join(folder, 'bin');
+}
+
+/** Installs the Node.js and the npm that a newcomer gets today into `.tools`. Resolves to the folders of their programs. */
+export async function ensureNewestTools() {
+  const [node, npm] = ['26.15.0', '12.2.3'];
+  const folder = join(tools, `npm-${npm}`);
+  const links = join(folder, 'links');
+  await locked(() => {
+    if (existsSync(join(links, 'npx'))) return;
+    unpackPackage(`npm@${npm}`, folder);
+    for (const name of ['npm', 'npx']) linkProgram(join(folder, `bin/${name}-cli.js`), join(links, name));
+  });
+  return [await ensureNode(node), links];
 }
 
 /** Returns the paths of all `package.json` files of a workspace, in a fixed order. */

@@ -1,11 +1,14 @@
 // Goal: git skips the files of a storage, and no others (H115). Method: the real git.
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { skipUnless } from '@paxakos/testing';
 import test from 'ava';
 import { fsStorage } from '../src/index.ts';
 import { bytesOf, snapshotOf } from './model.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
+
+const withGit = skipUnless(spawnSync('git', ['--version']).status === 0, 'git', test);
 
 /** Resolves to the trouble that the storage has reported. */
 async function filled(directory: string, version = 8): Promise<string> {
@@ -26,7 +29,7 @@ for (const [path, version] of [
   ['data/a', 1],
   ['.', 8],
 ] as const)
-  test(`H115 git skips a storage of version ${version} in ${path}, but not the files of its user`, async (t) => {
+  withGit(`H115 git skips a storage of version ${version} in ${path}, but not the files of its user`, async (t) => {
     const cwd = await temporaryDirectory(t);
     const git = (...args: string[]): string => execFileSync('git', args, { cwd, encoding: 'utf8', stdio: 'pipe' });
     git('init');

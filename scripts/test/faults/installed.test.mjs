@@ -10,7 +10,7 @@ import { freePort, natsServer, redisServer } from '@paxakos/servers';
 import { cases, isVerifying } from '@paxakos/testing';
 import test from 'ava';
 import { build } from 'esbuild';
-import { ensureNode, root } from '../../bootstrap.mjs';
+import { ensureNewestTools, root } from '../../bootstrap.mjs';
 import { tarballNameOf } from '../../pack/contents.mjs';
 import { vendorFolder } from '../packed-once.mjs';
 import { publicPackages, run, succeeds } from '../workspace.mjs';
@@ -128,9 +128,7 @@ if (isVerifying)
 
 if (isVerifying)
   test.serial('npm 12: the commands of the README install the code from git, although it blocks scripts', async (t) => {
-    const tool = projectOf('npm', 'tool');
-    await tool.run(t, init, 'npm install --ignore-scripts npm@12.2.3');
-    const bins = [await ensureNode('24.23.0'), join(tool.folder, 'node_modules/.bin'), user.env.PATH];
+    const bins = [...(await ensureNewestTools()), user.env.PATH];
     const env = { ...user.env, PATH: bins.join(delimiter) };
     const project = new UserProject(join(scratch, 'npm-12'), { ...user, env, manager: 'npm' });
     t.regex(await project.run(t, 'npm --version'), /^12\./m);

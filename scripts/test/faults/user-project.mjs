@@ -18,9 +18,14 @@ export function readmeCommands(part, page = 'README.md') {
   return block.split('\n');
 }
 
+/** Copies the files of the working tree, as a downloaded archive has them. */
+export function copyWorkingTree(folder) {
+  for (const path of repositoryPaths(root)) cpSync(join(root, path), join(folder, path));
+}
+
 /** Commits the files of the working tree to a new repository, and returns its URL. So the clone needs no history, and no clean tree. */
 export function commitWorkingTree(folder) {
-  for (const path of repositoryPaths(root)) cpSync(join(root, path), join(folder, path));
+  copyWorkingTree(folder);
   const settings = ['user.name=test', 'user.email=test@example.org', 'commit.gpgsign=false', 'core.hooksPath=none'];
   const git = (...args) => execFileSync('git', [...settings.flatMap((each) => ['-c', each]), ...args], { cwd: folder });
   git('init', '--quiet', '--initial-branch=main');
@@ -44,14 +49,16 @@ export function userEnvironment(scratch, registry) {
   mkdirSync(bin);
   symlinkSync(binPath('pnpm'), join(bin, 'pnpm'));
   const inherited = Object.keys(process.env).filter((name) =>
-    /^(p?npm_|PNPM_|PAXAKOS_|TURBO_|INIT_CWD|CI$)/.test(name),
+    /^(p?npm_|P?NPM_|NODE_ENV$|PAXAKOS_|TURBO_|INIT_CWD|CI$)/.test(name),
   );
   return {
     ...Object.fromEntries([...inherited, 'PAXAKOS_SKIP_PREPARE', 'NODE_PATH'].map((name) => [name, undefined])),
     PATH: [bin, ...process.env.PATH.split(delimiter).filter((path) => !path.startsWith(root))].join(delimiter),
     NODE_EXTRA_CA_CERTS: extraCertificates,
     NO_PROXY: '127.0.0.1',
-    NPM_CONFIG_REGISTRY: undefined,
+    // The settings of the person who runs the tests, such as `ignore-scripts`, must not change their results.
+    npm_config_userconfig: join(scratch, 'user.npmrc'),
+    npm_config_globalconfig: join(scratch, 'global.npmrc'),
     npm_config_registry: registry.url,
     pnpm_config_registry: registry.url,
     // The port of the registry differs in each run, so nothing in these caches could be used again.
