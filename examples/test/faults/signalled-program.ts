@@ -4,14 +4,15 @@ import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promi
 import { defineDecoration, startNode } from 'paxakos';
 
 const [moment = '', signal = '', storage = ''] = process.argv.slice(2);
-const raise = (): void => void process.kill(process.pid, signal);
+/** Stands for a signal from outside. The library could notice a later call of `process.kill`. */
+const raise = process.kill.bind(process, process.pid, signal);
 
 const witness = defineDecoration()({
   name: 'witness',
   async install({ beforeStop }) {
     beforeStop(async () => {
       // A second signal must not cut the stop short.
-      raise();
+      if (!moment.includes('raises')) raise();
       await sleep(50);
       console.log('stops');
     });
@@ -32,6 +33,25 @@ for (const name of moment.match(/signal-exit(-3)?/g) ?? []) {
 }
 if (moment.startsWith('with a listener of its own'))
   process.once(signal, () => void setTimeout(() => process.exit(7), 1_500));
+if (moment.startsWith('with a listener that raises')) {
+  const delayMs = Number(/after (\d+)/.exec(moment)?.[1] ?? 0);
+  const listener = async (): Promise<void> => {
+    if (delayMs > 0) await sleep(delayMs);
+    process.off(signal, listener);
+    process.kill(process.pid, signal);
+  };
+  process[moment.endsWith('once') ? 'once' : 'on'](signal, listener);
+}
+if (moment === 'with a listener that never exits') {
+  process.once(signal, () => {});
+  // A user presses Ctrl-C again and again.
+  process.once(signal, () => void setInterval(raise, 300));
+}
+if (moment === 'with a listener that stays, and gets further signals') {
+  process.on(signal, () => {});
+  process.once(signal, () => void setInterval(raise, 300));
+  process.once(signal, () => void setTimeout(() => process.exit(7), 3_500));
+}
 
 // The other members never start, so no append can end.
 const starting = startNode({

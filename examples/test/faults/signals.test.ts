@@ -53,8 +53,27 @@ test('stopOnSignals: an error that the stop has not caused is printed, and sets 
   t.deepEqual(await run(t, 'before a bug', 'SIGTERM'), { code: 1, stdout: 'runs\nstops\n', error: 'Error: a bug' });
 });
 
-test('stopOnSignals: a program with its own listener ends the process itself', async (t) => {
+test('stopOnSignals: a program with its own listener ends the process itself, although the signal arrives twice', async (t) => {
   t.like(await run(t, 'with a listener of its own', 'SIGTERM'), { code: 7, error: '' });
+});
+
+for (const [moment, signal] of cases(
+  [
+    ['with a listener that raises the signal again, once', 'SIGINT'],
+    ['with a listener that raises the signal again after 20 ms', 'SIGTERM'],
+    ['with a listener that never exits', 'SIGINT'],
+  ],
+  [
+    ['with a listener that raises the signal again after 20 ms, once', 'SIGINT'],
+    ['with a listener that raises the signal again after 2000 ms', 'SIGINT'],
+  ],
+) as [string, string][])
+  test(`stopOnSignals: a process ${moment}, ends after the stop`, async (t) => {
+    t.deepEqual(await run(t, moment, signal), { code: 0, stdout: 'runs\nstops\n', error: '' });
+  });
+
+test('stopOnSignals: further signals do not end a program that still has a listener', async (t) => {
+  t.like(await run(t, 'with a listener that stays, and gets further signals', 'SIGINT'), { code: 7, error: '' });
 });
 
 for (const signal of cases(['SIGTERM'], ['SIGINT']))

@@ -1,6 +1,7 @@
 import { inspect } from 'node:util';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core';
 import { checkedMs, checkNames, endWithin, realTimers } from '@paxakos/core/plugin-kit';
+import { watchForDuplicates } from './duplicate-signal.ts';
 import { ofProcess } from './of-process.ts';
 
 /** The form of the option `stopOnSignals` that lets the program end its work first. */
@@ -43,7 +44,7 @@ const shared = () =>
 
 /**
  * Calls `start`. Unless `option` is off, SIGTERM or SIGINT aborts the signal of `start`, stops its result and ends the process. If the
- * program has its own listener for the signal, the program must end the process itself.
+ * program has its own listener for the signal, the program must end the process itself, or remove the listener and raise the signal again.
  *
  * @throws `StoppedError` (`PAXAKOS_STOPPED`) if a signal arrives before the start has ended. Its message begins with `what`.
  */
@@ -85,15 +86,24 @@ function checkedDrain(option: DrainOptions): Required<DrainOptions> {
   return { drain, drainMs: checkedMs('stopOnSignals.drainMs', drainMs) };
 }
 
+/**
+ * Set by the first signal. Only the copy of this module that has installed the listener uses it. Once the exit is planned, every further signal
+ * counts as a duplicate.
+ */
+let stopping: { readonly done: Promise<void>; isDuplicate: (signal: NodeJS.Signals) => boolean } | undefined;
+
 function onSignal(signal: NodeJS.Signals): void {
   const { starts, signalled } = shared();
-  // Ignore a second signal. One Ctrl-C can arrive twice: from the terminal, and from a parent process such as npm.
-  if (signalled.signal.aborted) return;
-  signalled.abort();
-  const mustExit = process.listenerCount(signal) - signalExitListeners() === 1;
-  process.on('uncaughtException', onUncaught);
-  void stopAll([...starts]).then(() => {
-    if (!mustExit) return;
+  const isOnlyListener = process.listenerCount(signal) - signalExitListeners() === 1;
+  if (stopping === undefined) {
+    signalled.abort();
+    process.on('uncaughtException', onUncaught);
+    stopping = { done: stopAll([...starts]), isDuplicate: isOnlyListener ? () => true : watchForDuplicates(signal) };
+  } else if (stopping.isDuplicate(signal)) return;
+  // Without the listener of this module, the signal would have ended the process.
+  if (!isOnlyListener) return;
+  stopping.isDuplicate = () => true;
+  void stopping.done.then(() => {
     // The explicit exit avoids the exit code 13, which Node.js sets if a top-level `await` is still pending.
     process.once('beforeExit', () => process.exit());
     // End the process with `exit`. Raising the signal again would not work for a process with PID 1, as in a container.
