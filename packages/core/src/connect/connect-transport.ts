@@ -5,8 +5,9 @@ import { namedMemoryTransport } from './named-memory-transport.ts';
 /** The options of `connectTransport`. */
 export interface ConnectTransportOptions {
   /**
-   * Returns the exports of the package with this name, or `undefined` if it is not installed. The default imports the package. A bundler
-   * cannot follow that import, so a bundled program passes this function.
+   * Returns the exports of the package with this name, or `undefined` if it is not installed. The default imports the package from
+   * core. A bundler cannot follow that import, and a strict package manager, such as pnpm with `hoist: false`, hides the package from core. In
+   * both cases, pass this function.
    */
   readonly load?: (name: string) => object | undefined | Promise<object | undefined>;
 }
@@ -21,6 +22,8 @@ const packages: Readonly<Record<string, string>> = {
 };
 
 const remedy = 'pass a bus address, such as nats://host:4222, redis://host:6379, tcp://0.0.0.0:7000 or memory:';
+const loadRemedy =
+  'If the package is installed, the package manager hides it from core: pass the option { load: (name) => import(name) }';
 
 /**
  * Creates the transport for a bus address, with the installed package of its scheme: `@paxakos/transport-tcp`, `-nats`, `-redis` or `-zmq`,
@@ -59,17 +62,18 @@ async function packageFor(
     const exports = await load(name);
     if (exports !== undefined) return { name, exports };
   }
+  const ifHidden = load === importPackage ? `. ${loadRemedy}` : '';
   if (known !== undefined) {
     // The message does not advise `npm install`: the packages are not on npm yet, so that command could fetch someone else's package of this name.
     throw new TransportError(
-      `the package for ${scheme}: addresses is not installed: install ${known} from the same source as @paxakos/core (see docs/packages.md)`,
+      `the package for ${scheme}: addresses is not installed: install ${known} from the same source as @paxakos/core (see docs/packages.md)${ifHidden}`,
     );
   }
   // The message must not name a package: anyone can publish one under the name that a mistyped scheme leads to.
   throw new InvalidError(
     'address',
     scheme,
-    `${remedy}; for a third-party bus, pass its transport instead of an address`,
+    `${remedy}; for a third-party bus, pass its transport instead of an address${ifHidden}`,
     `has the unknown scheme "${scheme}"`,
   );
 }
@@ -82,7 +86,8 @@ async function importPackage(name: string): Promise<object | undefined> {
     return (await import(name)) as object;
   } catch (cause) {
     const reason = String((cause as Error | undefined)?.message ?? cause);
-    const [, missing = ''] = / find (?:package|module) '([^']+)/.exec(reason) ?? [];
+    // The second wording is that of Yarn.
+    const [, missing = ''] = /(?: find (?:package|module) '|tried to access )([^\s',]+)/.exec(reason) ?? [];
     if (missing === name) return undefined;
     const [needed] = /^@paxakos\/[\w-]+/.exec(missing) ?? [];
     const advice =
