@@ -286,6 +286,32 @@ test.serial('a plugin without core names the tarball that it needs', async (t) =
   );
 });
 
+test.serial('the command line without paxakos names the tarball that it needs', async (t) => {
+  const project = await projectWith(t, 'npm', install('core', 'cli'));
+  t.regex(
+    await project.run(t, 'npx paxakos --help; test $? = 1'),
+    /^paxakos: @paxakos\/cli needs the package paxakos: install the tarball paxakos-VERSION\.tgz .*\n$/,
+  );
+});
+
+test.serial('pnpm without hoisting: the error of connectTransport shows a load that finds the transport', async (t) => {
+  const project = await projectWith(t, 'pnpm', 'mkdir app');
+  project.write('pnpm-workspace.yaml', 'packages: [app]\nhoist: false\n');
+  project.write('app/package.json', '{"name":"app","private":true,"type":"module"}');
+  await project.run(t, 'cd app && pnpm add ../vendor/paxakos-core-0.*.tgz ../vendor/paxakos-transport-tcp-0.*.tgz');
+  const connect = (address, options) => {
+    const call = `connectTransport('${address}', ${options}).then(() => 'loaded', (error) => error.message)`;
+    project.write(
+      'app/program.js',
+      `import { connectTransport } from '@paxakos/core/connect';\nconsole.log(await ${call});`,
+    );
+    return project.run(t, 'node app/program.js');
+  };
+  const [advice] = /{ load: .*? }/.exec(await connect('tcp://127.0.0.1:1', '{}')) ?? [];
+  t.is(await connect('tcp://127.0.0.1:1', advice), 'loaded\n');
+  t.true((await connect('udp://127.0.0.1:1', '{}')).includes(advice));
+});
+
 // `installed.test.mjs` installs `paxakos` from git, as its README says.
 const { paxakos: _, ...byName } = Object.fromEntries(publicPackages.map((each) => [each.manifest.name, each]));
 for (const [, { folder, manifest }] of casesOf(byName, '@paxakos/heartbeats'))
