@@ -1,6 +1,7 @@
 import type { ConnectionOptions } from 'node:tls';
 import { serverNameOf } from '@paxakos/settings';
 import type { RedisOptions } from 'ioredis';
+import type { Endpoint } from './address.ts';
 import { demandsLogin } from './check-server.ts';
 import type { Credentials } from './credentials.ts';
 
@@ -16,18 +17,26 @@ export class AttemptSettings {
   #login = 0;
   #logins = 0;
 
-  constructor(options: RedisOptions) {
+  /** `onAnnounced` gets each address that a sentinel names. The last one before a connection is that of the primary. */
+  constructor(options: RedisOptions, onAnnounced?: (server: Endpoint) => void) {
     const { tls, family, natMap } = options;
     this.#options = options;
     this.#given = { tls, family };
     if (!options.sentinels) return;
     // With sentinels, the host is not known in advance. ioredis passes the address of the primary through `natMap` right before it connects there, so
     // that hook sets the TLS server name.
-    options.natMap = (key) => {
+    const translate = (key: string): Endpoint | null => {
       const mapped = (typeof natMap === 'function' ? natMap(key) : natMap?.[key]) ?? null;
-      this.#name(mapped?.host ?? key.slice(0, key.lastIndexOf(':')));
+      const colon = key.lastIndexOf(':');
+      const server = mapped ?? { host: key.slice(0, colon), port: Number(key.slice(colon + 1)) };
+      this.#name(server.host);
+      onAnnounced?.(server);
       return mapped;
     };
+    // Early versions of ioredis 5 know `natMap` only as an object, so the function also answers like one.
+    options.natMap = new Proxy(translate, {
+      get: (target, key) => (typeof key === 'string' && key.includes(':') ? translate(key) : Reflect.get(target, key)),
+    });
   }
 
   /** Prepares the next attempt. Call it after the host is set. */

@@ -4,6 +4,7 @@ import type { Cluster, Redis, RedisOptions } from 'ioredis';
 import type { Endpoint } from './address.ts';
 import type { ReadCredentials } from './credentials.ts';
 import type { ResolvedRedisOptions } from './redis-transport-options.ts';
+import { sentinelsText } from './sentinel-failures.ts';
 import { ServerSelector } from './server-selector.ts';
 
 /** The settings for connections to Redis. */
@@ -13,7 +14,7 @@ export interface ConnectionTarget {
   readonly credentials: ReadCredentials;
   /** Finds the server that serves the channels. Undefined unless the target is a Redis Cluster. */
   readonly selector: ServerSelector | undefined;
-  /** The address of the first server, for error messages. */
+  /** The address of the first server, or those of the sentinels, for error messages. */
   readonly server: string;
 }
 
@@ -33,7 +34,9 @@ export async function connectionTargetOf(
   }
   if (!isCluster(client)) {
     const { options } = client;
-    return { options, credentials, selector: undefined, server: options.path ?? textOf(options) };
+    // With sentinels, ioredis ignores the host and the port in its options.
+    const server = options.sentinels ? sentinelsText(options) : (options.path ?? textOf(options));
+    return { options, credentials, selector: undefined, server };
   }
   await untilReady(client, signal);
   const known = client.nodes().map(({ options }): Endpoint => endpointOf(options));

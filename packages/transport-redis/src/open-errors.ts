@@ -1,6 +1,7 @@
 import { TransportError } from '@paxakos/core/contracts';
 import { CertificateCheck, type TlsCertificates } from '@paxakos/settings/certificates';
 import { redactArguments } from './redact-arguments.ts';
+import { SentinelError } from './sentinel-failures.ts';
 
 /** Details for an error message. */
 export interface OpenErrorContext {
@@ -8,6 +9,8 @@ export interface OpenErrorContext {
   server: string;
   /** The certificates that this node has used in its last attempt. */
   certificates?: TlsCertificates | undefined;
+  /** The option that says where the server is. */
+  readonly option: 'url' | 'client';
   readonly isTls: boolean;
   readonly isSharded: boolean;
   /** The pattern that matches the channels of the cluster. */
@@ -84,6 +87,8 @@ const permanentErrors: readonly Explanation[] = [
 /** Returns the error with which `open` must reject immediately, or undefined if it may try again. */
 export function permanentOpenError(error: unknown, context: OpenErrorContext): TransportError | undefined {
   if (error instanceof TransportError) return error;
+  if (error instanceof SentinelError)
+    return error.isRefusal ? new TransportError(error.message, { isRefusal: true }) : undefined;
   const errorText = errorTextOf(error);
   const text = permanentErrors.find(([pattern]) => pattern.test(errorText))?.[1](context);
   return text === undefined ? undefined : (certificateError(error, context) ?? openError(text, error));
@@ -111,9 +116,10 @@ function certificateError(error: unknown, { server, certificates }: OpenErrorCon
 export function openTimeoutError(error: unknown, context: OpenErrorContext): TransportError {
   const own = certificateError(error, context);
   if (own !== undefined) return own;
-  const { server, isTls, openMsMax } = context;
+  const { server, option, isTls, openMsMax } = context;
   const errorText = errorTextOf(error);
   const late = `within ${openMsMax} ms (openMsMax)`;
+  if (error instanceof SentinelError) return new TransportError(`${late}, ${error.message}`);
   if (errorText.startsWith('REPLICA')) {
     return openError(`${server} did not become a primary ${late}: set url to the address of the primary`, error);
   }
@@ -128,10 +134,10 @@ export function openTimeoutError(error: unknown, context: OpenErrorContext): Tra
     return openError(`${server} closed each connection immediately: ${remedy}`, error);
   }
   if (/^E(CONNREFUSED|CONNABORTED|TIMEDOUT|NOTFOUND|AI_|HOST|NET|PIPE|ADDR|ACCES|NOENT)/.test(errorText)) {
-    return openError(`${server} cannot be reached ${late}: start it, or check the url option`, error);
+    return openError(`${server} cannot be reached ${late}: start it, or check the ${option} option`, error);
   }
   if (errorText === '')
-    return openError(`${server} did not answer ${late}: check the url option, or see its log`, error);
+    return openError(`${server} did not answer ${late}: check the ${option} option, or see its log`, error);
   return openError(`${server} accepted no connection ${late}: see its log`, error);
 }
 

@@ -27,7 +27,7 @@ export class Publisher {
 
   constructor(
     { target, bytesMax, greeting, probe }: PublisherParts,
-    callbacks: Pick<ConnectionCallbacks, 'onChange' | 'onError'>,
+    callbacks: Pick<ConnectionCallbacks, 'onChange' | 'onAnnounced' | 'onError'>,
     trouble: TroubleReporter,
   ) {
     this.#isSharded = target.selector !== undefined;

@@ -4,9 +4,10 @@ import { Redis, type RedisOptions } from 'ioredis';
 import type { Endpoint } from './address.ts';
 import { AttemptSettings } from './attempt-settings.ts';
 import { demandsLogin } from './check-server.ts';
-import type { ConnectionTarget } from './connection-target.ts';
+import { type ConnectionTarget, textOf } from './connection-target.ts';
 import type { ReadCredentials } from './credentials.ts';
 import { redactArguments } from './redact-arguments.ts';
+import { SentinelFailures } from './sentinel-failures.ts';
 import type { ServerSelector } from './server-selector.ts';
 
 /** The callbacks of a connection. */
@@ -19,6 +20,8 @@ export interface ConnectionCallbacks {
   graceSeconds?(): number;
   /** Called when the connection becomes usable or unusable. */
   onChange(): void;
+  /** Called when a sentinel names the server that the attempt uses. */
+  onAnnounced?(server: string): void;
   /** In a Redis Cluster, `server` is the server at which the error occurred. `tls` holds the certificates that the attempt used. */
   onError(error: unknown, server?: Endpoint, tls?: RedisOptions['tls']): void;
 }
@@ -28,6 +31,8 @@ const silentProbesMax = 3;
 const retryMsMin = 20;
 const retryMsMax = 500;
 const credentialsMsMax = 10_000;
+/** Each of the two connections may wait this long for a silent sentinel, and both fit into the default of `openMsMax`. */
+const sentinelMsMax = 4_000;
 const connectMsMin = 3_000;
 const connectMsMax = 30_000;
 
@@ -42,6 +47,8 @@ export class RedisConnection {
   readonly redis: Redis;
   /** The reason why the connection cannot be used; undefined if it can be used. */
   downReason: string | undefined = 'not connected to the Redis server yet';
+  /** The address of the server of the current connection or attempt, for error messages. */
+  serverText: string;
   readonly #credentials: ReadCredentials;
   readonly #settings: AttemptSettings;
   readonly #selector: ServerSelector | undefined;
@@ -58,7 +65,8 @@ export class RedisConnection {
   #heardBytes = 0;
   #silentProbes = 0;
 
-  constructor({ options, credentials, selector }: ConnectionTarget, callbacks: ConnectionCallbacks) {
+  constructor({ options, credentials, selector, server }: ConnectionTarget, callbacks: ConnectionCallbacks) {
+    this.serverText = server;
     this.#credentials = credentials;
     this.#selector = selector;
     this.#callbacks = callbacks;
@@ -68,11 +76,19 @@ export class RedisConnection {
       // The ready check waits until the server has loaded its data, but channels work before that. With sentinels, the check is
       // needed, because it also verifies that the server has the expected role.
       enableReadyCheck: hasSentinels(options),
+      // Without a limit, ioredis would wait for a silent sentinel for ever. It would neither ask the next one, nor let `close` end.
+      sentinelCommandTimeout: options.sentinelCommandTimeout ?? sentinelMsMax,
     });
     this.redis = redis;
-    this.#settings = new AttemptSettings(redis.options);
+    this.#settings = new AttemptSettings(redis.options, (announced) => {
+      this.serverText = textOf(announced);
+      callbacks.onAnnounced?.(this.serverText);
+    });
+    const sentinels = new SentinelFailures(redis.options);
+    redis.on('sentinelError', (error: Error) => sentinels.add(error));
+    redis.on('connect', () => sentinels.clear());
     redis.on('ready', () => this.#awaitLogin());
-    redis.on('error', (error: Error) => this.#onError(error));
+    redis.on('error', (error: Error) => this.#onError(sentinels.explain(error)));
     redis.on('end', () => this.#onLost());
     this.#probeTimer = setInterval(() => this.#onProbeTimer(), probeMs).unref();
   }
@@ -97,6 +113,7 @@ export class RedisConnection {
       if (!isCurrent()) return;
       cancel();
       this.#server = this.#selector?.current;
+      if (this.#server !== undefined) this.serverText = textOf(this.#server);
       Object.assign(redis.options, this.#server);
       this.#settings.apply(credentials);
       redis.connect().catch(() => {}); // an 'error' event reports the failure
@@ -280,6 +297,9 @@ const fixedOptions = {
   reconnectOnError: null,
   replyMapping: 'legacy',
   retryStrategy: null,
+  // With `failoverDetector`, ioredis would subscribe again to a sentinel that it has lost. Nothing handles the promise of that command, so
+  // closing the connection at that moment would end the process. The probes notice a failover anyway.
+  sentinelReconnectStrategy: () => null,
   socketTimeout: undefined,
   stringNumbers: false,
 } as const satisfies RedisOptions;

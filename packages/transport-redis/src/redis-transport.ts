@@ -51,7 +51,6 @@ export class OverRedis implements RedisTransport {
   readonly #echo = new EchoCheck(() => this.#onEchoesLost());
   readonly #aborting = new AbortController();
   #self: NodeId | undefined;
-  #server = '';
   #flow: FlowControl | undefined;
   #publisher: Publisher | undefined;
   #subscriber: Subscriber | undefined;
@@ -128,14 +127,17 @@ export class OverRedis implements RedisTransport {
     const { options, selector, server } = target;
     const channels = new Channels(prefix, cluster, selector !== undefined);
     this.#self = self;
-    this.#server = server;
     const isTls = options.tls !== undefined && options.tls !== null;
     const isSharded = selector !== undefined;
-    const context: OpenErrorContext = { server, isTls, isSharded, channels: channels.pattern, openMsMax };
+    const option = this.#options.client === undefined ? 'url' : 'client';
+    const context: OpenErrorContext = { server, option, isTls, isSharded, channels: channels.pattern, openMsMax };
     const callbacks = {
       onChange: () => {
         attempt.check();
         this.#onChange();
+      },
+      onAnnounced: (announced: string) => {
+        context.server = announced;
       },
       onError: (error: unknown, at?: Endpoint, tls?: TlsCertificates) => {
         // Ignore a `MOVED` redirect if an earlier error came from another server than the first one. The message would otherwise show the redirect
@@ -220,12 +222,13 @@ export class OverRedis implements RedisTransport {
     if (this.#isUp === undefined) return;
     const publisherReason = this.#publisher?.connection.downReason;
     if (publisherReason !== undefined) this.#flow?.clear(publisherReason);
-    const reason = this.#subscriber?.connection.downReason ?? publisherReason;
-    const isUp = reason === undefined;
+    const connections = [this.#subscriber?.connection, this.#publisher?.connection];
+    const lost = connections.find((each) => each?.downReason !== undefined);
+    const isUp = lost === undefined;
     if (isUp === this.#isUp) return;
     this.#isUp = isUp;
-    if (reason === undefined) this.#trouble.reconnected(undefined);
-    else this.#trouble.disconnected(undefined, `${reason} (at ${this.#server})`);
+    if (lost === undefined) this.#trouble.reconnected(undefined);
+    else this.#trouble.disconnected(undefined, `${lost.downReason} (at ${lost.serverText})`);
   }
 
   async #close(): Promise<void> {

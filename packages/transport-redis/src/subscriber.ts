@@ -14,14 +14,14 @@ export class Subscriber {
   constructor(
     needed: readonly string[],
     target: ConnectionTarget,
-    callbacks: Pick<ConnectionCallbacks, 'onChange' | 'onError'>,
+    callbacks: Pick<ConnectionCallbacks, 'onChange' | 'onAnnounced' | 'onError'>,
     echo: EchoCheck,
   ) {
     this.#isSharded = target.selector !== undefined;
     this.connection = new RedisConnection(target, {
       ...callbacks,
       prepare: async (redis) => {
-        await checkServer(redis, target.server, this.#isSharded);
+        await checkServer(redis, this.connection.serverText, this.#isSharded);
         if (this.#added.size > 0) await this.#subscribe(redis, [...this.#added]).catch(() => {});
         await this.#subscribe(redis, needed);
       },

@@ -22,7 +22,8 @@ test.after.always(async () => {
 
 /** Records the channel of each frame that the server carries. */
 async function observe(t: ExecutionContext, ...patterns: string[]) {
-  const observer = new Redis(server.url);
+  // One test kills all subscribers. ioredis would subscribe again, and leave the promise of that command unhandled if the test ends first.
+  const observer = new Redis(server.url, { retryStrategy: null });
   t.teardown(() => observer.disconnect());
   const channels: string[] = [];
   observer.on('pmessage', (_, channel: string, { length }: string) => length > 1_000 && channels.push(channel));

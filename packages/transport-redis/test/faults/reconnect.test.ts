@@ -267,3 +267,22 @@ test('reconnect: keeps trying if the server refuses the login', async (t) => {
   await admin.config('SET', 'requirepass', 'p');
   await until(t, 'the recovery is reported', tells(a.troubles, 'reconnected'));
 });
+
+test('close: leaves no promise unhandled at any step of a reconnection', async (t) => {
+  const server = await serve(t);
+  // The transport copies the settings of this client, with which ioredis would subscribe again by itself.
+  const steps = Array.from({ length: 16 }, async (_, step) => {
+    const { proxy, url } = await proxyTo(t, server.port);
+    const given = new Redis(url, { lazyConnect: true, autoResubscribe: true, db: 3 });
+    const { transport, troubles } = await openNode(t, `n${step}`, { client: given });
+    proxy.delay(25);
+    proxy.cut();
+    proxy.mend();
+    await until(t, 'the loss is reported', tells(troubles, 'disconnected'));
+    await delay(step * 15);
+    proxy.hold();
+    // AVA fails on an unhandled rejection.
+    await t.notThrowsAsync(transport.close());
+  });
+  await Promise.all(steps);
+});

@@ -1,33 +1,53 @@
-// Goal: if the client that the application passes uses sentinels, the transport uses them too. Method: a real failover.
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+// Goal: if the client that the application passes uses sentinels, the transport uses them too, and its errors name the server at fault.
+// Method: real sentinels, and a real failover.
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freePort, redisServer, ServerProcess } from '@paxakos/servers';
-import test from 'ava';
-import { Redis } from 'ioredis';
-import { openNode, reach, until } from '../open-node.ts';
+import { setTimeout as delay } from 'node:timers/promises';
+import { freePort, redisServer, ServerProcess, TcpProxy } from '@paxakos/servers';
+import { dataFolder } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+import { Redis, type RedisOptions } from 'ioredis';
+import { livenessMs, openNode, reach, until } from '../open-node.ts';
 
-test("client: if the application's client uses sentinels, the nodes follow a failover to the new primary", async (t) => {
-  const folder = await mkdtemp(join(tmpdir(), 'paxakos-sentinel-'));
-  t.teardown(() => rm(folder, { recursive: true, force: true }));
-  const primary = await redisServer();
-  const replica = await redisServer({
-    args: ['--replicaof', `127.0.0.1 ${primary.port}`, '--repl-diskless-sync-delay', '0'],
-  });
+async function serve(t: ExecutionContext, ...args: string[]) {
+  const server = await redisServer({ args });
+  t.teardown(() => server[Symbol.asyncDispose]());
+  return server;
+}
+
+/** Starts a sentinel that watches the primary `main` at a port. Resolves to its own port. */
+async function sentinelOf(t: ExecutionContext, primaryPort: number, ...settings: string[]): Promise<number> {
+  const folder = dataFolder(t);
   const port = await freePort();
   const file = join(folder, 'sentinel.conf');
-  const lines = [
-    `monitor main 127.0.0.1 ${primary.port} 1`,
-    'down-after-milliseconds main 500',
-    'failover-timeout main 5000',
-  ];
-  await writeFile(
-    file,
-    `port ${port}\nbind 127.0.0.1\ndir ${folder}\n${lines.map((line) => `sentinel ${line}\n`).join('')}`,
-  );
+  const own = [`port ${port}`, 'bind 127.0.0.1', `dir ${folder}`, `sentinel monitor main 127.0.0.1 ${primaryPort} 1`];
+  await writeFile(file, `${[...own, ...settings].join('\n')}\n`);
   const sentinel = new ServerProcess({ command: 'redis-server', args: [file, '--sentinel'], ready: /monitor master/ });
   await sentinel.start();
-  for (const server of [primary, replica, sentinel]) t.teardown(() => server[Symbol.asyncDispose]());
+  t.teardown(() => sentinel[Symbol.asyncDispose]());
+  return port;
+}
+
+function clientOf(t: ExecutionContext, ports: number[], options: RedisOptions = {}): Redis {
+  const sentinels = ports.map((port) => ({ host: '127.0.0.1', port }));
+  const client = new Redis({ sentinels, name: 'main', lazyConnect: true, ...options });
+  t.teardown(() => client.disconnect());
+  return client;
+}
+
+/** Resolves to the first failure of `open` that matches. On a busy machine, a short `openMsMax` can end before the first answer. */
+async function timeoutOf(t: ExecutionContext, client: Redis, pattern: RegExp): Promise<string> {
+  for (let openMsMax = 250; ; openMsMax *= 2) {
+    const { message } = await t.throwsAsync(openNode(t, 'a', { client, openMsMax }), { code: 'PAXAKOS_TRANSPORT' });
+    if (pattern.test(message) || openMsMax > livenessMs / 4) return message;
+  }
+}
+
+test("client: if the application's client uses sentinels, the nodes follow a failover to the new primary", async (t) => {
+  const primary = await serve(t);
+  const replica = await serve(t, '--replicaof', `127.0.0.1 ${primary.port}`, '--repl-diskless-sync-delay', '0');
+  const quick = ['sentinel down-after-milliseconds main 500', 'sentinel failover-timeout main 5000'];
+  const port = await sentinelOf(t, primary.port, ...quick);
   const admin = new Redis(port);
   t.teardown(() => admin.disconnect());
   const replicas = async () => {
@@ -41,8 +61,7 @@ test("client: if the application's client uses sentinels, the nodes follow a fai
     });
   };
   await until(t, 'the sentinel knows the replica', () => isLinked, look);
-  const client = new Redis({ sentinels: [{ host: '127.0.0.1', port }], name: 'main', lazyConnect: true });
-  t.teardown(() => client.disconnect());
+  const client = clientOf(t, [port]);
   const a = await openNode(t, 'a', { client });
   const b = await openNode(t, 'b', { client });
   await reach(t, a, b);
@@ -52,4 +71,89 @@ test("client: if the application's client uses sentinels, the nodes follow a fai
   );
   await reach(t, a, b);
   await reach(t, b, a);
+  t.regex(a.troubles.find(({ type }) => type === 'disconnected')?.reason ?? '', new RegExp(`:${primary.port}\\)$`));
+  await replica.kill();
+  await until(t, 'the loss of the new primary is reported', () =>
+    a.troubles.some(({ reason }) => reason?.endsWith(`(at 127.0.0.1:${replica.port})`)),
+  );
+});
+
+test('open: names the primary that refuses the login', async (t) => {
+  const primary = await serve(t, '--requirepass', 'secret');
+  const port = await sentinelOf(t, primary.port, 'sentinel auth-pass main secret');
+  for (const [options, problem] of [
+    [{ password: 'wrong' }, 'refused the login'],
+    [{}, 'requires a login'],
+  ] as const) {
+    const message = new RegExp(`^the Redis server at 127.0.0.1:${primary.port} ${problem}`);
+    const error = await t.throwsAsync(openNode(t, 'a', { client: clientOf(t, [port], options) }), { message });
+    t.like(error, { isRefusal: true });
+  }
+});
+
+test('open: names each sentinel that refuses the login, and needs only one that accepts it', async (t) => {
+  const primary = await serve(t);
+  const ports = await Promise.all(['one', 'two'].map((word) => sentinelOf(t, primary.port, `requirepass ${word}`)));
+  const refusals = ports.map(
+    (port) => `127.0.0.1:${port} refused the login: check sentinelUsername and sentinelPassword`,
+  );
+  for (const options of [{ sentinelPassword: 'mistyped' }, {}]) {
+    const message = new RegExp(refusals.join('.*'));
+    const error = await t.throwsAsync(openNode(t, 'a', { client: clientOf(t, ports, options) }), { message });
+    t.like(error, { code: 'PAXAKOS_TRANSPORT', isRefusal: true });
+    t.notRegex(error.message, /mistyped|localhost|openMsMax/);
+  }
+  await openNode(t, 'a', { client: clientOf(t, ports, { sentinelPassword: 'two' }) });
+});
+
+test('open: after openMsMax, names what each sentinel has answered, or the primary that cannot be reached', async (t) => {
+  const [dead, absent] = [await freePort(), await freePort()];
+  const [open, locked] = [await sentinelOf(t, dead), await sentinelOf(t, dead, 'requirepass secret')];
+  const silent = await TcpProxy.start(open);
+  t.teardown(() => silent[Symbol.asyncDispose]());
+  silent.hold();
+  for (const [client, text] of [
+    [clientOf(t, [locked, absent]), `${locked} refused the login.*${absent} cannot be reached`],
+    [clientOf(t, [open], { name: 'other' }), `primary "other".*${open} does not know this name`],
+    [clientOf(t, [open]), `server at 127.0.0.1:${dead} cannot be reached .* check the client option`],
+    [clientOf(t, [silent.port]), `server at 127.0.0.1:${silent.port} \\(sentinel\\) did not answer`],
+  ] as const)
+    t.regex(await timeoutOf(t, client, new RegExp(text)), new RegExp(text));
+});
+
+test('open: asks the next sentinel if one is silent', async (t) => {
+  const port = await sentinelOf(t, (await serve(t)).port);
+  const silent = await TcpProxy.start(port);
+  t.teardown(() => silent[Symbol.asyncDispose]());
+  silent.hold();
+  await t.notThrowsAsync(openNode(t, 'a', { client: clientOf(t, [silent.port, port]) }));
+});
+
+test('client: natMap translates the address that the sentinels announce', async (t) => {
+  const [announced, primary] = [await freePort(), await serve(t)];
+  const natMap = { [`127.0.0.1:${announced}`]: { host: '127.0.0.1', port: primary.port } };
+  const client = clientOf(t, [await sentinelOf(t, announced)], { natMap });
+  await reach(t, await openNode(t, 'a', { client }), await openNode(t, 'b', { client }));
+});
+
+test('close: leaves no promise unhandled while the failover detector of ioredis has lost a sentinel', async (t) => {
+  const proxy = await TcpProxy.start(await sentinelOf(t, (await serve(t)).port));
+  t.teardown(() => proxy[Symbol.asyncDispose]());
+  const admin = new Redis(proxy.port, { retryStrategy: null }).on('error', () => {});
+  t.teardown(() => admin.disconnect());
+  let reconnections = 0;
+  const sentinelReconnectStrategy = () => ++reconnections;
+  const a = await openNode(t, 'a', {
+    client: clientOf(t, [proxy.port], { failoverDetector: true, sentinelReconnectStrategy }),
+  });
+  const subscribers = async () =>
+    String(await admin.call('CLIENT', 'LIST', 'TYPE', 'pubsub')).match(/ sub=1 /g)?.length;
+  while ((await subscribers()) !== 2) await delay(10);
+  proxy.delay(50);
+  await admin.call('CLIENT', 'KILL', 'TYPE', 'pubsub');
+  // With this delay, a new connection would now wait for the answer to its greeting. AVA fails on an unhandled rejection.
+  await delay(40);
+  await a.transport.close();
+  await admin.ping();
+  t.is(reconnections, 0);
 });

@@ -1,0 +1,73 @@
+import { hostText } from '@paxakos/settings';
+import type { RedisOptions } from 'ioredis';
+import { redactArguments } from './redact-arguments.ts';
+
+const sentinelPort = 26379;
+
+/** No sentinel has told where the primary is. The message has the answer of each sentinel. */
+export class SentinelError extends Error {
+  /** True if all sentinels have refused the login, so that another attempt cannot succeed. */
+  readonly isRefusal: boolean;
+
+  constructor(message: string, isRefusal: boolean) {
+    super(message);
+    this.isRefusal = isRefusal;
+  }
+}
+
+/** Returns the addresses of the sentinels in the options, for error messages. */
+export function sentinelsText({ sentinels }: RedisOptions): string {
+  const addresses = (sentinels ?? []).map(({ host = 'localhost', port = sentinelPort }) => hostText(host, port));
+  return `${addresses.join(' or ')} (sentinel)`;
+}
+
+/**
+ * Collects why each sentinel could not name the primary. ioredis asks them in turn, and then reports only that all are unreachable, even if
+ * they have refused the login. Its errors have neither codes nor fields, so this class reads their texts. If a text changes, the user sees the
+ * error of ioredis instead.
+ */
+export class SentinelFailures {
+  readonly #options: RedisOptions;
+  /** The reason for each sentinel, by its address. */
+  readonly #reasons = new Map<string, string>();
+
+  constructor(options: RedisOptions) {
+    this.#options = options;
+  }
+
+  /** Takes the argument of a `sentinelError` event. */
+  add({ message }: Error): void {
+    const [, host, port, reason = ''] = /sentinel (\S+):(\w+) (?:because |successfully, )(.*)/s.exec(message) ?? [];
+    if (host !== undefined) this.#reasons.set(hostText(host, Number(port) || sentinelPort), redactArguments(reason));
+  }
+
+  clear(): void {
+    this.#reasons.clear();
+  }
+
+  /** Returns a `SentinelError` in place of the error with which ioredis ends a round of questions. Returns any other error as it is. */
+  explain(error: Error): Error {
+    if (this.#reasons.size === 0 || !error.message.startsWith('All sentinels')) return error;
+    const reasons = [...this.#reasons];
+    this.clear();
+    const { name, sentinels } = this.#options;
+    const refusals = reasons.filter(([, reason]) => isRefusedLogin(reason));
+    return new SentinelError(
+      `no Redis sentinel has named the primary ${JSON.stringify(name)}: ${reasons.map(problemOf).join('; ')}`,
+      // After a lost connection, ioredis begins in the middle of its list.
+      refusals.length === reasons.length && refusals.length >= (sentinels?.length ?? 0),
+    );
+  }
+}
+
+const isRefusedLogin = (reason: string): boolean => /^(WRONGPASS|NOAUTH)|invalid password/.test(reason);
+
+function problemOf([sentinel, reason]: readonly [string, string]): string {
+  if (isRefusedLogin(reason))
+    return `${sentinel} refused the login: check sentinelUsername and sentinelPassword of the client (${reason})`;
+  if (/No such master|invalid reply: null/.test(reason))
+    return `${sentinel} does not know this name: check the name of the client`;
+  if (/^(Connection is closed|Command timed out)/.test(reason))
+    return `${sentinel} cannot be reached: start it, or check sentinels and sentinelTLS of the client`;
+  return `${sentinel} has failed (${reason})`;
+}
