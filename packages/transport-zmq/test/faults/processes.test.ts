@@ -101,15 +101,18 @@ test.serial('H58 H59 frames to a suspended peer use bounded memory and do not de
   );
   stuck.process.kill('SIGSTOP');
   const before = memoryBytes();
+  let grown = 0;
   let sentToLive = 0;
   const heldBefore = live.frames;
   for (let sent = 0; sent < 500; sent += 1) {
     transport.send([stuckInfo], new Uint8Array(mebibyte).fill(sent));
     transport.send([liveInfo], small);
     sentToLive += 1;
-    if (sent % 10 === 9) await pause(10); // about a second in total, too short for either side to time out
+    if (sent % 10 !== 9) continue;
+    await pause(10); // about a second in total, too short for either side to time out
+    // Measuring also collects the dropped frames. Node.js 26 would let them pile up, and the allocator keeps such memory resident.
+    grown = Math.max(grown, memoryBytes() - before);
   }
-  const grown = memoryBytes() - before;
   t.true(
     grown < 128 * mebibyte,
     `${Math.round(grown / mebibyte)} MiB more in use after sending 500 MiB to a suspended peer`,
