@@ -33,7 +33,7 @@ for (const name of moment.match(/signal-exit(-3)?/g) ?? []) {
 }
 if (moment.startsWith('with a listener of its own'))
   process.once(signal, () => void setTimeout(() => process.exit(7), 1_500));
-if (moment.startsWith('with a listener that raises')) {
+if (moment.startsWith('with a listener that raises the signal')) {
   const delayMs = Number(/after (\d+)/.exec(moment)?.[1] ?? 0);
   const listener = async (): Promise<void> => {
     if (delayMs > 0) await sleep(delayMs);
@@ -42,6 +42,15 @@ if (moment.startsWith('with a listener that raises')) {
   };
   process[moment.endsWith('once') ? 'once' : 'on'](signal, listener);
 }
+if (moment === 'with a listener of its own, and a parent that adds SIGTERM') {
+  const terminate = process.kill.bind(process, process.pid, 'SIGTERM');
+  process.once(signal, () => terminate());
+}
+if (moment === 'with a listener that calls that of SIGTERM') {
+  process.on(signal, () => process.kill(process.pid, 'SIGTERM'));
+  process.once('SIGTERM', () => void setTimeout(() => process.exit(7), 2_000));
+}
+if (moment === 'with a listener that raises SIGTERM') process.once(signal, () => process.kill(process.pid));
 if (moment === 'with a listener that never exits') {
   process.once(signal, () => {});
   // A user presses Ctrl-C again and again.

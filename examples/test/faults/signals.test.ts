@@ -61,6 +61,7 @@ for (const [moment, signal] of cases(
   [
     ['with a listener that raises the signal again, once', 'SIGINT'],
     ['with a listener that raises the signal again after 20 ms', 'SIGTERM'],
+    ['with a listener that raises SIGTERM', 'SIGINT'],
     ['with a listener that never exits', 'SIGINT'],
   ],
   [
@@ -72,9 +73,14 @@ for (const [moment, signal] of cases(
     t.deepEqual(await run(t, moment, signal), { code: 0, stdout: 'runs\nstops\n', error: '' });
   });
 
-test('stopOnSignals: further signals do not end a program that still has a listener', async (t) => {
-  t.like(await run(t, 'with a listener that stays, and gets further signals', 'SIGINT'), { code: 7, error: '' });
-});
+for (const moment of [
+  'with a listener that stays, and gets further signals',
+  'with a listener of its own, and a parent that adds SIGTERM',
+  'with a listener that calls that of SIGTERM',
+])
+  test(`stopOnSignals: a program ${moment}, ends the process itself`, async (t) => {
+    t.like(await run(t, moment, 'SIGINT'), { code: 7, error: '' });
+  });
 
 for (const signal of cases(['SIGTERM'], ['SIGINT']))
   for (const names of cases([['signal-exit-3', 'signal-exit']], [['signal-exit'], ['signal-exit-3']]))

@@ -1,20 +1,22 @@
-/** A copy of a signal arrives within this time, in milliseconds. */
+import { constants } from 'node:os';
+
+/** A duplicate of a signal arrives within this time, in milliseconds. */
 const duplicateMsMax = 1_000;
 
 /**
- * Call this function when `first` arrives. Returns a function that tells whether a later signal may be only a copy of that one.
+ * Call this function when the first signal arrives. Returns a function that tells whether a later signal may be only a duplicate.
  *
- * One Ctrl-C can arrive twice: from the terminal, and from a parent process such as npm. That copy must not cut the cleanup of a `once` listener
- * short. But a listener that raises the signal again, as that of Vite does, has finished, and expects the process to end. Both signals arrive at
- * once, and Node.js does not say who has sent a signal. So this function watches the calls of `process.kill` for as long as a copy can arrive.
- * If it misses a call, the process needs one more Ctrl-C.
+ * One Ctrl-C can arrive twice: from the terminal, and from a parent process such as npm, which may also send SIGTERM. That duplicate must not cut
+ * the cleanup of a `once` listener short. But a listener that raises one of the signals in `endings`, as that of Vite does, has finished, and
+ * expects the process to end. Both signals arrive at once, and Node.js does not say who has sent a signal. So this function watches the calls of
+ * `process.kill` for as long as a duplicate can arrive. If it misses a call, the process needs one more Ctrl-C.
  */
-export function watchForDuplicates(first: NodeJS.Signals): (signal: NodeJS.Signals) => boolean {
+export function watchForDuplicates(endings: readonly NodeJS.Signals[]): () => boolean {
   let isExpected = true;
   const { kill } = process;
   const watchedKill: typeof kill = (pid, signal) => {
-    // The signal 0 only asks whether a process exists.
-    if (pid === process.pid && signal !== 0) isExpected = false;
+    const isEnding = endings.some((name) => name === (signal ?? 'SIGTERM') || constants.signals[name] === signal);
+    if (pid === process.pid && isEnding) isExpected = false;
     return kill.call(process, pid, signal);
   };
   Reflect.set(process, 'kill', watchedKill);
@@ -24,5 +26,5 @@ export function watchForDuplicates(first: NodeJS.Signals): (signal: NodeJS.Signa
   };
   // After a blocked event loop, timers run before the signals that have arrived meanwhile.
   setTimeout(() => setImmediate(end), duplicateMsMax).unref();
-  return (signal) => isExpected && signal === first;
+  return () => isExpected;
 }

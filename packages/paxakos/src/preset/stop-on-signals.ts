@@ -90,18 +90,23 @@ function checkedDrain(option: DrainOptions): Required<DrainOptions> {
  * Set by the first signal. Only the copy of this module that has installed the listener uses it. Once the exit is planned, every further signal
  * counts as a duplicate.
  */
-let stopping: { readonly done: Promise<void>; isDuplicate: (signal: NodeJS.Signals) => boolean } | undefined;
+let stopping: { readonly done: Promise<void>; isDuplicate: () => boolean } | undefined;
+
+/** Returns true if the program has no listener for a signal, so that the signal would end a process without this module. */
+const isUnheard = (signal: NodeJS.Signals): boolean => process.listenerCount(signal) - signalExitListeners() === 1;
 
 function onSignal(signal: NodeJS.Signals): void {
   const { starts, signalled } = shared();
-  const isOnlyListener = process.listenerCount(signal) - signalExitListeners() === 1;
+  const mustExit = isUnheard(signal);
   if (stopping === undefined) {
     signalled.abort();
     process.on('uncaughtException', onUncaught);
-    stopping = { done: stopAll([...starts]), isDuplicate: isOnlyListener ? () => true : watchForDuplicates(signal) };
-  } else if (stopping.isDuplicate(signal)) return;
-  // Without the listener of this module, the signal would have ended the process.
-  if (!isOnlyListener) return;
+    // A program that listens for the other signal raises that one to begin its cleanup, and not to end the process.
+    const endings = signals.filter((each) => each === signal || isUnheard(each));
+    const isDuplicate = mustExit ? () => true : watchForDuplicates(endings);
+    stopping = { done: stopAll([...starts]), isDuplicate };
+  } else if (stopping.isDuplicate()) return;
+  if (!mustExit) return;
   stopping.isDuplicate = () => true;
   void stopping.done.then(() => {
     // The explicit exit avoids the exit code 13, which Node.js sets if a top-level `await` is still pending.
