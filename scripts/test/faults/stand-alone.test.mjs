@@ -310,6 +310,8 @@ test.serial('pnpm without hoisting: the error of connectTransport shows a load t
   const [advice] = /{ load: .*? }/.exec(await connect('tcp://127.0.0.1:1', '{}')) ?? [];
   t.is(await connect('tcp://127.0.0.1:1', advice), 'loaded\n');
   t.true((await connect('udp://127.0.0.1:1', '{}')).includes(advice));
+  t.regex(await connect('nats://127.0.0.1:1', advice), /^the package for nats: addresses is not installed: .*md\)\n$/);
+  t.regex(await connect('tpc://127.0.0.1:1', advice), /^(?!.*transport-tpc).*unknown scheme "tpc"/);
 });
 
 // `installed.test.mjs` installs `paxakos` from git, as its README says.

@@ -59,7 +59,7 @@ async function packageFor(
   const known = Object.hasOwn(packages, scheme) ? packages[scheme] : undefined;
   const names = known === undefined ? [`paxakos-transport-${scheme}`, `@paxakos/transport-${scheme}`] : [known];
   for (const name of names) {
-    const exports = await load(name);
+    const exports = await loadIfInstalled(name, load);
     if (exports !== undefined) return { name, exports };
   }
   const ifHidden = load === importPackage ? `. ${loadRemedy}` : '';
@@ -78,6 +78,25 @@ async function packageFor(
   );
 }
 
+/** A `load` that only imports the package rejects if that is missing. Its error would invite an install by name. */
+async function loadIfInstalled(
+  name: string,
+  load: Required<ConnectTransportOptions>['load'],
+): Promise<object | undefined> {
+  try {
+    return await load(name);
+  } catch (error) {
+    if (missingPackageOf(error) === name) return undefined;
+    throw error;
+  }
+}
+
+const reasonOf = (error: unknown): string => String((error as Error | undefined)?.message ?? error);
+
+/** The code of such an error is the same for a package and for one of its dependencies, and no field has the name. */
+const missingPackageOf = (error: unknown): string =>
+  / find (?:package|module) '([^']+)/.exec(reasonOf(error))?.[1] ?? '';
+
 async function importPackage(name: string): Promise<object | undefined> {
   // On Bun, import only packages in the scope `@paxakos`. Bun downloads a missing package by itself, and anyone could publish a package under the
   // name that a third-party scheme leads to.
@@ -85,15 +104,13 @@ async function importPackage(name: string): Promise<object | undefined> {
   try {
     return (await import(name)) as object;
   } catch (cause) {
-    const reason = String((cause as Error | undefined)?.message ?? cause);
-    // The second wording is that of Yarn.
-    const [, missing = ''] = /(?: find (?:package|module) '|tried to access )([^\s',]+)/.exec(reason) ?? [];
+    const missing = missingPackageOf(cause);
     if (missing === name) return undefined;
     const [needed] = /^@paxakos\/[\w-]+/.exec(missing) ?? [];
     const advice =
       needed === undefined
         ? 'reinstall it with its peers, and check that it supports this version of @paxakos/core'
         : `install ${needed} from the same source as the other packages of paxakos (see docs/packages.md)`;
-    throw new TransportError(`${name} is installed, but does not load (${reason}): ${advice}`, { cause });
+    throw new TransportError(`${name} is installed, but does not load (${reasonOf(cause)}): ${advice}`, { cause });
   }
 }
