@@ -31,7 +31,7 @@ const silentProbesMax = 3;
 const retryMsMin = 20;
 const retryMsMax = 500;
 const credentialsMsMax = 10_000;
-/** Each of the two connections may wait this long for a silent sentinel, and both fit into the default of `openMsMax`. */
+/** With the default of `openMsMax`, `open` can pass two silent sentinels. */
 const sentinelMsMax = 4_000;
 const connectMsMin = 3_000;
 const connectMsMax = 30_000;
@@ -49,6 +49,7 @@ export class RedisConnection {
   downReason: string | undefined = 'not connected to the Redis server yet';
   /** The address of the server of the current connection or attempt, for error messages. */
   serverText: string;
+  readonly sentinelFailures: SentinelFailures;
   readonly #credentials: ReadCredentials;
   readonly #settings: AttemptSettings;
   readonly #selector: ServerSelector | undefined;
@@ -85,8 +86,9 @@ export class RedisConnection {
       callbacks.onAnnounced?.(this.serverText);
     });
     const sentinels = new SentinelFailures(redis.options);
+    this.sentinelFailures = sentinels;
     redis.on('sentinelError', (error: Error) => sentinels.add(error));
-    redis.on('connect', () => sentinels.clear());
+    redis.on('connect', () => sentinels.noteConnected());
     redis.on('ready', () => this.#awaitLogin());
     redis.on('error', (error: Error) => this.#onError(sentinels.explain(error)));
     redis.on('end', () => this.#onLost());
@@ -290,6 +292,8 @@ const fixedOptions = {
   disconnectTimeout: 200,
   enableAutoPipelining: false,
   enableOfflineQueue: false,
+  // See `detectFailovers`.
+  failoverDetector: false,
   keyPrefix: '',
   lazyConnect: true,
   monitor: false,
@@ -297,9 +301,6 @@ const fixedOptions = {
   reconnectOnError: null,
   replyMapping: 'legacy',
   retryStrategy: null,
-  // With `failoverDetector`, ioredis would subscribe again to a sentinel that it has lost. Nothing handles the promise of that command, so
-  // closing the connection at that moment would end the process. The probes notice a failover anyway.
-  sentinelReconnectStrategy: () => null,
   socketTimeout: undefined,
   stringNumbers: false,
 } as const satisfies RedisOptions;

@@ -12,10 +12,12 @@ import type { Endpoint } from './address.ts';
 import { Channels } from './channels.ts';
 import { type ConnectionTarget, connectionTargetOf, textOf } from './connection-target.ts';
 import { EchoCheck, echoMessage } from './echo-check.ts';
+import { detectFailovers } from './failover-detector.ts';
 import { FlowControl } from './flow-control.ts';
 import { OpenAttempt } from './open-attempt.ts';
 import { type OpenErrorContext, refusalOf } from './open-errors.ts';
 import { Publisher } from './publisher.ts';
+import type { RedisConnection } from './redis-connection.ts';
 import { type RedisTransportOptions, type ResolvedRedisOptions, resolveOptions } from './redis-transport-options.ts';
 import { Subscriber } from './subscriber.ts';
 
@@ -48,12 +50,13 @@ export class OverRedis implements RedisTransport {
   readonly frameBytesMax: number;
   readonly #options: ResolvedRedisOptions;
   readonly #trouble = new TroubleReporter();
-  readonly #echo = new EchoCheck(() => this.#onEchoesLost());
+  readonly #echo = new EchoCheck(() => this.#reconnect('the messages of this node do not come back to it'));
   readonly #aborting = new AbortController();
   #self: NodeId | undefined;
   #flow: FlowControl | undefined;
   #publisher: Publisher | undefined;
   #subscriber: Subscriber | undefined;
+  #sentinels: RedisConnection[] = [];
   /** True if both connections were usable at the last check; undefined until `open` has succeeded. */
   #isUp: boolean | undefined;
   #opening: Promise<void> | undefined;
@@ -109,6 +112,7 @@ export class OverRedis implements RedisTransport {
     try {
       const target = await connectionTargetOf(this.#options, attempt.signal);
       await this.#connect(target, attempt, self.id, deliver, cluster);
+      this.#sentinels = detectFailovers(target.options, () => this.#reconnect('the sentinels have a new primary'));
     } finally {
       attempt.end();
     }
@@ -162,7 +166,14 @@ export class OverRedis implements RedisTransport {
       publisher.publish(control, echoMessage, [], () => this.#echo.notePublished());
       this.#flow?.repeatMarks();
     };
-    const publisher = new Publisher({ target, bytesMax: queueBytesMax, greeting, probe }, callbacks, this.#trouble);
+    const next = { ...target, options: subscriber.connection.sentinelFailures.withFailedLast(options) };
+    // The publisher asks the sentinels again, so the primary is not to blame until they have named it.
+    if (selector === undefined) context.server = server;
+    const publisher = new Publisher(
+      { target: next, bytesMax: queueBytesMax, greeting, probe },
+      callbacks,
+      this.#trouble,
+    );
     this.#publisher = publisher;
     this.#flow = new FlowControl({ self, channels, groups, publisher, queueBytesMax, trouble: this.#trouble });
     publisher.connection.connect();
@@ -205,8 +216,7 @@ export class OverRedis implements RedisTransport {
     groups.takeControl(message);
   }
 
-  #onEchoesLost(): void {
-    const reason = 'the messages of this node do not come back to it';
+  #reconnect(reason: string): void {
     this.#subscriber?.connection.reconnect(reason);
     this.#publisher?.connection.reconnect(reason);
   }
@@ -244,6 +254,7 @@ export class OverRedis implements RedisTransport {
     this.#flow = undefined;
     this.#publisher = undefined;
     this.#subscriber = undefined;
-    await Promise.all([publisher?.close(), subscriber?.connection.close()]);
+    const sentinels = this.#sentinels.splice(0).map((each) => each.close());
+    await Promise.all([publisher?.close(), subscriber?.connection.close(), ...sentinels]);
   }
 }

@@ -1,5 +1,6 @@
 import { hostText } from '@paxakos/settings';
 import type { RedisOptions } from 'ioredis';
+import type { Endpoint } from './address.ts';
 import { redactArguments } from './redact-arguments.ts';
 
 const sentinelPort = 26379;
@@ -15,11 +16,20 @@ export class SentinelError extends Error {
   }
 }
 
-/** Returns the addresses of the sentinels in the options, for error messages. */
-export function sentinelsText({ sentinels }: RedisOptions): string {
-  const addresses = (sentinels ?? []).map(({ host = 'localhost', port = sentinelPort }) => hostText(host, port));
-  return `${addresses.join(' or ')} (sentinel)`;
+/** Returns the sentinels in the options, with the defaults of ioredis. */
+export function sentinelsOf({ sentinels }: RedisOptions): Endpoint[] {
+  return (sentinels ?? []).map((each) => ({
+    ...each,
+    host: each.host ?? 'localhost',
+    port: each.port ?? sentinelPort,
+  }));
 }
+
+const addressOf = ({ host, port }: Endpoint): string => hostText(host, port);
+
+/** Returns the addresses of the sentinels in the options, for error messages. */
+export const sentinelsText = (options: RedisOptions): string =>
+  `${sentinelsOf(options).map(addressOf).join(' or ')} (sentinel)`;
 
 /**
  * Collects why each sentinel could not name the primary. ioredis asks them in turn, and then reports only that all are unreachable, even if
@@ -30,6 +40,8 @@ export class SentinelFailures {
   readonly #options: RedisOptions;
   /** The reason for each sentinel, by its address. */
   readonly #reasons = new Map<string, string>();
+  /** The sentinels that had failed before another one led to the primary. */
+  #passed: readonly string[] = [];
 
   constructor(options: RedisOptions) {
     this.#options = options;
@@ -41,15 +53,23 @@ export class SentinelFailures {
     if (host !== undefined) this.#reasons.set(hostText(host, Number(port) || sentinelPort), redactArguments(reason));
   }
 
-  clear(): void {
+  noteConnected(): void {
+    this.#passed = [...this.#reasons.keys()];
     this.#reasons.clear();
+  }
+
+  /** Returns the options for a further connection. That one asks the failed sentinels last, so that it does not wait for them again. */
+  withFailedLast(options: RedisOptions): RedisOptions {
+    if (this.#passed.length === 0) return options;
+    const rankOf = (sentinel: Endpoint): number => Number(this.#passed.includes(addressOf(sentinel)));
+    return { ...options, sentinels: sentinelsOf(options).sort((one, other) => rankOf(one) - rankOf(other)) };
   }
 
   /** Returns a `SentinelError` in place of the error with which ioredis ends a round of questions. Returns any other error as it is. */
   explain(error: Error): Error {
     if (this.#reasons.size === 0 || !error.message.startsWith('All sentinels')) return error;
     const reasons = [...this.#reasons];
-    this.clear();
+    this.#reasons.clear();
     const { name, sentinels } = this.#options;
     const refusals = reasons.filter(([, reason]) => isRefusedLogin(reason));
     return new SentinelError(

@@ -1,6 +1,8 @@
 // Goal: if the client that the application passes uses sentinels, the transport uses them too, and its errors name the server at fault.
 // Method: real sentinels, and a real failover.
+import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { freePort, redisServer, ServerProcess, TcpProxy } from '@paxakos/servers';
@@ -121,12 +123,17 @@ test('open: after openMsMax, names what each sentinel has answered, or the prima
     t.regex(await timeoutOf(t, client, new RegExp(text)), new RegExp(text));
 });
 
-test('open: asks the next sentinel if one is silent', async (t) => {
+test('open: asks the next sentinel if one is silent, and waits for that one only once', async (t) => {
   const port = await sentinelOf(t, (await serve(t)).port);
-  const silent = await TcpProxy.start(port);
-  t.teardown(() => silent[Symbol.asyncDispose]());
-  silent.hold();
-  await t.notThrowsAsync(openNode(t, 'a', { client: clientOf(t, [silent.port, port]) }));
+  let questions = 0;
+  const silent = createServer((socket) => {
+    questions += 1;
+    socket.resume().on('error', () => {});
+  });
+  await once(silent.listen(0, '127.0.0.1'), 'listening');
+  t.teardown(() => void silent.close());
+  await openNode(t, 'a', { client: clientOf(t, [(silent.address() as AddressInfo).port, port]) });
+  t.is(questions, 1);
 });
 
 test('client: natMap translates the address that the sentinels announce', async (t) => {
@@ -136,24 +143,44 @@ test('client: natMap translates the address that the sentinels announce', async 
   await reach(t, await openNode(t, 'a', { client }), await openNode(t, 'b', { client }));
 });
 
-test('close: leaves no promise unhandled while the failover detector of ioredis has lost a sentinel', async (t) => {
-  const proxy = await TcpProxy.start(await sentinelOf(t, (await serve(t)).port));
+test('failoverDetector: listens again to a lost sentinel, and close leaves no promise unhandled meanwhile', async (t) => {
+  const primary = await serve(t);
+  const proxy = await TcpProxy.start(await sentinelOf(t, primary.port));
   t.teardown(() => proxy[Symbol.asyncDispose]());
-  const admin = new Redis(proxy.port, { retryStrategy: null }).on('error', () => {});
+  const admin = new Redis(proxy.port, { retryStrategy: null });
   t.teardown(() => admin.disconnect());
-  let reconnections = 0;
-  const sentinelReconnectStrategy = () => ++reconnections;
-  const a = await openNode(t, 'a', {
-    client: clientOf(t, [proxy.port], { failoverDetector: true, sentinelReconnectStrategy }),
-  });
+  const client = clientOf(t, [proxy.port], { failoverDetector: true, sentinelReconnectStrategy: () => 1 });
+  const nodes = await Promise.all(Array.from({ length: 8 }, (_, at) => openNode(t, `n${at}`, { client })));
   const subscribers = async () =>
-    String(await admin.call('CLIENT', 'LIST', 'TYPE', 'pubsub')).match(/ sub=1 /g)?.length;
-  while ((await subscribers()) !== 2) await delay(10);
-  proxy.delay(50);
-  await admin.call('CLIENT', 'KILL', 'TYPE', 'pubsub');
-  // With this delay, a new connection would now wait for the answer to its greeting. AVA fails on an unhandled rejection.
-  await delay(40);
-  await a.transport.close();
-  await admin.ping();
-  t.is(reconnections, 0);
+    String(await admin.call('CLIENT', 'LIST', 'TYPE', 'pubsub')).split(' sub=1 ').length - 1;
+  const loseSentinel = async () => {
+    while ((await subscribers()) < nodes.length) await delay(10);
+    await admin.call('CLIENT', 'KILL', 'TYPE', 'pubsub');
+  };
+  await loseSentinel();
+  proxy.delay(25);
+  await loseSentinel();
+  // Each transport closes at another step of its reconnection. AVA fails on an unhandled rejection.
+  await Promise.all(nodes.map(({ transport }, at) => delay(at * 15).then(() => transport.close())));
+  let left = await subscribers();
+  for (const end = Date.now() + livenessMs; left > 0 && Date.now() < end; ) left = await subscribers();
+  t.is(left, 0);
+});
+
+test('failoverDetector: the nodes leave the old primary as soon as the sentinel announces the new one', async (t) => {
+  const primary = await serve(t);
+  await serve(t, '--replicaof', `127.0.0.1 ${primary.port}`, '--repl-diskless-sync-delay', '0');
+  const port = await sentinelOf(t, primary.port);
+  const admin = new Redis(port);
+  t.teardown(() => admin.disconnect());
+  const client = clientOf(t, [port], { failoverDetector: true });
+  const [a, b] = [await openNode(t, 'a', { client }), await openNode(t, 'b', { client })];
+  while (String(await admin.call('CLIENT', 'LIST', 'TYPE', 'pubsub')).split(' sub=1 ').length <= 2) await delay(10);
+  // The sentinel refuses until it knows the replica.
+  while ((await admin.call('SENTINEL', 'FAILOVER', 'main').catch(() => {})) !== 'OK') await delay(100);
+  await until(t, 'both have moved', () =>
+    [a, b].every(({ troubles }) => troubles.some(({ type }) => type === 'reconnected')),
+  );
+  t.regex(a.troubles[0]?.reason ?? '', /the sentinels have a new primary/);
+  await reach(t, a, b);
 });
