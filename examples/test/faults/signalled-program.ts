@@ -35,11 +35,11 @@ if (moment.startsWith('with a listener of its own'))
   process.once(signal, () => void setTimeout(() => process.exit(7), 1_500));
 if (moment.startsWith('with a listener that raises the signal')) {
   const delayMs = Number(/after (\d+)/.exec(moment)?.[1] ?? 0);
-  const listener = async (): Promise<void> => {
-    if (delayMs > 0) await sleep(delayMs);
+  const raiseAgain = (): void => {
     process.off(signal, listener);
     process.kill(process.pid, signal);
   };
+  const listener = (): void => (delayMs > 0 ? void setTimeout(raiseAgain, delayMs) : raiseAgain());
   process[moment.endsWith('once') ? 'once' : 'on'](signal, listener);
 }
 if (moment === 'with a listener of its own, and a parent that adds SIGTERM') {
@@ -48,7 +48,7 @@ if (moment === 'with a listener of its own, and a parent that adds SIGTERM') {
 }
 if (moment === 'with a listener that calls that of SIGTERM') {
   process.on(signal, () => process.kill(process.pid, 'SIGTERM'));
-  process.once('SIGTERM', () => void setTimeout(() => process.exit(7), 2_000));
+  process.once('SIGTERM', () => void setTimeout(() => process.exit(7), 1_500));
 }
 if (moment === 'with a listener that raises SIGTERM') process.once(signal, () => process.kill(process.pid));
 if (moment === 'with a listener that never exits') {

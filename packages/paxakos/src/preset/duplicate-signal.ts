@@ -13,7 +13,7 @@ const duplicateMsMax = 1_000;
  */
 export function watchForDuplicates(endings: readonly NodeJS.Signals[]): () => boolean {
   let isExpected = true;
-  const { kill } = process;
+  const kill = Reflect.get(process, 'kill');
   const watchedKill: typeof kill = (pid, signal) => {
     const isEnding = endings.some((name) => name === (signal ?? 'SIGTERM') || constants.signals[name] === signal);
     if (pid === process.pid && isEnding) isExpected = false;

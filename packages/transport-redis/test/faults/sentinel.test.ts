@@ -30,7 +30,7 @@ async function sentinelOf(t: ExecutionContext, primaryPort: number, ...settings:
   return port;
 }
 
-function clientOf(t: ExecutionContext, ports: number[], options: RedisOptions = {}): Redis {
+function clientOf(t: ExecutionContext, ports: number[], options: Omit<RedisOptions, 'replyMapping'> = {}): Redis {
   const sentinels = ports.map((port) => ({ host: '127.0.0.1', port }));
   const client = new Redis({ sentinels, name: 'main', lazyConnect: true, ...options });
   t.teardown(() => client.disconnect());

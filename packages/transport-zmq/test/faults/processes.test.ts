@@ -109,7 +109,7 @@ test.serial('H58 H59 frames to a suspended peer use bounded memory and do not de
     transport.send([liveInfo], small);
     sentToLive += 1;
     if (sent % 10 !== 9) continue;
-    await pause(10); // about a second in total, too short for either side to time out
+    await pause(10);
     // Measuring also collects the dropped frames. Node.js 26 would let them pile up, and the allocator keeps such memory resident.
     grown = Math.max(grown, memoryBytes() - before);
   }
