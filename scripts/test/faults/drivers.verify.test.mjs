@@ -8,6 +8,11 @@ import { binPath, extraCertificates, root } from '../../bootstrap.mjs';
 import { drivers } from '../../pack/contents.mjs';
 import { link } from '../pack-packages.mjs';
 import { publicPackages, succeeds } from '../workspace.mjs';
+import { localRegistry } from './local-registry.mjs';
+import { userEnvironment } from './user-project.mjs';
+
+const registry = await localRegistry();
+test.after.always('clean up', () => registry.close());
 
 const newest = { '@nats-io/transport-node': '3.5.0', ioredis: '6.2.0', zeromq: '6.8.0' };
 const ranges = readFileSync(join(root, 'packages/paxakos/src/bus/load-adapter.ts'), 'utf8');
@@ -30,7 +35,7 @@ for (const { folder, manifest } of publicPackages.filter((each) => each.manifest
       const env = { NODE_EXTRA_CA_CERTS: extraCertificates, PAXAKOS_VERIFY: undefined };
       await succeeds(t, 'npm', ['install', '--prefix=.', '--ignore-scripts', '--no-audit', `${driver}@${version}`], {
         cwd: home,
-        env,
+        env: userEnvironment(dataFolder(t), registry),
       });
       for (const path of ['dist', 'package.json']) cpSync(join(folder, path), join(copy, path), { recursive: true });
       for (const name of readdirSync(join(folder, 'node_modules')).filter((each) => !driver.startsWith(each)))

@@ -3,9 +3,13 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
-import { extraCertificates } from '../../bootstrap.mjs';
 import { vendorFolder } from '../packed-once.mjs';
 import { succeeds } from '../workspace.mjs';
+import { localRegistry } from './local-registry.mjs';
+import { userEnvironment } from './user-project.mjs';
+
+const registry = await localRegistry();
+test.after.always('clean up', () => registry.close());
 
 const member = `import { defineMember } from 'paxakos';
 const counter = (count = 0) => ({ apply: () => ++count, freeze: () => count });
@@ -28,7 +32,7 @@ for (const bus of ['redis', 'zmq+tcp', 'nats'])
 
 test('webpack: a bundle runs a state, loads the installed drivers, and names a missing one', async (t) => {
   const cwd = dataFolder(t);
-  const env = { NODE_EXTRA_CA_CERTS: extraCertificates, NODE_PATH: undefined };
+  const env = userEnvironment(dataFolder(t), registry);
   const shell = (line) => succeeds(t, 'sh', ['-c', line], { cwd, env });
   const packages = `"${await vendorFolder()}"/paxakos-0.*.tgz webpack@5.114.5 webpack-cli@8.0.0 ioredis@6.0.0 zeromq@6.8.0`;
   writeFileSync(join(cwd, 'member.mjs'), member);
