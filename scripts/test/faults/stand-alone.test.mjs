@@ -289,7 +289,7 @@ test.serial('a plugin without core names the tarball that it needs', async (t) =
 test.serial('the command line without paxakos names the tarball that it needs', async (t) => {
   const project = await projectWith(t, 'npm', install('core', 'cli'));
   t.regex(
-    await project.run(t, 'npx paxakos --help; test $? = 1'),
+    await project.run(t, 'node_modules/.bin/paxakos --help; test $? = 1'),
     /^paxakos: @paxakos\/cli needs the package paxakos: install the tarball paxakos-VERSION\.tgz .*\n$/,
   );
 });

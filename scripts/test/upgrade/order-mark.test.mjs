@@ -13,6 +13,8 @@ import { runningReleases } from './running-releases.mjs';
 
 const members = [{ id: 'a' }, { id: 'b' }];
 const counter = (count = 0) => ({ apply: () => (count += 1), freeze: () => count });
+/** These releases do not know the mark, so their snapshot replaces it for good. Later releases write it again. */
+const withoutMark = ['84085c1', 'e08190f3', 'a4d013c6', '9238eb6e', '9ab94b9a', '3ff7b0b6', 'aac1d530', '1e06c992'];
 const isMark = ({ bytes }) => decodeRecord(bytes).entries?.length === 0;
 
 for (const { name, path } of runningReleases('aac1d530'))
@@ -42,6 +44,7 @@ for (const { name, path } of runningReleases('aac1d530'))
       const commit = await clock.run(nodes[0].append({ id: `${life}`, type: 'count' }));
       t.is(await clock.run(commit.applied()), life + 1);
       await clock.run(Promise.all(nodes.map((node) => node.stop())));
-      for (const { records, coveredCount } of disks) t.is(records.slice(coveredCount).some(isMark), life !== 1);
+      const hasMark = startNode === present.startNode || !withoutMark.includes(name);
+      for (const { records, coveredCount } of disks) t.is(records.slice(coveredCount).some(isMark), hasMark);
     }
   });
