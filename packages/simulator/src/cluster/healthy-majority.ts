@@ -53,7 +53,8 @@ export class HealthyMajority {
     const from = this.#world.scheduler.now - forMs;
     const isSteady = (name: string): boolean => (this.#since.get(name) ?? Number.POSITIVE_INFINITY) <= from;
     const extend = (chosen: readonly Host[], rest: readonly Host[]): readonly Host[] | undefined => {
-      if (clusters.every((voters) => isMajority(votesOf(chosen, voters), voters))) return chosen;
+      const canLead = chosen.some((host) => this.#canLead(host) && clusters.some((voters) => voters.has(host.id)));
+      if (canLead && clusters.every((voters) => isMajority(votesOf(chosen, voters), voters))) return chosen;
       for (const [index, host] of rest.entries()) {
         const linked = rest.slice(index + 1).filter((other) => isSteady(pairOf(other, host)));
         const found = extend([...chosen, host], linked);
@@ -63,6 +64,11 @@ export class HealthyMajority {
     };
     const steady = this.#healthy.filter((host) => isSteady(nameOf(host)));
     return extend([], steady)?.map(({ id }) => id);
+  }
+
+  /** A node that needs a snapshot still votes, but cannot lead. Without a decoration that fetches one, it gets one only after the faults. */
+  #canLead({ isStranded }: Host): boolean {
+    return !isStranded || !this.#world.checked.operatorInstallsSnapshots;
   }
 
   /** Returns the voters of every cluster that governs the next rounds. */

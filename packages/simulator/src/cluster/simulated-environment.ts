@@ -35,6 +35,7 @@ export interface EnvironmentParts {
     | 'application'
     | 'reads'
     | 'consistencies'
+    | 'operatorInstallsSnapshots'
     | 'unchecked'
     | 'operatorInstallsSnapshots'
     | 'requireUnpromptedLeader'

@@ -10,6 +10,7 @@ for (const [seed, fault] of [
   [6_271, 'a removal waited for voters that had been removed in the meantime'],
   [9_558, 'the simulator let the application give a vote to a learner without a disk, which cost the majority'],
   [301_286, 'appends that waited for a later round filled the queue'],
+  [239_239_402, 'the simulator demanded progress of a sole voter to which it had not sent the needed snapshot'],
 ] as const)
   test(`seed ${seed} passes, but once failed because ${fault}`, async (t) => {
     const { violation } = await simulate({ seed, profile: 'rough' });
