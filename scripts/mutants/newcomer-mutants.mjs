@@ -4,16 +4,104 @@ import { mutantsOf } from './mutants-of.mjs';
 const core = 'packages/core/src';
 const missing = ['core', 'node/missing-decorations'];
 
+const early = ['core', 'node/early-votes'];
+const table = ['paxakos', 'campaigns/changes'];
+const joins = ['paxakos', 'campaigns/joins'];
+
 export const newcomerMutants = [
+  ...mutantsOf(
+    `${core}/protocol/identity/early-votes.ts`,
+    [
+      [
+        'P10 no new member gets an early vote',
+        'if (this.#requests.size === 0) return;',
+        'if (this.#requests.size >= 0) return;',
+      ],
+      ['P10 each new member gets an early vote', 'mayGrant && window.keepsMajorityWith(node) &&', 'mayGrant &&'],
+    ],
+    table,
+  ),
+  ...mutantsOf(
+    `${core}/protocol/identity/early-votes.ts`,
+    [['P10 two early votes raise the majority', ' && !this.#granter.isChangePending()', '']],
+    early,
+  ),
+  ...mutantsOf(
+    `${core}/protocol/state/window.ts`,
+    [['P10 an early vote replaces a voter', 'return allStay &&', 'return (allStay || isNew) &&']],
+    early,
+  ),
+  ...mutantsOf(
+    `${core}/node/operate/newcomers.ts`,
+    [
+      [
+        'P10 a removal leaves the majority to an early voter',
+        'able.length >= majorityOf(',
+        'staying.length >= majorityOf(',
+      ],
+      [
+        'P10 the versions of an early voter are unknown',
+        'return isJoining ?',
+        'return isJoining && sender.id === "" ?',
+      ],
+      [
+        'P10 health hides a member that waits for its vote',
+        "participation.type === 'active' ?",
+        "participation.type === 'passive' ?",
+      ],
+    ],
+    joins,
+  ),
+  ...mutantsOf(
+    `${core}/node/operate/cluster-members.ts`,
+    [
+      [
+        'P10 a replacement resolves before the early vote',
+        'this.#governs && !isVoteDue()',
+        'this.#governs && isVoteDue !== undefined',
+      ],
+      [
+        'P10 a learner is promoted many bytes behind',
+        'passes.isOver(committed, view.learner.committed,',
+        'passes.isOver(committed, 0,',
+      ],
+    ],
+    joins,
+  ),
+  ...mutantsOf(
+    `${core}/protocol/terms/catch-up-passes.ts`,
+    [['P10 a new member votes after its first pass', 'ms <= retransmitMs * 3', 'ms > -retransmitMs']],
+    joins,
+  ),
+  ...mutantsOf(
+    'packages/decorations/catch-up/src/snapshot-exchange.ts',
+    [['P10 a new member asks only the founders for a snapshot', 'this.#host.peersAhead ?? []', '[]']],
+    joins,
+  ),
+  ...mutantsOf(
+    `${core}/node/node-core.ts`,
+    [
+      [
+        'P15 a failed node answers questions about its formats',
+        'if (!this.#started || this.driver.halted) return;',
+        'if (!this.#started) return;',
+      ],
+    ],
+    ['paxakos', 'campaigns/order-readers'],
+  ),
   ...mutantsOf(
     `${core}/protocol/identity/rejoining.ts`,
     [
-      ['P10 a new member asks for its vote before it has joined', 'mustWait ? undefined : fact?.since', 'fact?.since'],
+      [
+        'P10 a new member asks for its vote before it has joined',
+        'isEarly ? earlySince(fact) : fact.since',
+        'isEarly && founding ? earlySince(fact) : fact.since',
+      ],
       ['P10 the leader gives a vote to a new member that is stranded', 'lacked < this.#fetcher.retained', 'lacked < 0'],
       [
         'P10 a new member asks for its vote before it has caught up',
-        'return window.applied >= this.#catchUpTo;',
-        'return window.applied >= 0;',
+        'this.#passes.isOver(window.applied, end,',
+        'this.#passes.isOver(window.applied, 0,',
       ],
     ],
     missing,

@@ -81,3 +81,24 @@ export class MixedAppends extends TwoReleases {
     return () => clock.kill();
   }
 }
+
+/** Returns the calls whose results contradict the state, and those that have taken effect twice or out of order. */
+export function flawsOf(calls, lines) {
+  const flaws = [];
+  const applied = new Set();
+  for (const numbers of Object.values(lines)) {
+    let last = -1;
+    for (const n of numbers) {
+      if (applied.has(n)) flaws.push({ flaw: 'took effect twice', ...calls[n] });
+      applied.add(n);
+      if (!calls[n].isOrdered) continue;
+      if (n < last) flaws.push({ flaw: `took effect after ${last}`, ...calls[n] });
+      last = Math.max(last, n);
+    }
+  }
+  for (const call of calls) {
+    if (call.result === 'success' && !applied.has(call.n)) flaws.push({ flaw: 'is lost', ...call });
+    if ((call.effect === 'none' || call.isInvalid) && applied.has(call.n)) flaws.push({ flaw: 'took effect', ...call });
+  }
+  return flaws;
+}

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { seedCount } from '@paxakos/testing';
 import test from 'ava';
-import { MixedAppends } from './mixed-appends.mjs';
+import { flawsOf, MixedAppends } from './mixed-appends.mjs';
 import { applyFaults, loadReleases, memberIds } from './two-releases.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'paxakos-appends-'));
@@ -16,27 +16,6 @@ test.before('the release can be loaded', async () => {
   releases = await loadReleases(folder);
 });
 test.after.always('clean up', () => rmSync(folder, { recursive: true, force: true }));
-
-/** Returns the calls whose results contradict the state, and those that have taken effect twice or out of order. */
-function flawsOf(calls, lines) {
-  const flaws = [];
-  const applied = new Set();
-  for (const numbers of Object.values(lines)) {
-    let last = -1;
-    for (const n of numbers) {
-      if (applied.has(n)) flaws.push({ flaw: 'took effect twice', ...calls[n] });
-      applied.add(n);
-      if (!calls[n].isOrdered) continue;
-      if (n < last) flaws.push({ flaw: `took effect after ${last}`, ...calls[n] });
-      last = Math.max(last, n);
-    }
-  }
-  for (const call of calls) {
-    if (call.result === 'success' && !applied.has(call.n)) flaws.push({ flaw: 'is lost', ...call });
-    if ((call.effect === 'none' || call.isInvalid) && applied.has(call.n)) flaws.push({ flaw: 'took effect', ...call });
-  }
-  return flaws;
-}
 
 const from = Number(process.env.FROM ?? 0);
 for (let seed = from; seed < from + seedCount(50, 3); seed += 1)

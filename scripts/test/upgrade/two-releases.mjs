@@ -10,9 +10,12 @@ import { installRelease, releasesFolder } from '../../releases/releases.mjs';
 export const memberIds = ['a', 'b', 'c'];
 const clientIds = ['x', 'y'];
 
-/** Installs 0.7.3 in `folder`. Resolves to the exports of `paxakos` as `former` and `present`. `more` has the options that load further modules. */
-export async function loadReleases(folder, more = {}) {
-  installRelease(join(releasesFolder, '1e06c992/packages.tar.br'), folder);
+/**
+ * Installs a release, by default 0.7.3, in `folder`. Resolves to the exports of `paxakos` as `former` and `present`. `more` has the options that
+ * load further modules.
+ */
+export async function loadReleases(folder, more = {}, commit = '1e06c992') {
+  installRelease(join(releasesFolder, commit, 'packages.tar.br'), folder);
   writeFileSync(join(folder, 'release.mjs'), "export * from 'paxakos';");
   const former = await import(pathToFileURL(join(folder, 'release.mjs')).href);
   const releases = { present, former };
@@ -34,7 +37,7 @@ export class TwoReleases {
   /** The running processes by their ids. A restarted member is a new process. */
   processes = new Map();
   #releases;
-  #disks = new Map(memberIds.map((id) => [id, new TestDisk()]));
+  #disks = new Map();
   #lives = 0;
 
   constructor(releases, seed) {
@@ -69,11 +72,20 @@ export class TwoReleases {
     const own = this.optionsOf(release, clock);
     const options = { id, members: memberIds, clock, transport, random: this.#fork(), logger: false, ...own };
     const { connect, startNode } = this.#releases[release];
-    const api = memberIds.includes(id)
-      ? await startNode({ ...options, storage: this.#disks.get(id).storage() })
-      : await this.#connected(connect(options));
+    const api = clientIds.includes(id)
+      ? await this.#connected(connect(options))
+      : await startNode({ ...options, storage: this.storageOf(this.#diskOf(id)) });
     this.#lives += 1;
     this.processes.set(id, { name: `${id}${this.#lives} (${release})`, release, api, clock, transport });
+  }
+
+  #diskOf(id) {
+    if (!this.#disks.has(id)) this.#disks.set(id, new TestDisk());
+    return this.#disks.get(id);
+  }
+
+  storageOf(disk) {
+    return disk.storage();
   }
 
   /** `connect` needs the clock, but the clock must not run on while a module loads. */

@@ -21,6 +21,8 @@ export class TestDisk {
   readonly records: Kept[] = [];
   /** The number of records that the snapshot covers. */
   coveredCount = 0;
+  /** If true, the storage offers no entries that its snapshot covers. */
+  isTrimming = false;
   #holder: DiskStorage | undefined;
 
   /** Returns a storage on this disk. While a storage is open, no other storage can be opened on the disk. */
@@ -45,7 +47,6 @@ export class TestDisk {
 }
 
 class DiskStorage implements Storage {
-  readonly retainedFrom = 1;
   readonly #disk: TestDisk;
   #isDead = false;
   /** The number of records that were passed to `append`, including those that are not written yet. */
@@ -53,6 +54,11 @@ class DiskStorage implements Storage {
 
   constructor(disk: TestDisk) {
     this.#disk = disk;
+  }
+
+  get retainedFrom(): number {
+    const { isTrimming, snapshot } = this.#disk;
+    return isTrimming && snapshot !== undefined ? snapshot.round + 1 : 1;
   }
 
   die(): void {

@@ -104,7 +104,9 @@ export class Survey {
 
   /** Returns the reason why the voters that remain after a removal have no majority; `undefined` if they have one. */
   removalObstacle(id: NodeId): string | undefined {
-    const remaining = (this.#votersByCluster.at(-1) ?? []).filter((each) => each !== id);
+    // The node itself waits for a new member that is catching up, if the majority will need it.
+    const joining = this.health.members.flatMap((member) => (member.isJoining ? member.id : []));
+    const remaining = (this.#votersByCluster.at(-1) ?? []).filter((each) => each !== id && !joining.includes(each));
     // The node itself refuses to remove the last voter.
     if (remaining.length === 0 || this.#spareOf(remaining) >= 0) return undefined;
     return `after the removal of ${id}, ${this.#shortage(remaining)}`;

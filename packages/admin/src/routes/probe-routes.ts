@@ -13,6 +13,7 @@ const warned: ReadonlySet<string> = new Set([
   'slowNetwork',
   'blockedLoop',
   'busyPool',
+  'memberJoining',
   'memberStranded',
   'gapOpen',
   'stateEdited',

@@ -70,7 +70,7 @@ if (isVerifying)
       await learner.stop();
       await node.append({ id: '1', type: 'members', ids: ['a', 'f'] });
       while ((await node.health()).hasQuorum);
-      const message = /given a vote to f \(context\.setMembers.*start f; .*force-active/;
+      const message = /given a vote to f, and now even a removal needs that vote.*start f; .*force-active/;
       const removal = await cli('members', 'remove', 'f', '--force', '--yes');
       t.is(removal.code, 3);
       t.regex(removal.err, message);

@@ -283,6 +283,11 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * the method `afterTransfers`.
    */
   afterTransfers(this: void, peer: NodeId, callback: () => void): void;
+  /**
+   * The nodes that have committed entries which this node lacks, and from which it may fetch them. They can be members that it does not know yet,
+   * because the entries that added them are among the lacking ones.
+   */
+  readonly peersAhead?: readonly NodeInfo[];
   /** True if an append may be sent while an earlier large entry is still in transit, because all members can restore the order. */
   readonly overlapsLargeEntries: boolean;
   /** The number and size of the application's appends that are waiting for earlier ones, and have not been passed to a route yet. */

@@ -11,7 +11,8 @@ export interface MemberChangeOptions {
 export interface ForcibleChangeOptions extends MemberChangeOptions {
   /**
    * Makes the change even if fewer than a majority of the remaining voters have ever started. Until a majority has started, the current voters
-   * remain in charge. Do not switch off a removed voter before then. `force` also permits an address that another node already has.
+   * remain in charge. Do not switch off a removed voter before then. The call still waits if the change would stop the log until a new member has
+   * caught up. `force` also permits an address that another node already has.
    * @defaultValue `false`
    */
   readonly force?: boolean;
@@ -34,7 +35,7 @@ export interface Members {
   /** The members of the cluster according to the log, up to the last applied round. */
   readonly all: readonly Member[];
   /**
-   * Adds a member. Its vote counts once the node has started and the log contains its incarnation. A member that never starts
+   * Adds a member. It raises the majority only once it has started and caught up. A member that never starts
    * therefore does not lower availability. If the node is already a member, the call has no effect.
    */
   add(member: Member | NodeId, options?: ForcibleChangeOptions): Promise<void>;
@@ -43,7 +44,10 @@ export interface Members {
    * new member.
    */
   remove(node: NodeId, options?: ForcibleChangeOptions): Promise<void>;
-  /** Replaces a member with a node that is not a member yet, in a single step. */
+  /**
+   * Replaces a member with a node that is not a member yet, in a single step. Rejects with `InvalidError` if that node is a member already, as it
+   * is if an earlier call has taken effect.
+   */
   replace(node: NodeId, member: Member | NodeId, options?: ForcibleChangeOptions): Promise<void>;
   /**
    * Changes the address at which the other nodes reach a member. `undefined` removes the address. The change takes effect
@@ -51,8 +55,8 @@ export interface Members {
    */
   setAddress(node: NodeId, address: string | undefined, options?: ForcibleChangeOptions): Promise<void>;
   /**
-   * Turns a learner into a voter. The call first waits until the learner is less than one window (`concurrency` rounds) behind. If the learner has
-   * lost its disk, the call also waits until the learner has rejoined. With `force`, the call does not wait.
+   * Turns a learner into a voter. The call first waits until the learner is nearly level, and at most one window (`concurrency` rounds) behind.
+   * If the learner has lost its disk, the call also waits until the learner has rejoined. With `force`, the call does not wait.
    */
   promote(node: NodeId, options?: ForcibleChangeOptions): Promise<void>;
 }

@@ -288,7 +288,8 @@ export interface FoundedMessage {
 /**
  * Asks a member to append a `rejoin` entry, because the log has no record of the sender's incarnation. `since` is the round that last changed the
  * sender's membership or incarnation. If the log has a later change, the request has no effect, so a late request from before a restart does no
- * harm. `since` is `undefined` until a member has reported it. `attempt` is the request number, starting at 1.
+ * harm. `since` is `undefined` until a member has reported it. A sender that has not caught up sends `Number.MAX_SAFE_INTEGER - since` instead.
+ * `attempt` is the request number, starting at 1.
  */
 export interface RejoinMessage {
   readonly type: 'rejoin';

@@ -141,6 +141,10 @@ export class CoreDecorationHost implements DecorationHost {
     return this.#core.health.finders;
   }
 
+  get peersAhead(): readonly NodeInfo[] {
+    return this.#core.replica.peersAhead;
+  }
+
   get isExiled(): boolean {
     const { replica } = this.#core;
     const { learner, participation, window } = replica.view;

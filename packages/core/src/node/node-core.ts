@@ -50,6 +50,7 @@ import { MemberFormats } from './operate/member-formats.ts';
 import { MemberVersions } from './operate/member-versions.ts';
 import { MissingDecorations } from './operate/missing-decorations.ts';
 import { MovedNodes } from './operate/moved-nodes.ts';
+import { Newcomers } from './operate/newcomers.ts';
 import type { NodeParts } from './operate/node-parts.ts';
 import type { OrderContext } from './operate/order-readers.ts';
 import { type NodeIdentity, replicaSettings } from './replica-settings.ts';
@@ -76,6 +77,7 @@ export class NodeCore {
   readonly moved: MovedNodes;
   readonly voter: SafeVoter<AnyLogEntry>;
   readonly contacts: Contacts;
+  readonly newcomers: Newcomers;
   readonly loop: LoopWatch;
   readonly pace: PaceMeter;
   readonly likelyLeader: LeaderWatch;
@@ -125,6 +127,7 @@ export class NodeCore {
       () => this.snapshots.offeredFrom,
     );
     this.contacts = new Contacts(clock, this.replica);
+    this.newcomers = new Newcomers(this.replica.view, this.contacts);
     this.missing = new MissingDecorations(clock, this.replica, (text) => this.hub.print(text));
     this.likelyLeader = new LeaderWatch(this.replica, onHookError);
     this.driver = this.#createDriver();
@@ -160,7 +163,8 @@ export class NodeCore {
     this.members = new ClusterMembers(
       parts,
       (entry, given) => this.appends.appendSystemEntry(this.appends.outermost, entry, given),
-      (ids) => this.health.awaitedSnapshot(ids),
+      this.newcomers,
+      (ids) => this.health.awaitedCatchUp(ids),
       (id) => this.contacts.isRunning(id) && !this.missing.staysStranded(id),
     );
     this.snapshots = this.#createSnapshots();
@@ -281,14 +285,17 @@ export class NodeCore {
       this.whenStarted(() => this.emit({ type: 'trouble', trouble }));
   }
 
-  /** Opens the bus. Drops the messages that arrive before `start`. */
+  /** Opens the bus. Drops the messages that arrive before `start`, and after a failure: another process may then answer under this node's id. */
   async open(self: NodeInfo): Promise<void> {
     this.communicator.onTrouble((trouble) => this.reportTrouble(trouble));
     this.options.storage.onTrouble?.((trouble) => this.reportTrouble(trouble));
     const deliver = (sender: Sender, message: Message): void => {
-      if (!this.#started || this.formats.note(sender, message) || this.moved.note(sender, message)) return;
+      if (!this.#started || this.driver.halted) return;
+      this.newcomers.note(sender, message);
+      const member = this.newcomers.adopt(sender);
+      if (this.formats.note(member, message) || this.moved.note(sender, message)) return;
       this.driver.deliver(sender, message);
-      this.versions.note(sender);
+      this.versions.note(member);
       this.contacts.note(sender, message);
       this.missing.stranded.note(sender.id, message);
       this.pace.noteReceived(sender, message);

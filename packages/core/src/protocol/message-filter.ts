@@ -79,6 +79,8 @@ export class MessageFilter {
     if (sender.cluster !== clusterId) return this.#reportForeign(sender);
     if (this.#shared.knows(sender.id)) return this.#isPlausible(sender, message);
     if (sender.isProven && message.type === 'fetch') return this.#withholdLog(sender, message);
+    // A new member knows only the founders until it has caught up. The nodes in its `members` option tell it that it has been added.
+    if (message.type === 'founded' && this.#shared.isMember === false && this.#isGiven(sender)) return true;
     return fromStrangers.has(message.type) || this.#isAnswerOrHint(sender, message);
   }
 

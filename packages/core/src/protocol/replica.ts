@@ -14,7 +14,7 @@ import { Startup } from './identity/startup.ts';
 import { Election } from './lead/election.ts';
 import type { Mandate } from './lead/mandate.ts';
 import { bidEnd, isUnanswered, noQuorum } from './lead/no-quorum.ts';
-import { effectOf, ProposalQueue } from './lead/proposal-queue.ts';
+import { effectOf, isChange, ProposalQueue } from './lead/proposal-queue.ts';
 import { Proposer } from './lead/proposer.ts';
 import { Recovery } from './lead/recovery.ts';
 import { MessageFilter } from './message-filter.ts';
@@ -96,13 +96,14 @@ export class Replica {
     );
     this.#messageFilter = new MessageFilter(shared, this.#fetcher);
     this.#lives = new Lives(shared, (node, incarnation) => this.#finished(node, incarnation));
-    this.#rejoining = new Rejoining(
-      shared,
-      this.#lives,
-      this.#fetcher,
-      () => this.#election.leading,
-      (rejoin, sparesLeader) => this.#admission.admitOwn(settings.entries.rejoin(rejoin), sparesLeader),
-    );
+    this.#rejoining = new Rejoining(shared, this.#lives, this.#fetcher, {
+      isLeading: () => this.#election.leading,
+      isChangePending: () =>
+        this.#queue.changes > 0 ||
+        this.#appliedLog.hasPendingChange ||
+        shared.acceptor.accepted.some((each) => each.round > shared.window.applied && isChange(each)),
+      append: (entry, sparesLeader) => this.#admission.admitOwn(entry, sparesLeader),
+    });
     const waitingFor = (): readonly NodeId[] => this.#founder.waitingFor;
     this.#admission = new Admission(shared, this.#queue, this.#election, this.#fetcher, waitingFor);
     this.#reads = new Reads(shared, this.#election, this.#fetcher, (...needed) => this.#proposer.fill(...needed));
@@ -140,6 +141,10 @@ export class Replica {
   /** The first round whose entry this node can send to a peer. */
   get retained(): RoundNum {
     return this.#fetcher.retained;
+  }
+
+  get peersAhead(): readonly NodeInfo[] {
+    return this.#fetcher.peersAhead;
   }
 
   /** A read-only view of the state of this replica. */
@@ -244,6 +249,7 @@ export class Replica {
       case 'probe':
         this.#fetcher.probe(input.node);
         this.#lives.probe(input.node);
+        this.#rejoining.probe(input.node);
         break;
       case 'moved':
         this.#shared.addresses.suggest(input.node, this.#shared.audience);
@@ -400,6 +406,7 @@ export class Replica {
     this.#lives.announce();
     this.#reads.run(isWoken);
     this.#admission.offers.run();
+    if (!this.#stopped) this.#rejoining.run();
     this.#lead();
     this.#appliedLog.forgetAccepted();
     this.#appliedLog.flush();

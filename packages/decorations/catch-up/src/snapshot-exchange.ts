@@ -100,6 +100,9 @@ export class SnapshotExchange {
   #check(): number {
     this.#snapshotNeed.check();
     this.#knownPeers.addMembers();
+    // The members that this node knows may all have left in the part of the log that it lacks.
+    if (this.#snapshotNeed.neededRound !== undefined)
+      for (const peer of this.#host.peersAhead ?? []) this.#knownPeers.add(peer);
     void this.#startIfNeeded();
     // An option that is a function of the state keeps its last value if the state is lost. So evaluate all duration options at each check, to keep
     // these values up to date.

@@ -192,27 +192,49 @@ test('H123: a member that runs, and has not named its formats since its rollback
   t.false(cluster.hasStoredOrder);
 });
 
-test('H123: two processes with one id and different formats cause no endless exchange of formats', async (t) => {
-  const cluster = await Object.assign(new CountingCluster(), { hasNotes: true }).found();
-  const framesMax = 100;
-  let frames = 0;
-  const inner = cluster.network.transport('c');
+/** Returns a maker of transports that all receive each frame for `id`, as on a broker. `onFormats` can drop a frame that names formats. */
+function sharedId(cluster: MemberCluster, id: string, onFormats: () => boolean): () => Transport {
+  const inner = cluster.network.transport(id);
   const receivers: Parameters<Transport['open']>[1][] = [];
-  // As on a broker, both processes receive each frame for c.
   const deliverToAll: (typeof receivers)[number] = (frame, sender) => {
     for (const receive of receivers) receive(frame.slice(), sender);
   };
-  const transport = (): Transport => ({
+  return () => ({
     frameBytesMax: inner.frameBytesMax,
     async open(self, deliver, name) {
       if (receivers.push(deliver) === 1) await inner.open(self, deliverToAll, name);
     },
     send(to, frame) {
-      // Ends a loop, so that the test fails instead of running out of memory.
-      if (!Buffer.from(frame).includes('paxakos/tickets') || ++frames <= framesMax) inner.send(to, frame);
+      if (!Buffer.from(frame).includes('paxakos/tickets') || onFormats()) inner.send(to, frame);
     },
     close: async () => {},
   });
+}
+
+for (const ids of ['ab', 'abc'])
+  test(`P15: the questions about formats end once one of two new processes with one id has failed, with ${ids.length} voters`, async (t) => {
+    const cluster = await new MemberCluster([...ids]).startAll(member);
+    await cluster.clock.run(cluster.node('a').members.add('n'));
+    for (const id of ids)
+      for (const link of [cluster.network.link(id, 'n'), cluster.network.link('n', id)]) link.set({ delayMs: 150 });
+    let frames = 0;
+    const transport = sharedId(cluster, 'n', () => ++frames > 0);
+    const start = () => cluster.start('n', member, { storage: new TestDisk().storage(), transport: transport() });
+    const twins = [await start(), await start()];
+    await cluster.clock.until(() => twins.some(({ status }) => status === 'failed'));
+    await cluster.clock.pass(20_000);
+    frames = 0;
+    await cluster.clock.pass(20_000);
+    t.is(frames, 0);
+    t.true(twins.some(({ participation, status }) => status === 'following' && participation.type === 'active'));
+  });
+
+test('H123: two processes with one id and different formats cause no endless exchange of formats', async (t) => {
+  const cluster = await Object.assign(new CountingCluster(), { hasNotes: true }).found();
+  const framesMax = 100;
+  let frames = 0;
+  // Ends a loop, so that the test fails instead of running out of memory.
+  const transport = sharedId(cluster, 'c', () => ++frames <= framesMax);
   await cluster.restart('c', member, { formatVersionMax: 8, transport: transport() });
   const { records, notes } = cluster.disks.get('c') as TestDisk;
   const storage = Object.assign(new TestDisk(), { records: [...records], notes: new Map(notes) }).storage();

@@ -3,22 +3,32 @@ import { escapeText } from '../../contracts/index.ts';
 import type { Replica } from '../../protocol/index.ts';
 
 /**
- * Returns a message and a remedy if the log stands still because a change of the members has just given a vote to some of the `silent` members, which
- * do not answer. Returns `undefined` for any other outage.
+ * Returns a message and a remedy if the log stands still in the middle of a change of the members, because the `silent` members do not answer.
+ * Returns `undefined` for any other outage.
  */
 export function absentVoters(
   { learner, window }: Replica['view'],
   silent: readonly NodeId[],
 ): Omit<HealthProblem, 'code'> | undefined {
   const epoch = window.epochOf(learner.committed + 1);
-  if (epoch?.from !== learner.committed + 1) return undefined;
+  const absent = silent.filter((id) => epoch?.incarnations.has(id));
+  if (epoch === undefined || absent.length === 0) return undefined;
   // Finds the round of the entry that made the change. A change of the members takes effect `concurrency` rounds after its entry.
-  const round = epoch.from - window.concurrency;
-  const absent = silent.filter((id) => round > 0 && epoch.incarnations.has(id) && window.factOf(id)?.since === round);
-  if (absent.length === 0) return undefined;
-  const ids = escapeText(absent.join(', '));
-  return {
-    message: `round ${round} has given a vote to ${ids} (context.setMembers and a forced promotion do not check that a learner runs), and now even a removal needs that vote`,
-    remedy: `start ${ids}; if a disk is gone, start its node on an empty one, and use forceActive() or paxakos force-active there`,
-  };
+  const round = epoch.from === learner.committed + 1 ? epoch.from - window.concurrency : 0;
+  const promoted = absent.filter((id) => round > 0 && window.factOf(id)?.since === round);
+  if (promoted.length > 0) {
+    const message = `round ${round} has given a vote to ${listOf(promoted)}, and now even a removal needs that vote`;
+    return { message, remedy: remedyFor(promoted) };
+  }
+  const listed = window.members.flatMap(({ id, votes }) => (votes === false ? [] : id));
+  const voters = [...epoch.incarnations.keys()];
+  if (listed.length === voters.length && listed.every((id) => voters.includes(id))) return undefined;
+  const message = `the change of the voters to ${listOf(listed)} takes effect only with a majority of ${listOf(voters)}`;
+  // A listed voter comes first, because a removed one may have been dead for long.
+  return { message, remedy: remedyFor([...new Set([...listed.filter((id) => absent.includes(id)), ...absent])]) };
 }
+
+const listOf = (ids: readonly NodeId[]): string => escapeText(ids.join(', '));
+
+const remedyFor = (ids: readonly NodeId[]): string =>
+  `start ${listOf(ids)}; if a disk is gone, start its node on an empty one, with all members in its members option, and use forceActive() or paxakos force-active there`;

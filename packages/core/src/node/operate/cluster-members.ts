@@ -26,19 +26,25 @@ import { memberChangeEntry } from '../../formats/system-entries.ts';
 import { checkFields, cleanName, literalRemedy, lookAlikeOf, memberOf } from '../../plugin-kit/clean-names.ts';
 import { checkNames, randomId, unlessAborted } from '../../plugin-kit/index.ts';
 import { hasAnswers } from '../../protocol/index.ts';
+import { CatchUpPasses } from '../../protocol/terms/catch-up-passes.ts';
 import { outcomeOf } from '../append/append-once.ts';
 import { checkedConcurrency, checkedMember, isNodeId } from '../base/checked-members.ts';
 import { cleanAddress, knownIdOf } from '../base/node-names.ts';
 import { addressHolder } from './address-holder.ts';
+import type { Newcomers } from './newcomers.ts';
 import type { NodeParts } from './node-parts.ts';
 
 type DescribeWait = (nodes: readonly NodeId[]) => string | undefined;
 type Append = (entry: Entry, options: MemberChangeOptions) => Promise<Commit<unknown>>;
 
+/** A call warns once it has waited for a member for this many milliseconds. */
+const warnMs = 5_000;
+
 /** Changes the cluster's members and window size by appending log entries. */
 export class ClusterMembers implements Members {
   readonly #parts: NodeParts;
   readonly #append: Append;
+  readonly #newcomers: Newcomers;
   readonly #describeWait: DescribeWait;
   readonly #canJoin: (node: NodeId) => boolean;
   /** For each round in which a change of the members was applied during a call: the reason why it was refused, or `undefined` if it succeeded. */
@@ -51,7 +57,14 @@ export class ClusterMembers implements Members {
    * `describeWait` describes why these nodes make no progress, if that is known. `canJoin` returns true if a node is running,
    * and is able to get the state.
    */
-  constructor(parts: NodeParts, append: Append, describeWait: DescribeWait, canJoin: (node: NodeId) => boolean) {
+  constructor(
+    parts: NodeParts,
+    append: Append,
+    newcomers: Newcomers,
+    describeWait: DescribeWait,
+    canJoin: (node: NodeId) => boolean,
+  ) {
+    this.#newcomers = newcomers;
     this.#canJoin = canJoin;
     this.#describeWait = describeWait;
     this.#append = append;
@@ -163,6 +176,7 @@ export class ClusterMembers implements Members {
     const unjoined = (): readonly NodeId[] => this.#ids.filter((id) => window.incarnationOf(id) === undefined);
     const joining = (): readonly NodeId[] => unjoined().filter(this.#canJoin);
     for (;;) {
+      if (this.#neededAfter(change()).length > 0) await this.#waitForEarlyVoters(change(), options);
       const before = unjoined().length;
       try {
         return await this.#change(change(), options);
@@ -172,6 +186,33 @@ export class ClusterMembers implements Members {
         if (unjoined().length >= before) throw error;
       }
     }
+  }
+
+  /** Returns the members that the log counts as voters although they cannot vote yet, if the majority would depend on them after a change. */
+  #neededAfter(change: MemberChange): readonly NodeId[] {
+    const isRemoval = change.type === 'remove' || change.type === 'replace';
+    return isRemoval && this.#parts.view.isMember ? this.#newcomers.neededWithout(change.node) : [];
+  }
+
+  /** Waits until a change no longer stops the log. Unless it is forced, refuses it if none of the needed members can catch up. */
+  async #waitForEarlyVoters(change: MemberChange, { force, signal }: ForcibleChangeOptions): Promise<void> {
+    const needed = (): readonly NodeId[] => this.#neededAfter(change);
+    // Followers seldom hear from each other, so the members first get time to answer.
+    const hasWaited = this.#attemptTimer();
+    const isHopeless = (): boolean => !force && hasWaited() && !needed().some(this.#canJoin);
+    await this.#probeUntil(
+      () => this.#ids,
+      () => needed().length === 0 || isHopeless(),
+      signal,
+    );
+    if (needed().length > 0 && 'node' in change) throw new MemberChangeError(change.node, 'noMajority');
+  }
+
+  /** Returns a function that tells whether the time of one attempt has passed since this call. */
+  #attemptTimer(): () => boolean {
+    const { clock, view } = this.#parts;
+    const end = clock.now() + view.settings.tuning.attemptMs;
+    return () => clock.now() >= end;
   }
 
   async #change(change: MemberChange, { signal }: MemberChangeOptions): Promise<void> {
@@ -184,10 +225,13 @@ export class ClusterMembers implements Members {
       const refusal = this.#results.get(commit.round);
       if (refusal !== undefined) throw new MemberChangeError('node' in change ? change.node : undefined, refusal);
       // Waits until the change has taken effect. Polls the members meanwhile, because a node that does not lead may miss the
-      // last commits before that.
+      // last commits before that. An early vote is part of the change, but the wait for it is limited, because an older release neither asks
+      // for one nor grants one.
+      const hasWaited = this.#attemptTimer();
+      const isVoteDue = (): boolean => !hasWaited() && this.#ids.some((id) => this.#newcomers.isDue(id));
       await this.#probeUntil(
         () => this.all.map(({ id }) => id),
-        () => this.#governs,
+        () => this.#governs && !isVoteDue(),
         signal,
       );
       await this.#waitUntilKnown(signal);
@@ -204,7 +248,7 @@ export class ClusterMembers implements Members {
   }
 
   /**
-   * Waits until a node has caught up to within one window, or is no longer a member. The node must answer under the incarnation that is in
+   * Waits until a node is nearly level and at most one window behind, or is no longer a member. The node must answer under the incarnation that is in
    * the log. A learner that has lost its disk cannot vote yet. If such a learner became a voter now, its vote might be needed to commit its
    * own `rejoin` entry.
    */
@@ -212,15 +256,17 @@ export class ClusterMembers implements Members {
     const { clock, view } = this.#parts;
     const startedAt = clock.now();
     const isMember = (id: NodeId): boolean => this.all.some((member) => member.id === id);
+    const passes = new CatchUpPasses();
     const hasCaughtUp = (): boolean => {
       // Stops waiting if either node is no longer a member. For a removed learner, the caller gets the error when it tries the promotion.
       if (node === view.self.id || !isMember(node) || !isMember(view.self.id)) return true;
       const { committed = 0, proven } = view.peers.get(node) ?? {};
       const isProven = proven !== undefined && proven.incarnation === view.window.incarnationOf(node);
       const behind = view.learner.committed - committed;
-      return isProven && proven.at >= startedAt && behind <= view.window.concurrency;
+      if (!isProven || proven.at < startedAt || behind > view.window.concurrency) return false;
+      return passes.isOver(committed, view.learner.committed, clock.now(), view.settings.tuning);
     };
-    await this.#probeUntil(() => [node], hasCaughtUp, signal);
+    await this.#probeUntil(() => [node], hasCaughtUp, signal, `the learner ${showText(node)} to catch up`);
     // Throws if this node was removed, because the wait has then ended without checking the learner. The node may still vote in open rounds, so its
     // append of the promotion could otherwise succeed.
     if (!isMember(view.self.id)) throw new ExiledError('none');
@@ -242,21 +288,29 @@ export class ClusterMembers implements Members {
     await this.#probeUntil(() => voters().map(({ id }) => id), isKnown, signal);
   }
 
-  /** Repeatedly asks the nodes for their progress until the condition is met. */
+  /** Repeatedly asks the nodes for their progress until the condition is met. `goal` describes the wait if no better cause is known. */
   async #probeUntil(
     nodes: () => readonly NodeId[],
     isMet: () => boolean,
     signal: AbortSignal | undefined,
+    goal?: string,
   ): Promise<void> {
     const { clock, view } = this.#parts;
+    const describe = (): string | undefined => this.#describeWait(nodes()) ?? goal;
     let cancel = (): void => {};
+    let warnAt = clock.now() + warnMs;
     const probe = (): void => {
+      const awaited = clock.now() >= warnAt ? describe() : undefined;
+      if (awaited !== undefined) {
+        warnAt = Number.POSITIVE_INFINITY;
+        this.#parts.onTrouble({ type: 'warning', reason: `a change of the members waits for ${awaited}` });
+      }
       for (const node of nodes()) this.#parts.feed({ type: 'probe', node });
       cancel = clock.after(view.settings.tuning.retransmitMs, probe);
     };
     if (!isMet()) probe();
     try {
-      await this.#waitUntil(isMet, signal, nodes);
+      await this.#waitUntil(isMet, signal, describe);
     } finally {
       cancel();
     }
@@ -265,7 +319,7 @@ export class ClusterMembers implements Members {
   async #waitUntil(
     isMet: () => boolean,
     signal: AbortSignal | undefined,
-    nodes: () => readonly NodeId[] = () => [],
+    describe?: () => string | undefined,
   ): Promise<void> {
     if (isMet()) return;
     if (this.#refusal !== undefined) throw this.#refusal;
@@ -273,11 +327,7 @@ export class ClusterMembers implements Members {
     const met = new Promise<void>((resolve, reject) => this.#waiters.set(condition, { resolve, reject }));
     this.refresh();
     try {
-      await unlessAborted(
-        met,
-        signal,
-        (reason) => new AbortedError('unknown', reason, undefined, this.#describeWait(nodes())),
-      );
+      await unlessAborted(met, signal, (reason) => new AbortedError('unknown', reason, undefined, describe?.()));
     } finally {
       this.#waiters.delete(condition);
     }

@@ -1,4 +1,5 @@
 import type { Clock, CommunicatorTrouble, Message, NodeId, RoundNum, Sender } from '../../contracts/index.ts';
+import { dropOldest } from '../../protocol/collections/fifo.ts';
 import { type Replica, supportedAt } from '../../protocol/index.ts';
 
 /** The reason why the messages of a member, or of the whole bus, do not reach the protocol. */
@@ -17,18 +18,23 @@ const noFounder: Obstacle = {
 /** A member counts as running for this many milliseconds after its last message. Even a member that is still joining sends one every 2 s. */
 const runningMs = 5_000;
 
+/** The maximum number of nodes in `#askedAt`, because anyone on the bus can invent ids (H81). */
+const askersMax = 64;
+
 /** Records when this node last heard from the other members, and what keeps it from hearing them. Nothing in the protocol depends on these times. */
 export class Contacts {
   readonly #clock: Clock;
   readonly #replica: Replica;
   readonly #heardAt = new Map<NodeId, number>();
-  /** The time of the last message from each member that has not joined the cluster yet. */
+  /** The time of the last message from each node that has not joined the cluster yet, or that waits to be added. */
   readonly #askedAt = new Map<NodeId, number>();
   /** The last known reason why each member cannot be heard. The key `undefined` stands for the whole bus. */
   readonly #obstacles = new Map<NodeId | undefined, Obstacle>();
   readonly #startedAt: number;
   /** Set if a member has reported that its log does not list this node: that member, and the last round that it knew to be committed. */
   #unlisted: { readonly by: NodeId; readonly committed: RoundNum } | undefined;
+  /** The latest report of a peer on whether its log lists this node, and the last round that the peer knew to be committed. */
+  #report = { isListed: false, committed: 0 };
   #ledAt = Number.NEGATIVE_INFINITY;
   /** Called with the messages that answer a probe. A `response` proves that the member is running under its incarnation. */
   readonly answerListeners: Set<(node: NodeId, message: Message) => void> = new Set();
@@ -42,11 +48,16 @@ export class Contacts {
   /** Records a message after the protocol has handled it. */
   note({ id, cluster }: Sender, message: Message): void {
     const { audience, clusterId, leader } = this.#replica.view;
-    if (!audience.some((member) => member.id === id)) return;
+    const isMember = audience.some((member) => member.id === id);
+    if (isMember ? cluster === undefined : message.type === 'rejoin' || message.type === 'progress') {
+      this.#askedAt.set(id, this.#clock.now());
+      dropOldest(this.#askedAt, askersMax);
+    }
+    if (message.type === 'founded' && cluster === (clusterId ?? cluster) && message.committed >= this.#report.committed)
+      this.#report = { isListed: message.receiver !== undefined, committed: message.committed };
+    if (!isMember || cluster !== clusterId) return;
     const now = this.#clock.now();
-    if (this.#heardAt.size + this.#askedAt.size > 4 * audience.length) this.#forgetFormerMembers();
-    if (cluster === undefined) this.#askedAt.set(id, now);
-    if (cluster !== clusterId) return;
+    if (this.#heardAt.size > 4 * audience.length) this.#forgetFormerMembers();
     this.#heardAt.set(id, now);
     // A message shows that the member can be heard again, but only once the cluster is founded. Before that, the protocol may
     // have refused this message.
@@ -68,6 +79,11 @@ export class Contacts {
     return committed > this.#replica.view.learner.committed ? by : undefined;
   }
 
+  /** True if a peer lists this node as a member, in a part of the log that this node has not applied yet. */
+  get isListedAhead(): boolean {
+    return this.#report.isListed && this.#report.committed > this.#replica.view.window.applied;
+  }
+
   noteTrouble({ type, peer, reason }: CommunicatorTrouble): void {
     if (peer !== undefined && !this.#replica.view.audience.some(({ id }) => id === peer)) return;
     if (type === 'reconnected' && this.#obstacles.get(peer)?.isRefusal === false) this.#obstacles.delete(peer);
@@ -83,7 +99,7 @@ export class Contacts {
 
   #forgetFormerMembers(): void {
     const { audience } = this.#replica.view;
-    for (const known of [this.#heardAt, this.#askedAt, this.#obstacles])
+    for (const known of [this.#heardAt, this.#obstacles])
       for (const id of known.keys())
         if (id !== undefined && !audience.some((member) => member.id === id)) known.delete(id);
   }

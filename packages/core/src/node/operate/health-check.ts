@@ -23,6 +23,7 @@ import { absentVoters } from './absent-voters.ts';
 import type { Contacts } from './contacts.ts';
 import { loopProblem, problem, remedies, removedProblem, seconds, tolerated } from './health-problem.ts';
 import type { MissingDecorations } from './missing-decorations.ts';
+import type { Newcomers } from './newcomers.ts';
 import { adviceOnWrites, type SlownessParts, slownessOf, type WriteDelay, writeDelayOf } from './slowness.ts';
 
 /** The parts of a node that a health check reads. */
@@ -35,6 +36,7 @@ export interface HealthCheckParts extends SlownessParts {
   readonly driver: Driver;
   readonly missing: MissingDecorations;
   readonly moved: { readonly remedy: string | undefined };
+  readonly newcomers: Newcomers;
   readonly replica: Replica;
   readonly stopHooks: StopHooks;
 }
@@ -153,6 +155,12 @@ export class HealthCheck {
     return advice && `a catch-up: ${advice}`;
   }
 
+  /** Describes what a call is waiting for, if one of these nodes needs a snapshot, or cannot vote yet. */
+  awaitedCatchUp(ids: readonly NodeId[]): string | undefined {
+    const cause = this.#core.newcomers.describe(ids);
+    return this.awaitedSnapshot(ids) ?? (cause && `a new member: ${escapeText(cause, Number.POSITIVE_INFINITY)}`);
+  }
+
   /** True if no majority is possible without a voter that needs a snapshot. */
   get #lacksCurrentVoters(): boolean {
     return spareVotes(this.#epoch, (id) => this.#core.missing.stranded.roundOf(id) === undefined) < 0;
@@ -161,8 +169,18 @@ export class HealthCheck {
   #adviceOn(silent: readonly NodeId[]): string | undefined {
     const stranded = this.#core.missing.adviceOnStranded(silent);
     if (stranded !== undefined) return stranded;
-    const absent = absentVoters(this.#core.replica.view, silent);
+    const absent = this.#absence(silent);
     return absent && `${absent.message}: ${absent.remedy}`;
+  }
+
+  /** Explains an outage that a change of the members has a part in. The votes of the `silent` members are missing. */
+  #absence(silent: readonly NodeId[]): Omit<HealthProblem, 'code'> | undefined {
+    const { contacts, replica } = this.#core;
+    const { peers, window } = replica.view;
+    const lacksItsVote = (id: NodeId): boolean => (peers.get(id)?.committed ?? 0) < (window.factOf(id)?.since ?? 0);
+    const late = silent.filter((id) => this.#epoch.incarnations.has(id) && lacksItsVote(id) && contacts.isRunning(id));
+    if (late.length === 0) return absentVoters(replica.view, silent);
+    return { message: `a new voter is catching up: ${escapeText(late.join(', '))}`, remedy: remedies.voterBehind };
   }
 
   /** The voters of the next round. */
@@ -189,13 +207,13 @@ export class HealthCheck {
   }
 
   /**
-   * Returns true if a voter cannot help to commit further entries: it lags too far, or it needs a snapshot and lacks the entry that made it a voter.
-   * Needing a snapshot alone does not keep a voter from voting.
+   * Returns true if a voter cannot help to commit further entries: it lags too far, or it lacks the entry that made it a voter, because it is new or
+   * needs a snapshot. Needing a snapshot alone does not keep a voter from voting.
    */
   #cannotVote(id: NodeId): boolean {
-    const { missing, replica } = this.#core;
+    const { missing, newcomers, replica } = this.#core;
     const lacked = missing.stranded.roundOf(id) ?? Number.POSITIVE_INFINITY;
-    return this.#isBehind(id) || lacked <= (replica.view.window.factOf(id)?.since ?? 0);
+    return this.#isBehind(id) || newcomers.isEarlyVoter(id) || lacked <= (replica.view.window.factOf(id)?.since ?? 0);
   }
 
   async run(given: HealthOptions = {}): Promise<Health> {
@@ -204,7 +222,7 @@ export class HealthCheck {
     const { roundMs, roundTripMs } = this.#core.pace;
     const waitMs = checkedMs('health.waitMs', given.waitMs ?? 250 + Math.round(2 * (roundTripMs || roundMs)));
     const { answers, reported } = await this.#ask(waitMs);
-    const { appends, applier, contacts, driver, options, replica, status } = this.#core;
+    const { appends, applier, contacts, driver, newcomers, options, replica, status } = this.#core;
     const { audience, clusterId, leader, participation, peers, writes } = replica.view;
     const now = options.clock.now();
     const quorum = this.#quorumProblem(answers, now - askedAt);
@@ -219,7 +237,7 @@ export class HealthCheck {
       quorum,
       this.#votingProblem(),
       this.#storageProblem(),
-      ...(driver.halted ? [] : [...this.#core.missing.lastingProblems, ...slownessOf(this.#core)]),
+      ...(driver.halted ? [] : [...this.#core.missing.lastingProblems, newcomers.problem, ...slownessOf(this.#core)]),
     ];
     const own = all.filter((each) => each !== undefined);
     const added = driver.halted ? [] : [...this.finders].flatMap((find) => find() ?? []);
@@ -245,7 +263,9 @@ export class HealthCheck {
         hasAnswered: answers.has(id),
         silentMs: contacts.silentMsOf([id]),
         ...(given.progress && {
-          isVoting: answers.has(id) && answers.get(id) === this.#epoch.incarnations.get(id),
+          isVoting:
+            answers.has(id) && answers.get(id) === this.#epoch.incarnations.get(id) && !newcomers.isEarlyVoter(id),
+          ...(newcomers.all.includes(id) && { isJoining: true as const }),
           committed: peers.get(id)?.committed ?? 0,
         }),
       })),
@@ -305,7 +325,7 @@ export class HealthCheck {
     if (removal !== undefined) return removedProblem('notMember', `this node ${removal}`);
     const stranded = this.#core.missing.ownProblem;
     if (stranded !== undefined) return stranded;
-    if (isMember === false) return problem('notMember', 'this node is not a member of the cluster');
+    if (isMember === false && !this.#isJoining) return problem('notMember', 'this node is not a member of the cluster');
     if (!writes.isSlow) return undefined;
     // Determines the cause of the slow writes again. At first, it may have been a blocked event loop, but by now the disk itself may hang.
     const { from, to } = pace.latestWrite;
@@ -317,13 +337,20 @@ export class HealthCheck {
     return { ...problem('slowStorage', message), remedy: remedies[this.writeDelay] };
   }
 
+  /** True if this node has been added, but has not reached the entry that added it. */
+  get #isJoining(): boolean {
+    return this.#core.replica.view.isMember === false && this.#core.contacts.isListedAhead;
+  }
+
   /** A phrase that says that this node was removed; `undefined` if it is a member or never was one. A stored promise proves that it was a member. */
   get #removal(): string | undefined {
     const { acceptor, founding, isMember, self } = this.#core.replica.view;
     const { unlistedBy } = this.#core.contacts;
     if (isMember === true) return unlistedBy && `was removed from the cluster, according to the log of ${unlistedBy}`;
     const wasMember = acceptor.promised !== undefined || founding?.members.some(({ id }) => id === self.id);
-    return isMember === false && wasMember ? 'was removed, and is not a member of the cluster' : undefined;
+    return isMember === false && wasMember && !this.#isJoining
+      ? 'was removed, and is not a member of the cluster'
+      : undefined;
   }
 
   /** Determines and records why the writes are slow, and returns the remedy. The cause is recorded now, because later writes no longer show it. */
@@ -335,11 +362,14 @@ export class HealthCheck {
   #votingProblem(): HealthProblem | undefined {
     const { isMember, isConfirmed, isDisplaced, participation, self, window } = this.#core.replica.view;
     const isLearner = window.members.some(({ id, votes }) => id === self.id && votes === false);
-    if (this.#core.driver.halted || isMember !== true || isDisplaced || isLearner) return undefined;
+    if (this.#core.driver.halted || (isMember !== true && !this.#isJoining) || isDisplaced || isLearner)
+      return undefined;
     if (this.#removal !== undefined) return undefined;
     const because = (cause: string): HealthProblem =>
       problem('notVoting', `this node does not vote yet, because ${cause}`);
     if (participation.type !== 'active') {
+      if (this.#isJoining || window.incarnationOf(self.id) === undefined)
+        return because('it is new, and is catching up');
       const found = because('it is new or has lost its disk');
       const { incarnations } = this.#epoch;
       if (incarnations.size !== 2 || !incarnations.has(self.id)) return found;
@@ -374,7 +404,7 @@ export class HealthCheck {
   }
 
   #quorumProblem(answers: Answers, waitedMs: number): HealthProblem | undefined {
-    const { contacts, driver, replica } = this.#core;
+    const { contacts, driver, newcomers, replica } = this.#core;
     const { clusterId, incarnation, self } = replica.view;
     if (replica.view.isDisplaced) return problem('occupied', 'another process is running under the id of this node');
     if (clusterId === undefined) return this.#foundingProblem();
@@ -390,6 +420,13 @@ export class HealthCheck {
       const message = `no majority of ${voters.map(([id]) => id).join(', ')} answers this node, which ${removal}`;
       return spare < 0 ? removedProblem('noMajority', message) : undefined;
     }
+    // A node that is joining knows only the voters of an early round, which may have left long ago.
+    if (spare < 0 && this.#isJoining)
+      return {
+        ...problem('notVoting', 'this node does not know the current voters, because it is catching up'),
+        code: 'noMajority',
+      };
+    if (this.#isJoining) return undefined;
     if (spare < 0 && replica.view.isMember === false && this.#obstacles(silent).length === 0) {
       const message = `no majority of ${voters.map(([id]) => id).join(', ')} answers this node, which is not a member`;
       return { ...problem('notMember', message), code: 'noMajority' };
@@ -399,15 +436,16 @@ export class HealthCheck {
       const reasons = { abstentions: [], rejections: [], discards: [], communicationErrors };
       const ids = voters.map(([id]) => id);
       const { message } = new NoQuorumError('none', reasons, ids, contacts.silentMsOf(silent));
-      const absent = absentVoters(replica.view, silent);
+      const absent = this.#absence(silent);
       const causes = [message, absent?.message, ...this.#obstacles(silent), this.#core.moved.remedy];
       const found = problem('noMajority', causes.filter((cause) => cause !== undefined).join('; '));
       return { ...found, remedy: absent?.remedy ?? found.remedy };
     }
     // A member that has not answered the probe counts as down only if it has sent nothing else during the wait. Otherwise, it is only busy.
-    const down = silent.filter((id) => contacts.silentMsOf([id]) >= waitedMs);
+    const down = silent.filter((id) => contacts.silentMsOf([id]) >= waitedMs && !newcomers.isEarlyVoter(id));
     if (down.length === 0 || driver.halted) return undefined;
-    const margin = spare === 0 ? 'no further member may fail' : `only ${spare} more may fail`;
+    const left = spareVotes(this.#epoch, (id, voter) => hasVoted(id, voter) && !newcomers.isEarlyVoter(id));
+    const margin = left <= 0 ? 'no further member may fail' : `only ${left} more may fail`;
     const message = `no answer from ${down.join(', ')} for ${seconds(contacts.silentMsOf(down))}, so ${margin}`;
     return problem('memberDown', [message, ...this.#obstacles(down)].join('; '));
   }

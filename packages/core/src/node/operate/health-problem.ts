@@ -18,6 +18,7 @@ export const remedies: Readonly<Record<OwnCode, string>> = {
     'the catchUp decoration fetches one from a member that has a state; without such a member, fix the cause and restart',
   stranded: catchUpRemedy,
   memberStranded: catchUpRemedy,
+  memberJoining: 'start or remove a member that does not run, and stop no other member until it votes',
   gapOpen: 'append further entries, or add the autofill decoration',
   handlerThrew: faultRemedy,
   outdated: 'until then, the node votes but applies nothing',
@@ -68,6 +69,7 @@ export function loopProblem(ended: ReadonlySet<string>): DecorationProblem | und
 export const tolerated: ReadonlySet<HealthProblemCode> = new Set([
   'memberDown',
   'memberStranded',
+  'memberJoining',
   'gapOpen',
   'slowDisk',
   'slowNetwork',

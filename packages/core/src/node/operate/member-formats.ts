@@ -201,8 +201,9 @@ export class MemberFormats {
     const isMember = (node: NodeId): boolean => audience.some(({ id }) => id === node);
     const isPeer = sender.cluster === clusterId && isMember(sender.id);
     if (isPeer) this.#exchange.forget(isMember);
-    // Also accepts a sender without a cluster id, because a client may ask for the formats before it knows that id.
-    if (isOwn && (sender.cluster ?? clusterId) === clusterId) this.#exchange.receive(sender, message.bytes, isPeer);
+    // Either side may lack the cluster id: a client asks for the formats before it knows that id, and a new member is asked before it has joined.
+    if (isOwn && (clusterId === undefined || (sender.cluster ?? clusterId) === clusterId))
+      this.#exchange.receive(sender, message.bytes, isPeer);
     else if (isPeer) this.#exchange.note(sender);
     const declared = isPeer ? this.#exchange.versionsOf(sender.id) : undefined;
     if (declared === undefined) return isOwn;

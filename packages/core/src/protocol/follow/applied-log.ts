@@ -24,6 +24,11 @@ export class AppliedLog {
     this.#shared = shared;
   }
 
+  /** True if a `members` or `rejoin` entry is committed, but not applied yet. */
+  get hasPendingChange(): boolean {
+    return this.#pending.size > 0;
+  }
+
   /** Restores a snapshot of this node, from its storage or from a clean shutdown. Must be called before `start`. */
   restore(image: SnapshotImage): void {
     const { acceptor, learner, window } = this.#shared;

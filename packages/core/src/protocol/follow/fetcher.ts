@@ -83,6 +83,13 @@ export class Fetcher {
     return committed;
   }
 
+  /** The peers that have committed entries which this node's state lacks, and from which it may fetch. */
+  get peersAhead(): readonly NodeInfo[] {
+    const { learner, peers, window } = this.#shared;
+    const applied = learner.disoriented ? 0 : window.applied;
+    return [...peers.all()].flatMap((peer) => (peer.committed > applied && this.#mayServe(peer) ? peer.info : []));
+  }
+
   /** True if this node is not a member, and has no entries left to fetch or apply that could add it. */
   get isExiled(): boolean {
     const { isMember, learner, window } = this.#shared;

@@ -1,19 +1,22 @@
 import type {
   ClusterId,
+  Entry,
   FoundedMessage,
   IncarnationId,
   MemberFact,
   NodeId,
   NodeInfo,
   OccupiedMessage,
-  Rejoin,
   RejoinMessage,
   RoundNum,
 } from '../../contracts/index.ts';
 import type { Fetcher } from '../follow/fetcher.ts';
 import type { SharedState } from '../state/shared-state.ts';
+import { CatchUpPasses } from '../terms/catch-up-passes.ts';
+import { earlySince } from '../terms/early-request.ts';
 import { IdentityConflict } from '../terms/invariant.ts';
 import { Resend } from '../terms/resend.ts';
+import { EarlyVotes, type Granter } from './early-votes.ts';
 import type { Lives } from './lives.ts';
 
 /**
@@ -56,40 +59,37 @@ interface Request {
   grants: number;
 }
 
-/** Appends a `rejoin` entry. If `sparesLeader` is true, the append bids for leadership only if the `BidGuard` agrees. */
-type AppendRejoin = (rejoin: Rejoin, sparesLeader: boolean) => void;
-
 /**
  * Records a new incarnation in the log, for this node or for a peer, so that the node may vote (rule P10).
  *
  * A new member, or one that has lost its disk, repeats a `rejoin` request (`ask`). The receivers (`asked`) first check that the old incarnation, if
- * any, no longer answers. Then the leader appends a `rejoin` entry. If the requests continue, the other voters append it in round robin. A new
- * member asks only once it has caught up, so that the majority never depends on a node that cannot vote yet.
+ * any, no longer answers. Then the leader appends a `rejoin` entry. If the requests continue, the other voters append it in round robin. Until a
+ * new member has caught up, its requests are *early* ones, which `EarlyVotes` grants only if the majority does not grow.
  */
 export class Rejoining {
   readonly #shared: SharedState;
   readonly #lives: Lives;
   readonly #fetcher: Fetcher;
-  readonly #isLeading: () => boolean;
-  readonly #append: AppendRejoin;
+  readonly #granter: Granter;
+  readonly #earlyVotes: EarlyVotes;
   /** The log's record of this node, according to the last report of a peer. */
   #ownFact: MemberFact | undefined;
   #factCluster: ClusterId | undefined;
   #attempt = 0;
-  /** The round that a new member must apply before it asks to become a voter. */
-  #catchUpTo: RoundNum = Number.POSITIVE_INFINITY;
+  #passes: CatchUpPasses | undefined;
+  /** True while the requests of this node are early ones. */
   #isCatchingUp = false;
   /** The time at which a member first reported that another process is running under this node's id. */
   #displacedAt = 0;
   readonly #resend = new Resend();
   readonly #requests = new Map<NodeId, Request>();
 
-  constructor(shared: SharedState, lives: Lives, fetcher: Fetcher, isLeading: () => boolean, append: AppendRejoin) {
+  constructor(shared: SharedState, lives: Lives, fetcher: Fetcher, granter: Granter) {
     this.#shared = shared;
     this.#lives = lives;
     this.#fetcher = fetcher;
-    this.#isLeading = isLeading;
-    this.#append = append;
+    this.#granter = granter;
+    this.#earlyVotes = new EarlyVotes(shared, granter);
   }
 
   /**
@@ -97,40 +97,59 @@ export class Rejoining {
    * is true if a running cluster has answered.
    */
   ask(isLate: boolean): void {
-    const { founding, incarnation, effects, participation, self, settings, window, audience } = this.#shared;
+    const { founding, incarnation, effects, isMember, participation, self, settings, window, audience } = this.#shared;
     if (participation.type !== 'passive') return;
-    const asks = founding === undefined ? settings.origin === 'newcomer' || isLate : this.#shared.isMember === true;
+    // A node that is behind may lack the entry that adds it.
+    const asks = founding === undefined ? settings.origin === 'newcomer' || isLate : isMember || this.#fetcher.behind;
     if (!asks || window.incarnationOf(self.id) === incarnation) return;
     const fact = this.#ownFact ?? window.factOf(self.id);
-    // Only a new member must catch up first. A member that has lost its disk already counts towards the size of the majority.
-    const mustWait = fact?.incarnation === undefined && !this.#hasCaughtUp();
-    if (this.#isCatchingUp && !mustWait && fact?.incarnation === undefined) {
+    // A member that has lost its disk need not catch up first, because it already counts towards the size of the majority.
+    const isEarly = (fact?.incarnation ?? incarnation) === incarnation && !this.#hasCaughtUp();
+    if (this.#isCatchingUp && !isEarly && fact?.incarnation === undefined) {
       // This node has just caught up, so restart the count of its requests. The leader could not grant the earlier ones, and a high count would
       // make another voter start an election to append the `rejoin` entry.
       this.#attempt = 0;
       this.#resend.reset();
     }
-    this.#isCatchingUp = mustWait;
-    if ((mustWait && founding !== undefined) || !this.#resend.take(this.#shared)) return;
-    // A request without `since` only asks how the cluster was founded.
-    const since = mustWait ? undefined : fact?.since;
+    this.#isCatchingUp = isEarly;
+    if (!this.#resend.take(this.#shared)) return;
+    // A request without `since` only asks how the cluster was founded, and what its log records about this node.
+    const since = fact && (isEarly ? earlySince(fact) : fact.since);
     this.#attempt += 1;
     // Once a `rejoin` request takes effect, this node must never found another cluster, not even after a restart. So the request is sent only after
     // the storage has recorded that a running cluster has answered.
     const request = { type: 'rejoin', incarnation, since, attempt: this.#attempt } as const;
-    for (const node of audience) effects.sendDurably(node, request);
+    // The members that this node knows from the start of the log may all be gone.
+    const given = isEarly ? settings.initial.members.filter(({ id }) => id !== self.id && !this.#shared.knows(id)) : [];
+    for (const node of [...audience, ...given]) effects.sendDurably(node, request);
   }
 
-  /**
-   * Returns true once this node has applied everything that its peers had committed when it learned that it is a member. If the node became a voter
-   * before that, majorities would depend on a node that cannot vote yet, and that may never get the state. The target round stays fixed, because
-   * under load a new member would never reach the end of the log.
-   */
   #hasCaughtUp(): boolean {
-    const { isMember, learner, window } = this.#shared;
-    if (isMember !== true || learner.disoriented) return false;
-    this.#catchUpTo = Math.min(this.#catchUpTo, this.#fetcher.committedByPeers ?? Number.POSITIVE_INFINITY);
-    return window.applied >= this.#catchUpTo;
+    const { isMember, learner, now, settings, window } = this.#shared;
+    const end = this.#fetcher.committedByPeers;
+    if (isMember !== true || learner.disoriented || end === undefined) {
+      this.#passes = undefined;
+      return false;
+    }
+    this.#passes ??= new CatchUpPasses();
+    return this.#passes.isOver(window.applied, end, now, settings.tuning);
+  }
+
+  /** Must be called on each step. Grants early requests, and tells the members once this node's own early requests are over. */
+  run(): void {
+    this.#earlyVotes.run();
+    const { audience, participation } = this.#shared;
+    if (participation.type === 'passive') return;
+    if (this.#isCatchingUp && this.#ownFact?.since) this.#fetcher.sendProgress(audience, false, true);
+    this.#isCatchingUp = false;
+    this.#passes = undefined;
+  }
+
+  /** Tells a new member that the log lists it, if it may get an early vote. It then asks at once. */
+  probe(node: NodeId): void {
+    const { self, window } = this.#shared;
+    if (node !== self.id && window.keepsMajorityWith(node))
+      this.#shared.sendFounded(this.#shared.nodeOf(node), window.factOf(node));
   }
 
   /** Handles a peer's report of what the log records about this node. */
@@ -167,8 +186,10 @@ export class Rejoining {
     this.#shared.sendFounded(sender, receiver);
     // Only members can rejoin, because anyone on the bus can invent ids (H81).
     if (participation.type !== 'active' || receiver === undefined) return;
+    if (since === earlySince(receiver) && receiver.incarnation === undefined)
+      return this.#askedEarly(sender.id, incarnation, receiver, attempt);
     if (since === undefined || receiver.since !== since || receiver.incarnation === incarnation) return;
-    // Do not make a new member a voter if it lacks entries that this node has already discarded. A new member normally asks only once it has caught
+    // Do not make a new member a voter if it lacks entries that this node has already discarded. A new member sends this request once it has caught
     // up, but it may have fallen behind again. With an older release, it even asks before it has any state.
     const lacked = (this.#shared.peers.get(sender.id)?.committed ?? 0) + 1;
     if (receiver.incarnation === undefined && lacked < this.#fetcher.retained) return;
@@ -179,10 +200,26 @@ export class Rejoining {
     const replaced = receiver.incarnation;
     const isFree = replaced === undefined || this.#isSilent(sender, replaced, request, attempt);
     const rotation = attempt - (replaced === undefined ? requestsMin : requestsMinToReplace);
-    if (!isFree || !(this.#isLeading() || this.#isAppender(sender.id, rotation))) return;
-    request.grantedUntil = effects.now + settings.tuning.attemptMs * 2;
+    if (isFree && (this.#granter.isLeading() || this.#isAppender(sender.id, rotation)))
+      this.#append(request, settings.entries.rejoin({ node: sender.id, incarnation, since }));
+  }
+
+  /** Handles an early request. Only a leader grants one. So if the requests continue, the other voters append a no-op, in order to lead. */
+  #askedEarly(node: NodeId, incarnation: IncarnationId, fact: MemberFact, attempt: number): void {
+    const { now, settings, window } = this.#shared;
+    this.#earlyVotes.note({ node, incarnation, since: fact.since });
+    if (this.#granter.isLeading() || !window.keepsMajorityWith(node)) return;
+    const request = this.#requestOf(node, incarnation, earlySince(fact));
+    // `attempt` also counts the requests that no leader could grant, so give the leader time from the first one that it could.
+    const isDue = now >= Math.max(request.grantedUntil, request.firstAt + settings.tuning.retransmitMs * requestsMin);
+    if (isDue && this.#isAppender(node, attempt - requestsMin)) this.#append(request, settings.entries.noop);
+  }
+
+  #append(request: Request, entry: Entry): void {
+    const { now, settings } = this.#shared;
+    request.grantedUntil = now + settings.tuning.attemptMs * 2;
     request.grants += 1;
-    this.#append({ node: sender.id, incarnation, since }, request.grants % grantsPerDeposal !== 0);
+    this.#granter.append(entry, request.grants % grantsPerDeposal !== 0);
   }
 
   /** Returns true if this node must append the `rejoin` entry for this request. Without a leader, the voters do so in round robin. */
@@ -260,7 +297,7 @@ export class Rejoining {
   privateFields(): object {
     return [
       [this.#ownFact, this.#factCluster, this.#attempt, this.#displacedAt, this.#resend, this.#requests],
-      [this.#catchUpTo, this.#isCatchingUp],
+      [this.#passes, this.#isCatchingUp, this.#earlyVotes],
     ];
   }
 }

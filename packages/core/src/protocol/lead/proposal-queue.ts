@@ -63,6 +63,8 @@ export class ProposalQueue {
   #queuedBytes = 0;
   /** The number of appends that may depose a working leader. */
   deposing = 0;
+  /** The number of appends that can change the voters. */
+  changes = 0;
   /**
    * All attempts, in the order of their deadlines. An attempt that has ended is removed only when it reaches the front of the list, which happens
    * by its deadline at the latest.
@@ -142,6 +144,7 @@ export class ProposalQueue {
     };
     this.#items.set(item.key, item);
     if (item.deposes) this.deposing += 1;
+    if (isChange(item)) this.changes += 1;
     this.#queue.push(item);
     this.#queuedBytes += bytesOf(item);
   }
@@ -304,7 +307,9 @@ export class ProposalQueue {
   }
 
   #forget(item: PendingAppend): void {
-    if (this.#items.take(item.key)?.deposes) this.deposing -= 1;
+    const taken = this.#items.take(item.key);
+    if (taken?.deposes) this.deposing -= 1;
+    if (taken !== undefined && isChange(taken)) this.changes -= 1;
     if (item.placed !== undefined && this.#placed.get(item.placed) === item) this.#placed.take(item.placed);
   }
 
@@ -337,4 +342,9 @@ function isOf({ entry, under }: PendingAppend, number: CoordNum, committed: Entr
 /** Returns `'unknown'` if the entry of an append may still be committed, and `'none'` if not. */
 export function effectOf(item: PendingAppend): 'none' | 'unknown' {
   return item.placed === undefined ? 'none' : 'unknown';
+}
+
+/** Returns true if an append or a proposal has a system entry that can change the voters. */
+export function isChange({ entry: { kind } }: { readonly entry: Entry }): boolean {
+  return kind === 'members' || kind === 'rejoin';
 }

@@ -38,6 +38,7 @@ type WindowFacts =
   | 'facts'
   | 'incarnationOf'
   | 'isChanging'
+  | 'keepsMajorityWith'
   | 'latest'
   | 'members'
   | 'reach';

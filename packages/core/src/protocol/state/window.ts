@@ -11,7 +11,7 @@ import type {
   RoundNum,
 } from '../../contracts/index.ts';
 import { invariant } from '../terms/invariant.ts';
-import { hasAnswers } from '../terms/quorum.ts';
+import { hasAnswers, majorityOf } from '../terms/quorum.ts';
 import type { Epoch, LogFacts } from '../terms/snapshot-image.ts';
 
 /**
@@ -181,6 +181,22 @@ export class Window {
         if (members[index]?.votes !== false) return members;
         return members.with(index, withAddress({ id: node }, members[index]?.address));
     }
+  }
+
+  /**
+   * Returns true if the first incarnation of this listed voter would add it to the voters, and leave the size of their majority as it is. Each
+   * majority of the present voters then stays one.
+   */
+  keepsMajorityWith(node: NodeId): boolean {
+    const isNew =
+      this.incarnationOf(node) === undefined && this.#members.some((each) => each.id === node && isVoter(each));
+    if (!isNew) return false;
+    const present = this.#epochFrom(this.#reach + 1).members;
+    const next = this.#members.filter(
+      (each) => isVoter(each) && (each.id === node || this.incarnationOf(each.id) !== undefined),
+    );
+    const allStay = present.every(({ id }) => next.some((each) => each.id === id));
+    return allStay && majorityOf(next.length) === majorityOf(present.length);
   }
 
   /** Returns whether a majority of the voters among `members` have an incarnation in the log. */

@@ -69,14 +69,15 @@ function outageProblem(reason: string | undefined): Notice['problem'] {
 }
 
 /**
- * Resolves to the reason why the member cannot serve calls: it has been removed, has not joined, or waits for founders. Without this
+ * Resolves to the reason why the member cannot serve calls: it has been removed, has not joined or caught up, or waits for founders. Without this
  * reason, its replicas would wrongly report an unresponsive member or a missing majority.
  */
 export async function problemOf(node: PaxakosNode): Promise<Notice['problem']> {
   // Check the health also if the member is cut off, although it still lists itself: it may have been removed without receiving the entry that says so.
-  const isListed = node.status !== 'cutOff' && node.members.all.some(({ id }) => id === node.id);
-  if (node.waitingFor.length === 0 && isListed) return undefined;
+  const isListed = node.members.all.some(({ id }) => id === node.id);
+  if (node.waitingFor.length === 0 && node.status !== 'cutOff' && isListed) return undefined;
   const { details } = await node.health({ waitMs: 1 });
-  const found = details.find(({ code }) => ['notMember', 'unfounded', 'unjoined'].includes(code));
+  const codes = ['notMember', 'unfounded', 'unjoined', ...(isListed ? [] : ['notVoting'])];
+  const found = details.find(({ code }) => codes.includes(code));
   return found && { message: found.message, remedy: found.remedy };
 }

@@ -1,0 +1,101 @@
+import type { HealthProblem, IncarnationId, LifeId, Message, NodeId, Sender } from '../../contracts/index.ts';
+import { dropOldest } from '../../protocol/collections/fifo.ts';
+import { majorityOf, type ReplicaView } from '../../protocol/index.ts';
+import { isEarlyRequest } from '../../protocol/terms/early-request.ts';
+import type { Contacts } from './contacts.ts';
+import { problem } from './health-problem.ts';
+
+/** The maximum number of remembered requests. A forgotten one is repeated within seconds. */
+const requestsMax = 64;
+
+/**
+ * Tracks the listed voters that cannot vote yet. The log shows only those without an incarnation. A new member with an early vote (see
+ * `EarlyVotes`) looks like any other voter there, but keeps sending early `rejoin` requests until it has caught up.
+ */
+export class Newcomers {
+  readonly #view: ReplicaView;
+  readonly #contacts: Contacts;
+  /** The members whose last `rejoin` request was an early one. */
+  readonly #early = new Map<NodeId, { readonly incarnation: IncarnationId; readonly life: LifeId }>();
+
+  constructor(view: ReplicaView, contacts: Contacts) {
+    this.#view = view;
+    this.#contacts = contacts;
+  }
+
+  note({ cluster, id, life }: Sender, message: Message): void {
+    if (message.type !== 'rejoin' && message.type !== 'progress') return;
+    const { clusterId, window } = this.#view;
+    const fact = window.factOf(id);
+    if (fact === undefined || (cluster ?? clusterId) !== clusterId) return;
+    if (message.type === 'progress') {
+      if (fact.incarnation !== undefined && message.committed >= fact.since) this.#early.delete(id);
+    } else if (isEarlyRequest(message)) {
+      this.#early.set(id, { incarnation: message.incarnation, life });
+      dropOldest(this.#early, requestsMax);
+    } else if (message.since !== undefined && message.incarnation === this.#early.get(id)?.incarnation) {
+      this.#early.delete(id);
+    }
+  }
+
+  /**
+   * Returns the sender as a node of this cluster if it has asked for an early vote. It names no cluster during its first seconds, but its versions
+   * count as soon as it has the vote.
+   */
+  adopt(sender: Sender): Sender {
+    const isJoining = sender.cluster === undefined && this.#early.get(sender.id)?.life === sender.life;
+    return isJoining ? { ...sender, cluster: this.#view.clusterId } : sender;
+  }
+
+  /** Returns true if a member has an early vote or is about to get one, but has not reached its `rejoin` entry, without which it cannot vote. */
+  isEarlyVoter(id: NodeId): boolean {
+    const { peers, self, window } = this.#view;
+    const [asked, fact] = [this.#early.get(id), window.factOf(id)];
+    if (fact?.incarnation === undefined) return (asked !== undefined || id === self.id) && this.isDue(id);
+    return asked?.incarnation === fact.incarnation && (peers.get(id)?.committed ?? 0) < fact.since;
+  }
+
+  /** Returns true if a new member runs, and may get an early vote. */
+  isDue(id: NodeId): boolean {
+    return this.#view.window.keepsMajorityWith(id) && this.#contacts.isRunning(id);
+  }
+
+  /** The listed voters that cannot vote yet. */
+  get all(): readonly NodeId[] {
+    return this.#voters.filter((id) => this.#view.window.incarnationOf(id) === undefined || this.isEarlyVoter(id));
+  }
+
+  get #voters(): readonly NodeId[] {
+    return this.#view.window.members.flatMap(({ id, votes }) => (votes === false ? [] : id));
+  }
+
+  /** Returns the early voters on which the majority would depend after a voter has left. */
+  neededWithout(leaving: NodeId): readonly NodeId[] {
+    const isCounted = (id: NodeId): boolean =>
+      this.#view.window.incarnationOf(id) !== undefined || this.isEarlyVoter(id);
+    const counted = this.#voters.filter(isCounted);
+    if (!counted.includes(leaving)) return [];
+    const staying = counted.filter((id) => id !== leaving);
+    const early = staying.filter((id) => this.isEarlyVoter(id));
+    const able = staying.filter((id) => !early.includes(id) && this.#contacts.isRunning(id));
+    return able.length >= majorityOf(staying.length) ? [] : early;
+  }
+
+  /** Says which of these members cannot vote yet, and why. Returns `undefined` if all can. */
+  describe(ids: readonly NodeId[]): string | undefined {
+    const causes = this.all
+      .filter((id) => ids.includes(id))
+      .map(
+        (id) =>
+          `${id} does not vote yet, because it ${this.#contacts.isRunning(id) ? 'is catching up' : 'is new, and does not answer'}`,
+      );
+    return causes.length === 0 ? undefined : causes.join('; ');
+  }
+
+  /** The problem that other members cannot vote yet. A node that does not vote itself reports none, because its log may be far behind. */
+  get problem(): HealthProblem | undefined {
+    const { audience, participation } = this.#view;
+    const cause = participation.type === 'active' ? this.describe(audience.map(({ id }) => id)) : undefined;
+    return cause === undefined ? undefined : problem('memberJoining', cause);
+  }
+}

@@ -1,0 +1,101 @@
+// Goal: a new member gets its vote before it has the state only if that cannot stop the cluster. Method: bare nodes with a trimmed log, so that
+// a new member has no state until the test installs a snapshot.
+import test from 'ava';
+import { startedCluster, type TestCluster } from './test-cluster.ts';
+import { add } from './test-state.ts';
+
+const small = { snapshotEveryBytes: 1_024 };
+
+async function trimmed(ids: string): Promise<TestCluster> {
+  const options = { ids: [...ids], window: 8, disks: true, retain: 0, tuning: { recentBytesMax: 1 } };
+  const cluster = await startedCluster(options, small);
+  for (let count = 0; count < 100; count += 1) await cluster.append('a', add());
+  cluster.network.setAll({ delayMs: 5 });
+  return cluster;
+}
+
+async function join(cluster: TestCluster, ids: string): Promise<void> {
+  for (const id of ids) await cluster.clock.run(cluster.node('a').members.add(id));
+  for (const id of ids) await cluster.start(id);
+  await cluster.clock.pass(10_000);
+}
+
+const votersOf = (cluster: TestCluster): string | undefined =>
+  cluster
+    .openRounds('a')
+    .clusters.at(-1)
+    ?.members.map(({ id }) => id)
+    .join('');
+
+for (const [before, added, after] of [
+  ['a', 'n', 'a'],
+  ['a', 'nm', 'a'],
+  ['ab', 'n', 'abn'],
+  ['ab', 'nm', 'abn'],
+  ['abc', 'nm', 'abc'],
+  ['abcd', 'nm', 'abcdn'],
+] as const)
+  test(`P10: if ${added} cannot get the state, the voters ${before} become ${after}`, async (t) => {
+    const cluster = await trimmed(before);
+    await join(cluster, added);
+    t.is(votersOf(cluster), after);
+    t.is(await cluster.append('a', add()), 101);
+  });
+
+test('P10: an early vote does not end the rounds of a voter that was removed by force', async (t) => {
+  const cluster = await trimmed('ab');
+  await cluster.clock.run(cluster.node('a').members.replace('b', 'n', { force: true }));
+  await cluster.start('n');
+  await cluster.clock.pass(10_000);
+  t.is(votersOf(cluster), 'ab');
+});
+
+for (const hasLeader of [true, false])
+  test(`P10: a replacement survives the death of another voter, ${hasLeader ? 'with' : 'without'} a leader when the new member starts`, async (t) => {
+    const cluster = await trimmed('abc');
+    cluster.kill('b');
+    await cluster.clock.run(cluster.node('a').members.replace('b', 'n'));
+    await cluster.clock.pass(1_000);
+    if (!hasLeader) await cluster.restart('a', small);
+    const n = await cluster.start('n');
+    await cluster.clock.pass(10_000);
+    cluster.kill('c');
+    await cluster.clock.run(n.installSnapshot(await cluster.node('a').takeSnapshot()));
+    t.is(await cluster.append('a', add()), 101);
+  });
+
+for (const condition of ['stranded', 'dead'])
+  test(`members: a removal is refused if the majority would need an early voter that is ${condition}`, async (t) => {
+    const cluster = await trimmed('ab');
+    await join(cluster, 'n');
+    if (condition === 'dead') cluster.kill('n');
+    for (const id of 'ab')
+      t.like(await cluster.clock.failure(cluster.node(id).members.remove('b')), { refusal: 'noMajority' });
+    await cluster.clock.run(cluster.node('a').members.remove('n'));
+    t.is(votersOf(cluster), 'ab');
+  });
+
+test('members: a removal does not wait for an early voter that the majority does not need', async (t) => {
+  const cluster = await trimmed('abcd');
+  await join(cluster, 'n');
+  await cluster.clock.run(cluster.node('b').members.remove('d'));
+  t.is(await cluster.append('a', add()), 101);
+});
+
+test('members: a change that has taken effect is repeated without harm', async (t) => {
+  const cluster = await startedCluster({ ids: [...'abcde'], window: 8 });
+  const { members } = cluster.node('a');
+  const twice = async (call: () => Promise<void>): Promise<unknown> => {
+    await cluster.clock.run(call());
+    const { all } = members;
+    const end = await cluster.clock.run(call().catch((error) => error.refusal ?? error.code));
+    t.deepEqual(members.all, all);
+    return end;
+  };
+  await cluster.start('l');
+  t.is(await twice(() => members.add({ id: 'l', votes: false })), undefined);
+  t.is(await twice(() => members.promote('l')), undefined);
+  t.is(await twice(() => members.setAddress('l', 'there')), undefined);
+  t.is(await twice(() => members.remove('e')), 'notMember');
+  t.is(await twice(() => members.replace('d', 'n')), 'PAXAKOS_INVALID');
+});

@@ -1,0 +1,143 @@
+// Goal: a new member neither stops the cluster nor leaves it exposed, and all nodes say what it is doing. Method: stories that the table of
+// changes does not cover, with nodes of `startNode` on a virtual clock.
+import type { Health } from '@paxakos/core';
+import test from 'ava';
+import type { StartedNode } from '../../src/index.ts';
+import { ChangingCluster } from '../changes/changing-cluster.ts';
+
+const founded = (ids: string, stateBytes?: number) => new ChangingCluster([...ids]).found(stateBytes);
+const votes = (cluster: ChangingCluster, id: string): boolean => cluster.node(id).participation.type === 'active';
+const healthOf = (cluster: ChangingCluster, id: string) => cluster.clock.run(cluster.node(id).health());
+const textOf = ({ details }: Health): string =>
+  details.map(({ code, message, remedy }) => `${code}: ${message}: ${remedy}`).join('\n');
+
+for (const source of ['a snapshot', 'the log'])
+  test(`P10: no write times out while a second member fetches ${source} over a narrow link`, async (t) => {
+    const cluster = new ChangingCluster(['a']);
+    cluster.options = {
+      snapshotEveryBytes: 7_000_000,
+      tuning: source === 'the log' ? {} : { recentBytesMax: 5_000_000 },
+    };
+    await cluster.found(8_000_000);
+    await cluster.clock.run(cluster.node('a').members.add('n'));
+    cluster.narrow('n', 400_000);
+    cluster.keepWriting(20, 2_000);
+    let installs = 0;
+    (await cluster.boot('n')).on('install', () => (installs += 1));
+    t.true(await cluster.within(120_000, () => votes(cluster, 'n')));
+    await cluster.clock.pass(3_000);
+    t.is(installs > 0, source === 'a snapshot');
+    t.is(cluster.failedWrites, 0);
+  });
+
+test('P10: no write times out if a learner is promoted that lacks few rounds, but many bytes', async (t) => {
+  const cluster = new ChangingCluster(['a']);
+  cluster.options = { tuning: {} };
+  await cluster.found();
+  const { members } = cluster.node('a');
+  await cluster.clock.run(members.add({ id: 'n', votes: false }));
+  await cluster.boot('n');
+  await cluster.clock.pass(5_000);
+  cluster.kill('n');
+  cluster.keepWriting(100, 10_000);
+  await cluster.clock.pass(20_000);
+  cluster.narrow('n', 400_000);
+  await cluster.boot('n');
+  await cluster.clock.run(members.promote('n'));
+  await cluster.clock.pass(3_000);
+  t.is(cluster.failedWrites, 0);
+});
+
+for (const order of ['before', 'after'])
+  test(`P10: a replacement survives a failure after all founders have left, if the new member starts ${order} the call`, async (t) => {
+    const cluster = await founded('abc');
+    for (const [leaving, id] of ['ax', 'by', 'cz'] as unknown as [string, string][]) {
+      await cluster.clock.run(cluster.node(id === 'x' ? 'c' : 'x').members.replace(leaving, id));
+      cluster.kill(leaving);
+      await cluster.boot(id, { members: cluster.running });
+      await cluster.clock.until(() => votes(cluster, id));
+    }
+    cluster.kill('y');
+    for (const id of 'xz') cluster.network.link(id, 'n').set({ bytesPerSecond: 100_000 });
+    const start = () => cluster.boot('n', { members: ['x', 'z'] });
+    if (order === 'before') await start();
+    await cluster.clock.pass(5_000);
+    await cluster.clock.run(cluster.node('x').members.replace('y', 'n'));
+    if (order === 'after') await start().then(() => cluster.clock.pass(500));
+    cluster.kill('z');
+    cluster.keepWriting();
+    t.true(await cluster.commits(60_000));
+  });
+
+for (const force of [false, true])
+  test(`P10: a second replacement waits for the first new member, and says so, with force: ${force}`, async (t) => {
+    const cluster = await founded('abc', 800_000);
+    const { members } = cluster.node('c');
+    await cluster.clock.run(members.replace('b', 'n'));
+    cluster.kill('b');
+    cluster.narrow('n');
+    await cluster.boot('n');
+    cluster.keepWriting();
+    await cluster.clock.pass(500);
+    await cluster.clock.run(members.replace('c', 'm', { force }));
+    t.true(await cluster.commits());
+    t.true(cluster.stallMs < 1_000, `${cluster.stallMs} ms`);
+    t.regex(cluster.warnings.join('\n'), /a change of the members waits for .*\bn\b/);
+  });
+
+for (const ids of ['a', 'ab', 'abc'])
+  test(`health: all nodes name a new member of ${[...ids].join(', ')} that is catching up`, async (t) => {
+    const cluster = await founded(ids, 800_000);
+    await cluster.clock.run(cluster.node('a').members.add('n'));
+    t.regex(
+      textOf(await healthOf(cluster, 'a')),
+      /^memberJoining: n does not vote yet, because it is new, and does not answer/,
+    );
+    cluster.narrow('n');
+    await cluster.boot('n');
+    await cluster.clock.pass(4_000);
+    const own = textOf(await healthOf(cluster, 'n'));
+    t.regex(own, /notVoting: .*is catching up/);
+    t.notRegex(own, /members\.add|notMember/);
+    for (const id of ids) {
+      const health = await healthOf(cluster, id);
+      t.true(health.isHealthy);
+      t.regex(textOf(health), /^memberJoining: n does not vote yet, because it is catching up/);
+    }
+    await cluster.clock.until(() => votes(cluster, 'n'));
+    await cluster.clock.pass(1_000);
+    cluster.kill('n');
+    for (const id of ids) t.notRegex(textOf(await healthOf(cluster, id)), /memberJoining/);
+  });
+
+test('P10: the versions of a member with an early vote are known before it has joined', async (t) => {
+  const cluster = new ChangingCluster(['a', 'b']);
+  cluster.options = { maps: { notes: true } };
+  await cluster.found();
+  await cluster.clock.run(cluster.node('a').members.add('n'));
+  await cluster.boot('n');
+  await cluster.clock.pass(100);
+  cluster.kill('n');
+  for (const id of 'ab') {
+    const node = cluster.node(id) as unknown as StartedNode<{ maps: { notes: true } }>;
+    t.deepEqual([...node.versions.members.values()], [1, 1, 1]);
+    // An expiry needs a newer format on all members.
+    await cluster.clock.run(node.maps.notes.set(id, 1, { ttlMs: 1_000 }));
+  }
+});
+
+test('P10: the only remaining voter gets its snapshot from a removed member', async (t) => {
+  const cluster = await founded('abc');
+  cluster.kill('c');
+  for (const id of 'xyz') await cluster.clock.run(cluster.put('a', id, 100_000));
+  for (const id of 'ab')
+    cluster
+      .node('a')
+      .members.remove(id)
+      .catch(() => {});
+  await cluster.clock.pass(5_000);
+  await cluster.boot('c');
+  cluster.keepWriting();
+  t.true(await cluster.commits(60_000));
+  t.deepEqual(cluster.node('c').members.all, [{ id: 'c' }]);
+});

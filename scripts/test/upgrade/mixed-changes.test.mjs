@@ -1,0 +1,152 @@
+// Goal: members of two releases can be added, replaced, promoted and removed under load, and no result lies. Method: the real code of both
+// releases runs seeded changes on a virtual clock, with trimmed logs, while members restart or are cut off. `FROM` and `SEEDS` choose other seeds.
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { seedCount } from '@paxakos/testing';
+import test from 'ava';
+import { flawsOf, MixedAppends } from './mixed-appends.mjs';
+import { loadReleases, memberIds } from './two-releases.mjs';
+
+const folder = mkdtempSync(join(tmpdir(), 'paxakos-changes-'));
+const commits = { '0.8.1': '3316240c', '0.7.3': '1e06c992' };
+const pairs = {};
+
+test.before('the releases can be loaded', async () => {
+  for (const [name, commit] of Object.entries(commits)) {
+    mkdirSync(join(folder, commit));
+    pairs[name] = await loadReleases(join(folder, commit), {}, commit);
+    pairs.itself = { present: pairs[name].present, former: pairs[name].present };
+  }
+});
+test.after.always('clean up', () => rmSync(folder, { recursive: true, force: true }));
+
+/** Node `a` stays a member, because a new member of an older release gets no snapshot once all founders have left. */
+class MixedChanges extends MixedAppends {
+  listed = [...memberIds];
+  more = {};
+  #spares = [...'mnopqr'];
+
+  optionsOf(release) {
+    const trimming = { snapshotEveryBytes: 2_000_000, tuning: { recentBytesMax: 1_000_000 } };
+    return { ...super.optionsOf(release), ...trimming, ...this.more };
+  }
+
+  storageOf(disk) {
+    return Object.assign(disk, { isTrimming: true }).storage();
+  }
+
+  startAny(id) {
+    return this.start(id, this.pick(['former', 'present']));
+  }
+
+  /** Repeats a call until the members show its effect, as an operator does. */
+  async #insist(isDone, call) {
+    for (let tries = 0; tries < 20; tries += 1) {
+      const { api } = this.processes.get('a');
+      try {
+        await this.clock.run(api.query('lines'));
+        if (!isDone(api.members.all)) await this.clock.run(call(api.members));
+        else await this.clock.run(api.members.add('a'));
+        return;
+      } catch (error) {
+        if (error.effect === undefined && error.refusal === undefined) throw error;
+      }
+    }
+    throw new Error(`this call has failed 20 times: ${call}`);
+  }
+
+  /** Makes one change, and lets one member fail for a while before the new members have caught up. */
+  async change() {
+    const kind = this.pick([
+      'add',
+      'add two',
+      'promote',
+      ...(this.listed.length > 2 ? ['replace', 'replace', 'remove'] : []),
+    ]);
+    const added = this.#spares.splice(0, { remove: 0, 'add two': 2 }[kind] ?? 1);
+    const startsFirst = this.random() < 0.3;
+    for (const id of startsFirst ? added : []) await this.startAny(id);
+    if (kind === 'replace' || kind === 'remove') {
+      const [leaving] = this.listed.splice(1 + this.below(this.listed.length - 1), 1);
+      if (this.random() < 0.5) await this.kill(leaving);
+      const call = (members) => (kind === 'remove' ? members.remove(leaving) : members.replace(leaving, added[0]));
+      await this.#insist((all) => all.every(({ id }) => id !== leaving), call);
+      if (this.processes.has(leaving)) await this.kill(leaving);
+    } else {
+      for (const id of added)
+        await this.#insist(
+          () => false,
+          (members) => members.add(kind === 'promote' ? { id, votes: false } : id),
+        );
+    }
+    for (const id of startsFirst ? [] : added) await this.startAny(id);
+    this.listed.push(...added);
+    await this.#fail();
+    if (kind === 'promote')
+      await this.#insist(
+        () => false,
+        (members) => members.promote(added[0]),
+      );
+    const votes = (id) => this.processes.get(id).api.participation.type === 'active';
+    await this.clock.until(() => this.listed.every(votes), 120_000);
+  }
+
+  async #fail() {
+    await this.clock.pass(this.below(this.pick([100, 3_000])));
+    const id = this.pick(this.listed);
+    if (this.random() < 0.3) this.network.cut(id);
+    else await this.kill(id);
+    await this.clock.pass(this.below(2_500));
+    this.network.heal();
+    if (!this.processes.has(id)) await this.startAny(id);
+  }
+}
+
+const from = Number(process.env.FROM ?? 0);
+for (const name of ['itself', ...Object.keys(commits)])
+  for (let seed = from; seed < from + seedCount(15, name === 'itself' ? 0 : 1); seed += 1)
+    test.serial(
+      `P10: the members change under faults in a cluster of this release with ${name}, seed ${seed}`,
+      async (t) => {
+        const world = new MixedChanges(pairs[name], seed);
+        const { calls, clock, listed, network, processes } = world;
+        for (const id of memberIds) await world.startAny(id);
+        await clock.pass(1_000);
+        const endLoad = world.startLoad(true);
+        for (let count = 0; count < 3; count += 1) {
+          network.setAll({
+            delayMs: world.pick([1, 5, 40]),
+            jitterMs: world.pick([0, 5]),
+            loss: world.pick([0, 0.02]),
+          });
+          await clock.pass(1_000);
+          await world.change();
+        }
+        endLoad();
+        network.setAll({ loss: 0 });
+        await clock.until(() => calls.every(({ result }) => result !== 'open'), 120_000);
+        const states = await clock.run(Promise.all(listed.map((id) => processes.get(id).api.query('lines'))));
+        t.deepEqual(flawsOf(calls, states[0]), []);
+        for (const state of states) t.deepEqual(state, states[0]);
+        for (const id of listed) await world.kill(id);
+      },
+    );
+
+for (const name of Object.keys(commits))
+  test.serial(
+    `P10: a sole member of ${name} gives no vote to a new member of this release that cannot get the state`,
+    async (t) => {
+      const world = new MixedChanges(pairs[name], 1);
+      world.more = { members: ['a'] };
+      await world.start('a', 'former');
+      const { api } = world.processes.get('a');
+      const append = (n, text) => world.clock.run(api.append({ id: String(n), type: 'note', by: 'a', n, text }));
+      await append(0, 'x'.repeat(100_000));
+      await world.clock.run(api.members.add('n'));
+      world.network.link('a', 'n').set({ bytesPerSecond: 1_000 });
+      await world.start('n', 'present');
+      await world.clock.pass(10_000);
+      await t.notThrowsAsync(append(1, ''));
+    },
+  );
