@@ -4,7 +4,8 @@ import type { BlockStore } from './block-store.ts';
 
 /**
  * A block of at least this size, in bytes, is sent separately from its message. The message then contains only the length and the
- * key of the block. A receiver that lacks the block requests it part by part.
+ * key of the block. A receiver that lacks the block requests it part by part. `scripts/test/block-size.test.mjs` lists the limits that must
+ * stay below this size.
  */
 export const separateBytesMin: number = 128 * 1_024;
 
