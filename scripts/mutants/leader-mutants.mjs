@@ -206,8 +206,8 @@ const log = [
   ...mutantsOf('packages/core/src/protocol/follow/fetcher.ts', [
     [
       'H57 P11 a repeated answer triggers the next request',
-      'if (asked?.peer !== sender.id || !entries.some(({ round }) => round === asked.from)) return;',
-      'if (asked?.peer !== sender.id || entries.length === 0) return;',
+      '!entries.some(({ round }) => round === asked.from)',
+      'entries.length === 0',
     ],
     [
       'H9 a node with a rolled-back disk is not told which votes it has lost',

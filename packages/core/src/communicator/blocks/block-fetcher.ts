@@ -34,7 +34,7 @@ export interface BlockFetcherParts {
   readonly store: BlockStore;
   /** The maximum total size of the blocks that are arriving, in bytes. Blocks from one peer may take up at most half of it. */
   readonly incomingBytesMax: number;
-  /** Returns the size of the parts to request, in bytes. The size must be a multiple of 16. */
+  /** Returns the maximum size of the parts to request, in bytes. The size must be a multiple of 16. */
   partBytes(): number;
   /** Sends requests to a peer. */
   request(peer: NodeId, requests: readonly PartRequest[]): void;
@@ -162,9 +162,11 @@ export class BlockFetcher {
     block.isLacking = false;
     block.deniedBy = undefined;
     if (!block.addMessage(message)) {
-      // The peer has sent the same message again. If that happens twice, and no part of the block arrives in between, this node's requests for the
-      // parts may have been lost, so it repeats them.
-      if (block.isStalled) this.#release(block);
+      // The peer has sent the same message again. If that happens twice, and no part arrives from the peer in between, this node's requests for the
+      // parts may have been lost, so it repeats them. On a narrow link, the messages can be faster than one part, so a running clock must confirm
+      // the silence.
+      const silenceMs = now - block.heardAt;
+      if (block.isStalled && (silenceMs === 0 || silenceMs >= silenceMsMax)) this.#release(block);
       block.isStalled = true;
     }
     this.#enforceLimits(sender.id);
@@ -186,6 +188,7 @@ export class BlockFetcher {
     if (block?.source !== peer || !block.add(offset, bytes)) return false;
     const now = this.#parts.clock.now();
     block.heardAt = now;
+    for (const other of this.#blocks.values()) if (other.source === peer) other.noteSourceProgress(now);
     const request = block.takeAnswered(offset + bytes.length);
     const lost = request && this.#flows.get(peer)?.answered(request, now);
     for (const each of lost ?? []) each.block.lose(each);
@@ -215,32 +218,35 @@ export class BlockFetcher {
     for (const message of block.messages) this.#parts.deliver(message);
   }
 
-  /** Requests as many parts from a peer as the link can carry now. The requests are spread evenly over the blocks from this peer. */
+  /** Requests as many parts from a peer as the link can carry now. */
   #requestFrom(peer: NodeId): void {
     const requests: PartRequest[] = [];
     const at = this.#parts.clock.now();
-    let flow = this.#flows.get(peer);
-    for (let block = this.#nextOf(peer); block !== undefined; block = this.#nextOf(peer)) {
-      if (flow === undefined) {
-        flow = new PartFlow();
-        this.#flows.set(peer, flow);
-      }
-      if (!flow.hasCapacity) break;
-      const request = block.request(at);
+    const flow = this.#flows.get(peer) ?? new PartFlow();
+    while (flow.hasCapacity) {
+      const request = this.#nextOf(peer, flow.requestCount, at)?.request(at);
+      if (request === undefined) break;
       flow.add(request);
       requests.push(request);
     }
-    if (requests.length > 0) this.#parts.request(peer, requests);
+    if (requests.length === 0) return;
+    this.#flows.set(peer, flow);
+    this.#parts.request(peer, requests);
   }
 
-  /** Among the blocks from `peer` that still have parts to request, returns the one with the fewest unanswered requests. */
-  #nextOf(peer: NodeId): IncomingBlock | undefined {
-    let next: IncomingBlock | undefined;
-    for (const block of this.#blocks.values()) {
-      if (block.source !== peer || !block.hasPartsToRequest) continue;
-      if (next === undefined || block.requests.size < next.requests.size) next = block;
-    }
-    return next;
+  /**
+   * Returns the block from `peer` that gets the next request. The requests alternate between the oldest block and the one that lacks the fewest
+   * bytes. So blocks of one size arrive one after another, a small block overtakes a huge one, and none starves. With equal shares, all blocks would
+   * arrive together at the end, when their senders may have timed out.
+   */
+  #nextOf(peer: NodeId, requestCount: number, now: number): IncomingBlock | undefined {
+    const open = [...this.#blocks.values()].filter((block) => block.source === peer && block.hasPartsToRequest);
+    // A block whose requests get no answer must not fill the window. It gets one request at a time, in a round robin with the others.
+    const isSilent = ({ heardAt }: IncomingBlock): boolean => now >= heardAt + silenceMsMax;
+    const blocks = open.filter((block) => block.requests.size === 0 || !isSilent(block));
+    if (blocks.some(isSilent)) return blocks[requestCount % blocks.length];
+    if (blocks.length === 0 || requestCount % 2 === 0) return blocks[0] ?? open[0];
+    return blocks.reduce((least, block) => (block.missingBytes < least.missingBytes ? block : least));
   }
 
   #checkLater(): () => void {

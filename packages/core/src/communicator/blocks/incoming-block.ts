@@ -44,13 +44,13 @@ export class IncomingBlock {
   deniedBy: LifeId | undefined;
   /**
    * The time at which the most recent part arrived. Until the first part arrives, this is the time at which a message first mentioned the
-   * block.
+   * block. While this block waits behind others from its source, their parts count too.
    */
   heardAt: number;
   /** The number of bytes that have arrived. */
   arrived = 0;
   readonly messages: WaitingMessage[] = [];
-  /** True if a message that needs this block has arrived a second time, and no part of the block has arrived since. */
+  /** True if a message that needs this block has arrived a second time, and no part has arrived from the source since. */
   isStalled = false;
   /**
    * True if the source no longer has the block. No parts are requested until a message announces the block again, because the requests would
@@ -71,10 +71,11 @@ export class IncomingBlock {
   readonly #hash = new BlockHash();
   #hashedParts = 0;
 
-  constructor(key: BlockKey, length: number, partBytes: number, source: Sender, now: number) {
+  constructor(key: BlockKey, length: number, partBytesMax: number, source: Sender, now: number) {
     this.key = key;
     this.length = length;
-    this.#partBytes = partBytes;
+    // The parts are of about equal size, because `PartFlow` compares their times. After a short last part, all others would seem to be queuing.
+    this.#partBytes = Math.ceil(length / Math.ceil(length / partBytesMax) / 16) * 16;
     this.source = source.id;
     this.sourceLife = source.life;
     this.heardAt = now;
@@ -84,6 +85,16 @@ export class IncomingBlock {
   get hasPartsToRequest(): boolean {
     if (this.isLacking) return false;
     return this.#lost.length > 0 || this.#next * this.#partBytes < this.length;
+  }
+
+  /** Records that the source has sent a part of any block. If the source owes no part of this block, this block merely waits behind others. */
+  noteSourceProgress(now: number): void {
+    this.isStalled = false;
+    if (!this.isLacking && this.requests.size === 0 && this.#lost.length === 0) this.heardAt = now;
+  }
+
+  get missingBytes(): number {
+    return this.length - this.arrived;
   }
 
   /**
@@ -132,7 +143,6 @@ export class IncomingBlock {
     this.#bytes.set(bytes, offset);
     this.#arrivedOf[part] = arrived + bytes.length;
     this.arrived += bytes.length;
-    this.isStalled = false;
     // If this part was presumed lost, it turned out to be merely late, and need not be requested again.
     if (offset + bytes.length === end) this.#lost = this.#lost.filter((lost) => lost !== part);
     this.#hashWhole();

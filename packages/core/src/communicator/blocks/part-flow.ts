@@ -27,6 +27,8 @@ export interface SentRequest {
  * Hegde, 2006) controls its window in the same way.
  */
 export class PartFlow<Request extends SentRequest> {
+  /** The number of requests so far. */
+  requestCount = 0;
   /** The unanswered requests, the oldest first. */
   readonly #requests = new Set<Request>();
   #window = 2;
@@ -41,6 +43,7 @@ export class PartFlow<Request extends SentRequest> {
 
   add(request: Request): void {
     this.#requests.add(request);
+    this.requestCount += 1;
   }
 
   /** Removes a request that is no longer needed. */

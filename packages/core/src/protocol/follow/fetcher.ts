@@ -11,6 +11,7 @@ import type { Peer } from '../state/peers.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { hasAnswers } from '../terms/quorum.ts';
 import { Resend } from '../terms/resend.ts';
+import { FetchPace } from './fetch-pace.ts';
 
 /** The maximum number of rounds in one request and in one answer, so that no request takes more than a millisecond. */
 const roundsPerFetch = 128;
@@ -33,6 +34,7 @@ export class Fetcher {
   #asked: { readonly peer: NodeId; readonly from: RoundNum } | undefined;
   /** The timeout of a request. It grows each time that no peer has answered, because an answer takes longer on a slow link. */
   readonly #resend = new Resend();
+  readonly #pace = new FetchPace();
   #skipped = new Set<NodeId>();
   #stranded: RoundNum | undefined;
   /** The last round that no known peer could supply, and the time at which this node therefore asked all members for their progress. */
@@ -137,6 +139,7 @@ export class Fetcher {
     const { learner, effects, now, writes } = this.#shared;
     if (learner.disoriented || this.#shared.founding === undefined || writes.isFull) return;
     const { missing } = learner;
+    const isRepeated = this.#asked !== undefined;
     if (this.#asked !== undefined) {
       const until = this.#answerEnd(this.#asked.peer);
       if (now < until) return effects.wakeAt(until);
@@ -162,14 +165,16 @@ export class Fetcher {
     if (peer === undefined) return;
     const to = Math.min(peer.committed, missing + roundsPerFetch - 1);
     this.#asked = { peer: peer.info.id, from: missing };
+    this.#pace.onRequest(now, isRepeated);
     effects.send([peer.info], { type: 'fetch', from: missing, to });
     effects.wakeAt(this.#resend.sent(this.#shared, isUnanswered, 4).dueAt);
   }
 
-  /** Returns the deadline for an answer. The deadline is extended while parts of a long answer are arriving. */
+  /** Returns the deadline for an answer. The deadline is extended after slow answers, and while parts of a long answer are arriving. */
   #answerEnd(peer: NodeId): number {
     const { peers, settings } = this.#shared;
-    return Math.max(this.#resend.dueAt, (peers.get(peer)?.transferredAt ?? 0) + settings.tuning.retransmitMs * 4);
+    const nextPartAt = (peers.get(peer)?.transferredAt ?? 0) + settings.tuning.retransmitMs * 4;
+    return Math.max(this.#resend.dueAt, this.#pace.busyUntil, nextPartAt);
   }
 
   /**
@@ -303,7 +308,11 @@ export class Fetcher {
     const peer = this.#shared.peers.noteMessage(sender, this.#shared.now);
     peer.committed = Math.max(peer.committed, committed);
     const asked = this.#asked;
-    if (asked?.peer !== sender.id || !entries.some(({ round }) => round === asked.from)) return;
+    // Entries of later rounds answer no request: a peer relays them by itself.
+    if (asked === undefined || entries.every(({ round }) => round > asked.from)) return;
+    const isLate = asked.peer !== sender.id || !entries.some(({ round }) => round === asked.from);
+    this.#pace.onAnswer(this.#shared.now, entries, isLate, this.#shared.settings.tuning.messageEntryBytesMax);
+    if (isLate) return;
     this.#asked = undefined;
     this.#resend.reset(this.#shared.settings.tuning.retransmitMs);
     this.#skipped.delete(sender.id);
@@ -374,7 +383,7 @@ export class Fetcher {
   privateFields(): object {
     return [
       [this.#asked, this.#resend, this.#skipped, this.#stranded, this.#progressPoll, this.#wanted, this.#gap],
-      [this.#gapAskedAt, this.#stranger, this.#reported, this.#probedAt],
+      [this.#gapAskedAt, this.#stranger, this.#reported, this.#probedAt, this.#pace],
     ];
   }
 }
