@@ -107,7 +107,7 @@ export class ClusterConnection implements ClusterLink {
   readonly #bus: MemberBus;
   readonly #monitor: ClusterMonitor;
   readonly #events: ClientEvents;
-  readonly #window = new RequestWindow();
+  readonly #window: RequestWindow;
   readonly #watches: OpenWatches;
   /** One function for each open call, which fails that call. `errorOf` builds the error from the effect that the call may have had. */
   readonly #open = new Set<(errorOf: (effect: AppendEffect) => Error) => void>();
@@ -128,6 +128,7 @@ export class ClusterConnection implements ClusterLink {
     this.random = random;
     this.codec = codec;
     this.signal = stopping;
+    this.#window = new RequestWindow(clock);
     this.#bus = bus;
     this.#monitor = monitor;
     this.#events = events;
@@ -364,7 +365,7 @@ export class ClusterConnection implements ClusterLink {
       },
       onAnswer: (answer, member, isInDoubt) => {
         if (answer.type !== 'failure') {
-          this.#window.onAnswer(call.slot as WindowSlot, valueBytesOf(answer), this.clock.now());
+          this.#window.onAnswer(call.slot as WindowSlot, valueBytesOf(answer));
           return call.resolve({ answer, member });
         }
         const error = this.#errorOf(answer.error, member);

@@ -156,9 +156,11 @@ export class MemberChoice {
     this.#silentTicks ??= 0;
   }
 
-  /** Records progress of a large transfer. The member does not count as stuck meanwhile, because a move would restart the transfer. */
+  /** Records progress of a large transfer. The member counts as neither stuck nor gone meanwhile, because a move would restart the transfer. */
   onTransfer(member: NodeId): void {
-    if (member === this.current?.id) this.#stuckTicks = 0;
+    if (member !== this.current?.id) return;
+    this.#stuckTicks = 0;
+    this.#silentTicks &&= 0;
   }
 
   onCompleted(): void {

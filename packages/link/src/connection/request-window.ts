@@ -1,3 +1,4 @@
+import type { Clock } from '@paxakos/core/contracts';
 import { type AppendRequest, openMax, type QueryRequest } from '../wire/client-message.ts';
 import { blockBytesMin, weightOf, windowWeight } from '../wire/message-weight.ts';
 
@@ -16,12 +17,20 @@ const quietOpenMax = 4;
  */
 const unknownOutcomeWeight = windowWeight / 64;
 const typesMax = 1_024;
+/**
+ * A queue keeps only as many large entries in flight as the link carries in `uploadMsMax`, because a member refuses an append that has been on its
+ * way for 20 s. Until the first large entry has measured the link, the limit is `firstUploadBytesMax`.
+ */
+const uploadMsMax = 10_000;
+const firstUploadBytesMax = 1_024 * 1_024;
 
 /** Requests that are sent in order: the appends of one session, or one kind of query (stale, linearizable or watch) of one service. */
 interface RequestQueue {
   readonly key: string;
   readonly waiting: Set<WindowSlot>;
   open: number;
+  /** The total size of the open appends that travel as blocks. */
+  uploadBytes: number;
   /** The time of the last success. */
   answeredAt: number;
 }
@@ -35,8 +44,12 @@ export interface WindowSlot {
   readonly send: () => void;
   /** The bytes that this request counts towards the window (see `weightOf`). */
   weight: number;
+  /** For an append that travels as a block: the time at which it was sent, and the `uploadBytes` of its queue, including its own. */
+  upload?: { readonly at: number; readonly bytes: number };
   state: 'waiting' | 'open' | 'over';
 }
+
+const isUpload = ({ bytes, entryType }: WindowSlot): boolean => bytes >= blockBytesMin && entryType !== undefined;
 
 function keyOf(body: AppendRequest | QueryRequest): string {
   if (body.type === 'append') return body.ticket.session;
@@ -51,6 +64,7 @@ function keyOf(body: AppendRequest | QueryRequest): string {
  * other call can starve a renewal or a write (H113). Call `enter` for each request, `onAnswer` if it succeeds, and always `leave`.
  */
 export class RequestWindow {
+  readonly #clock: Clock;
   readonly #queues = new Map<string, RequestQueue>();
   /** The queues that have waiting requests, in round-robin order. */
   readonly #roundRobin = new Set<RequestQueue>();
@@ -61,11 +75,22 @@ export class RequestWindow {
   readonly #outcomeWeights = new Map<string, number>();
   #open = 0;
   #weight = 0;
+  #uploadBytesMax = firstUploadBytesMax;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
 
   /** Calls `send` as soon as the request fits into the window, possibly at once. Returns `undefined` if its queue is full. */
   enter(body: AppendRequest | QueryRequest, entryType: string | undefined, send: () => void): WindowSlot | undefined {
     const key = keyOf(body);
-    const queue = this.#queues.get(key) ?? { key, waiting: new Set(), open: 0, answeredAt: Number.NEGATIVE_INFINITY };
+    const queue = this.#queues.get(key) ?? {
+      key,
+      waiting: new Set(),
+      open: 0,
+      uploadBytes: 0,
+      answeredAt: Number.NEGATIVE_INFINITY,
+    };
     if (queue.open + queue.waiting.size >= openMax) return undefined;
     this.#queues.set(key, queue);
     const slot: WindowSlot = { queue, bytes: body.payload.length, entryType, send, weight: 0, state: 'waiting' };
@@ -77,8 +102,10 @@ export class RequestWindow {
     return slot;
   }
 
-  onAnswer({ entryType, queue }: WindowSlot, bytes: number, now: number): void {
+  onAnswer({ entryType, queue, upload }: WindowSlot, bytes: number): void {
+    const now = this.#clock.now();
     queue.answeredAt = now;
+    if (upload !== undefined) this.#uploadBytesMax = (upload.bytes * uploadMsMax) / Math.max(now - upload.at, 1);
     if (entryType === undefined) return;
     if (this.#outcomeWeights.size > typesMax) this.#outcomeWeights.clear();
     this.#outcomeWeights.set(entryType, weightOf(bytes));
@@ -100,6 +127,7 @@ export class RequestWindow {
     slot.state = 'over';
     if (state === 'open') {
       queue.open -= 1;
+      if (isUpload(slot)) queue.uploadBytes -= slot.bytes;
       this.#open -= 1;
     } else if (queue.waiting.delete(slot) && queue.waiting.size === 0) this.#roundRobin.delete(queue);
     if (queue.open + queue.waiting.size === 0) this.#queues.delete(queue.key);
@@ -113,6 +141,8 @@ export class RequestWindow {
 
   #fits(slot: WindowSlot): boolean {
     if (slot.queue.open < quietOpenMax && slot.bytes < blockBytesMin) return true;
+    const { uploadBytes } = slot.queue;
+    if (isUpload(slot) && uploadBytes > 0 && uploadBytes + slot.bytes > this.#uploadBytesMax) return false;
     return this.#open < sharedOpenMax && (this.#weight < windowWeight || this.#weightOf(slot) === 0);
   }
 
@@ -122,6 +152,10 @@ export class RequestWindow {
     slot.queue.open += 1;
     this.#open += 1;
     this.#weight += slot.weight;
+    if (isUpload(slot)) {
+      slot.queue.uploadBytes += slot.bytes;
+      slot.upload = { at: this.#clock.now(), bytes: slot.queue.uploadBytes };
+    }
     slot.send();
   }
 
