@@ -1,11 +1,16 @@
 import type { DecorationHost, GuardedBids, NodeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
 import { realTime } from '@paxakos/core/plugin-kit';
 
+/** A member that stays behind gets entries for at least one in this many of its requests. */
+const requestsMax = 64;
+
 /** Passes each commit on to the members that reach the leader through this node. */
 export class LogFeed {
   readonly #host: DecorationHost;
   readonly #bids: GuardedBids;
   readonly #readers = new Map<NodeId, { readonly member: NodeInfo; readonly until: number }>();
+  /** For each member that is behind: the round that this node had at its first request, and the number of its requests since. */
+  readonly #lags = new Map<NodeId, { readonly round: RoundNum; requests: number }>();
   #sent: RoundNum = 0;
   #isDue = false;
 
@@ -23,7 +28,19 @@ export class LogFeed {
     // lost, the member sees the gap, and fetches them.
     const from = this.#readers.has(member.id) ? node.committed : committed + 1;
     this.#readers.set(member.id, { member, until: clock.now() + forMs });
-    if (committed < node.committed) this.#bids.shareLog(member, from);
+    if (committed >= (this.#lags.get(member.id)?.round ?? 0)) this.#lags.delete(member.id);
+    if (committed < node.committed && this.#countRequest(member.id)) this.#bids.shareLog(member, from);
+  }
+
+  /**
+   * Counts a request of a member that is behind, and returns true if the request gets entries (exponential backoff). A member asks many times a
+   * second, so the copies would otherwise fill a narrow link over which the member is fetching the log (H83).
+   */
+  #countRequest(id: NodeId): boolean {
+    const lag = this.#lags.get(id) ?? { round: this.#host.node.committed, requests: 0 };
+    this.#lags.set(id, lag);
+    lag.requests += 1;
+    return Number.isInteger(Math.log2(lag.requests)) || lag.requests % requestsMax === 0;
   }
 
   /** Sends the new entries at the end of this turn of the event loop. */
