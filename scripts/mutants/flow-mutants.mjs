@@ -3,6 +3,8 @@ import { mutantsOf } from './mutants-of.mjs';
 
 const of = (file, changes, tests = ['paxakos', 'campaigns/flow']) => mutantsOf(`packages/${file}.ts`, changes, tests);
 
+const narrowLinks = ['paxakos', 'campaigns/narrow-links'];
+
 export const flowMutants = [
   ...of('link/src/member/answer-windows', [
     ['H113 answers do not wait their turn', 'weight === 0 || isExempt', 'weight >= 0 || isExempt'],
@@ -125,5 +127,47 @@ export const flowMutants = [
       ],
     ],
     ['core', 'communicator/large-blocks'],
+  ),
+  ...of(
+    'core/src/communicator/blocks/block-fetcher',
+    [
+      ['H83 on a narrow link, a huge block holds up small ones', 'requestCount % 2 === 0', 'requestCount >= 0'],
+      ['H83 on a narrow link, small blocks starve a huge one', 'requestCount % 2 === 0', 'requestCount < 0'],
+      ['H83 on a narrow link, a waiting block is abandoned', 'if (other.source === peer)', 'if (other === block)'],
+      ['H83 on a narrow link, repeated messages repeat parts', 'silenceMs === 0', 'silenceMs >= 0'],
+      ['H113 on a narrow link, a silent block fills the window', 'blocks.some(isSilent)', 'blocks.length < 0'],
+    ],
+    ['core', 'communicator/block-order'],
+  ),
+  ...of(
+    'core/src/communicator/blocks/incoming-block',
+    [
+      [
+        'H83 on a narrow link, a short part shrinks the window',
+        'length / Math.ceil(length / partBytesMax)',
+        'partBytesMax',
+      ],
+    ],
+    narrowLinks,
+  ),
+  ...of(
+    'core/src/protocol/follow/fetcher',
+    [['H83 on a narrow link, each fetch is repeated', ' this.#pace.busyUntil,', '']],
+    narrowLinks,
+  ),
+  ...of(
+    'decorations/ensure-leadership/src/log-feed',
+    [['H83 on a narrow link, a relay repeats the last entry without end', 'requestsMax = 64', 'requestsMax = 1']],
+    narrowLinks,
+  ),
+  ...of(
+    'link/src/connection/request-window',
+    [['H83 on a narrow link, uploads queue until they expire', 'uploadBytes > 0', 'uploadBytes < 0']],
+    narrowLinks,
+  ),
+  ...of(
+    'link/src/connection/member-choice',
+    [['H83 on a narrow link, a client leaves the member that fetches its entry', 'this.#silentTicks &&= 0;', '']],
+    narrowLinks,
   ),
 ];

@@ -13,13 +13,13 @@ export class MemberCluster {
   readonly clock = new TestClock();
   readonly network = memoryNetwork({ clock: this.clock.view(), random: seeded(1) });
   readonly warnings: string[] = [];
-  readonly #ids: readonly string[];
+  protected readonly ids: readonly string[];
   readonly #disks = new Map<string, TestDisk>();
   readonly #nodes = new Map<string, MemberNode>();
   #lives = 1;
 
   constructor(ids: readonly string[] = ['a', 'b', 'c']) {
-    this.#ids = ids;
+    this.ids = ids;
   }
 
   node(id: string): MemberNode {
@@ -31,7 +31,7 @@ export class MemberCluster {
     const [clock, random, transport] = [this.clock.view(), seeded(++this.#lives), this.network.transport(id)];
     // Otherwise, the ticks of a schedule would follow the real time.
     Object.assign(clock, { wallNow: () => 1_800_000_000_000 + clock.now() });
-    return { id, members: this.#ids, clock, random, transport, logger: { warn, error: warn } };
+    return { id, members: this.ids, clock, random, transport, logger: { warn, error: warn } };
   }
 
   async start(id: string, member: MemberDefinition | undefined, more: object = {}): Promise<MemberNode> {
@@ -44,8 +44,8 @@ export class MemberCluster {
   }
 
   async startAll(member: MemberDefinition | undefined, more: object = {}): Promise<this> {
-    for (const id of this.#ids) await this.start(id, member, more);
-    await this.clock.until(() => this.#ids.every((id) => this.node(id).participation.type === 'active'));
+    for (const id of this.ids) await this.start(id, member, more);
+    await this.clock.until(() => this.ids.every((id) => this.node(id).participation.type === 'active'));
     return this;
   }
 

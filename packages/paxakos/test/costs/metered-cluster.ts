@@ -4,7 +4,6 @@ import { connect, type MemberDefinition } from '../../src/index.ts';
 import { MemberCluster, type MemberNode } from '../member-cluster.ts';
 import { slowStorage } from '../slow-storage.ts';
 
-const ids: readonly string[] = ['a', 'b', 'c'];
 /** One gigabit per second, and a round trip of 1 ms. */
 const nearLink = { bytesPerSecond: 125_000_000, delayMs: 0.5 } as const;
 
@@ -15,40 +14,45 @@ export interface Spent {
   readonly bytes: number;
 }
 
-/** Three members that count their work. A sync takes 1 ms, and serves all records that have arrived before it. */
+/** Members that count their work. A sync takes 1 ms, and serves all records that have arrived before it. */
 export class MeteredCluster extends MemberCluster {
-  readonly #disks = new Map(ids.map((id) => [id, new TestDisk()]));
+  /** The bytes that were sent to each process. */
+  readonly bytesTo = new Map<string, number>();
+  readonly #disks = new Map<string, TestDisk>();
   readonly #hasOptionalMethods: boolean;
+  readonly #retainedFrom = new Map<string, number>();
   #syncs = 0;
   #bytes = 0;
 
   /** `hasOptionalMethods` is false for a storage that has only the methods that the contract requires. */
-  constructor(hasOptionalMethods: boolean) {
+  constructor(hasOptionalMethods: boolean, ids?: readonly string[]) {
     super(ids);
     this.#hasOptionalMethods = hasOptionalMethods;
     this.network.setAll(nearLink);
   }
 
   get spent(): Spent {
-    return { rounds: Math.max(...ids.map((id) => this.node(id).round)), syncs: this.#syncs, bytes: this.#bytes };
+    return { rounds: Math.max(...this.ids.map((id) => this.node(id).round)), syncs: this.#syncs, bytes: this.#bytes };
   }
 
   get leader(): string {
-    const leader = ids.find((id) => this.node(id).status === 'leading');
+    const leader = this.ids.find((id) => this.node(id).status === 'leading');
     if (leader === undefined) throw new Error(`no member leads at ${this.clock.now} ms`);
     return leader;
   }
 
   get followers(): readonly [string, string] {
-    return ids.filter((id) => id !== this.leader) as [string, string];
+    return this.ids.filter((id) => id !== this.leader) as [string, string];
   }
 
   /** Takes no simulated time, because `startNode` loads modules, which takes real time. */
   override async start(id: string, member: MemberDefinition | undefined, more: object = {}): Promise<MemberNode> {
     let syncMs = 0;
-    const disk = (this.#disks.get(id) as TestDisk).storage();
+    const disk = this.#disks.get(id) ?? new TestDisk();
+    this.#disks.set(id, disk);
     const onSync = (): number => (this.#syncs += 1);
-    const whole = slowStorage(disk, this.clock.view(), () => syncMs, onSync);
+    const whole = slowStorage(disk.storage(), this.clock.view(), () => syncMs, onSync);
+    Object.assign(whole, { retainedFrom: this.#retainedFrom.get(id) ?? 1 });
     const storage = this.#hasOptionalMethods ? whole : requiredPartOf(whole);
     const node = await super.start(id, member, { storage, transport: this.#transport(id), ...more });
     syncMs = 1;
@@ -67,11 +71,27 @@ export class MeteredCluster extends MemberCluster {
     return await this.clock.run(connecting);
   }
 
-  /** Sets the round trip between a process and each member. */
-  setDistance(id: string, roundTripMs: number): void {
-    for (const other of ids)
+  /** Sets the round trip and the bandwidth between a process and each member. */
+  setDistance(id: string, roundTripMs: number, bytesPerSecond: number = nearLink.bytesPerSecond): void {
+    for (const other of this.ids)
       for (const link of [this.network.link(id, other), this.network.link(other, id)])
-        link.set({ delayMs: roundTripMs / 2 });
+        link.set({ delayMs: roundTripMs / 2, bytesPerSecond });
+  }
+
+  /** Discards the entries that the snapshot of a member covers. Restarts the member, because it also has them in memory. */
+  async trimLog(id: string, member: MemberDefinition): Promise<void> {
+    const snapshot = this.#disks.get(id)?.snapshot;
+    if (snapshot === undefined) throw new Error(`${id} has stored no snapshot`);
+    this.#retainedFrom.set(id, snapshot.round + 1);
+    await this.restart(id, member);
+  }
+
+  /** Adds a running node to the members, and resolves once it votes. The caller must run the clock. */
+  async add(id: string): Promise<void> {
+    await this.node(this.leader).members.add(id);
+    const timers = this.clock.view();
+    while (this.node(id).participation.type !== 'active')
+      await new Promise<void>((resolve) => timers.after(100, resolve));
   }
 
   /** Ends a member, and tells no other one. */
@@ -85,6 +105,7 @@ export class MeteredCluster extends MemberCluster {
     const send = transport.send.bind(transport);
     transport.send = (receivers, frame) => {
       this.#bytes += frame.length * receivers.length;
+      for (const { id: to } of receivers) this.bytesTo.set(to, (this.bytesTo.get(to) ?? 0) + frame.length);
       send(receivers, frame);
     };
     return transport;

@@ -3,6 +3,7 @@ import { defineMember, type FieldsSchema } from '../../src/index.ts';
 import { journal, member, note, parts, upTo } from '../journal.ts';
 import type { Call, Workload } from './measure.ts';
 import type { MeteredCluster } from './metered-cluster.ts';
+import { join, uploads } from './narrow-links.ts';
 
 /** Returns `count` calls, one every `gapMs`. They are small ones, unless `callOf` says otherwise. */
 const every = (gapMs: number, count: number, callOf: (n: number) => Partial<Call> | false = () => false): Call[] =>
@@ -110,4 +111,10 @@ export const workloads: readonly Workload[] = [
     prepare: restartWithoutFollower,
     calls: atOnce(300),
   },
+  uploads('client', 250_000),
+  uploads('client', 100_000, false),
+  uploads('follower', 250_000),
+  uploads('leader', 250_000),
+  join('snapshot'),
+  join('log'),
 ];
