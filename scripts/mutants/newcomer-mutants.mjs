@@ -70,7 +70,7 @@ export const newcomerMutants = [
   ),
   ...mutantsOf(
     `${core}/protocol/terms/catch-up-passes.ts`,
-    [['P10 a new member votes after its first pass', 'ms <= retransmitMs * 3', 'ms > -retransmitMs']],
+    [['P10 a new member votes after its first pass', 'ms <= retransmitMs * 1.5', 'ms > -retransmitMs']],
     joins,
   ),
   ...mutantsOf(

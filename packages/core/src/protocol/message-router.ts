@@ -124,6 +124,7 @@ export class MessageRouter {
       case 'received':
         return this.#roles.offers.received(sender, message.id);
       case 'progress':
+        this.#roles.election.noteProgress(sender.id, message.committed);
         this.#roles.fetcher.progress(sender, message);
         return this.#roles.inquiries.answered(sender, message.committed);
       case 'inquire':

@@ -72,6 +72,7 @@ test('P10, H7: votes from a former incarnation do not count once a later one is 
   world.append('a', 'x1');
   world.runFor(1_000);
   t.true(old.length > 0);
+  world.onMessage = () => {};
   world.crash('c', true);
   world.start('c', 'newcomer');
   world.loses = (from, _to, { type }) => ['b', 'c'].includes(from) && type === 'promise';

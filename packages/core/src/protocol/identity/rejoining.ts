@@ -79,6 +79,7 @@ export class Rejoining {
   #passes: CatchUpPasses | undefined;
   /** True while the requests of this node are early ones. */
   #isCatchingUp = false;
+  #wasPassive = false;
   /** The time at which a member first reported that another process is running under this node's id. */
   #displacedAt = 0;
   readonly #resend = new Resend();
@@ -135,12 +136,15 @@ export class Rejoining {
     return this.#passes.isOver(window.applied, end, now, settings.tuning);
   }
 
-  /** Must be called on each step. Grants early requests, and tells the members once this node's own early requests are over. */
+  /** Must be called on each step. Grants early requests, and tells the members once the log has made this node a voter. */
   run(): void {
     this.#earlyVotes.run();
-    const { audience, participation } = this.#shared;
-    if (participation.type === 'passive') return;
-    if (this.#isCatchingUp && this.#ownFact?.since) this.#fetcher.sendProgress(audience, false, true);
+    const { audience, founding, participation, self, window } = this.#shared;
+    const wasPassive = this.#wasPassive;
+    this.#wasPassive = participation.type === 'passive';
+    if (!wasPassive || this.#wasPassive) return;
+    const isFounder = window.factOf(self.id)?.since === (founding?.snapshot?.round ?? 0);
+    if (!isFounder) this.#fetcher.sendProgress(audience, false, true);
     this.#isCatchingUp = false;
     this.#passes = undefined;
   }
@@ -297,7 +301,7 @@ export class Rejoining {
   privateFields(): object {
     return [
       [this.#ownFact, this.#factCluster, this.#attempt, this.#displacedAt, this.#resend, this.#requests],
-      [this.#passes, this.#isCatchingUp, this.#earlyVotes],
+      [this.#passes, this.#isCatchingUp, this.#wasPassive, this.#earlyVotes],
     ];
   }
 }

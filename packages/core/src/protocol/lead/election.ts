@@ -190,6 +190,18 @@ export class Election {
   }
 
   /**
+   * Call it before a peer's progress is recorded. A new voter ignores `prepare` until it has the entry that made it a voter. If it has just
+   * reached that entry, it is asked again at once, because the log may be waiting for its promise.
+   */
+  noteProgress(node: NodeId, committed: RoundNum): void {
+    const { peers, window } = this.#shared;
+    const since = window.factOf(node)?.since ?? 0;
+    if (this.mandate === undefined || committed < since || (peers.get(node)?.committed ?? 0) >= since) return;
+    for (const { from } of window.epochs) this.mandate.requests.delete(`${from}/${node}`);
+    this.requestPromises();
+  }
+
+  /**
    * Asks for the promises of the voters that have rejected entries, even if the other voters already form a majority. These promises can prove that
    * a rejected entry is not committed, so that the leader may replace it.
    */

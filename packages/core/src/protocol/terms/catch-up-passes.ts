@@ -31,7 +31,7 @@ export class CatchUpPasses {
     this.#pass ??= { to: end, beganAt: now };
     if (reached >= this.#pass.to) {
       const ms = now - this.#pass.beganAt;
-      this.#isOver = ms <= retransmitMs * 3;
+      this.#isOver = ms <= retransmitMs * 1.5;
       // Short passes vary by chance, so several of them may go by without a gain.
       if (this.#best === undefined || ms <= this.#best.ms * gainFactor)
         this.#best = { ms, givesUpAt: now + Math.max(ms, attemptMs * 2) };
