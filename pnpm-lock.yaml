@@ -1963,6 +1963,9 @@ importers:
       '@paxakos/core':
         specifier: workspace:^
         version: link:../../packages/core
+      '@paxakos/delegation':
+        specifier: workspace:^
+        version: link:../../packages/decorations/delegation
       '@paxakos/leaser':
         specifier: workspace:^
         version: link:../../packages/decorations/leaser
@@ -1975,6 +1978,9 @@ importers:
       '@paxakos/simulator':
         specifier: workspace:^
         version: link:../../packages/simulator
+      '@paxakos/track-leadership':
+        specifier: workspace:^
+        version: link:../../packages/decorations/track-leadership
       paxakos:
         specifier: workspace:^
         version: link:../../packages/paxakos

@@ -52,11 +52,11 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          # The choice of the mutants needs the commit of the last release.
+          # The check of the changesets needs the commit of the last release.
           fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
-          # `verify` installs Node.js 24 beside it.
+          # `verify` installs the newer versions beside it.
           node-version: 20
       - uses: actions/cache/restore@v4
         with:

@@ -21,13 +21,13 @@ function explorer(states) {
   };
 }
 
-/** Runs a program, and passes it the folder of a package and the number of seeds to try. The program prints how many seeds it needed. */
-function seeded(name, program, folder, seeds, ...args) {
+/** Runs a program, and passes it the folder of a package. The program prints how many seeds it needed. */
+function seeded(name, program, folder, ...args) {
   return {
     name,
     folder,
     async detect(sandbox) {
-      const { code, output } = await sandbox.run(folder, [program, sandbox.path(folder), `${seeds}`, ...args]);
+      const { code, output } = await sandbox.run(folder, [program, sandbox.path(folder), ...args]);
       if (code === 0) return undefined;
       const [, after, rule] = /KILLED after (\d+ seeds?): (.*)/.exec(output) ?? [];
       return { after: after ?? '', rule: rule ?? (code === undefined ? 'never ends' : lastLine(output)) };
@@ -95,7 +95,7 @@ function likelyTestsOf({ file, title }) {
   return [...new Set([...named, ...citing])].map(({ detector }) => detector);
 }
 
-const simulator = seeded('simulator', campaign, 'simulator', 40);
+const simulator = seeded('simulator', campaign, 'simulator');
 const ofCore = [
   tests('core', 'protocol/rules*'),
   tests(
@@ -107,18 +107,16 @@ const ofCore = [
   tests('core', 'campaigns/hazards/*', 'campaigns/node/membership'),
   simulator,
   explorer(20_000),
-  seeded('random runs', randomRuns, 'core', 300),
+  seeded('random runs', randomRuns, 'core', '300'),
   tests('core', 'campaigns/faults'),
   explorer(150_000),
 ];
-const ofSessions = [
-  seeded('simulator with sessions', campaign, 'simulator', 3, 'sessions'),
-  seeded('simulator with expiring sessions', campaign, 'simulator', 2, 'expiry'),
-];
-const ofDelegation = [seeded('simulator with delegation', campaign, 'simulator', 10, 'delegation')];
-const ofSchedules = [seeded('simulator with schedules', campaign, 'simulator', 40, 'ticks')];
-const ofTransactions = [seeded('simulator with transactions', campaign, 'simulator', 10, 'transactions')];
-const ofLists = [seeded('simulator with lists', campaign, 'simulator', 10, 'lists')];
+const variant = (name) => seeded(`simulator with ${name}`, campaign, 'simulator', name);
+const ofSessions = [variant('sessions'), variant('expiring sessions')];
+const ofDelegation = [variant('delegation')];
+const ofSchedules = [variant('schedules')];
+const ofTransactions = [variant('transactions')];
+const ofLists = [variant('lists')];
 const frequentReads = tests('simulator', 'campaigns/reads');
 const ofStorage = [
   tests('storage-fs', 'retention', 'zeroed-end', 'lock', 'threads'),

@@ -1,8 +1,10 @@
 // Puts one bug (a *mutant*) after another into a copy of the packages, and runs tests and other programs until one of them detects it.
 // Fails if a bug is not detected.
 //
-//   npm run mutants -- [--jobs=2] [--seconds=900] [--title=TITLE ...] [words of a title ...]
+//   npm run mutants -- [--jobs=2] [--seconds=900] [--since=COMMIT] [--title=TITLE ...] [words of a title ...]
+import { root } from '../bootstrap.mjs';
 import { allMutants } from './all-mutants.mjs';
+import { changedSince } from './changed-since.mjs';
 import { detectorsOf } from './detectors.mjs';
 import { MutantSandbox } from './mutant-sandbox.mjs';
 
@@ -14,13 +16,18 @@ const jobs = numberOf('--jobs', 2);
 const seconds = numberOf('--seconds', 900);
 const words = args.filter((arg) => !arg.startsWith('--'));
 const titles = args.flatMap((arg) => /^--title=(.*)/.exec(arg)?.[1] ?? []);
+const [since] = args.flatMap((arg) => /^--since=(.+)/.exec(arg)?.[1] ?? []);
+const changed = since && changedSince(root, since);
+if (since && !changed)
+  console.error(`--since is "${since}", which this clone lacks: name a commit, or run "git fetch --unshallow"`);
 const chosen = allMutants
+  .filter(({ file }) => since === undefined || changed?.includes(file))
   .filter(({ title }) => titles.length === 0 || titles.includes(title))
   .filter(({ title, file }) => words.every((word) => `${title} ${file}`.includes(word)));
 
 if (!isCount(jobs) || !isCount(seconds) || chosen.length === 0) {
   console.error(
-    'usage: npm run mutants -- [--jobs=2] [--seconds=900] [--title=TITLE ...] [words of a title or file ...]',
+    'usage: npm run mutants -- [--jobs=2] [--seconds=900] [--since=COMMIT] [--title=TITLE ...] [words of a title or file ...]',
   );
   process.exit(2);
 }

@@ -14,7 +14,7 @@ const testFiles = paths.filter((path) => /\/test\/(?!faults\/runners\/).*\.test\
 const filesOf = (steps) => new Set(steps.flatMap(({ folder, files = [] }) => files.map((file) => `${folder}/${file}`)));
 const missingIn = (files) => testFiles.filter((path) => !files.has(path));
 const ofCi = filesOf(stepsOf(['test', ...slowTiers], false));
-const stages = stagesOf({ mutants: allMutants, mergedFolder: root });
+const stages = stagesOf(root);
 const tasks = stages.flatMap((stage) => stage.tasks);
 
 test('verify runs every test file, and CI all that are not named for verify', (t) => {
@@ -64,18 +64,6 @@ test('a task depends on its tests, their helpers, the packages below it and the 
   ])
     t.false(inputs(path), path);
   t.true(inputsOf('core-suite')('packages/core/test/node/stop.test.ts'));
-  t.true(inputsOf('mutants of packages/core/src/protocol')('packages/simulator/src/index.ts'));
-});
-
-test('the tasks of the mutants hold each mutant once, and depend on its source, its tests and the runner', (t) => {
-  const planted = tasks.flatMap(({ definition = [] }) => definition);
-  t.is(planted.length, allMutants.length);
-  t.is(new Set(planted).size, allMutants.length);
-  for (const { name, definition = [], inputs } of tasks)
-    for (const { file, tests: [folder, ...names] = [] } of definition) {
-      const named = names.map((each) => join('packages', folder, `test/${each}.test.ts`));
-      t.true([file, 'scripts/mutants/detectors.mjs', ...named].every(inputs), name);
-    }
 });
 
 test('the manual is an input of each package whose tests read it', (t) => {

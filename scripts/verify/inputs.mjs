@@ -56,13 +56,12 @@ export function inputsOfTests(folder, files) {
 
 /**
  * Reads all files of a repository, committed or not. Returns a function that hashes the inputs of a task, as they were then.
- * @type {(repository: string) => (task: { name: string, inputs: Inputs, definition?: unknown }) => string}
+ * @type {(repository: string) => (task: { name: string, inputs: Inputs }) => string}
  */
 export function readContent(repository) {
   const hashOf = (data) => createHash('sha256').update(data).digest('hex');
   const paths = repositoryPaths(repository).sort((one, other) => (one < other ? -1 : 1));
   const files = paths.map((path) => [path, hashOf(readFileSync(join(repository, path)))]);
   const runtime = [process.version, process.platform, process.arch];
-  return ({ name, inputs, definition }) =>
-    hashOf(JSON.stringify([name, definition, runtime, files.filter(([path]) => inputs(path))]));
+  return ({ name, inputs }) => hashOf(JSON.stringify([name, runtime, files.filter(([path]) => inputs(path))]));
 }

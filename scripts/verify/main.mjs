@@ -1,11 +1,8 @@
-// Proves a release: runs every test with all its cases, and the mutants of changed files. CONTRIBUTING.md explains it.
+// Proves a release: runs every test with all its cases. CONTRIBUTING.md explains it.
 import { environment, root, turboPath } from '../bootstrap.mjs';
 import { interruptionSignal, runForeground } from '../foreground.mjs';
 import { MergedWorkspace } from '../merged-workspace.mjs';
-import { allMutants } from '../mutants/all-mutants.mjs';
-import { latestRelease } from '../releases/releases.mjs';
 import { isMerged, provideFor } from '../test-steps.mjs';
-import { changedMutants, changedSince } from './changed-mutants.mjs';
 import { stagesOf } from './stages.mjs';
 import { Verification } from './verification.mjs';
 
@@ -15,18 +12,11 @@ function clearVariables() {
     if (/^(SEEDS?$|FROM$|PAXAKOS_(?!BROWSER$|EXTRA_CA_CERTS$))/.test(name)) delete process.env[name];
 }
 
-function chosenMutants() {
-  const changed = changedSince(root, latestRelease);
-  if (changed !== undefined) return changedMutants(allMutants, changed);
-  console.log(`this clone lacks the release ${latestRelease}, so all mutants run: "git fetch --unshallow" spares most`);
-  return allMutants;
-}
-
 /** @type {(args: string[], merged: MergedWorkspace) => Promise<number>} */
 async function verify(args, merged) {
   const words = args.filter((arg) => arg !== '--list');
   const isChosen = ({ name }) => words.length === 0 || words.some((word) => name.includes(word));
-  const all = stagesOf({ mutants: chosenMutants(), mergedFolder: merged.folder });
+  const all = stagesOf(merged.folder);
   const stages = all.map((stage) => ({ ...stage, tasks: stage.tasks.filter(isChosen) }));
   const verification = new Verification(stages, { repository: root, print: console.log });
   const { tasks, open } = verification;

@@ -1,8 +1,7 @@
 // Lists the tasks of `npm run verify`.
 import { createReadStream, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ensureNode, root } from '../bootstrap.mjs';
-import { mutantTasks } from '../mutants/mutant-tasks.mjs';
+import { ensureNewestTools, ensureNode, root } from '../bootstrap.mjs';
 import { isMerged, runStep, slowTiers, stepsOf } from '../test-steps.mjs';
 import { formatFailure, readResults } from '../totals.mjs';
 import { everything, inputsOfTests } from './inputs.mjs';
@@ -11,9 +10,12 @@ import { programTask } from './program-task.mjs';
 /** @import { Stage, Task } from './verification.mjs' */
 /** @import { Step } from '../test-steps.mjs' */
 
-const newestNode = '24.23.0';
-/** Some tests of these slow files need flags that Node.js 20 lacks. */
-const needsNewestNode = ({ files }) => files[0].includes('/thread-inheritance.');
+/** The first tier runs on each of these. CI runs the slow tiers on the oldest Node.js, so here they run only on the newest. */
+const runtimes = {
+  'this Node.js': () => [],
+  'Node.js 24': async () => [await ensureNode('24.23.0')],
+  'the newest Node.js': ensureNewestTools,
+};
 
 /** The folders whose tests have compiled in this run. The next file of a slow tier need not compile them again. */
 const compiled = new Set();
@@ -43,28 +45,23 @@ const isStrict = ({ folder, files }) =>
 
 /**
  * Returns all tasks, the quickest stages first. Each file of a slow tier is a task, so that a failure repeats little.
- * @type {(options: { mutants: object[], mergedFolder: string }) => Stage[]}
+ * @type {(mergedFolder: string) => Stage[]}
  */
-export function stagesOf({ mutants, mergedFolder }) {
+export function stagesOf(mergedFolder) {
   const checks = ['lint', 'types', 'changesets'].map((name) =>
     programTask(name, everything, ['scripts/dev.mjs', name]),
   );
-  const quick = stepsOf(['test'], true).flatMap((step) => [
-    testTask(`npm test of ${step.folder}`, step, () => ({})),
-    testTask(`npm test of ${step.folder} on node-${newestNode}`, step, async () => ({
-      bins: [await ensureNode(newestNode)],
-    })),
-  ]);
+  const quick = stepsOf(['test'], true).flatMap((step) =>
+    Object.entries(runtimes).map(([name, binsOf]) =>
+      testTask(`npm test of ${step.folder} on ${name}`, step, async () => ({ bins: await binsOf() })),
+    ),
+  );
   const slow = stepsOf(slowTiers, true).flatMap((step) =>
-    step.files.flatMap((file) => {
+    step.files.map((file) => {
       const single = { ...step, files: [file] };
       const args = isStrict(single) ? [file, '--serial'] : [file];
       const options = { workspace: isMerged(step) ? mergedFolder : root, args };
-      const task = testTask(`${step.folder}/${file}`, single, () => options);
-      const withNewest = async () => ({ ...options, bins: [await ensureNode(newestNode)] });
-      return needsNewestNode(single)
-        ? [task, testTask(`${task.name} on node-${newestNode}`, single, withNewest)]
-        : task;
+      return testTask(`${step.folder}/${file}`, single, async () => ({ ...options, bins: await ensureNewestTools() }));
     }),
   );
   return [
@@ -72,6 +69,5 @@ export function stagesOf({ mutants, mergedFolder }) {
     { atOnce: 3, tasks: quick },
     { atOnce: 3, tasks: slow.filter((task) => !isStrict(task)) },
     { atOnce: 1, tasks: slow.filter(isStrict) },
-    { atOnce: 2, tasks: mutantTasks(mutants) },
   ];
 }

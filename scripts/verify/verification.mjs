@@ -6,8 +6,7 @@ import { readContent } from './inputs.mjs';
 
 /**
  * @typedef {{ passed: number, skips: string[], problems: string[] }} Outcome A task has passed if it has no problems.
- * @typedef {{ name: string, lane: string, inputs: import('./inputs.mjs').Inputs, definition?: unknown, run: (log: string) => Promise<Outcome> }} Task
- * A task runs again if its `definition` changes, which holds what it takes from files that are no inputs.
+ * @typedef {{ name: string, lane: string, inputs: import('./inputs.mjs').Inputs, run: (log: string) => Promise<Outcome> }} Task
  * @typedef {{ atOnce: number, tasks: Task[] }} Stage A stage begins when the one before it has ended.
  */
 

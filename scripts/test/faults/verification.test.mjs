@@ -4,7 +4,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
-import { changedMutants, changedSince } from '../../verify/changed-mutants.mjs';
+import { changedSince } from '../../mutants/changed-since.mjs';
 import { Verification } from '../../verify/verification.mjs';
 
 /** The tasks `a` and `b` read the files whose names begin with theirs, and fail if their own file says `bug`. */
@@ -14,12 +14,11 @@ function project(t) {
   const write = (name, text) => writeFileSync(join(repository, name), text);
   git('init', '--quiet');
   for (const [name, text] of Object.entries({ '.gitignore': '.tools', a: '', b: '' })) write(name, text);
-  async function verify(during = () => {}, definitions = {}) {
+  async function verify(during = () => {}) {
     const [ran, lines, interruption] = [[], [], new AbortController()];
     const taskOf = (name) => ({
       name,
       lane: name,
-      definition: definitions[name],
       inputs: (path) => path.startsWith(name),
       async run() {
         ran.push(name);
@@ -63,12 +62,6 @@ test('verify: repeats a task if an input is edited, added or deleted, but not on
   t.like(await verify(), { passes: false, ran: 'a' });
 });
 
-test('verify: repeats a task whose definition has changed', async (t) => {
-  const { verify } = project(t);
-  await verify(undefined, { a: 1, b: 1 });
-  t.like(await verify(undefined, { a: 1, b: 2 }), { ran: 'b' });
-});
-
 test('verify: resumes with the task that was interrupted', async (t) => {
   const { verify } = project(t);
   t.like(await verify((name, interruption) => name === 'b' && interruption.abort()), { passes: false });
@@ -92,11 +85,4 @@ test('changedSince: lists edited and new files, and notices a missing commit', (
   for (const name of ['a', 'ä new']) write(name, 'text');
   t.deepEqual(changedSince(repository, tree), ['a', 'ä new']);
   t.is(changedSince(repository, '01234567'), undefined);
-});
-
-test('changedMutants: chooses by the source, and by the tests that must kill the mutant', (t) => {
-  const mutants = [{ file: 'a.ts' }, { file: 'b.ts', tests: ['b', 'one', 'lock-{a,b}'] }];
-  t.deepEqual(changedMutants(mutants, ['a.ts', 'packages/b/test/one-more.test.ts']), [mutants[0]]);
-  for (const name of ['one', 'lock-b'])
-    t.deepEqual(changedMutants(mutants, [`packages/b/test/${name}.test.ts`]), [mutants[1]]);
 });

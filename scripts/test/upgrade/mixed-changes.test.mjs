@@ -25,7 +25,7 @@ test.after.always('clean up', () => rmSync(folder, { recursive: true, force: tru
 class MixedChanges extends MixedAppends {
   listed = [...memberIds];
   more = {};
-  #spares = [...'mnopqr'];
+  #spares = 'mnopqr'.split('');
 
   optionsOf(release) {
     const trimming = { snapshotEveryBytes: 2_000_000, tuning: { recentBytesMax: 1_000_000 } };

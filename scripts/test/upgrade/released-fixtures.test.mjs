@@ -91,17 +91,22 @@ async function assertRuns(t, script, { prints = '', processes = [{}] }, withFree
   t.regex(texts.stdout, pattern);
 }
 
-/** Returns true if a released program, with all that it imports, is still a sample. The tests of the samples run it. */
-function isSample(programs, files) {
-  const seen = new Set(files);
-  for (const file of seen) {
-    const [released, sample] = [join(programs, file), join(root, 'examples/src', file)];
-    const text = existsSync(released) ? readFileSync(released, 'utf8') : undefined;
-    if (text === undefined || !existsSync(sample) || readFileSync(sample, 'utf8') !== text) return false;
-    for (const [, path] of text.matchAll(/'(\.\.?\/[^']*)\.[jt]s'/g)) seen.add(join(dirname(file), `${path}.ts`));
+/** Returns the text of some programs, and of all files that they import or start. */
+function textOf(programs, files) {
+  const texts = new Map(files.map((file) => [file, undefined]));
+  for (const file of texts.keys()) {
+    const text = existsSync(join(programs, file)) ? readFileSync(join(programs, file), 'utf8') : '';
+    texts.set(file, text);
+    for (const [, path] of text.matchAll(/'([\w./-]+)\.[jt]s'/g)) {
+      const named = join(dirname(file), `${path}.ts`);
+      if (!texts.has(named)) texts.set(named, undefined);
+    }
   }
-  return true;
+  return JSON.stringify([...texts]);
 }
+
+/** Most programs are the same in several releases. Each distinct one runs once, in each way that a release has recorded for it. */
+const planned = new Set();
 
 for (const { name, folder, path } of releasesWith('programs')) {
   const files = readdirSync(path, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
@@ -120,19 +125,25 @@ for (const { name, folder, path } of releasesWith('programs')) {
 
   if (!isRunning(name)) continue;
 
-  const isDue = (file) => {
+  const due = files.filter((file) => {
     const others = runs[file]?.processes?.map(({ program }) => (program ? join(dirname(file), program) : file)) ?? [];
-    return isVerifying || !isSample(path, [file, ...others]);
-  };
+    const text = textOf(path, [file, ...others]);
+    const run = JSON.stringify([text, runs[file]]);
+    // The tests of the samples run a program that is still one.
+    if (planned.has(run) || (!isVerifying && text === textOf(join(root, 'examples/src'), [file, ...others])))
+      return false;
+    planned.add(run);
+    return true;
+  });
 
-  for (const file of files.filter((each) => runs[each]?.onlyCompiles === undefined && isDue(each)))
+  for (const file of due.filter((each) => runs[each]?.onlyCompiles === undefined))
     test(`release ${name}: ${file} runs`, (t) => {
       const run = () => assertRuns(t, join(target, file.replace(/ts$/, 'js')), runs[file] ?? {}, withFreePorts);
       return (runs[file]?.processes === undefined ? fewAtATime : oneAtATime)(run);
     });
 
   for (const [file, { prints, buses = [] }] of Object.entries(runs))
-    for (const bus of isDue(file) ? buses : [])
+    for (const bus of due.includes(file) ? buses : [])
       test(`release ${name}: ${file} runs over ${bus}`, async (t) => {
         const server = await { nats: natsServer, redis: redisServer }[bus]();
         t.teardown(() => server[Symbol.asyncDispose]());
