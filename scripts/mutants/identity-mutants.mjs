@@ -122,8 +122,8 @@ export const identityMutants = [
   ...mutantsOf('packages/core/src/node/operate/cluster-members.ts', [
     [
       'P10 a learner is promoted although it has lost its incarnation',
-      'return isProven && proven.at >= startedAt && behind',
-      'return behind',
+      'if (!isProven || proven.at < startedAt || behind',
+      'if (behind',
     ],
   ]),
   ...mutantsOf('packages/core/src/node/early/early-members.ts', [

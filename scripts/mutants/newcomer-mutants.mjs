@@ -10,6 +10,11 @@ const joins = ['paxakos', 'campaigns/joins'];
 
 export const newcomerMutants = [
   ...mutantsOf(
+    `${core}/protocol/lead/proposer.ts`,
+    [['H83 a new member gets each entry as a proposal, too', 'window.factOf(id) === undefined', 'true']],
+    joins,
+  ),
+  ...mutantsOf(
     `${core}/protocol/identity/early-votes.ts`,
     [
       [

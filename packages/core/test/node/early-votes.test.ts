@@ -7,7 +7,7 @@ import { add } from './test-state.ts';
 const small = { snapshotEveryBytes: 1_024 };
 
 async function trimmed(ids: string): Promise<TestCluster> {
-  const options = { ids: [...ids], window: 8, disks: true, retain: 0, tuning: { recentBytesMax: 1 } };
+  const options = { ids: ids.split(''), window: 8, disks: true, retain: 0, tuning: { recentBytesMax: 1 } };
   const cluster = await startedCluster(options, small);
   for (let count = 0; count < 100; count += 1) await cluster.append('a', add());
   cluster.network.setAll({ delayMs: 5 });
@@ -83,7 +83,7 @@ test('members: a removal does not wait for an early voter that the majority does
 });
 
 test('members: a change that has taken effect is repeated without harm', async (t) => {
-  const cluster = await startedCluster({ ids: [...'abcde'], window: 8 });
+  const cluster = await startedCluster({ ids: 'abcde'.split(''), window: 8 });
   const { members } = cluster.node('a');
   const twice = async (call: () => Promise<void>): Promise<unknown> => {
     await cluster.clock.run(call());

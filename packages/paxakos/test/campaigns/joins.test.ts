@@ -5,7 +5,7 @@ import test from 'ava';
 import type { StartedNode } from '../../src/index.ts';
 import { ChangingCluster } from '../changes/changing-cluster.ts';
 
-const founded = (ids: string, stateBytes?: number) => new ChangingCluster([...ids]).found(stateBytes);
+const founded = (ids: string, stateBytes?: number) => new ChangingCluster(ids.split('')).found(stateBytes);
 const votes = (cluster: ChangingCluster, id: string): boolean => cluster.node(id).participation.type === 'active';
 const healthOf = (cluster: ChangingCluster, id: string) => cluster.clock.run(cluster.node(id).health());
 const textOf = ({ details }: Health): string =>
@@ -24,7 +24,8 @@ for (const source of ['a snapshot', 'the log'])
     cluster.keepWriting(20, 2_000);
     let installs = 0;
     (await cluster.boot('n')).on('install', () => (installs += 1));
-    t.true(await cluster.within(120_000, () => votes(cluster, 'n')));
+    // If each byte travels once, the transfer takes 27 s.
+    t.true(await cluster.within(40_000, () => votes(cluster, 'n')));
     await cluster.clock.pass(3_000);
     t.is(installs > 0, source === 'a snapshot');
     t.is(cluster.failedWrites, 0);
@@ -86,7 +87,7 @@ for (const force of [false, true])
   });
 
 for (const ids of ['a', 'ab', 'abc'])
-  test(`health: all nodes name a new member of ${[...ids].join(', ')} that is catching up`, async (t) => {
+  test(`health: all nodes name a new member of ${ids.split('').join(', ')} that is catching up`, async (t) => {
     const cluster = await founded(ids, 800_000);
     await cluster.clock.run(cluster.node('a').members.add('n'));
     t.regex(

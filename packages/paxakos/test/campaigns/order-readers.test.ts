@@ -213,7 +213,7 @@ function sharedId(cluster: MemberCluster, id: string, onFormats: () => boolean):
 
 for (const ids of ['ab', 'abc'])
   test(`P15: the questions about formats end once one of two new processes with one id has failed, with ${ids.length} voters`, async (t) => {
-    const cluster = await new MemberCluster([...ids]).startAll(member);
+    const cluster = await new MemberCluster(ids.split('')).startAll(member);
     await cluster.clock.run(cluster.node('a').members.add('n'));
     for (const id of ids)
       for (const link of [cluster.network.link(id, 'n'), cluster.network.link('n', id)]) link.set({ delayMs: 150 });

@@ -41,7 +41,7 @@ const ofCall = ['called', 'listed', 'resolved'] as const;
 const ofJoin = [...ofCall, 'started', 'fetching', 'fetched', 'voting'] as const;
 
 function storiesOf(count: number, hasDead: boolean): readonly Story[] {
-  const founders = [...'abcde'].slice(0, count);
+  const founders = 'abcde'.split('').slice(0, count);
   const leaving = count === 1 ? 'a' : 'b';
   // With fewer than three voters, the log refuses a replacement that is not forced.
   const force = count < 3;

@@ -1,4 +1,4 @@
-import type { Entry, IncarnationId, NodeId, ProposeMessage, RoundNum } from '../../contracts/index.ts';
+import type { Entry, IncarnationId, NodeId, NodeInfo, ProposeMessage, RoundNum } from '../../contracts/index.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { invariant } from '../terms/invariant.ts';
 import { voteOn } from '../terms/may-reject.ts';
@@ -210,12 +210,18 @@ export class Proposer {
     return run;
   }
 
+  /** The nodes that get proposals. A member without an incarnation would drop them, and needs its link to fetch the log. */
+  get #receivers(): readonly NodeInfo[] {
+    const { audience, window } = this.#shared;
+    return audience.filter(({ id }) => window.incarnationOf(id) !== undefined || window.factOf(id) === undefined);
+  }
+
   #propose(mandate: Mandate, opened: OpenRun[]): void {
     opened.sort((a, b) => a.from - b.from);
-    const { effects, settings, audience } = this.#shared;
+    const { effects, settings } = this.#shared;
     for (const message of joined(opened, settings.tuning.messageEntryBytesMax)) {
       this.#acceptOwn(mandate, message.parts);
-      effects.send(audience, proposalOf(mandate, message));
+      effects.send(this.#receivers, proposalOf(mandate, message));
     }
     effects.wakeAt(this.#shared.now + settings.tuning.retransmitMs);
   }
@@ -298,11 +304,11 @@ export class Proposer {
 
   /** Resends overdue proposals to the members that have not voted. */
   retransmit(mandate: Mandate): void {
-    const { now, effects, settings, audience } = this.#shared;
+    const { now, effects, settings } = this.#shared;
     const { messageEntryBytesMax } = settings.tuning;
     const due = mandate.open.all.filter(({ resend }) => resend.dueAt <= now);
     const sent = new Set<OpenRun>();
-    for (const node of audience) {
+    for (const node of this.#receivers) {
       const lacking = due.filter(
         (open) => !open.votes.includes(node.id) && !mandate.open.isOnItsWay(open, node.id, now, settings.tuning),
       );
