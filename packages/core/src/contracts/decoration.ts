@@ -242,6 +242,11 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
   readonly tuning?: { readonly queuedBytesMax: number; readonly openBytesMax: number };
   /** True if the log, as far as this node can tell, neither lists the node nor needs its vote: it was removed, or never added. */
   readonly isExiled?: boolean;
+  /**
+   * True if the node has been a member, and is none now. Only then should `PAXAKOS_EXILED` end a loop, because any other node waits to be added.
+   * A removed learner forgets its membership when it restarts.
+   */
+  readonly isRemoved?: boolean;
   /** True if the program uses the deprecated `State.cluster` instead of the `members` option, and so expects the behaviour of the early release. */
   readonly isEarly: boolean;
   /** The application's codec. It encodes frozen states, vote data, and entries (without their ids). */

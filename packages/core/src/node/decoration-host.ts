@@ -152,6 +152,15 @@ export class CoreDecorationHost implements DecorationHost {
     return replica.status === 'following' && window.applied >= learner.committed;
   }
 
+  get isRemoved(): boolean {
+    const { founding, isMember, self } = this.#core.replica.view;
+    if (isMember !== false) return false;
+    // After a restart, a stored promise proves that the node has been a voter.
+    return (
+      this.#core.wasListed || this.promised !== undefined || founding?.members.some(({ id }) => id === self.id) === true
+    );
+  }
+
   get isEarly(): boolean {
     return this.#core.options.early !== undefined;
   }

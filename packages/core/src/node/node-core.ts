@@ -96,6 +96,8 @@ export class NodeCore {
   #started = false;
   #isFounded = false;
   #isCutOff = false;
+  /** True if the log has listed this node at any time since its start. */
+  wasListed = false;
   #stopping: Promise<Snapshot | undefined> | undefined;
   #stopped: Promise<Snapshot | undefined> | undefined;
   #isHung = false;
@@ -335,6 +337,7 @@ export class NodeCore {
   /** Called after each batch of inputs. */
   #onIdle(): void {
     this.#refreshStatus();
+    this.wasListed ||= this.replica.view.isMember === true;
     this.likelyLeader.refresh(this.#status);
     this.members.refresh();
     this.formats.refresh();
