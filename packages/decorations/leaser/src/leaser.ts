@@ -156,6 +156,7 @@ class Leaser implements LeaserApi {
       },
       isBatching: () => format.allowsBatches(this.#parts.table()),
       isStopping: () => this.#grace.isOver,
+      mayBeAdded: () => host.isRemoved === false,
       isFreeing: (name) => {
         const holder = this.#parts.table()?.holderOf(name);
         return holder !== undefined && this.#former.endIfFormer(holder);

@@ -1,5 +1,5 @@
 import type { TakeLockOptions } from '@paxakos/coordination';
-import { isPaxakosError } from '@paxakos/core/contracts';
+import { type DecorationHost, isPaxakosError } from '@paxakos/core/contracts';
 import { pause, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterTime } from './cluster-clock.ts';
 import { followFakeTime, type Sleeper } from './fake-advance.ts';
@@ -10,6 +10,8 @@ import { Alarm, abortable } from './waiting.ts';
 export interface WorkParts extends CallParts {
   /** Aborted when the process begins to stop. */
   readonly stopping: AbortSignal;
+  /** Only a member has a host. */
+  readonly host?: Pick<DecorationHost, 'isRemoved'>;
 }
 
 /** The time for which a loop waits after an error, in milliseconds. */
@@ -20,7 +22,6 @@ const finalCodes: readonly string[] = [
   'PAXAKOS_DECORATION_DISABLED',
   'PAXAKOS_FORBIDDEN',
   'PAXAKOS_OCCUPIED',
-  'PAXAKOS_EXILED',
   'PAXAKOS_OUTDATED',
 ];
 /** These errors end a loop only while it is still setting up (`isNew`). Later, the loop retries after them. */
@@ -99,12 +100,18 @@ export abstract class WorkLoop implements Sleeper {
 
   async onError(error: unknown): Promise<void> {
     if (this.isEnding || isPaxakosError(error, 'PAXAKOS_ABORTED')) return;
-    if (!isPaxakosError(error) || finalCodes.includes(error.code) || (this.isNew && setupCodes.includes(error.code))) {
+    if (!isPaxakosError(error) || this.#isFinal(error.code)) {
       this.#failure = { error };
       return this.end(error);
     }
     this.#parts.reports.delayed(this.#policy, error);
     await pause(this.#parts.clock, errorMs, this.ending);
+  }
+
+  #isFinal(code: string): boolean {
+    // A node that waits to be added gets this error too.
+    if (code === 'PAXAKOS_EXILED') return this.#parts.host?.isRemoved !== false;
+    return finalCodes.includes(code) || (this.isNew && setupCodes.includes(code));
   }
 
   protected end(reason: unknown): void {

@@ -22,7 +22,8 @@ export function isPermanent(error: unknown): boolean {
 /**
  * Returns the error for a `takeLease` call that the cluster has not answered. `lastError` is the error of the last failed append, if there is one.
  */
-export function unansweredError(names: readonly string[], waitMs: number, lastError: unknown): LeaseTimeoutError {
+export function unansweredError(names: readonly string[], waitMs: number, lastError: unknown): Error {
+  if (isPaxakosError(lastError, 'PAXAKOS_EXILED')) return lastError;
   const reason = isPaxakosError(lastError, 'PAXAKOS_DISORIENTED') ? 'noState' : 'noMajority';
   return new LeaseTimeoutError(names, waitMs, { cause: lastError ?? silence() }, reason);
 }

@@ -37,6 +37,8 @@ export interface SessionKeeperParts {
   isBatching(this: void): boolean;
   /** Returns true once the node is stopping, and all grace periods have ended. From then on, no call gets a lease. */
   isStopping(this: void): boolean;
+  /** Returns true if `PAXAKOS_EXILED` only means that this node has not been added yet. */
+  mayBeAdded?(this: void): boolean;
   /** Returns true if the claim that holds this lease is being removed, because its process is gone. */
   isFreeing?(this: void, name: string): boolean;
   reportTrouble(this: void, trouble: CommunicatorTrouble): void;
@@ -94,10 +96,11 @@ export class SessionKeeper implements HandleSession {
     const retry = indefinitely({ maxMs: durationMs / 10 });
     this.#retry = (attempt) => {
       const { code } = attempt.error;
-      if (code === 'PAXAKOS_NO_QUORUM') this.#lastError = attempt.error;
+      const awaitsAddition = code === 'PAXAKOS_EXILED' && parts.mayBeAdded?.() === true;
+      if (code === 'PAXAKOS_NO_QUORUM' || awaitsAddition) this.#lastError = attempt.error;
       // If the append queue is full, retry after a random delay. With a fixed delay, the queue could always admit the renewal and refuse the release
       // after it, and the lease would never end.
-      return code === 'PAXAKOS_OVERLOADED' ? (attempt.random() * durationMs) / 10 : retry(attempt);
+      return code === 'PAXAKOS_OVERLOADED' || awaitsAddition ? (attempt.random() * durationMs) / 10 : retry(attempt);
     };
     this.#validity = new SessionValidity(parts.clock, durationMs * (1 - parts.driftMax));
     this.#stall = new SessionStall(parts.clock, parts.lag);
@@ -167,7 +170,7 @@ export class SessionKeeper implements HandleSession {
    * Returns the error for a call that timed out. The error blames another holder only if the table shows the claim waiting, and the cluster still
    * answers.
    */
-  #timeout({ claim, names }: ClaimRequest, waitMs: number): LeaseTimeoutError {
+  #timeout({ claim, names }: ClaimRequest, waitMs: number): Error {
     const table = this.#parts.table();
     const found = table?.find(claim);
     const isWaiting = (found !== undefined && found.token === undefined) || table?.revokedOf(this.session)?.has(claim);
