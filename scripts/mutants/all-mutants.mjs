@@ -44,6 +44,7 @@ import { surroundingsMutants } from './surroundings-mutants.mjs';
 import { transactionMutants } from './transaction-mutants.mjs';
 import { verifyMutants } from './verify-mutants.mjs';
 import { versionMutants } from './version-mutants.mjs';
+import { waitingMutants } from './waiting-mutants.mjs';
 
 /** All mutants, in the order in which `npm run mutants` lists them. */
 export const allMutants = [
@@ -55,6 +56,7 @@ export const allMutants = [
   ...restartMutants,
   ...snapshotMutants,
   ...sessionMutants,
+  ...waitingMutants,
   ...flowMutants,
   ...formatMutants,
   ...requestMutants,

@@ -35,8 +35,8 @@ const ofCalls = [
     [
       [
         'P11 a client stays with a member that has failed',
-        "message.type === 'welcome' && isFit && this.isSearching",
-        "message.type === 'welcome' && isFit && this.current === undefined",
+        'isAcceptable && this.isSearching',
+        'isAcceptable && this.current === undefined',
       ],
       [
         'P11 a client that watches stays with a member that is cut off',

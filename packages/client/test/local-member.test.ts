@@ -37,3 +37,35 @@ test('localMember: a failure ends the locks and calls of the client, and leaves 
   t.deepEqual([client.status, lock.isHeld], ['failed', false]);
   t.is(await clock.failure(client.maps.stock.get('k')), damage);
 });
+
+const local = { localMember: { explain, onFailure: () => {} } };
+
+test('localMember: a client starts while its member is cut off, reads stale values, and writes after the outage', async (t) => {
+  const cluster = await startedCluster();
+  const { clock, network } = cluster;
+  await clock.run(cluster.node('b').maps.stock.set('k', 1));
+  network.cut('a');
+  network.cut('c');
+  await clock.until(() => cluster.node('b').status === 'cutOff');
+  const client = await cluster.connect('w', 'b', local);
+  t.like(await clock.run(client.maps.stock.get('k', { consistency: 'stale' })), { value: 1 });
+  t.like(await clock.run(client.health()), { isHealthy: false, hasQuorum: false, member: 'b' });
+  await clock.until(() => client.status === 'noMajority');
+  // Any other client could use another member, so it still waits for one that serves it.
+  await t.throwsAsync(cluster.connect('v', 'b'), { code: 'PAXAKOS_TRANSPORT' });
+  network.heal();
+  await clock.run(client.append(add(1)));
+  await clock.until(() => client.status === 'connected');
+});
+
+test('localMember: a client does not start while its node has no state, or is no member', async (t) => {
+  const cluster = await startedCluster();
+  const { clock, network } = cluster;
+  await clock.run(cluster.node('a').members.remove('c'));
+  await clock.pass(1_000);
+  await t.throwsAsync(cluster.connect('v', 'c', local), { code: 'PAXAKOS_TRANSPORT' });
+  network.cut('a');
+  network.cut('c');
+  await clock.run(cluster.node('b').eject('a test'));
+  await t.throwsAsync(cluster.connect('w', 'b', local), { code: 'PAXAKOS_TRANSPORT' });
+});

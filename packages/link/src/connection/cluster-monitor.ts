@@ -31,6 +31,8 @@ const respellTicks = [8, 16, 32, 48, 80, 104];
  */
 const connectingTicks = 24;
 const outageTicks = 16;
+/** A replica starts with a member that serves no clients only after this many ticks, because that member may be about to stop. */
+const staleStartTicks = 4;
 /** The client accepts another cluster as a replacement of its own only after it has suspected an outage for this many ticks. */
 const replacementTicks = 4;
 /**
@@ -92,7 +94,6 @@ export class ClusterMonitor {
     this.#clock = options.clock;
     this.#bus = bus;
     this.#events = events;
-    bus.sender.onStall = () => this.#suspectOutage();
     bus.onMessage = () => {
       this.#wake();
       if (this.status === 'connected' && bus.reports.hasFault(bus.choice.current?.id ?? '')) this.#suspectOutage();
@@ -113,23 +114,41 @@ export class ClusterMonitor {
     return this.status === 'failed' || this.status === 'stopped';
   }
 
-  /** Waits for a member that serves clients. */
+  /**
+   * Waits for a member that serves clients. A member without a majority says that it serves none, so that its clients move on. A replica cannot
+   * move, so it also accepts its member once that has answered a stale read.
+   */
   async connect(signal: AbortSignal | undefined): Promise<void> {
-    const { choice, sender } = this.#bus;
+    const { choice, reports, sender } = this.#bus;
     const startedAt = this.#clock.now();
-    for (let ticks = 0; choice.current === undefined; ticks += 1) {
-      if (this.failure !== undefined) throw this.failure;
-      signal?.throwIfAborted();
-      if (ticks * tickMs >= connectMsMax) throw this.#noMember();
-      if (this.#bus.mayRespell && respellTicks.includes(ticks)) await this.#bus.respell();
-      if (ticks < fastPollTicks || ticks % idleTicks === 0) sender.search();
-      if (ticks >= (this.#hasFault ? faultTicks : connectingTicks)) this.#reportOutage();
-      await this.#until(() => choice.current !== undefined, tickMs, signal, true);
+    let withdraw: (() => void) | undefined;
+    let hasRead = false;
+    const isReady = (): boolean =>
+      hasRead ||
+      (choice.current !== undefined && (!choice.acceptsUnfit || reports.isServing(choice.current.id, startedAt)));
+    try {
+      for (let ticks = 0; !isReady(); ticks += 1) {
+        if (this.failure !== undefined) throw this.failure;
+        signal?.throwIfAborted();
+        if (ticks * tickMs >= connectMsMax) throw this.#noMember();
+        if (this.#bus.mayRespell && respellTicks.includes(ticks)) await this.#bus.respell();
+        choice.acceptsUnfit = ticks >= staleStartTicks && this.#options.localMember !== undefined;
+        if (choice.current !== undefined)
+          withdraw ??= this.#askRound('stale', () => {
+            hasRead = true;
+          });
+        if (ticks < fastPollTicks || ticks % idleTicks === 0) sender.search();
+        if (ticks >= (this.#hasFault ? faultTicks : connectingTicks)) this.#reportOutage();
+        await this.#until(isReady, tickMs, signal, true);
+      }
+    } finally {
+      withdraw?.();
     }
     if (this.failure !== undefined) throw this.failure;
     signal?.throwIfAborted();
     // Takes the time of `connect` as the first estimate of the round trip. It may include the start of a member, but the first calls correct it.
     sender.pace.noteRoundTrip(startedAt);
+    sender.onStall = () => this.#suspectOutage();
     this.#setStatus('connected');
     this.#checkLater();
   }
@@ -182,10 +201,14 @@ export class ClusterMonitor {
     let ofMember: readonly DecorationProblem[] = [];
     if (!this.#isOver) {
       for (const member of choice.members) this.#bus.send(member, { type: 'hello' });
-      const withdraw = this.#askMajority((answer, member) => {
-        hasQuorum = true;
-        ofMember = problemsIn(answer, member);
-      }, 'problems');
+      const withdraw = this.#askRound(
+        'linearizable',
+        (answer, member) => {
+          hasQuorum = true;
+          ofMember = problemsIn(answer, member);
+        },
+        'problems',
+      );
       const isComplete = (): boolean => hasQuorum && choice.memberIds.every((id) => reports.hasAnswered(id, since));
       await this.#until(isComplete, waitMs / 2, signal);
       // Tries another member, so that the failure of one member does not look like the loss of the majority.
@@ -229,10 +252,20 @@ export class ClusterMonitor {
       : [{ code: 'memberDown', message, remedy: 'restart or remove these members, or check the bus' }];
   }
 
-  /** Asks for a linearizable read until a member answers. Returns a function that withdraws the request. */
-  #askMajority(onAnswer: (answer: Answer, member: NodeId) => void, request: 'problems' | null = null): () => void {
+  /** Asks for a read until a member answers. Returns a function that withdraws the request. */
+  #askRound(
+    mode: 'stale' | 'linearizable',
+    onAnswer: (answer: Answer, member: NodeId) => void,
+    request: 'problems' | null = null,
+  ): () => void {
     return this.#bus.sender.add({
-      body: { type: 'query', service: 'round', minRound: 0, isLinearizable: true, payload: jsonCodec.encode(request) },
+      body: {
+        type: 'query',
+        service: 'round',
+        minRound: 0,
+        isLinearizable: mode === 'linearizable',
+        payload: jsonCodec.encode(request),
+      },
       isWaiting: false,
       isTest: true,
       onAnswer,
@@ -251,7 +284,7 @@ export class ClusterMonitor {
    */
   #suspectOutage(): void {
     if (this.#endSuspicion !== undefined || this.#isOver) return;
-    const withdraw = this.#askMajority(() => this.#onRecovery());
+    const withdraw = this.#askRound('linearizable', () => this.#onRecovery());
     const since = this.#clock.now();
     let ticks = 0;
     const review = (): void => {

@@ -40,6 +40,8 @@ export class MemberChoice {
   #nextExpected: RoundNum = 0;
   #dueTicks = 0;
   #isUnfit = false;
+  /** If true, the client also moves to a member that does not serve clients, provided that the node lists itself as a member. */
+  acceptsUnfit = false;
   current: NodeInfo | undefined;
   /** The last timestamp that the current member has sent. Requests echo it, so that the member can refuse old copies of an append. */
   stamp = 0;
@@ -185,8 +187,9 @@ export class MemberChoice {
     if (message.type === 'welcome') this.#learn(message.members, message.applied);
     const isFit = this.isFit(message);
     const member = this.memberOf(sender);
-    const isMove =
-      message.type === 'welcome' && isFit && this.isSearching && member !== undefined && sender !== this.current?.id;
+    const isAcceptable =
+      message.type === 'welcome' && (isFit || (this.acceptsUnfit && message.members.some(({ id }) => id === sender)));
+    const isMove = isAcceptable && this.isSearching && member !== undefined && sender !== this.current?.id;
     if (isMove) {
       if (this.#isStuck) this.#stuckLimitTicks = Math.min(this.#stuckLimitTicks * 2, stuckLimitTicksMax);
       this.current = member;

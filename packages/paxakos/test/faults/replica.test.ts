@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
 import { defineRecipe } from '@paxakos/coordination';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
-import { dataFolder, until } from '@paxakos/testing';
+import { dataFolder, inTime, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import {
   connect,
@@ -208,6 +208,21 @@ test('H100 startReplica: a process without a bus leaves the member of several ma
   for (const each of [script, client]) t.is((await each.maps.m.get('k'))?.value, 1);
   t.deepEqual([stale.isHost, next.isHost, stale.member, script.member], [false, true, 'a', 'b']);
   await Promise.all([client.stop(), stale.stop(), script.stop()]);
+});
+
+test('startReplica: a worker and a script start on a machine that has lost the majority', async (t) => {
+  const folder = dataFolder(t);
+  const machine = (id: string, more?: Partial<ReplicaOptions>) =>
+    start(t, join(folder, id), { id, members: ['a', 'b'], transport: `tcp+unix://${folder}`, ...more });
+  const [host, other] = await Promise.all([machine('a'), machine('b')]);
+  await host.maps.m.set('k', 1);
+  await other.stop();
+  await until('the member is cut off', async () => (await host.health()).members[0]?.isServing === false);
+  const late = await inTime('the starts', Promise.all([machine('a'), machine('a', { canHost: false })]));
+  for (const { maps } of late) t.like(await maps.m.get('k', { consistency: 'stale' }), { value: 1 });
+  await machine('b');
+  for (const { maps } of late) await maps.m.increment('k');
+  t.like(await host.maps.m.get('k'), { value: 3 });
 });
 
 test('startReplica: a replica that stops after the other machines does not ask for their start', async (t) => {
