@@ -189,6 +189,18 @@ export async function ensureNode(version) {
   return join(folder, 'bin');
 }
 
+/** Installs Bun or Deno into `.tools`. Resolves to the path of its program. */
+export async function ensureRuntime(name) {
+  const [source, version, path] = {
+    bun: [`@oven/bun-${platform.replace('arm64', 'aarch64')}`, '1.5.0', 'bin/bun'],
+    deno: [`@deno/${platform}${process.platform === 'linux' ? '-glibc' : ''}`, '2.9.10', 'deno'],
+  }[name];
+  const folder = join(tools, `${name}-${version}`);
+  await locked(() => existsSync(folder) || unpackPackage(`${source}@${version}`, folder));
+  chmodSync(join(folder, path), 0o755);
+  return join(folder, path);
+}
+
 /** Installs the Node.js and the npm that a newcomer gets today into `.tools`. Resolves to the folders of their programs. */
 export async function ensureNewestTools() {
   const [node, npm] = ['26.15.0', '12.2.3'];

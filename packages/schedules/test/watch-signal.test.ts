@@ -49,3 +49,26 @@ test('watchSignal: a signal whose reason starts as null, as in happy-dom 16, is 
   watchSignal(signal);
   t.false(isAborted(signal));
 });
+
+test('watchSignal: a signal that refuses another prototype works, and counts as unused', (t) => {
+  const { signal } = new AbortController();
+  watchSignal(Object.preventExtensions(signal));
+  t.deepEqual([signal.aborted, wasUsed(signal)], [false, false]);
+});
+
+const mark = Symbol('a private field that the platform adds later');
+
+for (const [change, timeout] of Object.entries({ 'no marks': undefined, 'another mark': () => ({ [mark]: true }) }))
+  test.serial(`watchSignal: a signal works if those of timeouts have ${change}`, (t) => {
+    const real: unknown = Reflect.get(AbortSignal, 'timeout');
+    Object.assign(AbortSignal, { timeout });
+    t.teardown(() => void Object.assign(AbortSignal, { timeout: real }));
+    const controller = new AbortController();
+    // The marks are discovered once for each prototype.
+    const signal = Object.setPrototypeOf(controller.signal, Object.create(AbortSignal.prototype));
+    watchSignal(signal);
+    signal[mark] = 1;
+    const derived = AbortSignal.any([signal]);
+    controller.abort('why');
+    t.deepEqual([signal[mark], derived.reason], [1, 'why']);
+  });

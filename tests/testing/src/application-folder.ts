@@ -17,7 +17,7 @@ import type { TestEnd } from './data-folder.ts';
 
 interface Manifest {
   readonly name: string;
-  readonly dependencies: Readonly<Record<string, string>>;
+  readonly dependencies?: Readonly<Record<string, string>>;
 }
 
 /** An application outside the workspace, in which only some packages are installed. */
@@ -33,7 +33,7 @@ export class ApplicationFolder {
     t.teardown(() => rmSync(this.path, { recursive: true, force: true }));
     writeFileSync(join(this.path, 'package.json'), '{"name":"application","private":true,"type":"module"}');
     const manifests = folders.map((folder) => this.#copy(folder));
-    for (const [index, { dependencies }] of manifests.entries()) {
+    for (const [index, { dependencies = {} }] of manifests.entries()) {
       for (const name of Object.keys(dependencies)) {
         if (!existsSync(this.#placeOf(name))) this.link(name, folders[index]);
       }

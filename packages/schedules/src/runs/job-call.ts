@@ -8,7 +8,7 @@ import type { ScheduleReports } from '../reports/schedule-reports.ts';
 import type { ClusterClock } from './cluster-clock.ts';
 import { errorBytesMax, stackOf, textOf } from './error-text.ts';
 import { ownWaitMsOf, type Task } from './run-arguments.ts';
-import { isAborted, wasUsed, watchSignal } from './watch-signal.ts';
+import { isAborted, unwatched, wasUsed, watchSignal } from './watch-signal.ts';
 
 /** The parts of a member or a client that the call of a job uses. */
 export interface CallParts extends Pick<RecipeContext, 'record'> {
@@ -46,6 +46,7 @@ export class JobCall {
   readonly #lock: Lock;
   readonly #ending: AbortSignal;
   readonly #aborting = new AbortController();
+  readonly #abort = (reason: unknown): void => unwatched(this.#aborting.signal, () => this.#aborting.abort(reason));
   readonly #unwatchLock: () => void;
   readonly #startedAt: number;
   readonly #timers = new Map<'beat' | 'timeout' | 'grace', () => void>();
@@ -85,7 +86,7 @@ export class JobCall {
   /** Aborts the signal of the job. The job keeps its lock until it ends, so that no other run overlaps it. */
   interrupt(reason: Error): void {
     this.#isObsolete = true;
-    this.#aborting.abort(reason);
+    this.#abort(reason);
   }
 
   /**
@@ -110,7 +111,7 @@ export class JobCall {
     const { name, token } = this.#lock;
     const error = releasedErrors.get(this.#lock) ?? new LeaseLostError(name, token, 'its run is over', {}, 'released');
     releasedErrors.set(this.#lock, error);
-    this.#aborting.abort(error);
+    this.#abort(error);
   }
 
   /** True if the process is stopping, or the caller has aborted the `signal` of `run` or `handle`, and the lock was not lost or revoked before that. */
@@ -212,13 +213,13 @@ export class JobCall {
     this.#timeout = Object.assign(new Error(message), { name: 'TimeoutError' });
     this.#parts.reports.timedOut(this.#task, this.#timeout);
     this.#giveUpAfterGrace();
-    this.#aborting.abort(this.#timeout);
+    this.#abort(this.#timeout);
   }
 
   #onLockEnd(error: unknown): void {
     if (reasonOf(error) === 'revoked') this.#giveUpAfterGrace();
     if (reasonOf(error) === 'lost') this.#abandonAt = this.#parts.clock.now() + this.#task.graceMs;
-    this.#aborting.abort(error);
+    this.#abort(error);
   }
 
   /**

@@ -5,16 +5,6 @@ const used = new WeakSet<AbortSignal>();
 /** For each `AbortSignal.prototype`, the derived prototype that records uses of a signal. A test runner may have several, one for each environment. */
 const prototypes = new WeakMap<object, object>();
 
-/**
- * Returns the symbols that mark the signal of a timeout. On Node.js 24, `AbortSignal.any` reads no public property of its sources, but it asks each
- * one for this mark. Other signals lack the mark, so that question reaches their prototype.
- */
-function timeoutMarks(): readonly symbol[] {
-  const plain = new AbortController().signal;
-  // The `AbortSignal` of a test runner may lack `timeout`.
-  return Object.getOwnPropertySymbols(AbortSignal.timeout?.(0) ?? plain).filter((mark) => !(mark in plain));
-}
-
 function watchingPrototype(base: AbortSignal): object {
   const noting = (method: 'addEventListener' | 'throwIfAborted'): PropertyDescriptor => ({
     writable: true,
@@ -30,11 +20,18 @@ function watchingPrototype(base: AbortSignal): object {
       used.add(this);
       return Reflect.get(base, name, this);
     },
+    set(this: AbortSignal, value: unknown): void {
+      Reflect.set(base, name, value, this);
+    },
   });
+  // On Node.js 24, `AbortSignal.any` reads no public property of its sources, but asks each one for the symbol that marks the signal of a timeout.
+  // Other signals lack that mark, so the question reaches their prototype. The `AbortSignal` of a test runner may lack `timeout`.
+  const plain = new AbortController().signal;
+  const marks = Object.getOwnPropertySymbols(AbortSignal.timeout?.(0) ?? plain).filter((mark) => !(mark in plain));
   return Object.create(base, {
     addEventListener: noting('addEventListener'),
     throwIfAborted: noting('throwIfAborted'),
-    ...Object.fromEntries(['aborted', ...timeoutMarks()].map((name) => [name, notingRead(name)])),
+    ...Object.fromEntries(['aborted', ...marks].map((name) => [name, notingRead(name)])),
   });
 }
 
@@ -42,16 +39,17 @@ function watchingPrototype(base: AbortSignal): object {
 export function watchSignal(signal: AbortSignal): void {
   const base = Object.getPrototypeOf(signal) as AbortSignal;
   if (!prototypes.has(base)) prototypes.set(base, watchingPrototype(base));
-  Object.setPrototypeOf(signal, prototypes.get(base) as object);
+  Reflect.setPrototypeOf(signal, prototypes.get(base) as object);
 }
 
 /** Returns true if any code has asked whether the signal is aborted, or has listened to it, as `fetch` does. */
 export const wasUsed = (signal: AbortSignal): boolean => used.has(signal);
 
-/** Works like `signal.aborted`, but does not count as a use. */
-export function isAborted(signal: AbortSignal): boolean {
-  const hadUse = used.has(signal);
-  const { aborted } = signal;
+/** Runs `act` without counting it as a use of the signal. An abort needs this too, because on Deno it reads `aborted`. */
+export function unwatched<Result>(signal: AbortSignal, act: () => Result): Result {
+  const [hadUse, result] = [used.has(signal), act()];
   if (!hadUse) used.delete(signal);
-  return aborted;
+  return result;
 }
+
+export const isAborted = (signal: AbortSignal): boolean => unwatched(signal, () => signal.aborted);
