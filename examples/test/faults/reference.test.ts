@@ -1,7 +1,9 @@
 // Goal: each example of the reference and of the guide to jobs runs, and has the result that it shows. Method: the examples of a page form one program, in the folder
 // of a user. A comment behind a statement, or directly below it, is its result.
 import { readdirSync, readFileSync } from 'node:fs';
+import { runInNewContext } from 'node:vm';
 import test from 'ava';
+import { RetryAfterError } from 'paxakos';
 import { fewAtOnce } from './few-at-once.ts';
 import { UserFolder, withPatientStores } from './user-folder.ts';
 
@@ -51,3 +53,20 @@ for (const page of [...readdirSync(pages).filter((name) => !pagesWithoutCode.inc
     const count = steps.join().match(/shown\.(is|fails)\(/g)?.length;
     t.is((await folder.run('page')).at(-1), `${count} results are as shown`);
   });
+
+test('reference: the handler in the guide to jobs uses the backoff, unless Retry-After names a delay above 0', (t) => {
+  const guide = readFileSync(new URL('../guides/jobs.md', pages), 'utf8');
+  const code = [/^const delayMsOf.*/m, /^function push.*?^}/ms].map((part) => part.exec(guide)?.[0]).join('\n');
+  const now = Date.UTC(2030, 0);
+  const dateIn = (ms: number): string => new Date(now + ms).toUTCString();
+  const delayOf = (header: string | undefined): unknown => {
+    const answers = [
+      new Response(null, { status: 429, headers: header === undefined ? {} : { 'Retry-After': header } }),
+    ];
+    const globals = { answers, RetryAfterError, Date: { parse: Date.parse, now: () => now } };
+    return runInNewContext(`${code}\ntry { push(); } catch (error) { error.delayMs ?? error.message; }`, globals);
+  };
+  t.deepEqual(['2', '1.5', '.25', dateIn(60_000)].map(delayOf), [2_000, 1_500, 250, 60_000]);
+  for (const header of ['0', '0.0', '-1', '', 'soon', '1, 2', undefined, dateIn(0), dateIn(-1_000)])
+    t.is(delayOf(header), 'the receiver has answered 429', String(header));
+});

@@ -63,7 +63,7 @@ export interface ScheduleOptions {
    */
   readonly backoffMs?: number;
   /**
-   * For `failed: 'retry'`: spreads the retries of jobs that have failed together. Each backoff is shorter by a random share of up to
+   * Spreads the retries of jobs that have failed together. Each backoff is shorter by a random share of up to
    * `jitter`, from 0 to 1. The wait of a `RetryAfterError` is longer by that share instead.
    * @defaultValue 0
    */
@@ -81,7 +81,7 @@ export interface ScheduleOptions {
    */
   readonly durationMs?: number;
   /**
-   * For `interrupted: 'retry'` and `failed: 'retry'`: the number of attempts at one tick, including the first, from 1 to 1,000.
+   * The number of attempts at a tick that `'retry'` or a `RetryAfterError` repeats, including the first, from 1 to 1,000.
    * @defaultValue 3
    */
   readonly attemptsMax?: number;

@@ -18,7 +18,7 @@ const invalid: readonly (readonly [keyof typeof valid, readonly unknown[], RegEx
   ['options', [{ timezone: 'UTC' }], /does not exist.*timeZone/],
   ['options', [{ timeZone: 'Mars/Olympus' }, { timeZone: '' }, { timeZone: 1 }], /timeZone.*IANA/],
   ['options', [{ missed: 'first' }, { overlap: true }, { interrupted: null }, { failed: true }], /pass one of '/],
-  ['options', [{ missedMax: 5 }, { lateMs: 5 }, { attemptsMax: 5 }, { backoffMs: 5 }], /has an effect only with/],
+  ['options', [{ missedMax: 5 }, { lateMs: 5 }, { backoffMs: 5 }], /has an effect only with/],
   ['options', [0, 1_001, '5'].map((missedMax) => ({ missed: 'all', missedMax })), /missedMax/],
   ['options', [{ missed: 'skip', lateMs: -1 }], /lateMs/],
   ['options', [{ interrupted: 'retry', attemptsMax: 0 }], /attemptsMax/],
@@ -26,7 +26,6 @@ const invalid: readonly (readonly [keyof typeof valid, readonly unknown[], RegEx
   ['options', [0, -1, '5', null, Number.NaN].map((timeoutMs) => ({ timeoutMs })), /run.timeoutMs/],
   ['options', [0, '5', Number.POSITIVE_INFINITY].map((durationMs) => ({ durationMs })), /run.durationMs/],
   ['options', [{ failed: 'retry', backoffMs: -1 }], /run.backoffMs/],
-  ['options', [{ jitter: 0.5 }], /run.jitter.*only with failed: 'retry'/],
   ['options', [-0.1, 1.1, 500, '0.5', true, null].map((jitter) => ({ failed: 'retry', jitter })), /run.jitter.*0 to 1/],
   ['options', [{ signal: {} }], /AbortSignal/],
 ];

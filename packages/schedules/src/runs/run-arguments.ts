@@ -87,9 +87,8 @@ export function checkedPolicy(
   const { choice, needs } = checksOf(call, options);
   const interrupted = options.interrupted === undefined ? defaults.interrupted : choice('interrupted', 'skip', 'retry');
   const failed = choice('failed', 'skip', 'retry');
-  needs('attemptsMax', interrupted === 'retry' || failed === 'retry', "interrupted: 'retry' or failed: 'retry'");
+  // `attemptsMax` and `jitter` need no other option, because they also apply to a `RetryAfterError`.
   needs('backoffMs', failed === 'retry', "failed: 'retry'");
-  needs('jitter', failed === 'retry', "failed: 'retry'");
   if (!(typeof jitter === 'number' && jitter >= 0 && jitter <= 1))
     throw new InvalidError(`${call}.jitter`, jitter, 'pass a share of the backoff from 0 to 1, such as 0.5');
   return {

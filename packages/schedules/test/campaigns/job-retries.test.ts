@@ -226,3 +226,16 @@ for (const way of ['plan', 'transaction'] as const)
     t.is(warnings.length, 1);
     t.regex(warnings.join(), /"poll" again.*group "a".*RetryAfterError/);
   });
+
+test("RetryAfterError: jitter and attemptsMax apply without failed: 'retry', to jobs and to schedules", async (t) => {
+  const cluster = await jobCluster('clients');
+  const options = { jitter: 1, attemptsMax: 5, interrupted: 'skip', job: () => later(2_000) } as const;
+  const ends = Promise.all([cluster.handle('x', options), cluster.join('y', { ...options, expression: once })]);
+  await Promise.race([ends, cluster.plan('1').then(() => cluster.clock.pass(30_000))]);
+  for (const runs of [cluster.runs, cluster.calls]) {
+    const waits = runs.slice(1).map(({ startedAt }, at) => startedAt - (runs[at]?.startedAt ?? 0));
+    t.is(runs.length, 5);
+    t.true(Math.min(...waits) >= 2 && Math.max(...waits) > 2.5 && Math.max(...waits) < 4.5, String(waits));
+  }
+  t.notRegex(String(cluster.warnings), /failed: 'retry'/);
+});
