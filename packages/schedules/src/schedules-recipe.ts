@@ -58,8 +58,7 @@ const jobGauge = (
 ): RecipeMetric<MemberContext> => ({
   type: 'gauge',
   help,
-  read: async ({ data }) =>
-    indexes.get(data)?.read((view) => view.kinds().reduce((sum, kind) => sum + Number(kind[field]), 0), 0),
+  read: async ({ data }) => (await indexes.get(data)?.allKinds())?.reduce((sum, kind) => sum + Number(kind[field]), 0),
 });
 
 const jobGauges = {

@@ -75,6 +75,23 @@ test('metrics: 100 kinds have their own series, and the others share one until a
   });
 });
 
+for (const count of [1_200, 4_096])
+  test(`metrics: count the jobs of all ${count} kinds, and a paused kind after them`, async (t) => {
+    const cluster = await new MeasuredCluster().settled();
+    const { clock } = cluster;
+    const { schedules } = cluster.node('a');
+    await clock.run(Promise.all(Array.from({ length: count }, (_, at) => schedules.plan(`k${at}`, 'a'))));
+    for (const kind of ['k0', 'last']) await clock.run(schedules.pauseKind(kind));
+    await clock.pass(70_000);
+    t.like(await clock.run(cluster.scrape('a')), {
+      jobs_waiting: count,
+      job_kinds_overdue: count - 1,
+      [jobs('(other)', 'due')]: count - 100,
+      'job_kind_paused{kind="(other)"}': 1,
+    });
+    t.is((await clock.run(schedules.jobKinds())).length, 1_000);
+  });
+
 test('metrics: show a paused kind while the cluster has no jobs, and 0 once it is resumed', async (t) => {
   const cluster = await new MeasuredCluster().settled();
   const { schedules } = cluster.node('a');

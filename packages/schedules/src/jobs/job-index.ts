@@ -1,6 +1,7 @@
 import type { ClusterTime, MemberContext, QueryWait } from '@paxakos/coordination';
 import { jobsMap, type MapContent, mapsIn, SortedKeys, type StoredKey } from '@paxakos/coordination/jobs';
 import { pause } from '@paxakos/core/plugin-kit';
+import type { JobKindStatus } from '../jobs-api.ts';
 import { areJobsNearLimit } from '../record/error-quota.ts';
 import type { JobProblems } from '../reports/job-problems.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
@@ -15,6 +16,8 @@ import { aheadMsMax, type QueuedJob } from './queued-job.ts';
  */
 const sliceBytes = 1024 * 1024;
 const jobBytes = 500;
+/** A pass over all kinds yields to the event loop after this many kinds, so that a scrape does not delay the heartbeats. */
+const sliceKinds = 2_048;
 /** A kind that is new to this member is not reported as overdue for this many milliseconds, so that workers can pick it up. */
 const noticeMs = 5_000;
 /** A member remembers only this many deletions of running jobs. That is enough, because a worker asks about its running jobs within milliseconds. */
@@ -52,6 +55,7 @@ export class JobIndex {
   /** The bytes that the errors and stacks of all jobs take beyond the size of shortened errors. It is the sum of their `longErrorBytes`. */
   #longErrorBytes = 0;
   #wasNearLimit = false;
+  #allKinds: Promise<readonly JobKindStatus[] | undefined> | undefined;
 
   constructor(context: MemberContext, wallClock: () => number, problems: JobProblems) {
     this.#problems = problems;
@@ -90,6 +94,24 @@ export class JobIndex {
       return view && fn(view);
     };
     return this.#context.host.node.read(look, { consistency: 'stale' }).catch(() => undefined);
+  }
+
+  /** Resolves to the status of all kinds, or to `undefined` as `read` does. The gauges of one scrape share one pass. */
+  allKinds(): Promise<readonly JobKindStatus[] | undefined> {
+    this.#allKinds ??= this.#readKinds().finally(() => {
+      this.#allKinds = undefined;
+    });
+    return this.#allKinds;
+  }
+
+  async #readKinds(): Promise<readonly JobKindStatus[] | undefined> {
+    const { clock, host } = this.#context;
+    for (const all: JobKindStatus[] = []; ; await pause(clock, 0, host.signal)) {
+      const slice = await this.read((view) => view.kinds(all.at(-1)?.kind, sliceKinds), []);
+      if (slice === undefined) return undefined;
+      all.push(...slice);
+      if (slice.length < sliceKinds) return all;
+    }
   }
 
   /** Registers a waiting query, so that it is woken after each change to a job of `kind`, and when the index has finished loading. */

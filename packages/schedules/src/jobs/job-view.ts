@@ -244,13 +244,16 @@ export class JobView {
     return new Set((mapsIn(this.#state).runs?.freeze() ?? []).map(([, , , token]) => token));
   }
 
-  /** Returns the status of the first `kindsMax` kinds that have jobs or are paused, by name. The kinds in `wanted` are always included. */
-  kinds(wanted: Iterable<string> = []): readonly JobKindStatus[] {
+  /** Returns the status of the first `count` kinds after the name `after` that have jobs or are paused, by name. */
+  kinds(after = '', count: number = kindsMax): readonly JobKindStatus[] {
     const kinds: string[] = [];
-    for (const kind of this.#kinds.from('')) if (kinds.push(kind) >= kindsMax) break;
+    for (const kind of this.#kinds.from(after)) if (kinds.push(kind) > count) break;
     const paused = this.#paused;
-    const first = [...new Set([...kinds, ...paused])].sort().slice(0, kindsMax);
-    return [...new Set([...first, ...wanted])].map((kind) => ({
+    const first = [...new Set([...kinds, ...paused])]
+      .filter((kind) => kind > after)
+      .sort()
+      .slice(0, count);
+    return first.map((kind) => ({
       ...this.#statusOf(kind),
       ...(paused.has(kind) && { isOverdue: false, isPaused: true }),
     }));

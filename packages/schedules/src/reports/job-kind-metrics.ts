@@ -1,7 +1,6 @@
 import type { ProbeReading } from '@paxakos/coordination';
 import type { Clock } from '@paxakos/core/contracts';
 import type { JobIndex } from '../jobs/job-index.ts';
-import type { JobView } from '../jobs/job-view.ts';
 import type { JobKindStatus } from '../jobs-api.ts';
 import type { RunEnd } from '../record/schedule-record.ts';
 
@@ -54,25 +53,28 @@ export class JobKindMetrics {
   }
 
   /** Resolves to the metrics of each kind of job, or to `undefined` while the node has no state. It needs no majority. */
-  read(): Promise<readonly Reading[] | undefined> {
-    return this.#index.read((view) => this.#readFrom(view), []);
+  async read(): Promise<readonly Reading[] | undefined> {
+    const active = await this.#index.allKinds();
+    return active && this.#index.read(({ now }) => this.#readFrom(active, now), []);
   }
 
-  #readFrom(view: JobView): readonly Reading[] {
-    const statuses = new Map(view.kinds(this.#series.keys()).map((status) => [status.kind, status]));
-    const active = [...statuses.values()].filter(
-      ({ waiting, running, failed, isPaused }) => waiting + running + failed > 0 || isPaused,
-    );
+  #readFrom(active: readonly JobKindStatus[], now: number): readonly Reading[] {
     for (const { kind } of active) if (this.#series.has(kind)) this.note(kind);
     if (this.#series.size >= kindsMax)
       for (const [kind, { activeAt }] of this.#series)
         if (this.#clock.now() >= activeAt + idleMs) this.#series.delete(kind);
     for (const { kind } of active) this.note(kind);
+    const own = active.filter(({ kind }) => this.#series.has(kind));
     const readings = Array.from(this.#series, ([kind, series]) =>
-      readingOf(kind, series, [statuses.get(kind) ?? []].flat(), view.now),
+      readingOf(
+        kind,
+        series,
+        own.filter((status) => status.kind === kind),
+        now,
+      ),
     );
     const others = active.filter(({ kind }) => !this.#series.has(kind));
-    return this.#others === undefined ? readings : [...readings, readingOf(otherKinds, this.#others, others, view.now)];
+    return this.#others === undefined ? readings : [...readings, readingOf(otherKinds, this.#others, others, now)];
   }
 
   #newSeries(): Series {
@@ -87,7 +89,7 @@ function readingOf(kind: string, { runs }: Series, statuses: readonly JobKindSta
   return {
     kind,
     jobs: Object.fromEntries(states.map((state) => [state, sumOf(state)])),
-    oldestDueMs: Math.max(0, ...ages),
+    oldestDueMs: ages.reduce((oldest, age) => Math.max(oldest, age), 0),
     isPaused: sumOf('isPaused') > 0,
     runs: { ...runs },
   };
