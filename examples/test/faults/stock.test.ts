@@ -1,6 +1,7 @@
 // Goal: the program in the guide to createNode works without changes, and so do the commands around it. Method: real processes, on free ports.
+import { until } from '@paxakos/testing';
 import test from 'ava';
-import { commandsOf, StockFolder, type StockNode } from '../stock-folder.ts';
+import { changedProgram, commandsOf, StockFolder, type StockNode } from '../stock-folder.ts';
 
 test('stock sample: runs on three nodes, survives a kill, and accepts a fourth voter', async (t) => {
   const folder = await StockFolder.create(t);
@@ -27,4 +28,29 @@ test('stock sample: runs on three nodes, survives a kill, and accepts a fourth v
   await b.kill();
   t.is(await c.putApples(3), 21, 'b is dead, so the other three of four members must vote, including the new one');
   t.deepEqual(await Promise.all([again.end(), c.end(), d.terminate()]), [0, 0, 0]);
+});
+
+test('stock sample: the backup of a node that is behind fails or is current, and restores the cluster', async (t) => {
+  const folder = await StockFolder.create(t);
+  const section = ['docs/guides/create-node.md', 'Back up and restore'] as const;
+  const backup = await commandsOf(...section);
+  const start = (id: string): Promise<StockNode> => folder.start(`node stock.ts ${id} ${7101 + 'abc'.indexOf(id)}`);
+  const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
+  await c.putApples(1);
+  await c.kill();
+  t.is(await a.putApples(50), 51);
+  await Promise.all([a.kill(), b.kill()]);
+
+  const behind = await start('c');
+  await t.throwsAsync(folder.run(backup, behind), { message: /PAXAKOS_NO_QUORUM/ });
+  t.notRegex(await folder.shell('ls'), /backup/);
+  const other = await start('a');
+  await until('the backup succeeds', () => folder.run(backup, behind).then(Boolean, () => false));
+  await Promise.all([behind.kill(), other.kill()]);
+
+  for (const id of 'abc') await folder.loseDisk(id);
+  const restoring = await changedProgram(t, ...section);
+  await folder.edit(() => restoring);
+  const [restored] = await Promise.all([start('a'), start('b'), start('c')]);
+  t.is(await restored.putApples(0), 51);
 });

@@ -162,8 +162,11 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    * Takes a snapshot of the current state. The snapshot also contains any committed entries not yet applied to the state. If `apply` has thrown for
    * an entry, the snapshot contains the state before that entry, which the node rebuilds from its storage.
    *
+   * The call asks no other node, so a node that is cut off returns an old state. For a backup that has every acknowledged write, read first.
+   *
    * @example
    * ```ts
+   * await node.read(() => {}, { consistency: 'linearizable' }); // rejects without a majority
    * await writeFile('cluster.backup', await node.takeSnapshot()); // from node:fs/promises
    * ```
    * @throws `SnapshotError` (`PAXAKOS_SNAPSHOT`) if the node has no state or has not joined a cluster yet, or if the state is
