@@ -1,15 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import {
-  connect,
-  type NatsConnection,
-  type NatsConnectionImpl,
-  type NodeConnectionOptions,
-} from '@nats-io/transport-node';
+import { connect, type NatsConnection, type NodeConnectionOptions } from '@nats-io/transport-node';
 import { TransportError } from '@paxakos/core/contracts';
 import { escapeText, plusRemedy, readHost, secretSpellings } from '@paxakos/settings';
 import { attempt, certificateProblemOf } from './attempt.ts';
 import type { BusConnection } from './bus-connection.ts';
-import { guardReconnections } from './guard-reconnections.ts';
+import { guardReconnections, isPatchable } from './guard-reconnections.ts';
 import { ignoreClockSteps } from './ignore-clock-steps.ts';
 import type { OpenLimit } from './open-limit.ts';
 import { reconnectIfSilent } from './reconnect-if-silent.ts';
@@ -43,14 +38,15 @@ export async function connectToServer(
   for (;;) {
     try {
       const connection = await connectToAny(client, limit.leftMs, signal);
-      guardReconnections(connection, client, signal, (cause, server) => {
+      if (!isPatchable(connection)) return connection;
+      guardReconnections(connection.protocol, client, signal, (cause, server) => {
         // Skip a refused login, which `ConnectionMonitor` reports from the status events of the connection.
         const reason = isRefusedLogin(cause)
           ? undefined
           : (finalReason(cause, client, server) ?? certificateReason(cause, server));
         if (reason !== undefined) onRefusal(reason);
       });
-      ignoreClockSteps(connection);
+      ignoreClockSteps(connection.protocol);
       void reconnectIfSilent(connection, client.maxPingOut ?? maxPingOutDefault);
       return connection;
     } catch (cause) {
@@ -81,13 +77,14 @@ async function connectToAny(
   for (const server of servers) {
     for (const login of loginsOf(client)) {
       try {
-        const options = { ...defaults, ...client, ...login, maxPingOut: Number.MAX_SAFE_INTEGER };
-        const connection = await attempt(client, [hostOf(server)], signal, (tls) =>
-          connect({ ...options, ...tls, ...(server !== undefined && { servers: server }), timeout: rest }),
-        );
-        const { protocol } = connection as NatsConnectionImpl;
-        protocol.options.timeout = timeout;
-        for (const other of given) if (other !== server) protocol.servers.addServer(other);
+        const open = (hosts: readonly string[], more: NodeConnectionOptions): Promise<NatsConnection> =>
+          attempt(client, hosts, signal, (tls) => connect({ ...defaults, ...client, ...login, ...tls, ...more }));
+        const own = { maxPingOut: Number.MAX_SAFE_INTEGER, ...(server !== undefined && { servers: server }) };
+        const connection = await open([hostOf(server)], { ...own, timeout: rest });
+        if (!isPatchable(connection))
+          return await connection.close().then(() => open([server, ...given].map(hostOf), { timeout }));
+        connection.protocol.options.timeout = timeout;
+        for (const other of given) if (other !== server) connection.protocol.servers.addServer(other);
         return connection;
       } catch (cause) {
         last = cause;
@@ -115,9 +112,8 @@ function hostOf(server = '127.0.0.1'): string {
   return readHost(hostAndPort)?.host ?? hostAndPort;
 }
 
-function isRefusedLogin(cause: unknown): boolean {
-  return /AuthorizationError|AuthenticationExpired/.test(describeCauses(cause));
-}
+const isRefusedLogin = (cause: unknown): boolean =>
+  /AuthorizationError|AuthenticationExpired/.test(describeCauses(cause));
 
 /** Returns true if the server has refused the login, or if the NATS client has rejected a malformed NKey. */
 function isBadLogin(cause: unknown): boolean {
@@ -129,7 +125,7 @@ function isBadLogin(cause: unknown): boolean {
  * socket that is still connecting, and on a dead connection it first waits until its last bytes are sent.
  */
 export function discardSocket(bus: BusConnection): void {
-  (bus as unknown as NatsConnectionImpl).protocol.transport.discard();
+  if (isPatchable(bus)) bus.protocol.transport.discard();
 }
 
 const tlsCodes = /\b(ERR_(TLS|SSL|OSSL)\w*|CERT_\w+|UNABLE_TO_\w+|SELF_SIGNED\w*|DEPTH_ZERO\w*)|does not support 'tls'/;

@@ -1,21 +1,26 @@
 import { isIP } from 'node:net';
-import type { NatsConnection, NatsConnectionImpl, NodeConnectionOptions } from '@nats-io/transport-node';
+import type { NatsConnectionImpl, NodeConnectionOptions } from '@nats-io/transport-node';
 import { serverNameOf } from '@paxakos/settings';
 import { attempt } from './attempt.ts';
 
 type Protocol = NatsConnectionImpl['protocol'];
+
+/** Returns true if the NATS client has the private parts that this transport patches. Otherwise, the client must reconnect in its own way. */
+export function isPatchable(connection: object): connection is NatsConnectionImpl {
+  const { dial, options, server, servers, transport } = Object(Reflect.get(connection, 'protocol'));
+  return [dial, options, server?.hostname, servers?.addServer, servers?.getServers, transport?.discard].every(Boolean);
+}
 
 /**
  * Patches the NATS client so that each reconnection works like the first connection: it reads the current certificate files, uses the right TLS
  * server name, and leaves no socket open if `signal` is aborted. Calls `onFailure` for each attempt that fails.
  */
 export function guardReconnections(
-  connection: NatsConnection,
+  protocol: Protocol,
   client: NodeConnectionOptions,
   signal: AbortSignal,
   onFailure: (cause: unknown, server: string) => void,
 ): void {
-  const { protocol } = connection as NatsConnectionImpl;
   const dial = protocol.dial.bind(protocol);
   let lastName = isIP(protocol.server.hostname) === 0 ? protocol.server.hostname : undefined;
   // The client calls `dial` for each attempt to reconnect. `target` has the IP address, and `protocol.server` has the host name that was resolved to

@@ -62,8 +62,8 @@ export class AttemptSettings {
     const abandoned = attempts.find(({ code }) => code === 'ETIMEDOUT')?.address;
     options.family = abandoned === undefined ? this.#given.family : abandoned.includes(':') ? 6 : 4;
     // A Valkey 9 server without HELLO answers NOAUTH instead of "unknown command", so ioredis does not fall back to RESP2 by itself.
-    const isHello = (error as { command?: { name?: string } }).command?.name === 'hello';
-    if (isHello && demandsLogin(error) && options.password && options.protocol !== 2) {
+    const { name = 'hello' } = (error as { command?: { name?: string } }).command ?? {};
+    if (name === 'hello' && demandsLogin(error) && options.password && options.protocol !== 2) {
       options.protocol = 2;
       return true;
     }

@@ -48,7 +48,7 @@ export async function isReplica(redis: Redis): Promise<boolean> {
  */
 async function helloOf(redis: Redis): Promise<Readonly<Record<string, string | undefined>>> {
   // Redis 6.0 requires the protocol version. Any version but the negotiated one would switch the protocol of the connection.
-  const reply: unknown = await redis.call('HELLO', redis.condition?.protocol ?? 2).catch((error: unknown) => {
+  const reply = await redis.call('HELLO', (redis.condition ?? redis.options).protocol ?? 2).catch((error: unknown) => {
     if (demandsLogin(error)) throw error;
     return [];
   });

@@ -122,10 +122,10 @@ export class Publisher {
     if (this.#isCorked) return;
     this.#isCorked = true;
     const { stream } = this.connection.redis;
-    stream.cork();
+    stream?.cork();
     process.nextTick(() => {
       this.#isCorked = false;
-      stream.uncork();
+      stream?.uncork();
     });
   }
 

@@ -157,7 +157,7 @@ export class RedisConnection {
     const { stream, condition } = redis;
     if (!condition?.auth || condition.protocol !== undefined) return this.#onReady();
     const onAnswer = (): void => {
-      if (stream === redis.stream && stream.writable) this.#onReady();
+      if (stream === redis.stream && stream?.writable !== false) this.#onReady();
     };
     // Use HELLO, because the permissions that the README recommends do not include PING.
     redis.call('HELLO', 2).then(onAnswer, onAnswer);
@@ -177,7 +177,7 @@ export class RedisConnection {
       () => {
         // After `reconnect`, the status stays `ready` until the socket is closed. `prepare` may then resolve without reaching the server, so
         // check `writable` too.
-        if (!isCurrent() || !stream.writable || this.downReason === undefined) return;
+        if (!isCurrent() || stream?.writable === false || this.downReason === undefined) return;
         this.downReason = undefined;
         this.#losses = 0;
         this.#callbacks.onChange();
@@ -255,22 +255,24 @@ export class RedisConnection {
   #onProbeTimer(): void {
     const { redis } = this;
     if (redis.status !== 'ready' && redis.status !== 'connect') return;
-    const { bytesRead } = redis.stream;
+    // ioredis does not document `stream`. Without it, only a complete answer to a probe ends the silence.
+    const bytesRead = redis.stream?.bytesRead ?? 0;
     this.#silentProbes = bytesRead === this.#heardBytes ? this.#silentProbes + 1 : 0;
     this.#heardBytes = bytesRead;
     if (this.#silentProbes > silentProbesMax + (this.#callbacks.graceSeconds?.() ?? 0)) {
       this.reconnect('it does not answer');
-    } else if (redis.status !== 'ready' || !redis.stream.writable) return;
-    else if (this.downReason === undefined) this.#probe();
+    } else if (redis.status !== 'ready' || redis.stream?.writable === false) return;
+    else if (this.downReason === undefined) void this.#probe();
     // Wait for the answer to the login. If that fails, a further command would get NOAUTH, which reads as if no password were set.
     else if (this.#wasReady) this.#prepare();
   }
 
-  #probe(): void {
-    this.#callbacks.probe(this.redis).catch((error: unknown) => {
+  async #probe(): Promise<void> {
+    await this.#callbacks.probe(this.redis).catch((error: unknown) => {
       this.followRedirect(error);
       this.#renewLogin(error);
     });
+    this.#silentProbes = 0;
   }
 }
 

@@ -15,6 +15,7 @@ export { execute } from './execute.ts';
 export { fakeBlocks } from './fake-blocks.ts';
 export { flushMicrotasks } from './flush-microtasks.ts';
 export { freshId } from './fresh-id.ts';
+export { hidePart } from './hide-part.ts';
 export { inTime, livenessMs, until, withoutSlowness, withoutWaits } from './liveness.ts';
 export { noteEvents } from './note-events.ts';
 export { assertSoon, type OpenTransport, openTransport, reach } from './open-transport.ts';

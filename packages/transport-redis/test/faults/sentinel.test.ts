@@ -184,3 +184,19 @@ test('failoverDetector: the nodes leave the old primary as soon as the sentinel 
   t.regex(a.troubles[0]?.reason ?? '', /the sentinels have a new primary/);
   await reach(t, a, b);
 });
+
+test.serial(
+  'open: if ioredis rewords its errors, a good sentinel is still found, and a refusal still fails',
+  async (t) => {
+    const emit = Reflect.get(Redis.prototype, 'emit');
+    Redis.prototype.emit = function (this: Redis, event: string, ...given: unknown[]) {
+      return emit.call(this, event, ...(/error/i.test(event) ? [new Error('other words')] : given));
+    };
+    t.teardown(() => void Object.assign(Redis.prototype, { emit }));
+    const primary = await serve(t);
+    const ports = await Promise.all(['one', 'two'].map((word) => sentinelOf(t, primary.port, `requirepass ${word}`)));
+    t.regex(await timeoutOf(t, clientOf(t, ports), /other words/), /other words/);
+    const client = clientOf(t, ports, { sentinelPassword: 'two' });
+    await reach(t, await openNode(t, 'a', { client }), await openNode(t, 'b', { client }));
+  },
+);
