@@ -86,16 +86,17 @@ async function loadIfInstalled(
   try {
     return await load(name);
   } catch (error) {
-    if (missingPackageOf(error) === name) return undefined;
+    if (missingPackageOf(error, name) === name) return undefined;
     throw error;
   }
 }
 
 const reasonOf = (error: unknown): string => String((error as Error | undefined)?.message ?? error);
 
-/** The code of such an error is the same for a package and for one of its dependencies, and no field has the name. */
-const missingPackageOf = (error: unknown): string =>
-  / find (?:package|module) '([^']+)/.exec(reasonOf(error))?.[1] ?? '';
+/** The code of such an error is the same for a package and for one of its dependencies, and no field has the name. If the text has none, assume `name`. */
+const missingPackageOf = (error: unknown, name: string): string =>
+  / find (?:package|module) '([^']+)/.exec(reasonOf(error))?.[1] ??
+  (Object(error).code === 'ERR_MODULE_NOT_FOUND' ? name : '');
 
 async function importPackage(name: string): Promise<object | undefined> {
   // On Bun, import only packages in the scope `@paxakos`. Bun downloads a missing package by itself, and anyone could publish a package under the
@@ -104,7 +105,7 @@ async function importPackage(name: string): Promise<object | undefined> {
   try {
     return (await import(name)) as object;
   } catch (cause) {
-    const missing = missingPackageOf(cause);
+    const missing = missingPackageOf(cause, name);
     if (missing === name) return undefined;
     const [needed] = /^@paxakos\/[\w-]+/.exec(missing) ?? [];
     const advice =

@@ -117,10 +117,9 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
 /** Matches the messages with which Node.js, Bun, Deno and Yarn report a missing package. */
 const missingPackage = /(?:(?:Cannot|Could not) find (?:package|module) '|tried to access )([^\s',]+)/;
 
-/** Returns `true` if the package itself is missing, and `false` if one of its dependencies is. */
-function isMissing(error: unknown, name: string): boolean {
-  return missingPackage.exec(reasonOf(error))?.[1] === name;
-}
+/** Returns `true` if the package itself is missing, and `false` if one of its dependencies is. If the text names neither, the code decides. */
+const isMissing = (error: unknown, name: string): boolean =>
+  (missingPackage.exec(reasonOf(error))?.[1] ?? (Object(error).code === 'ERR_MODULE_NOT_FOUND' && name)) === name;
 
 /**
  * The advice for an ES module bundle that fails with "Dynamic require". The clients of NATS and Redis are CommonJS modules, so they need a `require`
