@@ -5,7 +5,7 @@ import { copyFileSync, readdirSync, readFileSync, symlinkSync, writeFileSync } f
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { dataFolder, isVerifying, until } from '@paxakos/testing';
+import { ApplicationFolder, dataFolder, isVerifying, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { build } from 'esbuild';
 import { loadMember, startNode } from 'paxakos';
@@ -69,6 +69,15 @@ if (isVerifying)
   });
 
 test('bank sample: runs under tsx', (t) => runsTwice(t, project(t, 'module'), [tsx, 'app.mts']));
+
+test('bank sample: runs on the main thread, with a warning, if tsx has moved the files of its API', async (t) => {
+  const other = new ApplicationFolder(t, []);
+  const exports = { './cjs/api': './api.cjs', './esm/api': './api.cjs' };
+  const files = { 'api.cjs': 'exports.register = () => {};', 'loader.js': `import '${import.meta.resolve('tsx')}';` };
+  other.install('tsx', { exports }, files);
+  const run = started(t, project(t, 'module'), ['--import', join(other.path, 'node_modules/tsx/loader.js'), 'app.mts']);
+  for (const line of ['main thread', 'ada has 5 cents']) await run.prints(line);
+});
 
 if (isVerifying)
   test('bank sample: runs with --import tsx, as CommonJS', (t) =>

@@ -31,6 +31,13 @@ for (const name of moment.match(/signal-exit(-3)?/g) ?? []) {
   const loaded = createRequire(import.meta.url)(name);
   (loaded.onExit ?? loaded)(() => console.log(`${name} cleans up`));
 }
+if (moment.includes('that hides its count'))
+  Reflect.deleteProperty(Reflect.get(globalThis, Symbol.for('signal-exit emitter')), 'count');
+if (moment.includes('that cannot be wrapped')) {
+  Object.defineProperty(process, 'kill', { writable: false });
+  // The user presses Ctrl-C again.
+  process.once(signal, () => void setInterval(raise, 300));
+}
 if (moment.startsWith('with a listener of its own'))
   process.once(signal, () => void setTimeout(() => process.exit(7), 1_500));
 if (moment.startsWith('with a listener that raises the signal')) {
@@ -84,4 +91,4 @@ if (moment === 'before a bug')
     throw new Error('a bug');
   });
 if (moment === 'while it waits forever') await new Promise(() => {});
-await sleep(1e9);
+if (!moment.endsWith('no other work')) await sleep(1e9);

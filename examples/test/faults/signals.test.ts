@@ -63,6 +63,7 @@ for (const [moment, signal] of cases(
     ['with a listener that raises the signal again after 20 ms', 'SIGTERM'],
     ['with a listener that raises SIGTERM', 'SIGINT'],
     ['with a listener that never exits', 'SIGINT'],
+    ['with a listener that raises the signal through a kill that cannot be wrapped', 'SIGINT'],
   ],
   [
     ['with a listener that raises the signal again after 20 ms, once', 'SIGINT'],
@@ -94,6 +95,11 @@ for (const signal of cases(['SIGTERM'], ['SIGINT']))
 
 test('stopOnSignals: a program with its own listener ends the process itself, also beside signal-exit', async (t) => {
   t.like(await run(t, 'with a listener of its own, and signal-exit', 'SIGTERM'), { code: 7, error: '' });
+});
+
+test('stopOnSignals: if signal-exit hides its count, the node still stops, and the process ends with its work', async (t) => {
+  const end = await run(t, 'with a signal-exit that hides its count, and no other work', 'SIGTERM');
+  t.deepEqual(end, { code: 0, stdout: 'runs\nstops\nsignal-exit cleans up\n', error: '' });
 });
 
 for (const [title, way, end] of [

@@ -133,3 +133,31 @@ test.serial('fake timers: an advance ends although the majority is gone, and no 
   await clock.tickAsync(3 * hourMs);
   t.is(runs, 1);
 });
+
+test.serial(
+  'fake timers: if they hide their clock, a node moves only with them, and has the same results',
+  async (t) => {
+    const realImmediate = setImmediate;
+    const clock = fakeTimers(t);
+    for (const fake of [setTimeout, clearInterval]) Reflect.deleteProperty(fake, 'clock');
+    async function work(): Promise<unknown> {
+      await using node = await startNode({
+        ...options,
+        id: 'a',
+        members: ['a'],
+        transport: 'memory:hidden',
+        schedules: true,
+      });
+      await node.maps.config.set('brief', 1, { ttlMs: 1_000 });
+      await node.locks.using('report', () => node.maps.config.set('limit', 10));
+      const at = new Date(Date.now() + 5_000);
+      await node.schedules.plan('mail', 'a', { at });
+      const ranAt = await new Promise<Date>((resolve) => void node.schedules.handle('mail', () => resolve(new Date())));
+      return [ranAt >= at, await node.maps.config.get('brief'), (await node.maps.config.get('limit'))?.value];
+    }
+    const result = work();
+    while (await Promise.race([result.then(() => false), new Promise((resolve) => realImmediate(resolve, true))]))
+      await clock.tickAsync(10);
+    t.deepEqual(await result, [true, undefined, 10]);
+  },
+);

@@ -341,3 +341,34 @@ test.serial(
     t.is(await readValue(reader, 'k', stale), 3);
   },
 );
+
+/** Replaces the undocumented descriptor of each Unix socket in a process, or with `'real'` restores it. */
+function setDescriptors(_: unknown, { fd }: { readonly fd?: unknown }): void {
+  const socket = process
+    .getBuiltinModule('node:net')
+    .connect('no-such.sock')
+    .on('error', () => {});
+  const pipe = Object.getPrototypeOf(Reflect.get(socket, '_handle'));
+  socket.destroy();
+  if (fd === 'real') Reflect.deleteProperty(pipe, 'fd');
+  else Object.defineProperty(pipe, 'fd', { configurable: true, value: fd });
+}
+
+for (const side of ['replica', 'host'])
+  for (const fd of [undefined, 'a text'])
+    test.serial(
+      `H125 read cache: if the descriptor of a socket is ${fd} in the ${side}, each read asks the member`,
+      async (t) => {
+        const { host, reader } = await startBoth(t);
+        const set = (to: unknown): unknown =>
+          side === 'host' ? host.run(setDescriptors, { fd: to }) : setDescriptors(null, { fd: to });
+        await cache(reader, ['k']);
+        set(fd);
+        t.teardown(() => void set('real'));
+        for (const value of [1, 2, 3]) {
+          host.set('k', value);
+          t.is(await readValue(reader, 'k'), value);
+          t.false(await isHit(() => readValue(reader, 'k')));
+        }
+      },
+    );
