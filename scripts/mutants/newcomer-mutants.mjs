@@ -41,7 +41,7 @@ export const newcomerMutants = [
     [
       [
         'P10 a removal leaves the majority to an early voter',
-        'able.length >= majorityOf(',
+        'staying.filter(isAble).length >= majorityOf(',
         'staying.length >= majorityOf(',
       ],
       [
@@ -75,7 +75,7 @@ export const newcomerMutants = [
   ),
   ...mutantsOf(
     `${core}/protocol/terms/catch-up-passes.ts`,
-    [['P10 a new member votes after its first pass', 'ms <= retransmitMs * 1.5', 'ms > -retransmitMs']],
+    [['P10 a new member votes after its first pass', 'ms <= retransmitMs * this.#shortFactor', 'ms > -retransmitMs']],
     joins,
   ),
   ...mutantsOf(

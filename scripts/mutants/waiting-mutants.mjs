@@ -6,10 +6,10 @@ const local = ['client', 'local-member'];
 
 export const waitingMutants = [
   ...mutantsOf(
-    'packages/core/src/node/decoration-host.ts',
+    'packages/core/src/node/node-core.ts',
     [
-      ['P14 a removed learner waits to be added', 'this.#core.wasListed ||', ''],
-      ['P14 a removed voter waits to be added after its restart', 'this.promised !== undefined ||', ''],
+      ['P14 a removed learner waits to be added', 'this.#wasListed || ', ''],
+      ['P14 a removed voter waits to be added after its restart', 'acceptor.promised !== undefined ||', ''],
     ],
     addition,
   ),

@@ -35,7 +35,7 @@ export interface Members {
   /** The members of the cluster according to the log, up to the last applied round. */
   readonly all: readonly Member[];
   /**
-   * Adds a member. It raises the majority only once it has started and caught up. A member that never starts
+   * Adds a member. The majority grows only once the node has started and caught up. A member that never starts
    * therefore does not lower availability. If the node is already a member, the call has no effect.
    */
   add(member: Member | NodeId, options?: ForcibleChangeOptions): Promise<void>;

@@ -153,12 +153,7 @@ export class CoreDecorationHost implements DecorationHost {
   }
 
   get isRemoved(): boolean {
-    const { founding, isMember, self } = this.#core.replica.view;
-    if (isMember !== false) return false;
-    // After a restart, a stored promise proves that the node has been a voter.
-    return (
-      this.#core.wasListed || this.promised !== undefined || founding?.members.some(({ id }) => id === self.id) === true
-    );
+    return this.#core.isRemoved;
   }
 
   get isEarly(): boolean {

@@ -97,7 +97,7 @@ export class NodeCore {
   #isFounded = false;
   #isCutOff = false;
   /** True if the log has listed this node at any time since its start. */
-  wasListed = false;
+  #wasListed = false;
   #stopping: Promise<Snapshot | undefined> | undefined;
   #stopped: Promise<Snapshot | undefined> | undefined;
   #isHung = false;
@@ -270,6 +270,15 @@ export class NodeCore {
     return this.#status;
   }
 
+  /** True if this node has been a member, and is none now. After a restart, a stored promise proves that it has been a voter. */
+  get isRemoved(): boolean {
+    const { acceptor, founding, isMember, self } = this.replica.view;
+    if (isMember !== false || this.newcomers.isJoining) return false;
+    return (
+      this.#wasListed || acceptor.promised !== undefined || founding?.members.some(({ id }) => id === self.id) === true
+    );
+  }
+
   appendNoop(options?: AppendOptions): Promise<Commit<void>> {
     return this.appends.appendSystemEntry(this.appends.local, noopEntry, options) as Promise<Commit<void>>;
   }
@@ -337,7 +346,7 @@ export class NodeCore {
   /** Called after each batch of inputs. */
   #onIdle(): void {
     this.#refreshStatus();
-    this.wasListed ||= this.replica.view.isMember === true;
+    this.#wasListed ||= this.replica.view.isMember === true;
     this.likelyLeader.refresh(this.#status);
     this.members.refresh();
     this.formats.refresh();

@@ -75,6 +75,44 @@ for (const condition of ['stranded', 'dead'])
     t.is(votersOf(cluster), 'ab');
   });
 
+test('members: a restarted caller, which has missed the early request, refuses the removal too', async (t) => {
+  const cluster = await trimmed('ab');
+  await join(cluster, 'n');
+  cluster.kill('n');
+  const a = await cluster.restart('a', small);
+  t.like(await cluster.clock.failure(a.members.remove('b')), { refusal: 'noMajority' });
+  t.is(await cluster.append('a', add()), 101);
+});
+
+test('members: neither concurrent removals nor a voter that has just died leave the majority to an early voter', async (t) => {
+  for (const leaving of ['bcd', 'd']) {
+    const cluster = await trimmed('abcd');
+    await join(cluster, 'n');
+    cluster.kill('n');
+    await cluster.append('a', add());
+    await cluster.clock.pass(100);
+    if (leaving === 'd') cluster.kill('c');
+    const calls = leaving.split('').map((id) =>
+      cluster
+        .node('a')
+        .members.remove(id)
+        .catch((error) => error.refusal),
+    );
+    t.deepEqual((await cluster.clock.run(Promise.all(calls))).filter(Boolean), ['noMajority']);
+    t.is(await cluster.append('a', add()), 102);
+  }
+});
+
+test('members: a forced replacement takes the vote of a dead early voter back', async (t) => {
+  const cluster = await trimmed('ab');
+  await join(cluster, 'n');
+  cluster.kill('n');
+  const { members } = cluster.node('a');
+  await cluster.clock.run(members.replace('b', 'm', { force: true }));
+  t.deepEqual([members.all.map(({ id }) => id).join(''), votersOf(cluster)], ['amn', 'ab']);
+  t.is(await cluster.append('a', add()), 101);
+});
+
 test('members: a removal does not wait for an early voter that the majority does not need', async (t) => {
   const cluster = await trimmed('abcd');
   await join(cluster, 'n');

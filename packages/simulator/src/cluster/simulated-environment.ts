@@ -35,7 +35,6 @@ export interface EnvironmentParts {
     | 'application'
     | 'reads'
     | 'consistencies'
-    | 'operatorInstallsSnapshots'
     | 'unchecked'
     | 'operatorInstallsSnapshots'
     | 'requireUnpromptedLeader'

@@ -30,5 +30,9 @@ export function absentVoters(
 
 const listOf = (ids: readonly NodeId[]): string => escapeText(ids.join(', '));
 
+/** The last resort. A forced vote loses the writes that only the lost disk and the absent members have. */
+export const forceRemedy =
+  'use forceActive() or paxakos force-active, which can lose the last writes if there are more than two voters';
+
 const remedyFor = (ids: readonly NodeId[]): string =>
-  `start ${listOf(ids)}; if a disk is gone, start its node on an empty one, with all members in its members option, and use forceActive() or paxakos force-active there`;
+  `start ${listOf(ids)}; or repair the network. Only if no majority of the disks is left, start a node whose disk is gone on an empty one, with all members in its members option, and there ${forceRemedy}`;

@@ -50,6 +50,8 @@ export class ClusterMembers implements Members {
   /** For each round in which a change of the members was applied during a call: the reason why it was refused, or `undefined` if it succeeded. */
   readonly #results = new Map<RoundNum, ChangeRefusal | undefined>();
   readonly #waiters = new Map<{ isMet(): boolean }, { resolve(): void; reject(error: unknown): void }>();
+  /** The removals and replacements of this node that are under way. */
+  readonly #removals = new Set<{ readonly node: NodeId }>();
   #calls = 0;
   #refusal: AppendError | undefined;
 
@@ -176,10 +178,9 @@ export class ClusterMembers implements Members {
     const unjoined = (): readonly NodeId[] => this.#ids.filter((id) => window.incarnationOf(id) === undefined);
     const joining = (): readonly NodeId[] => unjoined().filter(this.#canJoin);
     for (;;) {
-      if (this.#neededAfter(change()).length > 0) await this.#waitForEarlyVoters(change(), options);
       const before = unjoined().length;
       try {
-        return await this.#change(change(), options);
+        return await this.#changeWithMajority(change, options);
       } catch (error) {
         if (!(error instanceof MemberChangeError && error.refusal === 'noMajority')) throw error;
         await this.#probeUntil(joining, () => unjoined().length < before || joining().length === 0, options.signal);
@@ -188,24 +189,39 @@ export class ClusterMembers implements Members {
     }
   }
 
-  /** Returns the members that the log counts as voters although they cannot vote yet, if the majority would depend on them after a change. */
-  #neededAfter(change: MemberChange): readonly NodeId[] {
-    const isRemoval = change.type === 'remove' || change.type === 'replace';
-    return isRemoval && this.#parts.view.isMember ? this.#newcomers.neededWithout(change.node) : [];
-  }
-
-  /** Waits until a change no longer stops the log. Unless it is forced, refuses it if none of the needed members can catch up. */
-  async #waitForEarlyVoters(change: MemberChange, { force, signal }: ForcibleChangeOptions): Promise<void> {
-    const needed = (): readonly NodeId[] => this.#neededAfter(change);
+  /**
+   * Makes a change once it cannot leave the majority to an early voter. The log does not refuse that, because it counts such a voter like any
+   * other. If the needed voters cannot catch up, the change is refused. A forced one takes their votes back instead.
+   */
+  async #changeWithMajority(changeOf: () => MemberChange, options: ForcibleChangeOptions): Promise<void> {
+    const { clock, view } = this.#parts;
+    const change = changeOf();
+    if (change.type !== 'remove' && change.type !== 'replace') return await this.#change(change, options);
+    const [beganAt, hasWaited] = [clock.now(), this.#attemptTimer()];
+    const needed = (): readonly NodeId[] => {
+      if (!view.isMember) return this.#newcomers.isJoining ? [view.self.id] : [];
+      return this.#newcomers.neededWithout(
+        [change, ...this.#removals].map(({ node }) => node),
+        clock.now() - beganAt,
+      );
+    };
     // Followers seldom hear from each other, so the members first get time to answer.
-    const hasWaited = this.#attemptTimer();
-    const isHopeless = (): boolean => !force && hasWaited() && !needed().some(this.#canJoin);
-    await this.#probeUntil(
-      () => this.#ids,
-      () => needed().length === 0 || isHopeless(),
-      signal,
-    );
-    if (needed().length > 0 && 'node' in change) throw new MemberChangeError(change.node, 'noMajority');
+    const isOver = (): boolean => needed().length === 0 || (hasWaited() && !needed().some(this.#canJoin));
+    while (!isOver()) await this.#probeUntil(() => this.#ids, isOver, options.signal);
+    // In an outage, silence says nothing about single members, and the append reports the right error.
+    const lost = this.#newcomers.hearsMajority ? this.all.filter(({ id }) => needed().includes(id)) : [];
+    // A node that removes itself could not add the lost members again.
+    if (lost.length > 0 && (!change.force || change.node === view.self.id))
+      throw new MemberChangeError(change.node, 'noMajority');
+    this.#removals.add(change);
+    try {
+      // A member that is removed and added again is a new one, without a vote.
+      for (const { id } of lost) await this.#change({ type: 'remove', ...this.#named(id, options) }, options);
+      await this.#change(changeOf(), options);
+    } finally {
+      this.#removals.delete(change);
+      for (const member of lost) await this.#change({ type: 'add', member }, options);
+    }
   }
 
   /** Returns a function that tells whether the time of one attempt has passed since this call. */
@@ -228,7 +244,7 @@ export class ClusterMembers implements Members {
       // last commits before that. An early vote is part of the change, but the wait for it is limited, because an older release neither asks
       // for one nor grants one.
       const hasWaited = this.#attemptTimer();
-      const isVoteDue = (): boolean => !hasWaited() && this.#ids.some((id) => this.#newcomers.isDue(id));
+      const isVoteDue = (): boolean => !hasWaited() && 'member' in change && this.#newcomers.isDue(change.member.id);
       await this.#probeUntil(
         () => this.all.map(({ id }) => id),
         () => this.#governs && !isVoteDue(),
@@ -256,7 +272,8 @@ export class ClusterMembers implements Members {
     const { clock, view } = this.#parts;
     const startedAt = clock.now();
     const isMember = (id: NodeId): boolean => this.all.some((member) => member.id === id);
-    const passes = new CatchUpPasses();
+    // A pass seems longer here than on the learner, because its end shows only in the answer to the next probe.
+    const passes = new CatchUpPasses(4);
     const hasCaughtUp = (): boolean => {
       // Stops waiting if either node is no longer a member. For a removed learner, the caller gets the error when it tries the promotion.
       if (node === view.self.id || !isMember(node) || !isMember(view.self.id)) return true;

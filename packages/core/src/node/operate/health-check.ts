@@ -19,7 +19,7 @@ import type { Applier } from '../apply/applier.ts';
 import type { Driver } from '../base/driver.ts';
 import type { StopHooks } from '../base/stop-hooks.ts';
 import { earlyFailureOf } from '../early/early-api.ts';
-import { absentVoters } from './absent-voters.ts';
+import { absentVoters, forceRemedy } from './absent-voters.ts';
 import type { Contacts } from './contacts.ts';
 import { loopProblem, problem, remedies, removedProblem, seconds, tolerated } from './health-problem.ts';
 import type { MissingDecorations } from './missing-decorations.ts';
@@ -30,6 +30,7 @@ import { adviceOnWrites, type SlownessParts, slownessOf, type WriteDelay, writeD
 export interface HealthCheckParts extends SlownessParts {
   readonly status: Status;
   readonly failure: unknown;
+  readonly isRemoved: boolean;
   readonly appends: Appends;
   readonly applier: Applier;
   readonly contacts: Contacts;
@@ -235,7 +236,7 @@ export class HealthCheck {
       applier.fault && problem('handlerThrew', applier.fault.message),
       stall,
       quorum,
-      this.#votingProblem(),
+      this.#votingProblem(hasQuorum),
       this.#storageProblem(),
       ...(driver.halted ? [] : [...this.#core.missing.lastingProblems, newcomers.problem, ...slownessOf(this.#core)]),
     ];
@@ -325,7 +326,8 @@ export class HealthCheck {
     if (removal !== undefined) return removedProblem('notMember', `this node ${removal}`);
     const stranded = this.#core.missing.ownProblem;
     if (stranded !== undefined) return stranded;
-    if (isMember === false && !this.#isJoining) return problem('notMember', 'this node is not a member of the cluster');
+    if (isMember === false && !this.#core.newcomers.isJoining)
+      return problem('notMember', 'this node is not a member of the cluster');
     if (!writes.isSlow) return undefined;
     // Determines the cause of the slow writes again. At first, it may have been a blocked event loop, but by now the disk itself may hang.
     const { from, to } = pace.latestWrite;
@@ -337,20 +339,12 @@ export class HealthCheck {
     return { ...problem('slowStorage', message), remedy: remedies[this.writeDelay] };
   }
 
-  /** True if this node has been added, but has not reached the entry that added it. */
-  get #isJoining(): boolean {
-    return this.#core.replica.view.isMember === false && this.#core.contacts.isListedAhead;
-  }
-
-  /** A phrase that says that this node was removed; `undefined` if it is a member or never was one. A stored promise proves that it was a member. */
+  /** A phrase that says that this node was removed; `undefined` if it is a member or never was one. */
   get #removal(): string | undefined {
-    const { acceptor, founding, isMember, self } = this.#core.replica.view;
+    const { isMember } = this.#core.replica.view;
     const { unlistedBy } = this.#core.contacts;
     if (isMember === true) return unlistedBy && `was removed from the cluster, according to the log of ${unlistedBy}`;
-    const wasMember = acceptor.promised !== undefined || founding?.members.some(({ id }) => id === self.id);
-    return isMember === false && wasMember && !this.#isJoining
-      ? 'was removed, and is not a member of the cluster'
-      : undefined;
+    return this.#core.isRemoved ? 'was removed, and is not a member of the cluster' : undefined;
   }
 
   /** Determines and records why the writes are slow, and returns the remedy. The cause is recorded now, because later writes no longer show it. */
@@ -359,20 +353,24 @@ export class HealthCheck {
     return remedies[this.writeDelay];
   }
 
-  #votingProblem(): HealthProblem | undefined {
+  #votingProblem(hasQuorum: boolean): HealthProblem | undefined {
     const { isMember, isConfirmed, isDisplaced, participation, self, window } = this.#core.replica.view;
     const isLearner = window.members.some(({ id, votes }) => id === self.id && votes === false);
-    if (this.#core.driver.halted || (isMember !== true && !this.#isJoining) || isDisplaced || isLearner)
+    if (this.#core.driver.halted || (isMember !== true && !this.#core.newcomers.isJoining) || isDisplaced || isLearner)
       return undefined;
     if (this.#removal !== undefined) return undefined;
     const because = (cause: string): HealthProblem =>
       problem('notVoting', `this node does not vote yet, because ${cause}`);
     if (participation.type !== 'active') {
-      if (this.#isJoining || window.incarnationOf(self.id) === undefined)
+      if (this.#core.newcomers.isJoining || window.incarnationOf(self.id) === undefined)
         return because('it is new, and is catching up');
       const found = because('it is new or has lost its disk');
       const { incarnations } = this.#epoch;
-      if (incarnations.size !== 2 || !incarnations.has(self.id)) return found;
+      if (!incarnations.has(self.id)) return found;
+      if (incarnations.size !== 2)
+        return hasQuorum
+          ? found
+          : { ...found, remedy: `start the missing members. Only if no majority of the disks is left, ${forceRemedy}` };
       // A voter that has lost its disk votes again only after its `rejoin` entry is committed. With two voters, the other one
       // cannot commit that alone.
       const remedy =
@@ -421,12 +419,10 @@ export class HealthCheck {
       return spare < 0 ? removedProblem('noMajority', message) : undefined;
     }
     // A node that is joining knows only the voters of an early round, which may have left long ago.
-    if (spare < 0 && this.#isJoining)
-      return {
-        ...problem('notVoting', 'this node does not know the current voters, because it is catching up'),
-        code: 'noMajority',
-      };
-    if (this.#isJoining) return undefined;
+    if (newcomers.isJoining) {
+      const message = `no answer from ${silent.join(', ')}, which this node takes for voters until it has caught up`;
+      return spare < 0 ? problem('noMajority', [message, ...this.#obstacles(silent)].join('; ')) : undefined;
+    }
     if (spare < 0 && replica.view.isMember === false && this.#obstacles(silent).length === 0) {
       const message = `no majority of ${voters.map(([id]) => id).join(', ')} answers this node, which is not a member`;
       return { ...problem('notMember', message), code: 'noMajority' };

@@ -1,6 +1,6 @@
 import type { HealthProblem, IncarnationId, LifeId, Message, NodeId, Sender } from '../../contracts/index.ts';
 import { dropOldest } from '../../protocol/collections/fifo.ts';
-import { majorityOf, type ReplicaView } from '../../protocol/index.ts';
+import { hasAnswers, majorityOf, type ReplicaView } from '../../protocol/index.ts';
 import { isEarlyRequest } from '../../protocol/terms/early-request.ts';
 import type { Contacts } from './contacts.ts';
 import { problem } from './health-problem.ts';
@@ -47,12 +47,15 @@ export class Newcomers {
     return isJoining ? { ...sender, cluster: this.#view.clusterId } : sender;
   }
 
-  /** Returns true if a member has an early vote or is about to get one, but has not reached its `rejoin` entry, without which it cannot vote. */
+  /** Returns true if a member is known to have an early vote, but has not reached its `rejoin` entry, without which it cannot vote. */
   isEarlyVoter(id: NodeId): boolean {
-    const { peers, self, window } = this.#view;
+    const { peers, window } = this.#view;
     const [asked, fact] = [this.#early.get(id), window.factOf(id)];
-    if (fact?.incarnation === undefined) return (asked !== undefined || id === self.id) && this.isDue(id);
-    return asked?.incarnation === fact.incarnation && (peers.get(id)?.committed ?? 0) < fact.since;
+    return (
+      fact?.incarnation !== undefined &&
+      asked?.incarnation === fact.incarnation &&
+      (peers.get(id)?.committed ?? 0) < fact.since
+    );
   }
 
   /** Returns true if a new member runs, and may get an early vote. */
@@ -69,16 +72,34 @@ export class Newcomers {
     return this.#view.window.members.flatMap(({ id, votes }) => (votes === false ? [] : id));
   }
 
-  /** Returns the early voters on which the majority would depend after a voter has left. */
-  neededWithout(leaving: NodeId): readonly NodeId[] {
-    const isCounted = (id: NodeId): boolean =>
-      this.#view.window.incarnationOf(id) !== undefined || this.isEarlyVoter(id);
-    const counted = this.#voters.filter(isCounted);
-    if (!counted.includes(leaving)) return [];
-    const staying = counted.filter((id) => id !== leaving);
-    const early = staying.filter((id) => this.isEarlyVoter(id));
-    const able = staying.filter((id) => !early.includes(id) && this.#contacts.isRunning(id));
-    return able.length >= majorityOf(staying.length) ? [] : early;
+  /**
+   * Returns the voters that may not have caught up, if the majority would depend on them once the `leaving` ones have left. This node may have
+   * missed an early request, so any voter is in doubt that has not reported the round of its vote. Another voter counts if it has sent a message
+   * within `silentMsMax`.
+   */
+  neededWithout(leaving: readonly NodeId[], silentMsMax: number): readonly NodeId[] {
+    const { founding, peers, self, window } = this.#view;
+    const counted = this.#voters.filter((id) => window.incarnationOf(id) !== undefined || this.isDue(id));
+    const staying = counted.filter((id) => !leaving.includes(id));
+    if (staying.length === counted.length) return [];
+    const doubted = staying.filter((id) => {
+      const { incarnation, since = 0 } = window.factOf(id) ?? {};
+      const reached = id === self.id ? since : Math.max(peers.get(id)?.committed ?? 0, founding?.snapshot?.round ?? 0);
+      return incarnation === undefined || reached < since;
+    });
+    const isAble = (id: NodeId): boolean =>
+      !doubted.includes(id) && (id === self.id || this.#contacts.silentMsOf([id]) < silentMsMax);
+    return staying.filter(isAble).length >= majorityOf(staying.length) ? [] : doubted;
+  }
+
+  /** True if this node has been added, but has not reached the entry that added it. */
+  get isJoining(): boolean {
+    return this.#view.isMember === false && this.#contacts.isListedAhead;
+  }
+
+  /** True if a majority of the present voters runs. */
+  get hearsMajority(): boolean {
+    return hasAnswers(this.#view.window.latest?.members ?? [], (id) => this.#contacts.isRunning(id));
   }
 
   /** Says which of these members cannot vote yet, and why. Returns `undefined` if all can. */

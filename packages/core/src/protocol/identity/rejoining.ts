@@ -33,6 +33,8 @@ const requestsMinToReplace = 10;
  * node, which would then never become a voter.
  */
 const grantsPerDeposal = 5;
+/** An early vote is urgent, and its request does not reach a leader that the new member does not know, or that runs an older release. */
+const earlyGrantsPerDeposal = 2;
 
 /** A node that wants to rejoin stops with an error if another process with its id keeps answering the members for this many milliseconds. */
 const occupiedMs = 30_000;
@@ -216,14 +218,15 @@ export class Rejoining {
     const request = this.#requestOf(node, incarnation, earlySince(fact));
     // `attempt` also counts the requests that no leader could grant, so give the leader time from the first one that it could.
     const isDue = now >= Math.max(request.grantedUntil, request.firstAt + settings.tuning.retransmitMs * requestsMin);
-    if (isDue && this.#isAppender(node, attempt - requestsMin)) this.#append(request, settings.entries.noop);
+    if (isDue && this.#isAppender(node, attempt - requestsMin))
+      this.#append(request, settings.entries.noop, earlyGrantsPerDeposal);
   }
 
-  #append(request: Request, entry: Entry): void {
+  #append(request: Request, entry: Entry, perDeposal = grantsPerDeposal): void {
     const { now, settings } = this.#shared;
     request.grantedUntil = now + settings.tuning.attemptMs * 2;
     request.grants += 1;
-    this.#granter.append(entry, request.grants % grantsPerDeposal !== 0);
+    this.#granter.append(entry, request.grants % perDeposal !== 0);
   }
 
   /** Returns true if this node must append the `rejoin` entry for this request. Without a leader, the voters do so in round robin. */

@@ -19,6 +19,12 @@ export class CatchUpPasses {
   #reached: RoundNum = 0;
   #reachedAt = 0;
   #isOver = false;
+  readonly #shortFactor: number;
+
+  /** A pass is short if it takes at most `shortFactor` times `retransmitMs`. */
+  constructor(shortFactor = 1.5) {
+    this.#shortFactor = shortFactor;
+  }
 
   /** Notes that the node has the log up to `reached`, and that the log ends at `end`. Once the result is true, it stays true. */
   isOver(reached: RoundNum, end: RoundNum, now: number, { attemptMs, retransmitMs }: Tuning): boolean {
@@ -31,7 +37,7 @@ export class CatchUpPasses {
     this.#pass ??= { to: end, beganAt: now };
     if (reached >= this.#pass.to) {
       const ms = now - this.#pass.beganAt;
-      this.#isOver = ms <= retransmitMs * 1.5;
+      this.#isOver = ms <= retransmitMs * this.#shortFactor;
       // Short passes vary by chance, so several of them may go by without a gain.
       if (this.#best === undefined || ms <= this.#best.ms * gainFactor)
         this.#best = { ms, givesUpAt: now + Math.max(ms, attemptMs * 2) };
