@@ -11,6 +11,7 @@ packages:
 pmOnFail: ignore
 # Their binaries are inside their packages: no dependency runs a build script.
 allowBuilds:
+  cbor-extract: false
   esbuild: false
   msgpackr-extract: false
   protobufjs: false
