@@ -67,14 +67,25 @@ export const transactionMutants = [
     'packages/core/src/plugin-kit/zod-promises.ts',
     [
       ['H118 a run changes the schema of the application', 'new original.constr(def)', 'part'],
+      ['H118 a rejection of a Zod check stays unhandled', '{ check, onattach', '{ onattach'],
       [
-        'H118 a rejection of a Zod check stays unhandled',
-        'internals.check = rejecting(check)',
-        'internals.check = check',
+        'H118 the key of a partial record loses its mark',
+        'Object.create(original, {',
+        "Object.create(runnable()['_zod'], {",
       ],
-      ['H118 the copy of a Zod schema counts as recursive', '  zodPartsOf(copy, false);\n', ''],
+      [
+        'H118 a Zod part without a refinement is copied',
+        '!isWhole || isFrozen',
+        "'_zod' in schema || !isWhole || isFrozen",
+      ],
+      [
+        'H118 a union accepts a value after an error',
+        'lastThrow === earlierThrow ?',
+        'lastThrow === earlierThrow || result ?',
+      ],
+      ['H118 a throwing property leaves a rejection unhandled', 'validation ??= context', 'validation = context'],
     ],
-    ['coordination', 'unchanged-schemas', 'rejecting-checks'],
+    ['coordination', 'unchanged-schemas', 'rejecting-checks', 'zod-internals'],
   ),
   ...simulated('state/table/call-chain', [
     'H110 a follower ignores the conflict of the earlier call',

@@ -7,6 +7,7 @@ import { z as oldest3 } from 'zod-3.24';
 import { z as oldest4 } from 'zod-4.0';
 import type { ClusterMap, ClusterMaps, ValueSchema } from '../src/index.ts';
 import { ClientCluster, clientMaps } from './client-cluster.ts';
+import { zodVersions } from './zod-versions.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: each test has its own values
 type Maps = ClusterMaps<{ config: any }>;
@@ -607,3 +608,14 @@ for (const [library, zod] of Object.entries({ ...zods, 'Zod 3.24': oldest3 as ne
     await store({ a: 'x', b: 1, c: 1 });
     for (const _ of [1, 2]) t.deepEqual(await read(), { a: 'x', b: 1, c: 1 });
   });
+
+for (const [version, zod] of zodVersions.filter(([, { partialRecord }]) => partialRecord !== undefined))
+  for (const who of ['member', 'client'])
+    test(`H118: on a ${who}, a refined partial record of ${version} is stored and read without further keys`, async (t) => {
+      const flags = zod.partialRecord(zod.enum(['mail', 'sms']), zod._default(zod.boolean(), false));
+      for (const passes of [() => true, async () => true]) {
+        const { clock, maps, stored, read } = await setUp(who, flags.check(zod.refine(passes)));
+        await clock.run(maps.config.set('k', { mail: true }));
+        t.deepEqual([await stored(), await read()], [{ mail: true }, { mail: true }]);
+      }
+    });

@@ -100,6 +100,10 @@ const libraries = {
     'a compiled schema': [z.compile(z.object({ a: z.string().refine(() => down()) })), { a: 'x' }],
     'a function as a check': [z.string().check(down as never, down as never), 'x'],
     'a check of a property': [z.string().check(z.property('length', z.number().refine(down).refine(down))), 'x'],
+    'a property before one that throws': [
+      z.any().check(z.properties({ a: z.any().refine(down), b: z.any().refine(fails) })),
+      {},
+    ],
     'a getter that contains its own object': [byGetter, { a: 'x', next: { a: 'x' } }],
     'a check before a condition that throws': [z.string().refine(down).refine(slow, { when: fails }), 'x'],
   },
@@ -116,3 +120,13 @@ for (const [library, shapes] of Object.entries(libraries))
         await t.throwsAsync(async () => validateWith(schema, value), { message: 'the service is down' });
       await nextTurn();
     });
+
+test('H118: an error in a variant of a union reaches the caller, although a later variant accepts the value', async (t) => {
+  const schema = z.union([z.string().refine(slow), z.string().refine(fails), z.string()]);
+  await t.throwsAsync(schema.safeParseAsync('x'), { message: /is down/ });
+  await t.throwsAsync(async () => validateWith(schema, 'x'), { message: /is down/ });
+});
+
+test('H118: an asynchronous preprocess of Zod 3 is awaited', async (t) => {
+  t.deepEqual(await validateWith(z3.preprocess(slow, z3.boolean()), 'x'), { value: true });
+});

@@ -70,12 +70,14 @@ export function runSchema(
   if (isAsync) return parseAsync();
   const promises = zodPromiseCount();
   try {
-    return attempt(zod, value, parseAsync);
+    const result = attempt(zod, value, parseAsync);
+    // `safeParse` may take a promise for a value, as in a `preprocess` of Zod 3. Only `run` awaits promises.
+    if ('then' in result || zodPromiseCount() === promises || zodRunOf(original)) return result;
   } catch (error) {
     if (zodPromiseCount() === promises && Object(error).constructor?.name !== '$ZodAsyncError') throw error;
-    // With `isProbe`, a Zod 3 schema is not run again, because that would repeat the side effects of its checks, such as requests to services.
-    return isProbe && zod._zod === undefined ? Promise.resolve({ issues: [] }) : parseAsync();
   }
+  // With `isProbe`, a Zod 3 schema is not run again, because that would repeat the side effects of its checks, such as requests to services.
+  return isProbe && zod._zod === undefined ? Promise.resolve({ issues: [] }) : parseAsync();
 }
 
 /** Runs the schema, synchronously if possible. Throws if Zod meets a promise that it cannot await. */
@@ -85,8 +87,8 @@ function attempt(
   parseAsync: () => Promise<Validation>,
 ): Validation | Promise<Validation> {
   const run = zod._zod?.run;
-  if (run === undefined) return resultOf(zod.safeParse(value));
-  const payload = run({ value, issues: [] }, isMini(zod) ? { async: false } : {});
+  if (run === undefined || isMini(zod)) return resultOf(zod.safeParse(value));
+  const payload = run({ value, issues: [] }, {});
   // A failed validation is repeated through Zod's public API, because only that API adds the messages to the issues.
   if (!('then' in payload))
     return payload.issues.length > 0 ? resultOf(zod.safeParse(value)) : { value: payload.value };

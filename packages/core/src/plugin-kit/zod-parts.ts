@@ -1,5 +1,4 @@
 /** Limits the traversal. A recursive schema can create new parts endlessly, and Zod walks the existing parts recursively, on the call stack. */
-const partsMax = 10_000;
 const depthMax = 500;
 
 /** A schema, a check or a definition of Zod. */
@@ -11,7 +10,9 @@ function innerOf(part: Part, entersLazy: boolean): unknown[] {
   const { _def, _zod } = part;
   const def = _zod?.def ?? _def;
   if (def === undefined)
-    return Array.isArray(part) || Object.getPrototypeOf(part) === Object.prototype ? Object.values(part) : [];
+    return Array.isArray(part) || Object.getPrototypeOf(part) === Object.prototype
+      ? Reflect.ownKeys({ ...part }).map((key) => Reflect.get(part, key))
+      : [];
   // Skips `defaultValue`, because its getter would call the application's function.
   const fields = Object.keys(def).flatMap((key) => (key === 'defaultValue' ? [] : [def[key]]));
   if (def.typeName === 'ZodObject') return [def.shape(), ...fields];
@@ -22,11 +23,11 @@ function innerOf(part: Part, entersLazy: boolean): unknown[] {
  * Returns the schemas, checks and collections inside a Zod schema. `isWhole` is false if the list is incomplete. The function of a Zod 4 `lazy`
  * is called only if `entersLazy` is true. Not for plugins.
  */
-export function zodPartsOf(schema: object, entersLazy: boolean): { parts: Part[]; isWhole: boolean } {
+export function zodPartsOf(schema: object, entersLazy: boolean, limit = 10_000): { parts: Part[]; isWhole: boolean } {
   const depths = new Map<Part, number>([[schema, 0]]);
   let isWhole = true;
   for (const [part, depth] of depths) {
-    if (depth === depthMax || depths.size >= partsMax) return { parts: [...depths.keys()], isWhole: false };
+    if (depth === depthMax || depths.size >= limit) return { parts: [...depths.keys()], isWhole: false };
     try {
       for (const inner of innerOf(part, entersLazy))
         if (typeof inner === 'object' && inner !== null && !depths.has(inner)) depths.set(inner, depth + 1);

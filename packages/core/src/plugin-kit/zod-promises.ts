@@ -1,17 +1,21 @@
 // Prevents unhandled rejections inside Zod. Zod starts several checks, and then awaits them one by one. If a check rejects before Zod awaits it,
 // or after another one has rejected, the rejection is unhandled, and Node.js ends the process. Zod offers no access to these promises, so paxakos
-// runs a copy of the schema, in which each function is wrapped. The application's schema is not changed: it may be frozen, and `zod/compile`
-// replaces its functions too.
+// copies the parts that contain a function of the application, each at its first run, and wraps their inner parts. All other parts run as they are.
+// The application's schema is not changed: it may be frozen, and `zod/compile` replaces its functions too.
 import { type Part, zodPartsOf } from './zod-parts.ts';
 
-type Step = (payload: object, context?: { async?: boolean }) => unknown;
+type Step = (payload: object, context?: object) => unknown;
 
+/** An inner part with more parts than this is copied without a further search, because a recursive schema can create parts endlessly. */
+const innerPartsMax = 200;
 const ignore = (): void => {};
 const runnables = new WeakMap<object, object>();
-const copies = new WeakMap<object, Part>();
+const wrappers = new WeakMap<object, Part>();
 const deferred = new WeakMap<object, unknown>();
 const withPromise = new WeakSet<object>();
 let count = 0;
+let lastThrow: unknown;
+let validation: object | undefined;
 
 /** Returns the number of promises that the wrapped functions of all copied schemas have returned so far. */
 export const zodPromiseCount = (): number => count;
@@ -29,38 +33,36 @@ const handling =
     handled(step(first, second));
 
 /**
- * Wraps a step of Zod 4. Once a validation has produced a promise, an error that a step throws becomes a rejection.
- * Otherwise, Zod would drop the promises that it has derived so far. A validation is identified by the context, which all its
- * parts share, or by the payload, which all checks of one part share.
+ * Wraps a step of Zod 4. Once a validation has produced a promise, an error that a step throws becomes a rejection. Otherwise, Zod would drop the
+ * promises that it has derived so far. The context of the outermost running step identifies a validation, or the payload if that step is a check.
  */
 function rejecting(step: Step): Step {
   return (payload, context) => {
-    const shared = context ?? payload;
-    let result: unknown;
+    const outer = validation;
+    const earlierThrow = lastThrow;
+    validation ??= context ?? payload;
     try {
-      if (deferred.has(payload)) throw deferred.get(payload);
-      result = step(payload, context);
+      if (deferred.has(payload)) return deferred.get(payload);
+      const result = handled(step(payload, context));
+      if (result instanceof Promise) withPromise.add(validation);
+      // An error also ends each enclosing step, as in Zod. Otherwise, a union could go on to accept the value.
+      return lastThrow === earlierThrow ? result : lastThrow;
     } catch (error) {
-      if (context?.async === false || !withPromise.has(shared)) throw error;
-      result = Promise.reject(error as Error);
+      if (!withPromise.has(validation)) throw error;
+      lastThrow = handled(Promise.reject(error as Error));
+      return lastThrow;
+    } finally {
+      validation = outer;
     }
-    if (result instanceof Promise) withPromise.add(shared);
-    return handled(result);
   };
 }
 
-/**
- * Wraps the `when` condition of a check. Once the payload has produced a promise, an error of the condition is stored, and
- * the check rejects with it.
- */
+/** Wraps the `when` condition of a check. Zod does not await a condition, so the check returns the rejection of the condition. */
 function deferring(condition: Step): Step {
+  const step = rejecting((payload) => Boolean(condition(payload)));
   return (payload) => {
-    try {
-      return condition(payload);
-    } catch (error) {
-      if (!withPromise.has(payload)) throw error;
-      return deferred.set(payload, error);
-    }
+    const result = step(payload);
+    return result instanceof Promise ? deferred.set(payload, result) : result;
   };
 }
 
@@ -68,108 +70,96 @@ function deferring(condition: Step): Step {
 const isPart = (value: unknown): value is Part =>
   typeof value === 'object' && (Object(value)._zod?.def !== undefined || typeof Object(value)._parse === 'function');
 
-/** Returns a field of a definition with copies in place of its schemas and checks. */
-function withCopies(field: unknown): unknown {
-  if (field instanceof Map) return new Map(Array.from(field, ([key, each]) => [key, withCopies(each)]));
-  if (Array.isArray(field)) return field.some(isPart) ? field.map(withCopies) : field;
+/** Returns an object that inherits everything but `own`. An assignment would fail if `base` is frozen. */
+const derived = (base: object, own: object): Part => Object.create(base, Object.getOwnPropertyDescriptors(own));
+
+/** Returns a field of a definition with wrappers in place of its schemas and checks. */
+function wrapped(field: unknown): unknown {
+  if (field instanceof Map) return new Map(Array.from(field, ([key, each]) => [key, wrapped(each)]));
+  if (Array.isArray(field)) return field.some(isPart) ? field.map(wrapped) : field;
   if (!isPart(field)) return field;
-  if (!copies.has(field)) copies.set(field, field['_zod'] === undefined ? copyOfZod3(field) : copyOfZod4(field));
-  return copies.get(field);
+  if (!wrappers.has(field)) wrappers.set(field, wrapperOf(field));
+  return wrappers.get(field);
 }
 
-const fieldsWithCopies = (fields: Part, keys = Reflect.ownKeys({ ...fields })): Part =>
-  Object.fromEntries(keys.map((key) => [key, withCopies(Reflect.get(fields, key))]));
+const wrappedFields = (fields: Part, keys = Reflect.ownKeys({ ...fields })): Part =>
+  Object.fromEntries(keys.map((key) => [key, wrapped(Reflect.get(fields, key))]));
 
-/** Returns true if a copied definition equals the original, which means that the part has no inner parts. Calls no getter. */
-const isSame = (def: Part, original: Part): boolean =>
-  Object.entries(Object.getOwnPropertyDescriptors(def)).every(
-    ([key, field]) => 'value' in field && field.value === original[key],
-  );
+/** A wrapper replaces only the functions that run a part. Whatever else Zod asks of it, such as the keys of an enum, the original answers. */
+function wrapperOf(part: Part): Part {
+  const runnable = (): Part => withHandledPromises(part, innerPartsMax);
+  // The function of a copy is already wrapped. A getter hands it out, because each further call would lower the depth that a value may have.
+  const step = (own: Step, of: (copy: Part) => Step) => ({ get: () => (runnable() === part ? own : of(runnable())) });
+  const { _zod: original } = part;
+  if (original === undefined)
+    return Object.create(part, { _parse: step(handling(part['_parse'].bind(part)), (copy) => copy['_parse']) });
+  const { def } = original;
+  const plainRun = rejecting((payload, context) => original.run(payload, context));
+  const base = Object.create(original, { run: step(plainRun, (copy) => copy['_zod'].run) });
+  const check = rejecting((payload) => (def.check === 'custom' ? part : runnable())['_zod'].check(payload));
+  const condition = def.when && { def: derived(def, { when: deferring(def.when) }) };
+  // `onattach` has already run for the original, and would register its metadata again.
+  return derived(part, { _zod: derived(base, { check, onattach: [], ...condition }) });
+}
 
 /** Copies a part of Zod 3. The copy inherits from the original, because the constructor of a subclass may take other parameters. */
 function copyOfZod3(part: Part): Part {
-  const { _def: original, _parse: parse } = part;
-  const { effect, getter, typeName } = original;
-  const def = fieldsWithCopies(original);
-  // A shape and a lazy part are copied on demand, because a schema may contain itself.
-  if (typeName === 'ZodObject') def['shape'] = () => fieldsWithCopies(original.shape());
-  if (typeName === 'ZodLazy') def['getter'] = () => withCopies(getter());
+  const { effect, getter, shape, typeName } = part['_def'];
+  const def = wrappedFields(part['_def']);
+  if (typeName === 'ZodObject') def['shape'] = () => wrappedFields(shape());
+  if (typeName === 'ZodLazy') def['getter'] = () => wrapped(getter());
   for (const name of ['refinement', 'transform'])
     if (effect?.[name] !== undefined) def['effect'] = { ...effect, [name]: handling(effect[name]) };
-  const copy: Part = Object.create(part);
-  // Parses with the original part if it has no inner parts that were copied, because the copy lacks the original's private fields.
-  const runner = isSame(def, original) ? part : copy;
   // Overrides the original's methods, which are bound to the original, and its cache, which holds the original shape.
   const { safeParse, safeParseAsync } = Object.getPrototypeOf(part);
-  const own = { _def: def, _cached: null, _parse: handling(parse.bind(runner)), safeParse, safeParseAsync };
-  return Object.defineProperties(copy, Object.getOwnPropertyDescriptors(own));
+  const copy = derived(part, { _def: def, _cached: null, safeParse, safeParseAsync });
+  return derived(copy, { _parse: handling(part['_parse'].bind(copy)) });
 }
 
-/**
- * The fields of a Zod 4 definition that are not read while it is copied. A `shape` may contain its own schema, a `defaultValue` may differ on each
- * read, and the copy of a lazy schema must fill its own `_cachedInner`.
- */
-const unreadKeys: readonly string[] = ['shape', 'defaultValue', '_cachedInner'];
-
-function definitionOfZod4(internals: Part): Part {
-  const { def: original } = internals;
-  const def = fieldsWithCopies(
-    original,
-    Object.keys(original).filter((key) => !unreadKeys.includes(key)),
-  );
-  const define = (key: string, descriptor: PropertyDescriptor): Part =>
-    Object.defineProperty(def, key, { configurable: true, enumerable: true, ...descriptor });
-  if ('defaultValue' in original) define('defaultValue', { get: () => original.defaultValue });
-  if ('shape' in original)
-    define('shape', { get: () => define('shape', { value: fieldsWithCopies(original.shape) })['shape'] });
-  if (original.type === 'lazy') def['getter'] = () => wholeCopyOf(internals['innerType']);
-  if (original.transform !== undefined) def['transform'] = handling(original.transform);
-  if (original.check === 'custom' && original.when !== undefined) def['when'] = deferring(original.when);
-  return def;
-}
-
-/**
- * Copies a part of Zod 4 with its constructor, because its functions are closures over its definition. A check that is a
- * plain function has no constructor.
- */
+/** Copies a part of Zod 4 with its constructor, as Zod's `clone` does, because its functions are closures over its definition. */
 function copyOfZod4(part: Part): Part {
   const { _zod: original } = part;
-  const def = definitionOfZod4(original);
-  const copy = original.constr === undefined ? { _zod: { def, onattach: [] } } : new original.constr(def);
-  const { _zod: internals } = copy;
+  // A default may differ on each read, so it keeps its getter.
+  const { defaultValue, ...fields } = Object.getOwnPropertyDescriptors(original.def);
+  const def = wrappedFields(original.def, Object.keys(fields));
+  if (defaultValue !== undefined) Object.defineProperty(def, 'defaultValue', defaultValue);
+  if (def['shape'] !== undefined) def['shape'] = wrappedFields(def['shape']);
+  if (def['type'] === 'lazy') def['getter'] = () => wrapped(original.innerType ?? original.def.getter());
+  if (def['transform'] !== undefined) def['transform'] = handling(def['transform']);
+  const copy = new original.constr(def);
   // The registries of Zod find the metadata of a copy through its parent.
-  internals.parent = part;
-  // Takes the check function from the original if the copy's constructor does not create it. Zod assigns some of them after the construction, such as
-  // those of `superRefine` and `instanceof`.
-  const check = def['check'] === 'custom' ? original.check : (internals.check ?? original.check);
-  if (check !== undefined) internals.check = rejecting(check);
-  // Keeps the original `run` where possible. A subclass may have replaced it, and Zod's constructor would not repeat that.
-  const { run } = check === undefined && isSame(def, original.def) ? original : internals;
+  const internals = Object.assign(copy._zod, { parent: part, bag: original.bag });
+  // Zod assigns some checks after the construction, such as that of `instanceof`.
+  if (def['check'] === 'custom') internals.check = rejecting(original.check);
   // Bypasses the code from `zod/compile`, which calls the application's functions directly, and drops their promises.
-  if (run !== undefined) internals.run = rejecting(run.__originalRun ?? run);
+  const run = internals.run?.__originalRun ?? internals.run;
+  // A synchronous `run` drops the promise of `parse`. Zod may replace `parse` in the first run, and the replacement needs the wrapper too.
+  const current = { parse: rejecting(internals.parse) };
+  const parse = { get: () => current.parse, set: (next: Step) => Reflect.set(current, 'parse', rejecting(next)) };
+  Object.defineProperties(internals, { parse, run: run === internals.parse ? parse : { value: rejecting(run) } });
   return copy;
 }
 
-/** Returns a copy of the schema in which every `shape` getter has been read once. Zod 4 treats a schema with an unread shape as recursive. */
-function wholeCopyOf(schema: object): object {
-  const copy = withCopies(schema) as object;
-  zodPartsOf(copy, false);
-  return copy;
+/** Returns true if a part can start a promise: it has a function of the application, is `z.promise`, or is an inner part of an unknown class. */
+function startsPromise({ _def, _zod, constructor: type }: Part, index: number): boolean {
+  const def = _zod?.def ?? _def;
+  if (def?.check === 'custom' || (def?.effect ?? def?.fn ?? def?.getter ?? def?.transform) !== undefined) return true;
+  return def?.type === 'promise' || (index > 0 && def !== undefined && !/^[$_]*Zod/.test(type?.name));
 }
 
-/** Returns true if a part contains a function of the application. Only such a function can return a promise. */
-function hasOwnCode({ _def, _zod }: Part): boolean {
-  const { check, effect, fn, getter, transform } = _zod?.def ?? _def ?? {};
-  return check === 'custom' || (effect ?? fn ?? getter ?? transform) !== undefined;
-}
-
-/** Returns a schema with the same results and errors, which marks each promise of its parts as handled. */
-export function withHandledPromises<Schema extends object>(schema: Schema): Schema {
-  if (!runnables.has(schema)) {
-    const { parts, isWhole } = zodPartsOf(schema, false);
-    // A frozen schema is copied too, because Zod 4 adds a method to a schema at its first use, which fails if the schema is frozen.
-    const needsCopy = !isWhole || !Object.isExtensible(schema) || parts.some(hasOwnCode);
-    runnables.set(schema, needsCopy ? wholeCopyOf(schema) : schema);
+/** Returns the schema itself if that is safe, or if no true copy can be made. Otherwise returns a copy that marks its promises as handled. */
+export function withHandledPromises<Schema extends object>(schema: Schema, partsMax?: number): Schema {
+  if (runnables.has(schema)) return runnables.get(schema) as Schema;
+  const { parts, isWhole } = zodPartsOf(schema, false, partsMax);
+  // A frozen schema is copied too if Zod would add a method or a cache to it at its first use.
+  const isFrozen = !Object.isExtensible(schema) && ('_zod' in schema || '_cached' in schema);
+  const needsCopy = !isWhole || isFrozen || parts.some(startsPromise);
+  // A copy would lack the private fields of a subclass, and the rules that its constructor sets.
+  const isCopied = needsCopy && !/^class\b.*\.(#|_zod\b)/s.test(String(schema.constructor));
+  try {
+    runnables.set(schema, isCopied ? ('_zod' in schema ? copyOfZod4 : copyOfZod3)(schema) : schema);
+  } catch {
+    // Zod lacks a part that the copy needs, or a getter names a schema that does not exist yet.
   }
-  return runnables.get(schema) as Schema;
+  return (runnables.get(schema) ?? schema) as Schema;
 }

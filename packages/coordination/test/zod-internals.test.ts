@@ -1,0 +1,108 @@
+// Goal: no result depends on a private part of Zod. Method: each test removes or changes one part that paxakos reads, in a way that Zod itself
+// survives, and compares the results.
+import { validateWith, zodPartsOf } from '@paxakos/core/plugin-kit';
+import test from 'ava';
+import { z } from 'zod';
+import { z as z3 } from 'zod/v3';
+import { type Zod, zodVersions } from './zod-versions.ts';
+
+const values = [{ name: ' ada ', list: [{}] }, { name: '', list: [{ size: 'l' }] }, {}];
+
+function schemaOf(zod: Zod): Zod {
+  const item = zod.object({ size: zod.enum(['s', 'm']).default('s') }).refine(Boolean);
+  const name = zod
+    .string()
+    .min(1)
+    .refine(Boolean)
+    .transform((text: string) => text.trim());
+  return zod.object({ name, list: zod.array(zod.lazy(() => item)) });
+}
+
+const without = (owner: object | undefined, key: string): unknown =>
+  owner && Object.defineProperty(owner, key, { value: undefined });
+
+const changes: Record<string, [Zod, (part: Zod) => unknown]> = {
+  'constr is missing': [z, ({ _zod }) => without(_zod, 'constr')],
+  'constr takes other parameters': [z, ({ _zod }) => Object.assign(_zod ?? {}, { constr: Map })],
+  'constr builds something else': [z, ({ _zod }) => Object.assign(_zod ?? {}, { constr: Date })],
+  'bag is missing': [z, ({ _zod }) => without(_zod, 'bag')],
+  'onattach is missing': [z, ({ _zod }) => without(_zod, 'onattach')],
+  'def.type is missing': [z, ({ _zod }) => without(_zod?.def, 'type')],
+  'def.check is missing': [z, ({ _zod }) => without(_zod?.def, 'check')],
+  'def is missing': [z, ({ _zod }) => _zod?.def.type === 'array' && without(_zod, 'def')],
+  'typeName is missing': [z3, ({ _def }) => without(_def, 'typeName')],
+  'the classes have other names': [z3, (part) => part._def && Object.assign(part, { constructor: Object })],
+};
+
+for (const [title, [zod, change]] of Object.entries(changes))
+  test(`H118: a schema has the results of Zod if ${title}`, (t) => {
+    const schema = schemaOf(zod);
+    const resultsOfZod = () => values.map((value) => schema['~standard'].validate(value));
+    const expected = resultsOfZod();
+    for (const part of zodPartsOf(schema, true).parts) change(part);
+    t.deepEqual(resultsOfZod(), expected);
+    t.deepEqual(
+      values.map((value) => validateWith(schema, value)),
+      expected,
+    );
+  });
+
+for (const [version, zod] of zodVersions) {
+  if (zod.ZodType !== undefined)
+    test(`H118: a schema of ${version} has its results if all private parts are missing`, (t) => {
+      const { '~standard': standard, refine, safeParse, safeParseAsync } = schemaOf(zod);
+      const schema = { '~standard': standard, refine, safeParse, safeParseAsync };
+      for (const value of values) t.deepEqual(validateWith(schema, value), standard.validate(value));
+    });
+
+  if (zod.partialRecord !== undefined)
+    test(`H118: a partial record of ${version} neither needs nor adds keys, wherever the refinement is`, (t) => {
+      const [key, flag, check] = [zod.enum(['mail', 'sms']), zod.boolean(), zod.refine(Boolean)];
+      for (const value of [flag, zod._default(flag, false)])
+        for (const schema of [
+          zod.partialRecord(key, value).check(check),
+          zod.partialRecord(key.check(check), value),
+          zod.partialRecord(key, value.check(check)),
+        ])
+          t.deepEqual(validateWith(schema, { mail: true }), { value: { mail: true } });
+    });
+}
+
+test('H118: a part without a function of the application runs as it is, with rules that no copy would have', (t) => {
+  const list = z.array(z.string());
+  list._zod.run = (payload) => ({ ...payload, value: ['own'] });
+  t.deepEqual(validateWith(z.object({ list }).refine(Boolean), { list: [] }), { value: { list: ['own'] } });
+});
+
+test('H118: a subclass with a refined inner part keeps its private fields', (t) => {
+  class OrElse extends z3.ZodOptional<z3.ZodTypeAny> {
+    readonly #fallback = 'ada';
+
+    override _parse(input: z3.ParseInput) {
+      return input.data === undefined ? z3.OK(this.#fallback) : super._parse(input);
+    }
+  }
+  t.deepEqual(validateWith(new OrElse(z3.string().refine(Boolean).optional()._def), undefined), { value: 'ada' });
+});
+
+test('H118: a compiled schema has the results of Zod if __originalRun is missing', (t) => {
+  const postProcessor = ({ _zod }: Zod): void => {
+    const { run } = _zod;
+    if (run !== undefined) _zod.run = (payload: object, context: object) => run(payload, context);
+  };
+  const schema = z.compile(schemaOf(z));
+  const expected = values.map((value) => schema['~standard'].validate(value));
+  const former = Reflect.get(globalThis, '__zod_globalConfig');
+  Reflect.set(globalThis, '__zod_globalConfig', { postProcessor });
+  const actual = values.map((value) => validateWith(schema, value));
+  Reflect.set(globalThis, '__zod_globalConfig', former);
+  t.deepEqual(actual, expected);
+});
+
+test('H118: a refined schema accepts a value as deep as the default codec allows', (t) => {
+  const value = Array.from({ length: 499 }).reduce((next) => ({ next }), {});
+  for (const zod of [z, z3] as Zod[]) {
+    const list: Zod = zod.lazy(() => zod.object({ next: list.optional() }).refine(Boolean));
+    t.true('value' in validateWith<object>(list, value));
+  }
+});
