@@ -127,10 +127,20 @@ export const newcomerMutants = [
     [
       [
         'H82 a snapshot without the content of its maps replaces the log',
-        'if (whole && factory) checkMapsEncoded(',
-        'if (whole?.length === -1 && factory) checkMapsEncoded(',
+        'if (whole && this.#factory)',
+        'if (whole?.length === -1 && this.#factory)',
+      ],
+      [
+        'H82 a snapshot in parts loses the content of its maps',
+        'if (this.#factory) yield*',
+        'if (!this.#factory) yield*',
+      ],
+      [
+        'H82 an asynchronous thaw hides that a snapshot lacks the content of its maps',
+        'Promise.reject(notFrozen(cause))',
+        'notFrozen(cause)',
       ],
     ],
-    ['core', 'node/state-map'],
+    ['core', 'node/state-map', 'campaigns/node/encoded-maps'],
   ),
 ];

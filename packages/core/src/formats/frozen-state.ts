@@ -1,6 +1,6 @@
 import { type ApplyContext, type Codec, SnapshotError, type StateFactory } from '../contracts/index.ts';
 import { syncResult } from '../plugin-kit/state-results.ts';
-import { checkMapsEncoded } from '../values/check-maps-encoded.ts';
+import { MapCheck } from '../values/check-maps-encoded.ts';
 import { jsonCodec, unshared } from '../values/json-codec.ts';
 import { ValueCopy } from '../values/value-copy.ts';
 
@@ -24,6 +24,10 @@ const stepBytes = 131_072;
  */
 export class FrozenState {
   readonly #codec: Codec;
+  /** Absent if the maps need no check. */
+  readonly #factory: StateFactory<AnyState> | undefined;
+  readonly #maps = new MapCheck();
+  #comparison: Promise<void> | undefined;
   /** The remaining steps of `detach`. */
   #steps: Iterator<void> | undefined;
   /** The copy of the frozen value. Unused if `#encoded` has all parts. */
@@ -35,13 +39,16 @@ export class FrozenState {
   /** Freezes a state. Throws a `SnapshotError` if that fails, or if `factory` could not restore the maps of the state. */
   constructor(state: AnyState, codec: Codec, factory?: StateFactory<AnyState>) {
     this.#codec = codec;
+    this.#factory = codec === jsonCodec ? undefined : factory;
     try {
       const value = syncResult('freeze', state.freeze());
-      const whole =
-        codec.encodeParts === undefined ? unshared(codec, codec.encode(value)) : onlyPart(this.#encode(value));
-      if (whole && factory) checkMapsEncoded(codec, value, whole, (frozen) => factory.thaw(frozen));
+      const whole = onlyPart(this.#encode(value));
       if (whole === undefined) this.#steps = this.#detach(value);
       else this.#encoded = [whole];
+      if (whole && this.#factory) this.#maps.search(value).next();
+      if (!(whole && factory && this.#maps.hasSkippedMap) || codec.decodeParts) return;
+      this.#comparison = Promise.resolve(this.#maps.compare(() => factory.thaw(codec.decode(whole.slice()))));
+      this.#comparison.catch(() => {});
     } catch (cause) {
       throw notFrozen(cause);
     }
@@ -89,11 +96,22 @@ export class FrozenState {
     }
   }
 
+  /** Call this after `parts`. Rejects with a `SnapshotError` if an asynchronous `thaw` or `decodeParts` cannot restore the maps of the state. */
+  async checkMaps(paced: (parts: Iterable<Uint8Array>) => AsyncIterable<Uint8Array>): Promise<void> {
+    const [codec, state] = [this.#codec, this.#factory];
+    if (state === undefined || !this.#maps.hasSkippedMap) return;
+    this.#comparison ??= this.#maps.compare(() => thawState({ codec, state }, paced(this.parts())));
+    await this.#comparison?.catch((cause: unknown) => Promise.reject(notFrozen(cause)));
+  }
+
   *#encode(value: unknown): Generator<Uint8Array> {
-    for (const part of this.#codec.encodeParts?.(value) ?? []) yield unshared(this.#codec, part);
+    const codec = this.#codec;
+    for (const part of this.#maps.watch(() => codec.encodeParts?.(value) ?? [codec.encode(value)]))
+      yield unshared(codec, part);
   }
 
   *#detach(value: unknown): Generator<void> {
+    if (this.#factory) yield* this.#maps.search(value, stepValues);
     const copy = new ValueCopy(value);
     while (!copy.advance(stepValues)) yield;
     // Encode from the copy later if the copy shares nothing that can change. That is always safe with the default codec: it refuses any object that

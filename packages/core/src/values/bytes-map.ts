@@ -1,5 +1,6 @@
 import { isBytes } from '../bytes/is-bytes.ts';
 import { InvalidError } from '../contracts/index.ts';
+import { mapReads } from './map-reads.ts';
 import { partsOf } from './parts-of.ts';
 import { RecordBlocks } from './record-blocks.ts';
 import { RecordIndex } from './record-index.ts';
@@ -34,6 +35,7 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
 
   /** Copies the entries. A copy of another `BytesMap` shares the bytes of its values. */
   constructor(entries: Iterable<readonly [string, Uint8Array]> = []) {
+    mapReads.hasMaps = true;
     const isMap = entries instanceof BytesMap;
     this.#records = new RecordBlocks(isMap ? entries.#records : undefined);
     this.#positions = new RecordIndex(this.#records, isMap ? entries.#positions : undefined);
@@ -140,6 +142,7 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
 
 /** Iterates over a map without copying its values, for code that only reads them. */
 export function viewsOf(map: BytesMap): IterableIterator<readonly [string, Uint8Array]> {
+  mapReads.current?.add(map);
   return entriesOf(map.freeze());
 }
 

@@ -1,89 +1,92 @@
-import { type Codec, InvalidError } from '../contracts/index.ts';
+import { isMarkedImmutable } from '../contracts/immutable-mark.ts';
+import { InvalidError } from '../contracts/index.ts';
 import { BytesMap } from './bytes-map.ts';
-import { isPlain } from './immutable.ts';
-import { jsonCodec } from './json-codec.ts';
-import { StateMap } from './state-map.ts';
+import { mapReads } from './map-reads.ts';
+import { StateMap, withEmptyMutablePages } from './state-map.ts';
 
-/**
- * The limits of the search for `StateMap`s and `BytesMap`s in a state: its depth, the size of a collection that it enters, and the number of values
- * that it visits. The limits can be low, because a state keeps its maps near its root.
- */
-const depthMax = 6;
-const itemsMax = 64;
-const valuesMax = 1_024;
+type Thawed = { freeze(): unknown };
 
-/** The codecs that are known to preserve the content of a state's maps. */
-const proven = new WeakSet<Codec>([jsonCodec]);
+/** The search ends at this many objects that contain other objects, because a `Set` holds no more. */
+const parentsMax = 2 ** 24;
 
-interface MapSearch {
-  /** The number of values that the search may still visit. */
-  left: number;
-  /** The total number of entries in the maps that were found so far. */
-  entries: number;
-}
-
-/** Returns a copy of the upper levels of a value, in which each `StateMap` and `BytesMap` is replaced by an empty one. */
-function withEmptyMaps(value: unknown, search: MapSearch, depth = 0): unknown {
-  search.left -= 1;
-  if (value instanceof StateMap || value instanceof BytesMap) {
-    search.entries += value.size;
-    return (value instanceof StateMap ? new StateMap() : new BytesMap()).freeze();
-  }
-  if (typeof value !== 'object' || value === null || depth === depthMax || search.left <= 0) return value;
-  if (Array.isArray(value))
-    return value.length > itemsMax ? value : value.map((item) => withEmptyMaps(item, search, depth + 1));
-  if (!isPlain(value) || Object.keys(value).length > itemsMax) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, withEmptyMaps(item, search, depth + 1)]));
-}
-
-function searchMaps(value: unknown): { readonly emptied: unknown; readonly entries: number } {
-  const search = { left: valuesMax, entries: 0 };
-  return { emptied: withEmptyMaps(value, search), entries: search.entries };
-}
-
-function isEncodedAs(codec: Codec, value: unknown, encoded: Uint8Array): boolean {
+/** Returns the values that a codec can find in an object. */
+function itemsOf(value: object): unknown[] {
+  if (ArrayBuffer.isView(value) || isMarkedImmutable(value)) return [];
+  if (value instanceof Map || value instanceof Set) return [...value.keys(), ...value.values()];
+  let items: unknown[] = [];
   try {
-    const bytes = codec.encode(value);
-    return bytes.length === encoded.length && bytes.every((byte, at) => byte === encoded[at]);
+    items = Object.values(value);
+    if ('toJSON' in value) items.push(Object(value).toJSON());
   } catch {
-    // The codec has encoded the original value. If it throws for the value with emptied maps, it must be reading the content of the maps.
-    return false;
+    // A getter or `toJSON` has thrown. If the codec calls it too, the codec reports that error.
   }
-}
-
-/** Returns true if a state that is thawed from these bytes lacks entries of its maps, or if no state can be thawed. */
-function losesEntries(codec: Codec, encoded: Uint8Array, entries: number, thaw: (frozen: unknown) => unknown): boolean {
-  try {
-    const state = thaw(codec.decode(encoded.slice())) as { freeze(): unknown } | Promise<unknown>;
-    if ('freeze' in state) return searchMaps(state.freeze()).entries < entries;
-    // `thaw` returned a promise, which this synchronous check cannot await. No loss of entries is proven, so return false, and ignore a rejection.
-    state.then(undefined, () => {});
-    return false;
-  } catch {
-    return true;
-  }
+  // A map inside a map counts as a mutable value, so the other pages need no search.
+  if (value instanceof StateMap) withEmptyMutablePages(value, (page) => items.push(page));
+  return items;
 }
 
 /**
- * Throws if a snapshot would lose the content of the `StateMap`s and `BytesMap`s in a frozen state. Most libraries encode an object of an
- * unknown class as `{}`, and such a snapshot would replace the only copy of the data.
- *
- * The check runs until a codec has passed it once. It encodes the state again with empty maps. If that gives the same bytes as `encoded`, it thaws
- * these bytes, and throws only if the thawed state lacks map entries. Equal bytes alone prove no loss, because a map may be an index that `thaw`
- * rebuilds from other data.
+ * Finds out whether one snapshot lacks the content of a `StateMap` or a `BytesMap`, which most libraries encode as `{}`. Call `search`, and run the
+ * codec in `watch`. If the codec has skipped a map, call `compare`, because the map may be an index that `thaw` rebuilds.
  */
-export function checkMapsEncoded(
-  codec: Codec,
-  frozen: unknown,
-  encoded: Uint8Array,
-  thaw: (frozen: unknown) => unknown,
-): void {
-  if (proven.has(codec) || codec.encodeParts !== undefined) return;
-  const { emptied, entries } = searchMaps(frozen);
-  if (entries === 0) return;
-  if (isEncodedAs(codec, emptied, encoded) && losesEntries(codec, encoded, entries, thaw)) {
-    const remedy = 'let freeze() return the entries as an array, such as [...map], or teach the codec these classes';
-    throw new InvalidError('codec', undefined, remedy, 'leaves out the content of a StateMap or a BytesMap');
+export class MapCheck {
+  readonly #found: object[] = [];
+  readonly #read = new Set<object>();
+  #entries = 0;
+
+  get hasSkippedMap(): boolean {
+    return this.#found.some((map) => !this.#read.has(map));
   }
-  proven.add(codec);
+
+  /** Finds the maps of a frozen state. Yields after every `stepValues` objects. */
+  *search(frozen: unknown, stepValues: number = Number.POSITIVE_INFINITY): Generator<void> {
+    const parents = new Set<object>();
+    const open: object[] = mapReads.hasMaps ? [[frozen]] : [];
+    for (let count = 1; open.length > 0 && parents.size < parentsMax; count += 1) {
+      if (count % stepValues === 0) yield;
+      const value = open.pop() as object;
+      if ((value instanceof StateMap || value instanceof BytesMap) && value.size > 0) {
+        this.#found.push(value);
+        this.#entries += value.size;
+      }
+      if (parents.has(value)) continue;
+      const { length } = open;
+      const items = itemsOf(value);
+      for (const item of items) if (typeof item === 'object' && item !== null) open.push(item);
+      // Small leaves are cheaper to visit again than to remember.
+      if (open.length > length || items.length > 64) parents.add(value);
+    }
+  }
+
+  /** Yields the parts of a codec. Reads between two parts come from other code, and do not count. */
+  *watch(encode: () => Iterable<Uint8Array>): Generator<Uint8Array> {
+    try {
+      mapReads.current = this.#read;
+      for (const part of encode()) {
+        mapReads.current = undefined;
+        yield part;
+        mapReads.current = this.#read;
+      }
+    } finally {
+      mapReads.current = undefined;
+    }
+  }
+
+  /** Throws if `thaw` fails, or if its state has fewer entries in its maps. Rejects instead if `thaw` returns a promise. */
+  compare(thaw: () => Thawed | PromiseLike<Thawed>): Promise<void> | undefined {
+    const other = new MapCheck();
+    try {
+      const state = thaw();
+      if (!('freeze' in state)) return Promise.resolve(state).then((late) => this.compare(() => late), refuse);
+      other.search(state.freeze()).next();
+    } catch {
+      refuse();
+    }
+    return other.#entries < this.#entries ? refuse() : undefined;
+  }
+}
+
+function refuse(): never {
+  const remedy = 'let freeze() return the entries as an array, such as [...map], or teach the codec these classes';
+  throw new InvalidError('codec', undefined, remedy, 'leaves out the content of a StateMap or a BytesMap');
 }

@@ -1,5 +1,6 @@
 import { InvalidError } from '../contracts/index.ts';
 import { isImmutable, isPlain } from './immutable.ts';
+import { mapReads } from './map-reads.ts';
 import { hashOf, pageOf, pagesFor } from './page-of.ts';
 import { partsOf } from './parts-of.ts';
 
@@ -48,6 +49,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
 
   /** Copies the entries. Copying another `StateMap` takes a few microseconds. */
   constructor(entries: Iterable<readonly [string, V]> = []) {
+    mapReads.hasMaps = true;
     if (entries instanceof StateMap) {
       this.#pages = (entries as StateMap<V>).#pages.slice();
       this.#size = entries.#size;
@@ -116,6 +118,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
   }
 
   [Symbol.iterator](): IterableIterator<readonly [string, V]> {
+    mapReads.current?.add(mapReads.originals.get(this) ?? this);
     return entriesOf(this.freeze().#pages);
   }
 
@@ -196,6 +199,7 @@ export function withEmptyMutablePages<V>(
 ): StateMap<V> {
   if (!pagesOf(map).some(({ hasMutableValues }) => hasMutableValues)) return map;
   const copy = new StateMap(map).freeze();
+  mapReads.originals.set(copy, map);
   const pages = pagesOf(copy);
   for (const [index, page] of pages.entries()) {
     if (!page.hasMutableValues) continue;

@@ -61,7 +61,7 @@ export async function snapshotBeforeFault(core: NodeCore): Promise<LiveSnapshot>
       final: false,
     };
     const image = { ...owner, ...votes, round, founding, facts, ...snapshots.factsOf(state, sessions) };
-    return new LiveSnapshot(image, new FrozenState(state, entryCodec.application), pauses);
+    return new LiveSnapshot(image, new FrozenState(state, entryCodec.application, options.state), pauses);
   } finally {
     await stored?.close();
   }

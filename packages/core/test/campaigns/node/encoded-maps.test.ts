@@ -1,0 +1,195 @@
+// Goal: a node refuses exactly those snapshots that would lose the content of a map, and keeps its log. Method: each seed nests a map in
+// containers. A node with the codec of a real library takes a snapshot, and restarts. A plain round trip says whether the codec loses the map.
+import { deserialize, serialize } from 'node:v8';
+import test from 'ava';
+import { Encoder } from 'cbor-x';
+import { Packr } from 'msgpackr';
+import { SuperJSON } from 'superjson';
+import { BytesMap, type Codec, createNode, jsonCodec, StateMap } from '../../../src/index.ts';
+import { memoryNetwork } from '../../../src/memory/index.ts';
+import { seeded, TestClock } from '../../node/test-clock.ts';
+import { TestDisk } from '../../node/test-disk.ts';
+
+// biome-ignore lint/suspicious/noExplicitAny: each seed has another shape
+type Shape = any;
+
+const [packr, cbor, taught] = [new Packr({ moreTypes: true }), new Encoder(), new SuperJSON()];
+taught.registerCustom<Shape, Shape>(
+  {
+    isApplicable: (value): value is Shape => value instanceof StateMap,
+    serialize: (map) => taught.stringify([...map]),
+    deserialize: (text) => new StateMap(taught.parse<Shape>(text)),
+  },
+  'StateMap',
+);
+const textCodec = (json: SuperJSON): Codec => ({
+  encode: (value) => Buffer.from(json.stringify(value)),
+  decode: (bytes) => json.parse(Buffer.from(bytes).toString()),
+});
+const v8: Codec = { encode: serialize, decode: deserialize };
+const codecs: Record<string, Codec> = {
+  'node:v8': v8,
+  msgpackr: { encode: (value) => packr.pack(value), decode: (bytes) => packr.unpack(bytes) },
+  'cbor-x': { encode: (value) => cbor.encode(value), decode: (bytes) => cbor.decode(bytes) },
+  SuperJSON: textCodec(new SuperJSON()),
+  'SuperJSON that knows only StateMap': textCodec(taught),
+};
+
+const inParts = (codec: Codec, count: number): Codec => ({
+  ...codec,
+  *encodeParts(value) {
+    const bytes = codec.encode(value).slice();
+    yield* count === 1 ? [bytes] : [bytes.subarray(0, 1), bytes.subarray(1)];
+  },
+  async decodeParts(parts) {
+    const all: Uint8Array[] = [];
+    for await (const part of parts) all.push(part);
+    return codec.decode(Buffer.concat(all));
+  },
+});
+
+class Box {
+  inner: unknown;
+}
+const twice = { name: 'shared' };
+const many = Array.from({ length: 100 }, (_, index) => [index]);
+
+/** How each container wraps a value, and how `thaw` finds the value again. */
+const containers: [(inner: Shape) => unknown, (outer: Shape) => unknown][] = [
+  [(inner) => ({ inner }), ({ inner }) => inner],
+  [(inner) => ({ a: twice, inner, b: twice }), ({ inner }) => inner],
+  [(inner) => ({ ...Object.fromEntries(many.entries()), inner }), ({ inner }) => inner],
+  [
+    (inner) => ({
+      get inner() {
+        return inner;
+      },
+    }),
+    ({ inner }) => inner,
+  ],
+  [(inner) => Object.assign(new Box(), { inner }), ({ inner }) => inner],
+  [(inner) => [inner, inner], ([inner]) => inner],
+  [(inner) => [...many, inner], (list) => list.at(-1)],
+  [(inner) => new Map([['a', inner]]), (map) => map.get('a')],
+  [(inner) => new Map([[inner, 1]]), ([[inner]]) => inner],
+  [(inner) => new Set([inner]), ([inner]) => inner],
+  [(inner) => new StateMap([['a', inner]]).freeze(), ([[, inner]]) => inner],
+];
+
+interface Case {
+  readonly codec: Codec;
+  readonly isAsync?: boolean;
+  freeze(keys: string[]): unknown;
+  thaw(frozen: Shape): string[];
+}
+
+/** Adds each key in a new run of a node, which stores a snapshot when it stops. Returns the keys after a last restart. */
+async function restarted(given: Case, keys: string[]): Promise<{ keys: string[]; refusals: number }> {
+  const [clock, disk] = [new TestClock(), new TestDisk()];
+  const stateOf = (all: string[] = []) => ({
+    all,
+    apply: ({ id }: Shape) => all.push(id),
+    freeze: () => given.freeze([...all]),
+  });
+  const thaw = (frozen: unknown): Shape => stateOf(given.thaw(frozen));
+  const state = { create: stateOf, thaw: given.isAsync ? async (frozen: unknown) => thaw(frozen) : thaw };
+  const result = { keys: [] as string[], refusals: 0 };
+  for (const id of [...keys, undefined]) {
+    const transport = memoryNetwork({ clock: clock.view() }).transport('a');
+    const options = {
+      id: 'a',
+      members: ['a'],
+      state,
+      transport,
+      storage: disk.storage(),
+      clock: clock.view(),
+      codec: given.codec,
+    };
+    const node: Shape = await clock.run(createNode<Shape>(options).start());
+    node.on('hookError', ({ error }: Shape) => {
+      if (id !== undefined && error.cause.code === 'PAXAKOS_INVALID') result.refusals += 1;
+    });
+    if (id === undefined)
+      result.keys = (await clock.run<Shape>(node.read(({ all }: Shape) => all, { consistency: 'stale' }))).toSorted();
+    else await clock.run((await clock.run<Shape>(node.append({ id, type: 'add' }))).applied());
+    await clock.run(node.stop());
+  }
+  return result;
+}
+
+const entriesOf = (keys: string[]) => keys.map((key) => [key, new Uint8Array(1)] as const);
+const keysOf = (map: Shape): string[] => Array.from(map, ([key]: Shape) => key);
+
+function caseOf(codec: Codec, seed: number): Case {
+  const random = seeded(seed);
+  const pick = <Item>(...items: Item[]): Item => items[Math.floor(random() * items.length)] as Item;
+  const path = Array.from({ length: pick(0, 1, 1, 2, 3, 8) }, () => pick(...containers));
+  const [Kind, isFrozen, isIndex] = [pick<Shape>(StateMap, BytesMap), pick(true, false), pick(true, false, false)];
+  return {
+    codec: pick(codec, codec, inParts(codec, 1), inParts(codec, 2)),
+    isAsync: pick(true, false, false),
+    freeze(keys) {
+      const map = new Kind(entriesOf(keys));
+      // This read of the map must not count as one by the codec.
+      const rows = keysOf(map);
+      return {
+        rows: isIndex ? rows : [],
+        nested: path.reduce((inner, [wrap]) => wrap(inner), isFrozen ? map.freeze() : map),
+      };
+    },
+    thaw: ({ rows, nested }) => (isIndex ? rows : keysOf(path.reduceRight((outer, [, open]) => open(outer), nested))),
+  };
+}
+
+function isLossy(given: Case): boolean {
+  const bytes = given.codec.encode(given.freeze(['a']));
+  try {
+    return given.thaw(given.codec.decode(bytes)).length === 0;
+  } catch {
+    return true;
+  }
+}
+
+const seeds = Number(process.env['SEEDS'] ?? (process.env['PAXAKOS_VERIFY'] === 'true' ? 1_000 : 80));
+const keys = ['a', 'b'];
+
+for (const [name, codec] of Object.entries(codecs))
+  test.serial(`H82: with ${name}, a snapshot is refused if it would lose a map, and only then`, async (t) => {
+    for (let seed = 1; seed <= seeds; seed += 1) {
+      const given = caseOf(codec, seed);
+      t.deepEqual(
+        await restarted(given, keys).catch(String),
+        { keys, refusals: isLossy(given) ? 2 : 0 },
+        `seed ${seed}`,
+      );
+    }
+  });
+
+test.serial(
+  'H82: a snapshot that has passed does not vouch for a later one, and a circular state is checked',
+  async (t) => {
+    const freeze = (all: string[]): unknown => {
+      const frozen = { rows: all.slice(0, 1), map: new StateMap(entriesOf(all)).freeze() };
+      return Object.assign(frozen, { frozen });
+    };
+    t.deepEqual(await restarted({ codec: { ...v8 }, freeze, thaw: ({ rows }) => rows }, keys), { keys, refusals: 1 });
+  },
+);
+
+test.serial('H82: a snapshot is refused if it would lose a map that toJSON returns', async (t) => {
+  const codec = { ...jsonCodec, encode: (value: unknown) => Buffer.from(JSON.stringify(value)) };
+  const freeze = (all: string[]) => ({ toJSON: () => new StateMap(entriesOf(all)) });
+  t.deepEqual(await restarted({ codec: inParts(codec, 1), freeze, thaw: keysOf }, keys), { keys, refusals: 2 });
+});
+
+test.serial('H82: a node does not thaw a large snapshot whose codec reads each map', async (t) => {
+  let thaws = 0;
+  const large = entriesOf(Array.from({ length: 20_000 }, (_, index) => `${index}`));
+  const freeze = (rows: string[]) => ({ rows, maps: [new BytesMap(large).freeze(), new StateMap(large).freeze()] });
+  const thaw = ({ rows }: Shape): string[] => {
+    thaws += 1;
+    return rows;
+  };
+  t.deepEqual(await restarted({ codec: { ...jsonCodec }, freeze, thaw }, keys), { keys, refusals: 0 });
+  t.is(thaws, 2, 'once for each restart');
+});
