@@ -141,6 +141,6 @@ export const newcomerMutants = [
         'notFrozen(cause)',
       ],
     ],
-    ['core', 'node/state-map', 'campaigns/node/encoded-maps'],
+    ['core', 'campaigns/node/encoded-maps'],
   ),
 ];
