@@ -280,6 +280,9 @@ export class SnapshotFetcher {
     let silences = 0;
     let askedTwice = 0;
     let slowRate: number | undefined;
+    let chunk: { readonly at: number; readonly tookMs?: number } = { at: host.clock.now() };
+    // On a narrow link, a chunk takes longer than `answerMs`, and each repeated request would add a copy (H83).
+    const waitMs = (): number => Math.min(Math.max(answerMs(), 2 * (chunk.tookMs ?? 0)), answerMs() * silencesMax);
     let until = host.clock.now() + answerMs();
     while (!incoming.isComplete && transfer.result === undefined) {
       const bytesLeft = name.length - incoming.received;
@@ -289,7 +292,7 @@ export class SnapshotFetcher {
         const faster = await this.#fasterSource(source, slowRate, bytesLeft);
         if (faster !== undefined) return faster;
         slowRate = undefined;
-        until = host.clock.now() + answerMs();
+        until = host.clock.now() + waitMs();
       }
       const indexes = slowRate === undefined && asked.size <= chunksInFlightMax / 2 ? incoming.missing(asked) : [];
       for (const index of indexes) asked.add(index);
@@ -303,6 +306,7 @@ export class SnapshotFetcher {
       if (answer?.type === 'chunk' && sameName(answer.name, name) && incoming.add(answer.index, answer.bytes)) {
         asked.delete(answer.index);
         this.#pace.note(0, answer.bytes.length);
+        chunk = { at: host.clock.now(), tookMs: host.clock.now() - chunk.at };
         report();
         silences = 0;
       } else if (answer?.type === 'chunk' && askedTwice > 0) {
@@ -312,11 +316,14 @@ export class SnapshotFetcher {
         if (host.clock.now() < until) continue;
         silences += 1;
         if (silences === silencesMax) return false;
-        askedTwice += asked.size;
-        asked.clear();
+        // Until a chunk has shown how fast the link is, only one is requested again.
+        const repeated = chunk.tookMs === undefined ? [...asked].slice(0, 1) : [...asked];
+        askedTwice += repeated.length;
+        if (repeated.length < asked.size) send([peer], { type: 'want', name, indexes: repeated });
+        else asked.clear();
       }
       // If no chunk is in flight, this node is not waiting for the peer: it is still reading the chunks that have arrived.
-      until = host.clock.now() + answerMs();
+      until = host.clock.now() + waitMs();
     }
     await transfer.ended;
     return this.#isInstalled(peer, transfer);

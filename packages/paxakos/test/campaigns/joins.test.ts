@@ -142,3 +142,12 @@ test('P10: the only remaining voter gets its snapshot from a removed member', as
   t.true(await cluster.commits(60_000));
   t.deepEqual(cluster.node('c').members.all, [{ id: 'c' }]);
 });
+
+for (const bytesPerSecond of [25_000, 50_000])
+  test(`H83: a snapshot travels about once over ${bytesPerSecond / 1_000} kB/s, although each chunk outlasts answerMs`, async (t) => {
+    const cluster = await founded('a', 2_000_000);
+    await cluster.clock.run(cluster.node('a').members.add('n'));
+    cluster.narrow('n', bytesPerSecond);
+    await cluster.boot('n');
+    t.true(await cluster.within((1.3 * 2_000_000 * 1_000) / bytesPerSecond, () => votes(cluster, 'n')));
+  });

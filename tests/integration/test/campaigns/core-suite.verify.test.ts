@@ -79,6 +79,10 @@ const differences: ReadonlyMap<string, string> = new Map([
     'delegation: the append of the passive member goes to the leader, and succeeds',
   ],
   [
+    'members: a removal is refused if the majority would need an early voter that is stranded',
+    'catchUp: the removal waits for the snapshot of the new member, which the decoration `keeping` withholds',
+  ],
+  [
     'members: a removal waits for a new member that is joining, but not for one that is absent or stranded',
     'catchUp: the removal waits for the snapshot of the new member, which the decoration `keeping` withholds',
   ],

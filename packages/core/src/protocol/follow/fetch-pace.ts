@@ -44,8 +44,7 @@ export class FetchPace {
     if (this.#answerMs > 0) this.busyUntil = Math.min(now + this.#answerMs * 2, this.#requestedAt + waitMsMax);
   }
 
-  /** Omits the times of the requests, which matter only for large answers. They would multiply the states that the explorer tells apart. */
   privateFields(): object {
-    return [this.#answerMs];
+    return [this.#answerMs, this.#requestedAt, this.#waitingSince];
   }
 }

@@ -48,6 +48,6 @@ export class CatchUpPasses {
   }
 
   privateFields(): object {
-    return [this.#pass, this.#best, this.#reached, this.#reachedAt, this.#isOver];
+    return [this.#shortFactor, this.#pass, this.#best, this.#reached, this.#reachedAt, this.#isOver];
   }
 }
