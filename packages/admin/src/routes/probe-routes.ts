@@ -52,8 +52,8 @@ async function readiness(call: Call): Promise<ProbeResult> {
   ]);
   const has = (wanted: string): boolean => details.some(({ code }) => code === wanted);
   const member = node.members.all.find(({ id }) => id === node.id);
-  const unjoined =
-    node.waitingFor.length > 0 ? 'the node is waiting for the other founders' : 'the node is not a member';
+  const unlisted = has('notVoting') ? 'the node is catching up' : 'the node is not a member';
+  const unjoined = node.waitingFor.length > 0 ? 'the node is waiting for the other founders' : unlisted;
   const failures = {
     started: false,
     running: endOf(call) || (installed.isStopping && 'the node is stopping'),

@@ -11,7 +11,7 @@ export interface MemberChangeOptions {
 export interface ForcibleChangeOptions extends MemberChangeOptions {
   /**
    * Makes the change even if fewer than a majority of the remaining voters have ever started. Until a majority has started, the current voters
-   * remain in charge. Do not switch off a removed voter before then. The call still waits if the change would stop the log until a new member has
+   * remain in charge. Do not switch off a removed voter before then. The call still waits, or is refused, if the change would stop the log until a new member has
    * caught up. `force` also permits an address that another node already has.
    * @defaultValue `false`
    */

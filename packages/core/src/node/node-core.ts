@@ -48,6 +48,7 @@ import { HealthCheck } from './operate/health-check.ts';
 import { LeaderWatch } from './operate/leader-watch.ts';
 import { MemberFormats } from './operate/member-formats.ts';
 import { MemberVersions } from './operate/member-versions.ts';
+import { MemberWaits } from './operate/member-waits.ts';
 import { MissingDecorations } from './operate/missing-decorations.ts';
 import { MovedNodes } from './operate/moved-nodes.ts';
 import { Newcomers } from './operate/newcomers.ts';
@@ -92,6 +93,7 @@ export class NodeCore {
   bidGuard: BidGuard | undefined;
   onReadQuery: ((query: number) => void) | undefined;
   failure: unknown;
+  readonly #memberWaits: MemberWaits;
   #status: Status = 'following';
   #started = false;
   #isFounded = false;
@@ -162,11 +164,13 @@ export class NodeCore {
     const awaited = (): string | undefined => this.health.awaitedSnapshot([options.id]);
     this.readQueue = new ReadQueue((key) => this.driver.feed({ type: 'read', key }), errorOf, awaited);
     this.appends = this.#createAppends(errorOf, onHookError);
+    this.#memberWaits = new MemberWaits(parts, (ids) => this.health.awaitedCatchUp(ids));
     this.members = new ClusterMembers(
       parts,
       (entry, given) => this.appends.appendSystemEntry(this.appends.outermost, entry, given),
+      (signal) => this.readQueue.wait(signal),
       this.newcomers,
-      (ids) => this.health.awaitedCatchUp(ids),
+      this.#memberWaits,
       (id) => this.contacts.isRunning(id) && !this.missing.staysStranded(id),
     );
     this.snapshots = this.#createSnapshots();
@@ -348,7 +352,7 @@ export class NodeCore {
     this.#refreshStatus();
     this.#wasListed ||= this.replica.view.isMember === true;
     this.likelyLeader.refresh(this.#status);
-    this.members.refresh();
+    this.#memberWaits.refresh();
     this.formats.refresh();
     if (!this.#isFounded && this.replica.view.founding !== undefined) {
       this.#isFounded = true;
@@ -441,7 +445,7 @@ export class NodeCore {
     this.missing.stop();
     this.#refuseCalls(error);
     this.applier.failUnlearned(new ShutDownError('unknown', error));
-    this.members.shut(new ShutDownError('unknown', error));
+    this.#memberWaits.shut(new ShutDownError('unknown', error));
     this.#setStatus('failed');
     this.emit({ type: 'failure', error });
   }
@@ -467,7 +471,7 @@ export class NodeCore {
     if (this.applier.state === undefined) return Promise.resolve();
     this.applier.drop(new DisorientedError('unknown'));
     this.snapshots.ejected();
-    this.members.fail();
+    this.#memberWaits.fail();
     // Warns that the node needs a snapshot, unless an `apply` handler has thrown. A handler throws on every member, so no member could provide a
     // snapshot. The errors of the node's calls explain that case.
     if (entryType === undefined) this.whenStarted(() => this.missing.noteEjection(reason));
@@ -526,7 +530,7 @@ export class NodeCore {
     this.missing.stop();
     this.snapshots.abandon();
     this.applier.drop(new ShutDownError('unknown'));
-    this.members.shut(new ShutDownError('unknown'));
+    this.#memberWaits.shut(new ShutDownError('unknown'));
     this.#setStatus('stopped');
     this.hub.close();
   }

@@ -75,11 +75,16 @@ for (const condition of ['stranded', 'dead'])
     t.is(votersOf(cluster), 'ab');
   });
 
-test('members: a restarted caller, which has missed the early request, refuses the removal too', async (t) => {
+test('members: a restarted caller, which has missed the early request, waits, and says for whom', async (t) => {
   const cluster = await trimmed('ab');
   await join(cluster, 'n');
   cluster.kill('n');
   const a = await cluster.restart('a', small);
+  const aborting = new AbortController();
+  cluster.clock.view().after(20_000, () => aborting.abort());
+  const error = await cluster.clock.failure(a.members.remove('b', { signal: aborting.signal }));
+  t.like(error, { effect: 'none' });
+  t.regex(String(error), /an answer from "n"/);
   t.like(await cluster.clock.failure(a.members.remove('b')), { refusal: 'noMajority' });
   t.is(await cluster.append('a', add()), 101);
 });
@@ -103,13 +108,17 @@ test('members: neither concurrent removals nor a voter that has just died leave 
   }
 });
 
-test('members: a forced replacement takes the vote of a dead early voter back', async (t) => {
+test('members: a forced replacement during an outage is refused, and names the dead early voter', async (t) => {
   const cluster = await trimmed('ab');
   await join(cluster, 'n');
-  cluster.kill('n');
-  const { members } = cluster.node('a');
-  await cluster.clock.run(members.replace('b', 'm', { force: true }));
-  t.deepEqual([members.all.map(({ id }) => id).join(''), votersOf(cluster)], ['amn', 'ab']);
+  for (const id of 'bn') cluster.kill(id);
+  const replaced = cluster
+    .node('a')
+    .members.replace('b', 'm', { force: true })
+    .catch((error: Error) => error.message);
+  await cluster.clock.pass(7_000);
+  await cluster.start('b', small);
+  t.regex(String(await cluster.clock.run(replaced)), /would need "n".*start or remove it first/);
   t.is(await cluster.append('a', add()), 101);
 });
 

@@ -143,7 +143,10 @@ test('append: a burst reaches the replica over several turns, in order', async (
   await cluster.clock.run(a.append(add(1)));
   const sizes: number[] = [];
   cluster.node('b').on('directive', ({ kind, rounds }) => kind === 'accept' && sizes.push(rounds.to - rounds.from + 1));
-  const commits = await cluster.clock.run(Promise.all(Array.from({ length: 4_500 }, () => a.append(add(1)))));
+  // The default ids grow with each earlier test, and longer ones would not fit into one message.
+  const commits = await cluster.clock.run(
+    Promise.all(Array.from({ length: 4_500 }, (_, at) => a.append(add(1, String(at))))),
+  );
   t.true(commits.every(({ round }, at) => round === at + 2));
   t.deepEqual(sizes, [4_096, 404]);
   await cluster.stopAll();

@@ -1,5 +1,4 @@
 import type {
-  AppendError,
   ChangeRefusal,
   Commit,
   Entry,
@@ -12,63 +11,54 @@ import type {
   NodeInfo,
   RoundNum,
 } from '../../contracts/index.ts';
-import {
-  AbortedError,
-  cleanSetting,
-  DisorientedError,
-  ExiledError,
-  InvalidError,
-  MemberChangeError,
-  OutdatedError,
-  showText,
-} from '../../contracts/index.ts';
+import { cleanSetting, ExiledError, InvalidError, MemberChangeError, showText } from '../../contracts/index.ts';
 import { memberChangeEntry } from '../../formats/system-entries.ts';
 import { checkFields, cleanName, literalRemedy, lookAlikeOf, memberOf } from '../../plugin-kit/clean-names.ts';
-import { checkNames, randomId, unlessAborted } from '../../plugin-kit/index.ts';
+import { checkNames, randomId } from '../../plugin-kit/index.ts';
 import { hasAnswers } from '../../protocol/index.ts';
 import { CatchUpPasses } from '../../protocol/terms/catch-up-passes.ts';
 import { outcomeOf } from '../append/append-once.ts';
 import { checkedConcurrency, checkedMember, isNodeId } from '../base/checked-members.ts';
 import { cleanAddress, knownIdOf } from '../base/node-names.ts';
 import { addressHolder } from './address-holder.ts';
+import type { MemberWaits } from './member-waits.ts';
 import type { Newcomers } from './newcomers.ts';
 import type { NodeParts } from './node-parts.ts';
 
-type DescribeWait = (nodes: readonly NodeId[]) => string | undefined;
+/** Resolves once this node has applied everything that was committed before the call. */
+type ReadLatest = (signal: AbortSignal | undefined) => Promise<void>;
 type Append = (entry: Entry, options: MemberChangeOptions) => Promise<Commit<unknown>>;
 
-/** A call warns once it has waited for a member for this many milliseconds. */
-const warnMs = 5_000;
+/** A removal waits this many milliseconds for a needed voter that does not answer, and that may only be restarting. */
+const silentMsMax = 60_000;
 
 /** Changes the cluster's members and window size by appending log entries. */
 export class ClusterMembers implements Members {
   readonly #parts: NodeParts;
   readonly #append: Append;
+  readonly #readLatest: ReadLatest;
   readonly #newcomers: Newcomers;
-  readonly #describeWait: DescribeWait;
+  readonly #waits: MemberWaits;
   readonly #canJoin: (node: NodeId) => boolean;
   /** For each round in which a change of the members was applied during a call: the reason why it was refused, or `undefined` if it succeeded. */
   readonly #results = new Map<RoundNum, ChangeRefusal | undefined>();
-  readonly #waiters = new Map<{ isMet(): boolean }, { resolve(): void; reject(error: unknown): void }>();
   /** The removals and replacements of this node that are under way. */
   readonly #removals = new Set<{ readonly node: NodeId }>();
   #calls = 0;
-  #refusal: AppendError | undefined;
 
-  /**
-   * `describeWait` describes why these nodes make no progress, if that is known. `canJoin` returns true if a node is running,
-   * and is able to get the state.
-   */
+  /** `canJoin` returns true if a node is running, and is able to get the state. */
   constructor(
     parts: NodeParts,
     append: Append,
+    readLatest: ReadLatest,
     newcomers: Newcomers,
-    describeWait: DescribeWait,
+    waits: MemberWaits,
     canJoin: (node: NodeId) => boolean,
   ) {
+    this.#readLatest = readLatest;
     this.#newcomers = newcomers;
     this.#canJoin = canJoin;
-    this.#describeWait = describeWait;
+    this.#waits = waits;
     this.#append = append;
     this.#parts = parts;
   }
@@ -183,7 +173,11 @@ export class ClusterMembers implements Members {
         return await this.#changeWithMajority(change, options);
       } catch (error) {
         if (!(error instanceof MemberChangeError && error.refusal === 'noMajority')) throw error;
-        await this.#probeUntil(joining, () => unjoined().length < before || joining().length === 0, options.signal);
+        await this.#waits.probeUntil(
+          joining,
+          () => unjoined().length < before || joining().length === 0,
+          options.signal,
+        );
         if (unjoined().length >= before) throw error;
       }
     }
@@ -191,37 +185,27 @@ export class ClusterMembers implements Members {
 
   /**
    * Makes a change once it cannot leave the majority to an early voter. The log does not refuse that, because it counts such a voter like any
-   * other. If the needed voters cannot catch up, the change is refused. A forced one takes their votes back instead.
+   * other. If the needed voters cannot catch up, even a forced change is refused, because it would stop the log.
    */
-  async #changeWithMajority(changeOf: () => MemberChange, options: ForcibleChangeOptions): Promise<void> {
+  async #changeWithMajority(changeOf: () => MemberChange, options: MemberChangeOptions): Promise<void> {
     const { clock, view } = this.#parts;
-    const change = changeOf();
+    const [change, beganAt] = [changeOf(), clock.now()];
     if (change.type !== 'remove' && change.type !== 'replace') return await this.#change(change, options);
-    const [beganAt, hasWaited] = [clock.now(), this.#attemptTimer()];
-    const needed = (): readonly NodeId[] => {
-      if (!view.isMember) return this.#newcomers.isJoining ? [view.self.id] : [];
-      return this.#newcomers.neededWithout(
-        [change, ...this.#removals].map(({ node }) => node),
-        clock.now() - beganAt,
-      );
-    };
+    await this.#readLatest(options.signal);
+    const others = (): readonly NodeId[] => Array.from(this.#removals, ({ node }) => node);
+    const needed = (): readonly NodeId[] =>
+      view.isMember ? this.#newcomers.neededWithout(change.node, others(), clock.now() - beganAt) : [];
     // Followers seldom hear from each other, so the members first get time to answer.
-    const isOver = (): boolean => needed().length === 0 || (hasWaited() && !needed().some(this.#canJoin));
-    while (!isOver()) await this.#probeUntil(() => this.#ids, isOver, options.signal);
-    // In an outage, silence says nothing about single members, and the append reports the right error.
-    const lost = this.#newcomers.hearsMajority ? this.all.filter(({ id }) => needed().includes(id)) : [];
-    // A node that removes itself could not add the lost members again.
-    if (lost.length > 0 && (!change.force || change.node === view.self.id))
-      throw new MemberChangeError(change.node, 'noMajority');
+    const hasWaited = this.#attemptTimer();
+    const isLost = (id: NodeId): boolean =>
+      !this.#canJoin(id) && (this.#newcomers.all.includes(id) || clock.now() >= beganAt + silentMsMax);
+    const isOver = (): boolean => needed().every((id) => hasWaited() && isLost(id));
+    const mustWait = !isOver();
+    const goal = (): string => `an answer from ${showIds(needed())}, which the majority will need`;
+    while (!isOver()) await this.#waits.probeUntil(() => this.#ids, isOver, options.signal, goal);
+    if (needed().length > 0) throw stoppingChange(change.node, needed());
     this.#removals.add(change);
-    try {
-      // A member that is removed and added again is a new one, without a vote.
-      for (const { id } of lost) await this.#change({ type: 'remove', ...this.#named(id, options) }, options);
-      await this.#change(changeOf(), options);
-    } finally {
-      this.#removals.delete(change);
-      for (const member of lost) await this.#change({ type: 'add', member }, options);
-    }
+    await this.#change(mustWait ? changeOf() : change, options).finally(() => this.#removals.delete(change));
   }
 
   /** Returns a function that tells whether the time of one attempt has passed since this call. */
@@ -237,7 +221,7 @@ export class ClusterMembers implements Members {
       const entry = memberChangeEntry(change, randomId(this.#parts.options.random));
       const commit = await this.#append(entry, signal === undefined ? {} : { signal });
       await outcomeOf(commit, signal);
-      await this.#waitUntil(() => this.#results.has(commit.round), signal);
+      await this.#waits.until(() => this.#results.has(commit.round), signal);
       const refusal = this.#results.get(commit.round);
       if (refusal !== undefined) throw new MemberChangeError('node' in change ? change.node : undefined, refusal);
       // Waits until the change has taken effect. Polls the members meanwhile, because a node that does not lead may miss the
@@ -245,7 +229,7 @@ export class ClusterMembers implements Members {
       // for one nor grants one.
       const hasWaited = this.#attemptTimer();
       const isVoteDue = (): boolean => !hasWaited() && 'member' in change && this.#newcomers.isDue(change.member.id);
-      await this.#probeUntil(
+      await this.#waits.probeUntil(
         () => this.all.map(({ id }) => id),
         () => this.#governs && !isVoteDue(),
         signal,
@@ -283,7 +267,12 @@ export class ClusterMembers implements Members {
       if (!isProven || proven.at < startedAt || behind > view.window.concurrency) return false;
       return passes.isOver(committed, view.learner.committed, clock.now(), view.settings.tuning);
     };
-    await this.#probeUntil(() => [node], hasCaughtUp, signal, `the learner ${showText(node)} to catch up`);
+    await this.#waits.probeUntil(
+      () => [node],
+      hasCaughtUp,
+      signal,
+      () => `the learner ${showText(node)} to catch up`,
+    );
     // Throws if this node was removed, because the wait has then ended without checking the learner. The node may still vote in open rounds, so its
     // append of the promotion could otherwise succeed.
     if (!isMember(view.self.id)) throw new ExiledError('none');
@@ -302,78 +291,24 @@ export class ClusterMembers implements Members {
       const last = (window.latest?.from ?? 1) - 1;
       return hasAnswers(voters(), (id) => (id === self.id ? view.stored : (peers.get(id)?.stored ?? 0)) >= last);
     };
-    await this.#probeUntil(() => voters().map(({ id }) => id), isKnown, signal);
-  }
-
-  /** Repeatedly asks the nodes for their progress until the condition is met. `goal` describes the wait if no better cause is known. */
-  async #probeUntil(
-    nodes: () => readonly NodeId[],
-    isMet: () => boolean,
-    signal: AbortSignal | undefined,
-    goal?: string,
-  ): Promise<void> {
-    const { clock, view } = this.#parts;
-    const describe = (): string | undefined => this.#describeWait(nodes()) ?? goal;
-    let cancel = (): void => {};
-    let warnAt = clock.now() + warnMs;
-    const probe = (): void => {
-      const awaited = clock.now() >= warnAt ? describe() : undefined;
-      if (awaited !== undefined) {
-        warnAt = Number.POSITIVE_INFINITY;
-        this.#parts.onTrouble({ type: 'warning', reason: `a change of the members waits for ${awaited}` });
-      }
-      for (const node of nodes()) this.#parts.feed({ type: 'probe', node });
-      cancel = clock.after(view.settings.tuning.retransmitMs, probe);
-    };
-    if (!isMet()) probe();
-    try {
-      await this.#waitUntil(isMet, signal, describe);
-    } finally {
-      cancel();
-    }
-  }
-
-  async #waitUntil(
-    isMet: () => boolean,
-    signal: AbortSignal | undefined,
-    describe?: () => string | undefined,
-  ): Promise<void> {
-    if (isMet()) return;
-    if (this.#refusal !== undefined) throw this.#refusal;
-    const condition = { isMet };
-    const met = new Promise<void>((resolve, reject) => this.#waiters.set(condition, { resolve, reject }));
-    this.refresh();
-    try {
-      await unlessAborted(met, signal, (reason) => new AbortedError('unknown', reason, undefined, describe?.()));
-    } finally {
-      this.#waiters.delete(condition);
-    }
+    await this.#waits.probeUntil(() => voters().map(({ id }) => id), isKnown, signal);
   }
 
   /** Called when a `members` entry has been applied. */
   applied(round: RoundNum, refusal: ChangeRefusal | undefined): void {
     if (this.#calls > 0) this.#results.set(round, refusal);
   }
+}
 
-  /** Called when the node has processed inputs, because the condition of a waiting call may now be met. */
-  refresh(): void {
-    for (const [condition, waiter] of this.#waiters) if (condition.isMet()) waiter.resolve();
-    const { outdated } = this.#parts.view;
-    // Rejects the waiting calls if this node's code cannot apply the next entry, because the node then applies no further change of the members.
-    if (outdated !== undefined && this.#waiters.size > 0)
-      this.fail(new OutdatedError('unknown', outdated.round, outdated.entryType));
-  }
+const showIds = (ids: readonly NodeId[]): string => ids.map((id) => showText(id)).join(', ');
 
-  /** Rejects every call that waits now or later, because the node has stopped or failed. */
-  shut(refusal: AppendError): void {
-    this.#refusal = refusal;
-    this.fail(refusal);
-  }
-
-  /** Rejects every waiting call, because the node applies no further entries. */
-  fail(error: unknown = new DisorientedError('unknown')): void {
-    for (const waiter of this.#waiters.values()) waiter.reject(error);
-  }
+/** The usual text of this refusal advises `force`, which does not help here. */
+function stoppingChange(node: NodeId, needed: readonly NodeId[]): MemberChangeError {
+  const error = new MemberChangeError(node, 'noMajority');
+  const { message, stack = '' } = error;
+  error.message = `the change to member ${showText(node)} is refused: the majority would need ${showIds(needed)}, which does not answer or cannot catch up: start or remove it first`;
+  error.stack = stack.replace(message, () => error.message);
+  return error;
 }
 
 function checkedOptions<Options extends ForcibleChangeOptions>(where: string, options: Options): Options {

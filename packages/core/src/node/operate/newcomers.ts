@@ -1,6 +1,6 @@
 import type { HealthProblem, IncarnationId, LifeId, Message, NodeId, Sender } from '../../contracts/index.ts';
 import { dropOldest } from '../../protocol/collections/fifo.ts';
-import { hasAnswers, majorityOf, type ReplicaView } from '../../protocol/index.ts';
+import { majorityOf, type ReplicaView } from '../../protocol/index.ts';
 import { isEarlyRequest } from '../../protocol/terms/early-request.ts';
 import type { Contacts } from './contacts.ts';
 import { problem } from './health-problem.ts';
@@ -73,33 +73,29 @@ export class Newcomers {
   }
 
   /**
-   * Returns the voters that may not have caught up, if the majority would depend on them once the `leaving` ones have left. This node may have
+   * Returns the voters that may not have caught up, if the majority would depend on them once `leaving` has left. This node may have
    * missed an early request, so any voter is in doubt that has not reported the round of its vote. Another voter counts if it has sent a message
-   * within `silentMsMax`.
+   * within `silentMsMax`. The removals of `others` are under way, and may fail, so the worse case counts.
    */
-  neededWithout(leaving: readonly NodeId[], silentMsMax: number): readonly NodeId[] {
+  neededWithout(leaving: NodeId, others: readonly NodeId[], silentMsMax: number): readonly NodeId[] {
     const { founding, peers, self, window } = this.#view;
     const counted = this.#voters.filter((id) => window.incarnationOf(id) !== undefined || this.isDue(id));
-    const staying = counted.filter((id) => !leaving.includes(id));
-    if (staying.length === counted.length) return [];
-    const doubted = staying.filter((id) => {
+    if (!counted.includes(leaving)) return [];
+    const rest = counted.filter((id) => id !== leaving);
+    const doubted = rest.filter((id) => {
       const { incarnation, since = 0 } = window.factOf(id) ?? {};
       const reached = id === self.id ? since : Math.max(peers.get(id)?.committed ?? 0, founding?.snapshot?.round ?? 0);
       return incarnation === undefined || reached < since;
     });
     const isAble = (id: NodeId): boolean =>
       !doubted.includes(id) && (id === self.id || this.#contacts.silentMsOf([id]) < silentMsMax);
+    const staying = rest.filter((id) => !(isAble(id) && others.includes(id)));
     return staying.filter(isAble).length >= majorityOf(staying.length) ? [] : doubted;
   }
 
   /** True if this node has been added, but has not reached the entry that added it. */
   get isJoining(): boolean {
     return this.#view.isMember === false && this.#contacts.isListedAhead;
-  }
-
-  /** True if a majority of the present voters runs. */
-  get hearsMajority(): boolean {
-    return hasAnswers(this.#view.window.latest?.members ?? [], (id) => this.#contacts.isRunning(id));
   }
 
   /** Says which of these members cannot vote yet, and why. Returns `undefined` if all can. */
