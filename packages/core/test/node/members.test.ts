@@ -276,3 +276,20 @@ test('a restarted node stops asking for progress once the voters have answered, 
   t.regex(String(cluster.events('b', 'trouble').at(-1)?.trouble.reason), /the members option lists a, b, c;/);
   await cluster.stopAll();
 });
+
+test('members: an addition does not overtake the removal that was called before it', async (t) => {
+  const cluster = await startedCluster();
+  const { members } = cluster.node('a');
+  await cluster.clock.run(Promise.all([members.remove('c'), members.add({ id: 'c', votes: false })]));
+  t.deepEqual(members.all.at(-1), { id: 'c', votes: false });
+});
+
+test('members: removals take effect in an idle cluster, although the first one removes the leader', async (t) => {
+  const cluster = await startedCluster({ ids: ['a', 'b', 'c', 'd'] });
+  await cluster.append('a', add());
+  cluster.network.setAll({ delayMs: 5 });
+  const { members } = cluster.node('a');
+  await cluster.clock.run(Promise.all(['a', 'b', 'c'].map((id) => members.remove(id))));
+  for (const id of ['a', 'b', 'c']) cluster.kill(id);
+  t.is(await cluster.append('d', add()), 2);
+});

@@ -120,7 +120,7 @@ test('P10: the versions of a member with an early vote are known before it has j
   await cluster.clock.pass(100);
   cluster.kill('n');
   for (const id of 'ab') {
-    const node = cluster.node(id) as unknown as StartedNode<{ maps: { notes: true } }>;
+    const node = cluster.node(id) as unknown as StartedNode<{ maps: { notes: number } }>;
     t.deepEqual([...node.versions.members.values()], [1, 1, 1]);
     // An expiry needs a newer format on all members.
     await cluster.clock.run(node.maps.notes.set(id, 1, { ttlMs: 1_000 }));

@@ -45,6 +45,7 @@ export class ClusterMembers implements Members {
   /** The removals and replacements of this node that are under way. */
   readonly #removals = new Set<{ readonly node: NodeId }>();
   #calls = 0;
+  #reads = 0;
 
   /** `canJoin` returns true if a node is running, and is able to get the state. */
   constructor(
@@ -191,7 +192,12 @@ export class ClusterMembers implements Members {
     const { clock, view } = this.#parts;
     const [change, beganAt] = [changeOf(), clock.now()];
     if (change.type !== 'remove' && change.type !== 'replace') return await this.#change(change, options);
-    await this.#readLatest(options.signal);
+    this.#reads += 1;
+    try {
+      await this.#readLatest(options.signal);
+    } finally {
+      this.#reads -= 1;
+    }
     const others = (): readonly NodeId[] => Array.from(this.#removals, ({ node }) => node);
     const needed = (): readonly NodeId[] =>
       view.isMember ? this.#newcomers.neededWithout(change.node, others(), clock.now() - beganAt) : [];
@@ -216,6 +222,8 @@ export class ClusterMembers implements Members {
   }
 
   async #change(change: MemberChange, { signal }: MemberChangeOptions): Promise<void> {
+    // Must not overtake a removal that was called first, and that is still reading.
+    if (this.#reads > 0 && change.type !== 'remove' && change.type !== 'replace') await this.#readLatest(signal);
     this.#calls += 1;
     try {
       const entry = memberChangeEntry(change, randomId(this.#parts.options.random));

@@ -5,7 +5,7 @@ import { sameCoordNum } from '../terms/coord-num.ts';
 
 /**
  * Decides when a node must start an election although no append is waiting. In an idle cluster, some rounds would otherwise never be committed:
- * those that were undecided at a restart, and those before the first round in which a new voter votes.
+ * those that were undecided at a restart, and those before the first round of a new set of voters.
  */
 export class Recovery {
   readonly #shared: SharedState;
@@ -28,7 +28,7 @@ export class Recovery {
 
   /** Returns true if this node should bid for leadership now. In that case, schedules another bid, because this one may fail. */
   due(): boolean {
-    return this.#isDueAfterRestart() || this.#isDueForActivation();
+    return this.#isDueAfterRestart() || this.#isDueForChange();
   }
 
   /** Schedules a bid after a restart, at a random time, so that not all nodes bid at once. */
@@ -75,13 +75,15 @@ export class Recovery {
   }
 
   /**
-   * Returns true if this node must bid in order to reach the first round in which it votes. That is necessary if the leader gave up before it
-   * had filled the earlier rounds with no-ops.
+   * Returns true if this node must bid in order to reach the first round of the latest voters. That is necessary if the leader gave up or was
+   * removed before it had filled the earlier rounds with no-ops.
    */
-  #isDueForActivation(): boolean {
-    const { effects, isConfirmed, learner, now, outdated, participation, settings, transferredAt } = this.#shared;
+  #isDueForChange(): boolean {
+    const { effects, isConfirmed, learner, now, outdated, participation, settings, transferredAt, window } =
+      this.#shared;
     const mayBid = isConfirmed && outdated === undefined && !learner.disoriented;
-    if (participation.type !== 'partiallyActive' || !mayBid || this.#fetcher.behind) {
+    const isChanging = window.isChanging || (window.latest?.from ?? 0) > learner.committed + 1;
+    if (participation.type === 'passive' || !isChanging || !mayBid || this.#fetcher.behind) {
       this.#waiting = undefined;
       return false;
     }
