@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
 import { type BusName, busNameOf, busNames } from './bench-bus.ts';
 import { type CompareOptions, compareFlags, compareOptionsOf, positive } from './compare/compare-options.ts';
+import { type PartName, partNames } from './one-machine/parts.ts';
 
 /** The options of the benchmark. */
 export interface BenchOptions {
@@ -11,34 +12,18 @@ export interface BenchOptions {
   readonly scale: number;
   /** If set, the benchmark measures how many frames per second the client libraries of these buses can carry. It appends nothing. */
   readonly raw: readonly BusName[] | undefined;
-  /** If set, measures these buses, and prints a table. */
+  /** If set, measures these buses, and prints a table. With `--starts`, adds maps that are filled to their limits. */
   readonly all: readonly BusName[] | undefined;
   /** If true, measures the resources that an idle cluster uses. */
   readonly idle: boolean;
   /** If true, measures how long a lock takes to reach the next waiter when its holder stops. */
   readonly handOver: boolean;
-  /** If true, measures the pause when the host of replicas ends, and their memory. */
-  readonly replicas: boolean;
   /** If true, measures how the age of a directory affects a takeover after SIGKILL. */
   readonly takeover: boolean;
-  /** If true, compares a replica with Redis, `proper-lockfile` and BullMQ. */
-  readonly oneMachine: boolean;
-  /** If true, measures transactions, queries and appends that overlap. */
-  readonly overlap: boolean;
-  /** If true, measures maps of 100,000 and 1,000,000 keys. */
-  readonly maps: boolean;
-  /** If set, measures the start of a large state beside Redis. `'all'` adds the corners of the limits. */
-  readonly starts: 'compared' | 'all' | undefined;
-  /** For `starts`: a project whose installed `paxakos` is measured. The unbundled modules of the repository take longer to load. */
-  readonly project: string | undefined;
-  /** If true, measures empty jobs beside BullMQ and GroupMQ. */
-  readonly jobs: boolean;
-  /** If true, measures a route of Express with a limiter and a session, beside the Redis stores. */
-  readonly stores: boolean;
-  /** If true, measures the first and the repeated reads of a replica, beside Redis. */
-  readonly readCache: boolean;
-  /** If true, measures the memory of a busy member. */
-  readonly memory: boolean;
+  /** The measurements of one machine to run. */
+  readonly parts: readonly PartName[];
+  /** If set, measures the tarball in this folder, with these other arguments. The unbundled modules of the workspace take longer to load. */
+  readonly tarballs: { readonly folder: string; readonly args: readonly string[] } | undefined;
   /** If true, measures linearizable reads while the leader appends. */
   readonly reads: boolean;
   /** If true, measures what metrics cost. */
@@ -53,7 +38,7 @@ export interface BenchOptions {
 
 const known =
   '--bus BUS, --authenticated, --volatile, --scale NUMBER, --raw, --all, --idle, --hand-over, --reads, --metrics, --edit-guard, ' +
-  '--one-machine, --overlap, --replicas, --memory, --takeover, --maps, --starts [--all] [--project DIRECTORY], --jobs, --stores, --read-cache, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
+  '--one-machine [--tarballs FOLDER], --tools, --overlap, --replicas, --memory, --takeover, --maps, --starts [--all], --jobs, --stores, --peers [--only NAME,NAME] [--seconds NUMBER] [--repeats NUMBER] [--warm-up SECONDS] [--profile DIRECTORY] [--json FILE], --page FILE';
 
 const flags = {
   bus: { type: 'string' },
@@ -66,10 +51,10 @@ const flags = {
   replicas: { type: 'boolean', default: false },
   maps: { type: 'boolean', default: false },
   starts: { type: 'boolean', default: false },
-  project: { type: 'string' },
+  tarballs: { type: 'string' },
   jobs: { type: 'boolean', default: false },
   stores: { type: 'boolean', default: false },
-  'read-cache': { type: 'boolean', default: false },
+  tools: { type: 'boolean', default: false },
   memory: { type: 'boolean', default: false },
   takeover: { type: 'boolean', default: false },
   raw: { type: 'boolean', default: false },
@@ -82,24 +67,15 @@ const flags = {
   ...compareFlags,
 } as const;
 
-const aloneKinds = [
-  'one-machine',
-  'overlap',
-  'replicas',
-  'memory',
-  'takeover',
-  'maps',
-  'starts',
-  'jobs',
-  'stores',
-  'read-cache',
-];
+const aloneKinds = ['one-machine', 'takeover', ...partNames];
 
 function checkAlone(given: readonly string[]): void {
   const kind = aloneKinds.find((name) => given.includes(name));
-  const permitted = [kind, 'scale', ...(kind === 'starts' ? ['all', 'project'] : [])];
+  const permitted = [kind, 'scale', 'tarballs', ...(kind === 'starts' ? ['all'] : [])];
+  if (kind === undefined && given.includes('tarballs'))
+    throw new Error(`--tarballs needs one of --${aloneKinds.join(', --')}`);
   if (kind !== undefined && given.some((name) => !permitted.includes(name)))
-    throw new Error(`--${kind} can be combined only with --scale: leave out the other options`);
+    throw new Error(`--${kind} can be combined only with --scale and --tarballs: leave out the other options`);
 }
 
 /** Parses the options. If they are invalid, throws an error whose message is a single line. */
@@ -136,6 +112,9 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
     if (values.metrics && (all || raw || idle || reads || handOver))
       throw new Error('--metrics cannot be combined with another kind of measurement: pass only one of them');
     const clients = values.bus === undefined || name === undefined ? busNames : [name];
+    const others = given
+      .filter((flag) => flag !== 'tarballs')
+      .map((flag) => (flag === 'scale' ? `--scale=${scale}` : `--${flag}`));
     return {
       bus,
       isAuthenticated,
@@ -145,17 +124,9 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
       all: all ? (compared as readonly BusName[]) : undefined,
       idle,
       handOver,
-      oneMachine: values['one-machine'],
-      overlap: values.overlap,
-      replicas: values.replicas,
       takeover: values.takeover,
-      maps: values.maps,
-      starts: values.starts ? (all ? 'all' : 'compared') : undefined,
-      project: values.project,
-      jobs: values.jobs,
-      stores: values.stores,
-      readCache: values['read-cache'],
-      memory: values.memory,
+      parts: partNames.filter((part) => values['one-machine'] || values[part]),
+      tarballs: values.tarballs === undefined ? undefined : { folder: values.tarballs, args: others },
       reads,
       editGuard: values['edit-guard'],
       metrics: values.metrics,

@@ -2,21 +2,22 @@ import { constants } from 'node:os';
 import type { BusName } from './bench-bus.ts';
 import { measure, measureIdle, measureInTurns } from './bench-cluster.ts';
 import { type BenchOptions, parseBenchOptions } from './bench-options.ts';
-import { compare } from './compare/compare.ts';
+import { compare, machine } from './compare/compare.ts';
 import { printJobs } from './large/print-jobs.ts';
 import { printStarts } from './large/print-starts.ts';
 import { printMemory } from './memory/print-memory.ts';
+import type { PartName } from './one-machine/parts.ts';
+import { printTools } from './one-machine/print-tools.ts';
 import { printEditGuardCost } from './print-edit-guard-cost.ts';
 import { printHandOver } from './print-hand-over.ts';
 import { printMaps } from './print-maps.ts';
 import { printMetricsCost } from './print-metrics-cost.ts';
-import { printOneMachine } from './print-one-machine.ts';
 import { printOverlap } from './print-overlap.ts';
-import { printReadCache } from './print-read-cache.ts';
 import { printReads } from './print-reads.ts';
 import { printReplicas } from './print-replicas.ts';
 import { printTakeover } from './print-takeover.ts';
 import { rawRate } from './raw-rate.ts';
+import { runInstalled } from './run-installed.ts';
 import type { Load, LoadResult } from './run-load.ts';
 import { printStores } from './stores/print-stores.ts';
 import type { NodeUsage } from './usage-meter.ts';
@@ -87,20 +88,33 @@ async function printTable(buses: readonly BusName[], { isDurable, scale }: Bench
   }
 }
 
+const printers: Readonly<Record<PartName, (options: BenchOptions) => Promise<void>>> = {
+  tools: printTools,
+  replicas: printReplicas,
+  stores: printStores,
+  jobs: printJobs,
+  overlap: printOverlap,
+  starts: printStarts,
+  maps: printMaps,
+  memory: printMemory,
+};
+
+async function printParts(options: BenchOptions): Promise<void> {
+  console.log(`${machine()}\npaxakos: ${import.meta.resolve('paxakos')}`);
+  for (const part of options.parts) {
+    console.log(`\n--${part}\n`);
+    await printers[part](options);
+  }
+}
+
 async function main(options: BenchOptions): Promise<void> {
   // The library for plots takes long to load.
   if (options.page !== undefined) (await import('./page/write-page.ts')).writePage(options.page);
   else if (options.peers !== undefined) await compare(options.peers);
   else if (options.idle) await printIdle(options);
-  else if (options.oneMachine) await printOneMachine(options);
-  else if (options.overlap) await printOverlap(options);
-  else if (options.replicas) await printReplicas(options);
-  else if (options.maps) await printMaps(options);
-  else if (options.starts) await printStarts(options);
-  else if (options.jobs) await printJobs(options);
-  else if (options.readCache) await printReadCache(options);
-  else if (options.stores) await printStores(options);
-  else if (options.memory) await printMemory(options);
+  else if (options.tarballs !== undefined)
+    process.exitCode = await runInstalled(options.tarballs.folder, options.tarballs.args);
+  else if (options.parts.length > 0) await printParts(options);
   else if (options.takeover) await printTakeover(options);
   else if (options.handOver) await printHandOver(options);
   else if (options.metrics) await printMetricsCost(options, Math.ceil(40 * options.scale));

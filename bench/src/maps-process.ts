@@ -35,7 +35,6 @@ const node = await startNode({
   transport: 'memory:',
   storage,
   maps: { m: true },
-  logger: false,
 });
 const { m } = node.maps;
 await node.maps.setLimits({ keysMax: 2_000_000, bytesMax: 2 ** 30 });

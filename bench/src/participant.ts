@@ -6,6 +6,8 @@ export type OperationName =
   | 'append'
   | 'set'
   | 'get'
+  | 'firstGet'
+  | 'repeatedGet'
   | 'lock'
   | 'watch'
   | 'transaction'

@@ -1,6 +1,5 @@
 import { ids } from './bench-cluster.ts';
 import type { BenchOptions } from './bench-options.ts';
-import { machine } from './compare/compare.ts';
 import { figure, median, table } from './compare/report.ts';
 import type { OperationName, Participant } from './participant.ts';
 import { startSyncedRedis, versionOf } from './peers/servers.ts';
@@ -27,10 +26,9 @@ const inFlight = 21;
 const turnMs = 500;
 const rows: readonly Row[] = [
   { title: 'set', operation: 'set' },
-  { title: 'get', operation: 'get' },
   { title: 'transaction, all share one key', operation: 'hotTransfer', base: 'set' },
   { title: 'transaction among 10,000 keys', operation: 'transfer', base: 'set' },
-  { title: 'query', operation: 'query', base: 'get' },
+  { title: 'query', operation: 'query' },
   { title: 'append, with its outcome', operation: 'append', base: 'set' },
   { title: 'Lua script in one Redis with syncs', operation: 'hotTransfer', base: 'set', isRedis: true },
 ];
@@ -42,7 +40,6 @@ export async function printOverlap({ scale }: BenchOptions): Promise<void> {
   const { MEMBERS = '1,3', CALLS } = process.env;
   const hasRedis = CALLS === undefined && versionOf('redis-server') !== undefined;
   const wanted = rows.filter((row) => (row.isRedis ? hasRedis : (CALLS?.split(',').includes(row.operation) ?? true)));
-  console.log(machine());
   if (MEMBERS.includes('1')) await printTable(wanted, true, scale);
   if (MEMBERS.includes('3')) await printTable(wanted, false, scale);
 }

@@ -5,11 +5,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { type ReplicaOptions, startReplica } from 'paxakos';
 import type { BenchOptions } from './bench-options.ts';
+import { idleMs } from './one-machine/idle.ts';
 import { Scope } from './scope.ts';
 
 const program = fileURLToPath(new URL('./replica-process.js', import.meta.url));
-/** V8 has returned the garbage of a start after this many milliseconds. */
-const idleMs = 125_000;
 const crowdSize = 30;
 
 /** The time that each process has needed to import `paxakos`, in milliseconds. */
@@ -22,7 +21,7 @@ export async function printReplicas({ scale }: BenchOptions): Promise<void> {
   const other = process.env['PAXAKOS_MODULE'];
   if (other !== undefined) return await printComparison(other, scale);
   await printHandOvers(scale);
-  await printCrowd();
+  await printCrowd(scale);
   console.log(`import: ${summary(importTimes)}`);
   await printDeaths(scale);
 }
@@ -45,7 +44,7 @@ async function printHandOvers(scale: number): Promise<void> {
     await using writer = await startReplica<{ m: number }>({ ...script, maps: { m: true }, logger: false });
     for (const signal of ['SIGTERM', 'SIGKILL'] as const) {
       const times: number[] = [];
-      while (times.length < 20 * scale) {
+      while (times.length < 9 * scale) {
         const standby = await start(scope, own);
         times.push(await pauseMs(writer, host, signal));
         host = standby;
@@ -88,17 +87,14 @@ async function printComparison(other: string, scale: number): Promise<void> {
 }
 
 /** Prints the memory of many processes that share a directory, and the wait of a writer while their host ends. */
-async function printCrowd(): Promise<void> {
+async function printCrowd(scale: number): Promise<void> {
   await using scope = new Scope();
   const storage = scope.newDirectory();
   const crowd: ChildProcess[] = [];
   while (crowd.length < crowdSize) crowd.push(await start(scope, { storage }));
-  const kinds = { host: crowd[0], heir: crowd[1], 'last standby': crowd.at(-1) };
   printPrivate(crowd, 'after their start');
-  await sleep(idleMs);
+  await sleep(idleMs * Math.min(scale, 1));
   printPrivate(crowd, 'idle');
-  for (const [kind, child] of Object.entries(kinds))
-    console.log(`${kind}: ${megabytes(await ask(child as ChildProcess, 'memory'))} resident`);
   await using writer = await startReplica<{ m: number }>({ storage, canHost: false, maps: { m: true }, logger: false });
   const times: number[] = [];
   while (times.length < 5) {
@@ -129,7 +125,7 @@ async function printDeaths(scale: number): Promise<void> {
     let host = await start(scope, options);
     await using waiter = await startReplica({ storage: options.storage, canHost: false, logger: false });
     const times: number[] = [];
-    while (times.length < 20 * scale) {
+    while (times.length < 9 * scale) {
       const standby = await start(scope, options);
       const holder = holderHosts ? host : standby;
       await ask(holder, 'take');

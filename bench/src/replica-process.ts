@@ -6,7 +6,7 @@ const startedAt = performance.now();
 const { startReplica } = (await import(process.env['PAXAKOS_MODULE'] ?? 'paxakos')) as typeof import('paxakos');
 const importMs = performance.now() - startedAt;
 const options = JSON.parse(process.argv[2] ?? '') as ReplicaOptions;
-const replica = await startReplica({ ...options, logger: false, stopOnSignals: true });
+const replica = await startReplica({ ...options, stopOnSignals: true });
 process.on('disconnect', () => process.exit());
 process.on('message', (message) => {
   if (message === 'memory') process.send?.(process.memoryUsage.rss());

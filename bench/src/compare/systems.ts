@@ -115,9 +115,9 @@ async function startCoordination(scope: Scope, crowd?: Crowd): Promise<System> {
 /** Two processes share a directory. The client is the one that does not host, as most processes of a machine do not. */
 async function startReplicas(scope: Scope): Promise<System> {
   const storage = scope.newDirectory();
+  await (await startRemote(scope, 'replica', storage)).fillAndStop();
   const leader = await startRemote(scope, 'replica', storage);
   const client = await startRemote(scope, 'replica', storage);
-  await writeFirst([client], 'set', keys.length);
   return { roles: async () => ({ leader, client }) };
 }
 

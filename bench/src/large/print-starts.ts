@@ -2,7 +2,6 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { on, once } from 'node:events';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import type { BenchOptions } from '../bench-options.ts';
 import { startSyncedRedis } from '../peers/servers.ts';
 import { megabytes } from '../print-replicas.ts';
@@ -55,11 +54,11 @@ const bytesIn = (directory: string): number =>
   );
 
 /** Fills a store, kills it at once, and starts it. Then stops it cleanly, and starts it again. Resolves to the cells of a row. */
-async function measure(store: Store, keys: number, valueLength: number, library: string): Promise<readonly string[]> {
+async function measure(store: Store, keys: number, valueLength: number): Promise<readonly string[]> {
   await using scope = new Scope();
   const directory = scope.newDirectory();
   const server = store === 'redis' ? await startSyncedRedis(scope, directory) : undefined;
-  const args = [store, server?.url ?? directory, keys, valueLength, library];
+  const args = [store, server?.url ?? directory, keys, valueLength];
   const again = async (last: Life, isClean: boolean): Promise<Life> => {
     await end(last, isClean);
     // Redis reads the same log after any end.
@@ -75,9 +74,7 @@ async function measure(store: Store, keys: number, valueLength: number, library:
 }
 
 /** Prints how long a process with a large state needs until its first write. */
-export async function printStarts({ project, scale, starts }: BenchOptions): Promise<void> {
-  const library =
-    project === undefined ? 'paxakos' : pathToFileURL(join(project, 'node_modules/paxakos/dist/index.js')).href;
+export async function printStarts({ all, scale }: BenchOptions): Promise<void> {
   const columns = [
     'store',
     'keys',
@@ -91,10 +88,10 @@ export async function printStarts({ project, scale, starts }: BenchOptions): Pro
   for (const cells of [columns, columns.map(() => '---')]) console.log(`| ${cells.join(' | ')} |`);
   const rows: readonly (readonly [Store, number, number])[] = [
     ...(['redis', 'replica', 'node'] as const).map((store) => [store, ...compared] as const),
-    ...(starts === 'all' ? corners.map((corner) => ['node', ...corner] as const) : []),
+    ...(all !== undefined ? corners.map((corner) => ['node', ...corner] as const) : []),
   ];
   for (const [store, count, valueLength] of rows) {
     const keys = Math.ceil(count * scale);
-    console.log(`| ${[store, keys, valueLength, ...(await measure(store, keys, valueLength, library))].join(' | ')} |`);
+    console.log(`| ${[store, keys, valueLength, ...(await measure(store, keys, valueLength))].join(' | ')} |`);
   }
 }

@@ -10,15 +10,15 @@ interface Opened {
   stop(): Promise<unknown>;
 }
 
-async function open(store: Store, place: string, library: string): Promise<Opened> {
+async function open(store: Store, place: string): Promise<Opened> {
   if (store === 'redis') {
     const { Redis } = await import('ioredis');
     const redis = new Redis(place, { retryStrategy: () => 10, maxRetriesPerRequest: null, maxLoadingRetryTime: 10 });
     redis.on('error', () => {});
     return { set: (key, value) => redis.set(key, value), count: () => redis.dbsize(), stop: () => redis.quit() };
   }
-  const { startNode, startReplica } = (await import(library)) as typeof import('paxakos');
-  const options = { storage: place, maps: { m: true }, logger: false } as const;
+  const { startNode, startReplica } = await import('paxakos');
+  const options = { storage: place, maps: { m: true } } as const;
   const started =
     store === 'replica'
       ? await startReplica<{ m: string }>(options)
@@ -31,8 +31,8 @@ async function open(store: Store, place: string, library: string): Promise<Opene
   };
 }
 
-const [store, place = '', keys = '', valueLength = '', library = ''] = process.argv.slice(2);
-const opened = await open(store as Store, place, library);
+const [store, place = '', keys = '', valueLength = ''] = process.argv.slice(2);
+const opened = await open(store as Store, place);
 await opened.set(keyOf(0), 'first');
 process.send?.('written');
 const count = await opened.count();

@@ -11,7 +11,7 @@ export class BusyMember {
   }
 
   static async start({ storage, isReplica }: { storage: string; isReplica: boolean }): Promise<BusyMember> {
-    const options = { storage, maps: { data: true }, logger: false } as const;
+    const options = { storage, maps: { data: true } } as const;
     const node = { ...options, id: 'a', members: ['a'], transport: 'memory:' };
     const { maps } = isReplica ? await startReplica(options) : await startNode(node);
     return new BusyMember(maps.data);

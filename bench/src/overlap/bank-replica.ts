@@ -27,7 +27,6 @@ export class BankReplica extends Participant {
       });
     this.operations = {
       set: { call: (index) => maps.bench.set(keyOf(index), payloadText) },
-      get: { call: (index) => maps.bench.get(keyOf(index)) },
       hotTransfer: { call: () => transfer(hotAccount, anyAccount()) },
       transfer: { call: () => transfer(anyAccount(), anyAccount()) },
       ...ofModule,
@@ -37,8 +36,7 @@ export class BankReplica extends Participant {
   static async start(setup: MachineSetup): Promise<BankReplica> {
     const member = new URL('./bank.js', import.meta.url);
     const maps = { bench: true, accounts: true } as const;
-    // A query is compared with a get that reaches the member.
-    const replica = await startReplica({ ...setup, member, maps, readCache: false, logger: false });
+    const replica = await startReplica({ ...setup, member, maps });
     const append = async (): Promise<unknown> => {
       const entry = { id: randomUUID(), type: 'transfer', from: anyAccount(), to: anyAccount() };
       return (await replica.append(entry)).applied();

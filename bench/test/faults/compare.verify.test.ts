@@ -65,8 +65,8 @@ test('bench: says whether a target is met', (t) => {
   t.regex(tableOf(71), /^\| idle .* 71 MB .* NO /m);
 });
 
-test('bench: --one-machine has a figure for each feature of each tool', async (t) => {
-  const { stdout } = await bench('--one-machine', '--scale', '0.01');
+test('bench: --tools has a figure for each feature of each tool', async (t) => {
+  const { stdout } = await bench('--tools', '--scale', '0.01');
   t.regex(stdout, /^\| +\| replica +\| Redis with syncs +\| proper-lockfile +\| BullMQ +\|$/m);
   const rows = stdout.split('\n').filter((line) => /^\| [a-z]/.test(line));
   const forms = rows.map((row) =>
@@ -76,14 +76,22 @@ test('bench: --one-machine has a figure for each feature of each tool', async (t
       .map((cell) => (/^ \d/.test(cell) ? 'x' : '-'))
       .join(''),
   );
-  const calls = ['xxx-', 'xx--', 'xx--'];
-  t.deepEqual(forms, [...calls, ...calls, 'xxxx', 'xxxx', 'xxxx', 'xxxx', 'x--x', 'x--x']);
+  const calls = ['xxx-', 'xx--', 'xx--', 'x---'];
+  t.deepEqual(forms, [...calls, ...calls, ...calls, 'xxxx', 'xxxx', 'xxxx', 'xxxx', 'xxxx', 'xxxx', 'x--x', 'x--x']);
 });
 
-test('bench: --read-cache shows first reads apart from repeated ones', async (t) => {
-  const { stdout } = await bench('--read-cache', '--scale', '0.01');
-  for (const row of ['Redis on a Unix socket', 'a first get', 'a repeated get', 'a repeated get of the Keyv store'])
-    t.regex(stdout, new RegExp(`^\\| ${row} +\\| [\\d.,]+ µs `, 'm'));
+test('bench: --tarballs loads paxakos from the tarball, and refuses a folder without one', async (t) => {
+  await using scope = new Scope();
+  const args = ['--memory', '--tarballs', scope.directory];
+  await t.throwsAsync(bench(...args), { message: /has 0 tarballs of paxakos: .*npm run pack/ });
+  const manifest = { name: 'paxakos', version: '0.0.1', type: 'module', exports: './index.js' };
+  await writeFile(join(scope.directory, 'package.json'), JSON.stringify(manifest));
+  await writeFile(
+    join(scope.directory, 'index.js'),
+    `export * from '${import.meta.resolve('paxakos')}'; process.exit(42);`,
+  );
+  await promisify(execFile)('npm', ['pack'], { cwd: scope.directory });
+  await t.throwsAsync(bench(...args), { code: 42 });
 });
 
 test('bench: the size of a log includes its folders, but no snapshot, and no zeros at the end of a file', async (t) => {
@@ -122,6 +130,7 @@ test('bench: refuses a wrong option, and names it', (t) => {
     [['--peers', '--repeats', '1.5'], /--repeats is "1.5"/],
     [['--peers', '--idle'], /--peers cannot be combined with --idle/],
     [['--one-machine', '--idle'], /--one-machine can be combined only with --scale/],
+    [['--tarballs', 'tarballs'], /--tarballs needs one of --one-machine/],
     [['--seconds', '1'], /--seconds needs --peers/],
   ] as const;
   for (const [args, message] of refusals) t.throws(() => parseBenchOptions(args), { message });
