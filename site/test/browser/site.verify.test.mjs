@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
+import { posix } from 'node:path';
 import { promisify } from 'node:util';
 import { launchBrowser, openPage } from '@paxakos/browser';
 import test from 'ava';
@@ -117,6 +118,10 @@ const answers = {
   readiness: 'operate#health-checks-and-readiness',
   'split brain': 'operate#split-brain',
   failover: 'operate#failover',
+  backpressure: '../reference/limits#calls-at-once',
+  'disaster recovery': 'lost-disks#back-up-and-recover-from-lost-disks',
+  'write-ahead log': 'sizes#the-log',
+  'multi-region': 'set-ups#multi-region-clusters',
   CommonJS: 'stores#commonjs-without-top-level-await',
 };
 
@@ -128,7 +133,8 @@ test.serial('the search shows the answer to each usual word among its first thre
     await page.getByRole('searchbox').fill(word);
     await page.locator('a.result').first().waitFor();
     const links = await page.locator('a.result').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
-    if (!links.slice(0, 3).includes(`${base}docs/guides/${answer.replace('#', '.html#')}`)) missed[word] = links;
+    if (!links.slice(0, 3).includes(posix.join(base, 'docs/guides', answer.replace('#', '.html#'))))
+      missed[word] = links;
   }
   t.deepEqual(missed, {});
 });
