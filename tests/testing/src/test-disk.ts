@@ -47,6 +47,7 @@ export class TestDisk {
 }
 
 class DiskStorage implements Storage {
+  retainedFrom = 1;
   readonly #disk: TestDisk;
   #isDead = false;
   /** The number of records that were passed to `append`, including those that are not written yet. */
@@ -54,11 +55,12 @@ class DiskStorage implements Storage {
 
   constructor(disk: TestDisk) {
     this.#disk = disk;
+    this.#trim();
   }
 
-  get retainedFrom(): number {
+  #trim(): void {
     const { isTrimming, snapshot } = this.#disk;
-    return isTrimming && snapshot !== undefined ? snapshot.round + 1 : 1;
+    if (isTrimming && snapshot !== undefined) this.retainedFrom = snapshot.round + 1;
   }
 
   die(): void {
@@ -91,6 +93,7 @@ class DiskStorage implements Storage {
     await this.#write(() => {
       this.#disk.snapshot = storedSnapshot(snapshot.round, bytes);
       this.#disk.coveredCount = covered;
+      this.#trim();
     });
   }
 

@@ -114,9 +114,12 @@ test('transfer: the leader stays if its successor is removed after its answer', 
   const a = cluster.node('a');
   const changes: string[] = [];
   a.on('statusChange', ({ to }) => changes.push(to));
+  // A removal begins with a read, so its entry is appended just before the successor's answer arrives.
+  const removed = a.members.remove('b');
+  await cluster.clock.pass(1);
   const failure = a.leadership.transfer('b').catch(String);
   await cluster.clock.pass(1);
-  await cluster.clock.run(Promise.all([a.members.remove('b'), a.append(add()), failure]));
+  await cluster.clock.run(Promise.all([removed, a.append(add()), failure]));
   t.regex(await failure, /"b" is no longer a voter/);
   t.deepEqual(changes, []);
   await cluster.stopAll();

@@ -52,7 +52,7 @@ export class MeteredCluster extends MemberCluster {
     this.#disks.set(id, disk);
     const onSync = (): number => (this.#syncs += 1);
     const whole = slowStorage(disk.storage(), this.clock.view(), () => syncMs, onSync);
-    Object.defineProperty(whole, 'retainedFrom', { value: this.#retainedFrom.get(id) ?? 1 });
+    Object.assign(whole, { retainedFrom: this.#retainedFrom.get(id) ?? 1 });
     const storage = this.#hasOptionalMethods ? whole : requiredPartOf(whole);
     const node = await super.start(id, member, { storage, transport: this.#transport(id), ...more });
     syncMs = 1;
