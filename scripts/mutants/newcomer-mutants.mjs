@@ -11,7 +11,12 @@ const joins = ['paxakos', 'campaigns/joins'];
 export const newcomerMutants = [
   ...mutantsOf(
     `${core}/protocol/lead/proposer.ts`,
-    [['H83 a new member gets each entry as a proposal, too', 'window.factOf(id) === undefined', 'true']],
+    [['H76 a voter that was added again gets no proposals', '=> incarnations.has(id))', '=> false)']],
+    ['core', 'node/members'],
+  ),
+  ...mutantsOf(
+    `${core}/protocol/lead/proposer.ts`,
+    [['H83 a new member gets each entry as a proposal, too', '!isNew(id)', 'true']],
     joins,
   ),
   ...mutantsOf(

@@ -293,3 +293,12 @@ test('members: removals take effect in an idle cluster, although the first one r
   for (const id of ['a', 'b', 'c']) cluster.kill(id);
   t.is(await cluster.append('d', add()), 2);
 });
+
+test('members: a needed voter that is removed and added again gets the proposals of its last rounds', async (t) => {
+  const cluster = await startedCluster({ ids: ['a', 'b'] });
+  await cluster.append('a', add());
+  cluster.network.setAll({ delayMs: 5 });
+  const { members } = cluster.node('a');
+  await cluster.clock.run(Promise.all([members.remove('b'), members.add({ id: 'b', votes: false })]), 1_000);
+  t.is(await cluster.append('a', add()), 2);
+});

@@ -213,7 +213,9 @@ export class Proposer {
   /** The nodes that get proposals. A member without an incarnation would drop them, and needs its link to fetch the log. */
   get #receivers(): readonly NodeInfo[] {
     const { audience, window } = this.#shared;
-    return audience.filter(({ id }) => window.incarnationOf(id) !== undefined || window.factOf(id) === undefined);
+    const isNew = (id: NodeId): boolean => window.incarnationOf(id) === undefined && window.factOf(id) !== undefined;
+    // A member that was removed and added again is new, but may still vote in the rounds of its former membership.
+    return audience.filter(({ id }) => !isNew(id) || window.epochs.some(({ incarnations }) => incarnations.has(id)));
   }
 
   #propose(mandate: Mandate, opened: OpenRun[]): void {
