@@ -83,6 +83,11 @@ export const transactionMutants = [
         'lastThrow === earlierThrow ?',
         'lastThrow === earlierThrow || result ?',
       ],
+      [
+        'H118 the error of a nested validation ends the outer one',
+        '({ validation, lastThrow } = outer)',
+        '({ validation } = outer)',
+      ],
       ['H118 a throwing property leaves a rejection unhandled', 'validation ??= context', 'validation = context'],
     ],
     ['coordination', 'unchanged-schemas', 'rejecting-checks', 'zod-internals'],

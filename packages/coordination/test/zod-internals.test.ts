@@ -106,3 +106,32 @@ test('H118: a refined schema accepts a value as deep as the default codec allows
     t.true('value' in validateWith<object>(list, value));
   }
 });
+
+test('H118: a refinement or a transform can catch the error of another validation', async (t) => {
+  const throwing = z.string().refine((text) => JSON.parse(text));
+  const slow = z.string().refine(async () => true);
+  for (const inner of [throwing, z.tuple([slow, throwing])]) {
+    const validate = async () => await validateWith<object>(inner, inner === throwing ? '{' : ['', '{']);
+    const caught = () => validate().catch(() => 'ada');
+    for (const name of [z.string().refine(caught), z.custom(caught), z.string().transform(caught)]) {
+      const value = { slow: '', name: 'ada' };
+      t.deepEqual(await validateWith(z.object({ slow, name }), value), { value });
+    }
+  }
+});
+
+test('H118: a subclass whose private fields take no part in parsing can have asynchronous checks', async (t) => {
+  for (const zod of [z3, z] as Zod[]) {
+    const Labelled: Zod = class extends zod.ZodObject {
+      readonly #label = 'user';
+
+      get label(): string {
+        return (this as Zod)._zod.def.description ?? this.#label;
+      }
+    };
+    const slow = zod.string().refine(() => new Promise(setImmediate).then(() => true));
+    const schema = new Labelled(zod.object({ id: slow.refine(async (id: string) => JSON.parse(id)) })._def);
+    t.deepEqual(await validateWith(schema, { id: '1' }), { value: { id: '1' } });
+    await t.throwsAsync(async () => await validateWith(schema, { id: '{' }), { instanceOf: SyntaxError });
+  }
+});

@@ -27,10 +27,18 @@ function handled(result: unknown): unknown {
   return result;
 }
 
-const handling =
-  (step: Step): Step =>
-  (first, second) =>
-    handled(step(first, second));
+/** Wraps a function of the application. That may run another validation, whose errors must not end this one. */
+function handling(step: Step): Step {
+  return (first, second) => {
+    const outer = { validation, lastThrow };
+    try {
+      validation = undefined;
+      return handled(step(first, second));
+    } finally {
+      ({ validation, lastThrow } = outer);
+    }
+  };
+}
 
 /**
  * Wraps a step of Zod 4. Once a validation has produced a promise, an error that a step throws becomes a rejection. Otherwise, Zod would drop the
@@ -96,7 +104,9 @@ function wrapperOf(part: Part): Part {
   const { def } = original;
   const plainRun = rejecting((payload, context) => original.run(payload, context));
   const base = Object.create(original, { run: step(plainRun, (copy) => copy['_zod'].run) });
-  const check = rejecting((payload) => (def.check === 'custom' ? part : runnable())['_zod'].check(payload));
+  const check = rejecting(
+    def.check === 'custom' ? handling(original.check) : (payload) => runnable()['_zod'].check(payload),
+  );
   const condition = def.when && { def: derived(def, { when: deferring(def.when) }) };
   // `onattach` has already run for the original, and would register its metadata again.
   return derived(part, { _zod: derived(base, { check, onattach: [], ...condition }) });
@@ -130,7 +140,7 @@ function copyOfZod4(part: Part): Part {
   // The registries of Zod find the metadata of a copy through its parent.
   const internals = Object.assign(copy._zod, { parent: part, bag: original.bag });
   // Zod assigns some checks after the construction, such as that of `instanceof`.
-  if (def['check'] === 'custom') internals.check = rejecting(original.check);
+  if (def['check'] === 'custom') internals.check = rejecting(handling(original.check));
   // Bypasses the code from `zod/compile`, which calls the application's functions directly, and drops their promises.
   const run = internals.run?.__originalRun ?? internals.run;
   // A synchronous `run` drops the promise of `parse`. Zod may replace `parse` in the first run, and the replacement needs the wrapper too.
@@ -154,8 +164,8 @@ export function withHandledPromises<Schema extends object>(schema: Schema, parts
   // A frozen schema is copied too if Zod would add a method or a cache to it at its first use.
   const isFrozen = !Object.isExtensible(schema) && ('_zod' in schema || '_cached' in schema);
   const needsCopy = !isWhole || isFrozen || parts.some(startsPromise);
-  // A copy would lack the private fields of a subclass, and the rules that its constructor sets.
-  const isCopied = needsCopy && !/^class\b.*\.(#|_zod\b)/s.test(String(schema.constructor));
+  // A copy would lack the private fields with which a subclass parses, and the rules that its constructor sets.
+  const isCopied = needsCopy && !/^class\b((?=.*parse).*\.#|.*\._zod\b(?!\??\.def))/is.test(String(schema.constructor));
   try {
     runnables.set(schema, isCopied ? ('_zod' in schema ? copyOfZod4 : copyOfZod3)(schema) : schema);
   } catch {
