@@ -145,6 +145,20 @@ export const newcomerMutants = [
         'Promise.reject(notFrozen(cause))',
         'notFrozen(cause)',
       ],
+      ['H82 the maps in the copy of a state are not checked', 'search(this.#value,', 'search(undefined,'],
+      [
+        'H82 a getter vouches for a map in the copy of a state',
+        'this.#maps = new MapCheck();',
+        'this.#maps ??= new MapCheck();',
+      ],
+    ],
+    ['core', 'campaigns/node/encoded-maps'],
+  ),
+  ...mutantsOf(
+    `${core}/values/check-maps-encoded.ts`,
+    [
+      ['H82 a getter vouches for a map that the codec skips', ' || this.#readByState.has(map)', ''],
+      ['H82 the search for maps follows getters endlessly', 'level > 1', 'level < 0'],
     ],
     ['core', 'campaigns/node/encoded-maps'],
   ),

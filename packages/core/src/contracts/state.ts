@@ -65,7 +65,7 @@ export interface State<E extends AnyLogEntry, Frozen = unknown, Change = unknown
 
 /**
  * Creates states. `create` returns the initial state of a new cluster. `thaw` restores a state from a value that `freeze`
- * returned.
+ * returned. It must have no effect outside the state that it returns, because a running node may call it to check a snapshot.
  */
 export interface StateFactory<S, Frozen = unknown> {
   create(): S;

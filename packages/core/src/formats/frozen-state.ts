@@ -26,7 +26,7 @@ export class FrozenState {
   readonly #codec: Codec;
   /** Absent if the maps need no check. */
   readonly #factory: StateFactory<AnyState> | undefined;
-  readonly #maps = new MapCheck();
+  #maps = new MapCheck();
   #comparison: Promise<void> | undefined;
   /** The remaining steps of `detach`. */
   #steps: Iterator<void> | undefined;
@@ -97,11 +97,26 @@ export class FrozenState {
   }
 
   /** Call this after `parts`. Rejects with a `SnapshotError` if an asynchronous `thaw` or `decodeParts` cannot restore the maps of the state. */
-  async checkMaps(paced: (parts: Iterable<Uint8Array>) => AsyncIterable<Uint8Array>): Promise<void> {
-    const [codec, state] = [this.#codec, this.#factory];
-    if (state === undefined || !this.#maps.hasSkippedMap) return;
-    this.#comparison ??= this.#maps.compare(() => thawState({ codec, state }, paced(this.parts())));
+  async checkMaps(pace: (bytes: number) => Promise<void>): Promise<void> {
+    this.#comparison ??= this.#factory && this.#compareParts(this.#factory, pace);
     await this.#comparison?.catch((cause: unknown) => Promise.reject(notFrozen(cause)));
+  }
+
+  async #compareParts(state: StateFactory<AnyState>, pace: (bytes: number) => Promise<void>): Promise<void> {
+    // A copy is searched only now, so that no entry waits for the search.
+    for (const _ of this.#maps.search(this.#value, stepValues)) await pace(stepBytes);
+    async function* paced(parts: Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+      for (const part of parts) yield pace(part.length).then(() => part);
+    }
+    if (!this.#maps.hasSkippedMap) return;
+    await this.#maps.compare(async () => {
+      const thawed = await thawState({ codec: this.#codec, state }, paced(this.parts()));
+      if (this.#encoded !== undefined) return thawed;
+      // Compares a copy with a copy, because copying duplicates the maps of an object that occurs twice.
+      const copy = new ValueCopy(thawed.freeze());
+      while (!copy.advance(stepValues)) await pace(stepBytes);
+      return { freeze: () => copy.value };
+    });
   }
 
   *#encode(value: unknown): Generator<Uint8Array> {
@@ -111,7 +126,8 @@ export class FrozenState {
   }
 
   *#detach(value: unknown): Generator<void> {
-    if (this.#factory) yield* this.#maps.search(value, stepValues);
+    // Forgets the reads of the first attempt. They may come from a getter, which the copy lacks.
+    this.#maps = new MapCheck();
     const copy = new ValueCopy(value);
     while (!copy.advance(stepValues)) yield;
     // Encode from the copy later if the copy shares nothing that can change. That is always safe with the default codec: it refuses any object that
@@ -120,6 +136,7 @@ export class FrozenState {
       this.#value = copy.value;
       return;
     }
+    if (this.#factory) yield* this.#maps.search(value, stepValues);
     // The value contains an object that cannot be copied, and that only the codec can read. So encode it now, and keep the parts instead of a copy.
     const parts: Uint8Array[] = [];
     let bytes = 0;

@@ -1,4 +1,3 @@
-import { isMarkedImmutable } from '../contracts/immutable-mark.ts';
 import { InvalidError } from '../contracts/index.ts';
 import { BytesMap } from './bytes-map.ts';
 import { mapReads } from './map-reads.ts';
@@ -8,21 +7,21 @@ type Thawed = { freeze(): unknown };
 
 /** The search ends at this many objects that contain other objects, because a `Set` holds no more. */
 const parentsMax = 2 ** 24;
+/** Getters and `toJSON` can create objects endlessly. So the search begins no further level once nested calls have returned this many values. */
+const nestedValuesMax = 50_000;
 
-/** Returns the values that a codec can find in an object. */
-function itemsOf(value: object): unknown[] {
-  if (ArrayBuffer.isView(value) || isMarkedImmutable(value)) return [];
-  if (value instanceof Map || value instanceof Set) return [...value.keys(), ...value.values()];
-  let items: unknown[] = [];
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+/** Calls a getter or `toJSON`, and adds the maps that it iterates to `reads`. Ignores an error, which the codec reports if it makes the same call. */
+function resultOf(compute: () => unknown, reads: Set<object>): unknown {
   try {
-    items = Object.values(value);
-    if ('toJSON' in value) items.push(Object(value).toJSON());
+    mapReads.current = reads;
+    return compute();
   } catch {
-    // A getter or `toJSON` has thrown. If the codec calls it too, the codec reports that error.
+    return undefined;
+  } finally {
+    mapReads.current = undefined;
   }
-  // A map inside a map counts as a mutable value, so the other pages need no search.
-  if (value instanceof StateMap) withEmptyMutablePages(value, (page) => items.push(page));
-  return items;
 }
 
 /**
@@ -32,30 +31,62 @@ function itemsOf(value: object): unknown[] {
 export class MapCheck {
   readonly #found: object[] = [];
   readonly #read = new Set<object>();
+  /** The maps that the state itself iterates while it is encoded. Their reads prove nothing about the codec. */
+  readonly #readByState = new Set<object>();
   #entries = 0;
 
   get hasSkippedMap(): boolean {
-    return this.#found.some((map) => !this.#read.has(map));
+    return this.#found.some((map) => !this.#read.has(map) || this.#readByState.has(map));
   }
 
-  /** Finds the maps of a frozen state. Yields after every `stepValues` objects. */
+  /** Finds the maps of a frozen state. Each level has what the getters and `toJSON` of the level before return. Yields after every `stepValues` objects. */
   *search(frozen: unknown, stepValues: number = Number.POSITIVE_INFINITY): Generator<void> {
     const parents = new Set<object>();
-    const open: object[] = mapReads.hasMaps ? [[frozen]] : [];
-    for (let count = 1; open.length > 0 && parents.size < parentsMax; count += 1) {
-      if (count % stepValues === 0) yield;
-      const value = open.pop() as object;
-      if ((value instanceof StateMap || value instanceof BytesMap) && value.size > 0) {
-        this.#found.push(value);
-        this.#entries += value.size;
+    let open: object[] = mapReads.hasMaps ? [[frozen]] : [];
+    let [count, nestedValues] = [0, 0];
+    for (let level = 0; open.length > 0 && nestedValues < nestedValuesMax; level += 1) {
+      const computed: unknown[] = [];
+      while (open.length > 0 && parents.size < parentsMax) {
+        if (++count % stepValues === 0) yield;
+        const value = open.pop() as object;
+        // An empty map counts too, because `thaw` may fail for the `{}` in its place.
+        if (value instanceof StateMap || value instanceof BytesMap) {
+          this.#found.push(value);
+          this.#entries += value.size;
+        }
+        if (parents.has(value)) continue;
+        const before = open.length + computed.length;
+        const items = this.#itemsOf(value, computed);
+        for (const item of items) if (isObject(item)) open.push(item);
+        // Small leaves are cheaper to visit again than to remember.
+        if (open.length + computed.length > before || items.length > 64) parents.add(value);
+        if (level > 1) nestedValues += 1 + items.length;
       }
-      if (parents.has(value)) continue;
-      const { length } = open;
-      const items = itemsOf(value);
-      for (const item of items) if (typeof item === 'object' && item !== null) open.push(item);
-      // Small leaves are cheaper to visit again than to remember.
-      if (open.length > length || items.length > 64) parents.add(value);
+      open = computed.filter(isObject);
     }
+  }
+
+  /** Returns the values that an object stores. Adds the results of its getters and of its `toJSON` to `computed`. */
+  #itemsOf(value: object, computed: unknown[]): readonly unknown[] {
+    if (Array.isArray(value)) return Object.values(value);
+    if (ArrayBuffer.isView(value)) return [];
+    if (value instanceof Map || value instanceof Set) return [...value.keys(), ...value.values()];
+    const items = Object.keys(value).map((key) => {
+      const field = Object.getOwnPropertyDescriptor(value, key) ?? {};
+      if ('get' in field) computed.push(resultOf(() => Reflect.get(value, key), this.#readByState));
+      return field.value;
+    });
+    if ('toJSON' in value) {
+      // A `toJSON` that iterates a map encodes it, unless the result still has the map.
+      const reads = new Set<object>();
+      const json = resultOf(() => Object(value).toJSON(), reads);
+      if (reads.size > 0)
+        for (const item of Object.values<object>(Object(json))) if (reads.has(item)) this.#readByState.add(item);
+      computed.push(json);
+    }
+    // A map inside a map counts as a mutable value, so the other pages need no search.
+    if (value instanceof StateMap) withEmptyMutablePages(value, (page) => items.push(page));
+    return items;
   }
 
   /** Yields the parts of a codec. Reads between two parts come from other code, and do not count. */
@@ -87,6 +118,7 @@ export class MapCheck {
 }
 
 function refuse(): never {
-  const remedy = 'let freeze() return the entries as an array, such as [...map], or teach the codec these classes';
+  const remedy =
+    'let freeze() return the entries as an array, such as [...map], or teach the codec these classes; leave a cache out of freeze()';
   throw new InvalidError('codec', undefined, remedy, 'leaves out the content of a StateMap or a BytesMap');
 }

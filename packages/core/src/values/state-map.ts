@@ -118,7 +118,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
   }
 
   [Symbol.iterator](): IterableIterator<readonly [string, V]> {
-    mapReads.current?.add(mapReads.originals.get(this) ?? this);
+    mapReads.current?.add(this);
     return entriesOf(this.freeze().#pages);
   }
 
@@ -199,7 +199,6 @@ export function withEmptyMutablePages<V>(
 ): StateMap<V> {
   if (!pagesOf(map).some(({ hasMutableValues }) => hasMutableValues)) return map;
   const copy = new StateMap(map).freeze();
-  mapReads.originals.set(copy, map);
   const pages = pagesOf(copy);
   for (const [index, page] of pages.entries()) {
     if (!page.hasMutableValues) continue;

@@ -35,19 +35,15 @@ export class LiveSnapshot implements Snapshot {
 
   /** Yields the encoded snapshot. Pauses less often while it is behind schedule, which means that it has yielded less than `dueBytes()`. */
   async *paced(dueBytes: () => number): AsyncGenerator<Uint8Array> {
-    while (!this.#state.detach()) await this.#pauses.pause(0);
-    yield* this.#sliced(encodeSnapshot(this.#image, this.#state.parts()), dueBytes);
-    await this.#state.checkMaps((parts) => this.#sliced(parts, dueBytes));
-  }
-
-  async *#sliced(chunks: Iterable<Uint8Array>, dueBytes: () => number): AsyncGenerator<Uint8Array> {
     let bytes = 0;
+    while (!this.#state.detach()) await this.#pauses.pause(0);
     const slices = new WorkSlices(this.#pauses);
-    for (const chunk of chunks) {
+    for (const chunk of encodeSnapshot(this.#image, this.#state.parts())) {
       yield chunk;
       bytes += chunk.length;
       await slices.next(chunk.length, bytes < dueBytes());
     }
+    await this.#state.checkMaps((length) => slices.next(length, bytes < dueBytes()));
   }
 }
 

@@ -5,8 +5,10 @@ import test from 'ava';
 import { Encoder } from 'cbor-x';
 import { Packr } from 'msgpackr';
 import { SuperJSON } from 'superjson';
+import { FrozenState } from '../../../src/formats/frozen-state.ts';
 import { BytesMap, type Codec, createNode, jsonCodec, StateMap } from '../../../src/index.ts';
 import { memoryNetwork } from '../../../src/memory/index.ts';
+import { markImmutable } from '../../../src/plugin-kit/index.ts';
 import { seeded, TestClock } from '../../node/test-clock.ts';
 import { TestDisk } from '../../node/test-disk.ts';
 
@@ -192,4 +194,91 @@ test.serial('H82: a node does not thaw a large snapshot whose codec reads each m
   };
   t.deepEqual(await restarted({ codec: { ...jsonCodec }, freeze, thaw }, keys), { keys, refusals: 0 });
   t.is(thaws, 2, 'once for each restart');
+});
+
+const json: Codec = {
+  encode: (value) => Buffer.from(JSON.stringify(value)),
+  decode: (bytes) => JSON.parse(Buffer.from(bytes).toString()),
+};
+const lossyShapes: Record<string, (map: Shape) => unknown> = {
+  'a map in an object that is marked as immutable': (map) => markImmutable({ map }),
+  'a map that only a getter iterates': (map) => ({
+    map,
+    get total() {
+      return keysOf(map).length;
+    },
+  }),
+  'a map that toJSON iterates and returns': (map) => ({ toJSON: () => ({ map, total: keysOf(map).length }) }),
+  'an empty map that thaw needs': (map) => ({ map: [...map], other: new StateMap().freeze() }),
+};
+
+for (const [name, shapeOf] of Object.entries(lossyShapes))
+  test.serial(`H82: a snapshot is refused if it would lose ${name}`, async (t) => {
+    const freeze = (all: string[]) => shapeOf(new StateMap(all.map((key) => [key, 1])).freeze());
+    const thaw = ({ map, other = [] }: Shape) => [...keysOf(map), ...other];
+    for (const codec of [json, inParts(json, 1), inParts(json, 2)])
+      t.deepEqual(await restarted({ codec, freeze, thaw }, keys), { keys, refusals: 2 });
+  });
+
+test.serial('H82: the search for maps ends although getters or toJSON create objects endlessly', async (t) => {
+  const callsMax = 1_000_000;
+  let calls = 0;
+  const counted = (value: object): object | null => (++calls < callsMax ? value : null);
+  const day = (): object => ({
+    get next() {
+      return counted(day());
+    },
+    get previous() {
+      return counted(day());
+    },
+    toJSON: () => 'today',
+  });
+  const spreading: object = { toJSON: () => counted({ ...spreading }) };
+  for (const endless of [day(), spreading]) {
+    calls = 0;
+    const freeze = (all: string[]) => [endless, new StateMap(entriesOf(all)), endless];
+    t.deepEqual(await restarted({ codec: json, freeze, thaw: ([, map]) => keysOf(map) }, keys), { keys, refusals: 2 });
+    t.true(calls < callsMax);
+  }
+});
+
+test.serial(
+  'H82: a node does not thaw a snapshot whose maps are empty and read, or are encoded by toJSON',
+  async (t) => {
+    for (const codec of [json, { ...jsonCodec }]) {
+      let thaws = 0;
+      const freeze = (all: string[]): unknown => {
+        const map = new StateMap(entriesOf(all));
+        return codec === json
+          ? [{ map, toJSON: () => keysOf(map) }]
+          : [all, new StateMap().freeze(), new BytesMap().freeze()];
+      };
+      const thaw = ([rows]: Shape): string[] => {
+        thaws += 1;
+        return rows;
+      };
+      t.deepEqual(await restarted({ codec, freeze, thaw }, keys), { keys, refusals: 0 });
+      t.is(thaws, 2, 'once for each restart');
+    }
+  },
+);
+
+test.serial('H82: entries do not wait for the search for maps in a state that can be copied', (t) => {
+  const rows = Array.from({ length: 100_000 }, (_, index) => ({ index }));
+  const state = { apply() {}, freeze: () => ({ rows, map: new StateMap().freeze() }) };
+  const stepsWith = (codec: Codec): number => {
+    const frozen = new FrozenState(state, codec, { create: () => state, thaw: () => state });
+    let steps = 1;
+    while (!frozen.detach()) steps += 1;
+    return steps;
+  };
+  t.is(stepsWith({ ...jsonCodec }), stepsWith(jsonCodec));
+});
+
+test.serial('H82: a snapshot in parts is accepted if an index is in an object that occurs twice', async (t) => {
+  const freeze = (rows: string[]): unknown => {
+    const shared = { index: new StateMap(entriesOf(rows)).freeze() };
+    return [rows, shared, shared];
+  };
+  t.deepEqual(await restarted({ codec: inParts(v8, 2), freeze, thaw: ([rows]) => rows }, keys), { keys, refusals: 0 });
 });
