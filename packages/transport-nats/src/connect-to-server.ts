@@ -154,7 +154,7 @@ function finalReason(cause: unknown, client: NodeConnectionOptions, at = address
       return `the NATS server at ${at} has a certificate that is not valid now: renew it, and check the clocks (${firstLine(text)})`;
     const remedy =
       'set tls.ca or tls.caFile to its certificate authority, or leave out tls if the server does not offer it';
-    return `no trusted TLS connection to the NATS server at ${at}: ${remedy}${/ERR_SSL\w*_ALERT_/.test(text) ? certificateRemedy(client) : ''} (${firstLine(text)})`;
+    return `no trusted TLS connection to the NATS server at ${at}: ${remedy}${/ERR_SSL[\w/]*_ALERT_/.test(text) ? certificateRemedy(client) : ''} (${firstLine(text)})`;
   }
   if (/InvalidArgumentError|TypeError/.test(text))
     return `the NATS client does not accept these options: ${firstLine(text)}`;
