@@ -174,12 +174,14 @@ export class HealthCheck {
     return absent && `${absent.message}: ${absent.remedy}`;
   }
 
-  /** Explains an outage that a change of the members has a part in. The votes of the `silent` members are missing. */
-  #absence(silent: readonly NodeId[]): Omit<HealthProblem, 'code'> | undefined {
-    const { contacts, replica } = this.#core;
+  /** Explains an outage that a change of the members has a part in. The votes of the `silent` members have been missing for `waitedMs`. */
+  #absence(silent: readonly NodeId[], waitedMs = absentMs): Omit<HealthProblem, 'code'> | undefined {
+    const { contacts, newcomers, replica } = this.#core;
     const { peers, window } = replica.view;
     const lacksItsVote = (id: NodeId): boolean => (peers.get(id)?.committed ?? 0) < (window.factOf(id)?.since ?? 0);
-    const late = silent.filter((id) => this.#epoch.incarnations.has(id) && lacksItsVote(id) && contacts.isRunning(id));
+    const runs = (id: NodeId): boolean =>
+      newcomers.isEarlyVoter(id) ? contacts.isRunning(id) : contacts.silentMsOf([id]) < waitedMs;
+    const late = silent.filter((id) => this.#epoch.incarnations.has(id) && lacksItsVote(id) && runs(id));
     if (late.length === 0) return absentVoters(replica.view, silent);
     return { message: `a new voter is catching up: ${escapeText(late.join(', '))}`, remedy: remedies.voterBehind };
   }
@@ -432,7 +434,7 @@ export class HealthCheck {
       const reasons = { abstentions: [], rejections: [], discards: [], communicationErrors };
       const ids = voters.map(([id]) => id);
       const { message } = new NoQuorumError('none', reasons, ids, contacts.silentMsOf(silent));
-      const absent = this.#absence(silent);
+      const absent = this.#absence(silent, waitedMs);
       const causes = [message, absent?.message, ...this.#obstacles(silent), this.#core.moved.remedy];
       const found = problem('noMajority', causes.filter((cause) => cause !== undefined).join('; '));
       return { ...found, remedy: absent?.remedy ?? found.remedy };
