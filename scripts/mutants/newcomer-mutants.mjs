@@ -152,7 +152,7 @@ export const newcomerMutants = [
         'this.#maps ??= new MapCheck();',
       ],
     ],
-    ['core', 'campaigns/node/encoded-maps'],
+    ['core', 'campaigns/encoded-maps'],
   ),
   ...mutantsOf(
     `${core}/values/check-maps-encoded.ts`,
@@ -160,6 +160,6 @@ export const newcomerMutants = [
       ['H82 a getter vouches for a map that the codec skips', ' || this.#readByState.has(map)', ''],
       ['H82 the search for maps follows getters endlessly', 'level > 1', 'level < 0'],
     ],
-    ['core', 'campaigns/node/encoded-maps'],
+    ['core', 'campaigns/encoded-maps'],
   ),
 ];

@@ -5,12 +5,12 @@ import test from 'ava';
 import { Encoder } from 'cbor-x';
 import { Packr } from 'msgpackr';
 import { SuperJSON } from 'superjson';
-import { FrozenState } from '../../../src/formats/frozen-state.ts';
-import { BytesMap, type Codec, createNode, jsonCodec, StateMap } from '../../../src/index.ts';
-import { memoryNetwork } from '../../../src/memory/index.ts';
-import { markImmutable } from '../../../src/plugin-kit/index.ts';
-import { seeded, TestClock } from '../../node/test-clock.ts';
-import { TestDisk } from '../../node/test-disk.ts';
+import { FrozenState } from '../../src/formats/frozen-state.ts';
+import { BytesMap, type Codec, createNode, jsonCodec, StateMap } from '../../src/index.ts';
+import { memoryNetwork } from '../../src/memory/index.ts';
+import { markImmutable } from '../../src/plugin-kit/index.ts';
+import { seeded, TestClock } from '../node/test-clock.ts';
+import { TestDisk } from '../node/test-disk.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: each seed has another shape
 type Shape = any;

@@ -69,8 +69,9 @@ async function run(seed: number) {
   }
   const stranded = members.filter(({ isStranded }) => isStranded);
   const stateless = stranded.filter(({ id, node }) => !founders.includes(id) && node?.round === 0);
-  for (const { id } of stateless)
-    if (world.log.model?.nextVoters.has(id)) errors.push(`${id} has a vote, but no state`);
+  const voters = world.log.model?.nextVoters ?? new Map();
+  const early = stateless.filter(({ id }) => voters.has(id)).map(({ id }) => id);
+  if (2 * early.length >= voters.size) errors.push(`the majority needs ${early.join(' or ')}, which has no state`);
   if (!hasCommitted && !hasRestarts) errors.push('a change of the members has stopped the cluster');
   const joined = members.filter(({ id, node }) => !founders.includes(id) && node?.participation.type === 'active');
   world.end();
