@@ -43,6 +43,24 @@ if (isVerifying)
     t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
   });
 
+if (isVerifying)
+  test.serial(
+    'a job ends that has first run on a member whose clock is slow at the beginning of the run',
+    async (t) => {
+      t.timeout(600_000);
+      const { failures } = await campaign({
+        ...(await decoratedSimulation()),
+        from: 732_000_039,
+        seeds: 1,
+        requires: [],
+      });
+      t.deepEqual(
+        failures.map(({ violation }) => violation),
+        [],
+      );
+    },
+  );
+
 // A long campaign requires these branches, and only every 32nd or 16th seed plans what they need.
 for (const [branch, first, step] of [
   ['fault: rollBack', 46, 32],

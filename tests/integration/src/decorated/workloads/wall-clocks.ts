@@ -5,5 +5,6 @@ export const wallClocks: { msOf: (id: string) => number } = { msOf: () => 0 };
 
 export const simulatedSchedules: ReturnType<typeof schedules> = {
   ...schedules(),
-  install: (host) => schedules({ wallClock: () => wallClocks.msOf(host.node.id) }).install(host),
+  // A run begins at 0, so a slow clock would show a date before 1970. No real clock does, and no job can have such a date.
+  install: (host) => schedules({ wallClock: () => Math.max(0, wallClocks.msOf(host.node.id)) }).install(host),
 };
