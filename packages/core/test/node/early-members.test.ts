@@ -122,6 +122,22 @@ for (const end of ['kill', 'stop'] as const) {
   });
 }
 
+test('early state: a removal that waits for a new member ends once the state drops that member', async (t) => {
+  const cluster = await started(['a', 'b']);
+  for (let count = 0; count < 10; count += 1)
+    await cluster.append('a', { ...add(), padding: 'x'.repeat(100_000) } as Op);
+  await cluster.append('a', change('+n'));
+  for (const id of 'ab') cluster.network.link(id, 'n').set({ bytesPerSecond: 2_000 });
+  await cluster.start('n', { ...early(['a', 'b']), starting: { as: 'join' } });
+  await cluster.clock.pass(5_000);
+  await cluster.append('a', change('-b'));
+  t.is(membersOf(cluster)[0], 'abn');
+  await cluster.append('a', change('-n'));
+  await cluster.clock.pass(70_000);
+  t.is(membersOf(cluster)[0], 'a');
+  await cluster.stopAll();
+});
+
 test('early state: a change that only a snapshot contains reaches the log', async (t) => {
   // With the members option, the nodes ignore the change, and their final snapshots contain it.
   const cluster = new TestCluster({ disks: true });

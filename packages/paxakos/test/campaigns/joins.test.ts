@@ -151,3 +151,40 @@ for (const bytesPerSecond of [25_000, 50_000])
     await cluster.boot('n');
     t.true(await cluster.within((1.3 * 2_000_000 * 1_000) / bytesPerSecond, () => votes(cluster, 'n')));
   });
+
+for (const first of ['remove', 'replace'])
+  for (const gapMs of [100, 130, 155])
+    test(`P10: a removal ${gapMs} ms after a call of ${first} does not leave the majority to an early voter`, async (t) => {
+      const cluster = await founded('abc', 800_000);
+      if (first === 'remove') await cluster.clock.run(cluster.node('a').members.add('n'));
+      cluster.narrow('n', 10_000);
+      await cluster.boot('n');
+      for (const id of 'ab') {
+        cluster.network.link(id, 'c').set({ delayMs: 40 });
+        cluster.network.link('c', id).set({ delayMs: 40 });
+      }
+      await cluster.clock.pass(8_000);
+      const { members } = cluster.node('c');
+      (first === 'remove' ? members.remove('b') : members.replace('b', 'n')).catch(() => {});
+      await cluster.clock.pass(gapMs);
+      members.remove('a').catch(() => {});
+      await cluster.clock.pass(3_000);
+      await t.notThrowsAsync(cluster.clock.run(cluster.put('c', 'later')));
+    });
+
+test('members: an addition does not overtake a removal of the same node that waits for a voter', async (t) => {
+  const cluster = await founded('ab');
+  await cluster.clock.run(cluster.node('a').members.add('n'));
+  await cluster.boot('n');
+  await cluster.clock.pass(15_000);
+  cluster.network.cut('n');
+  cluster.kill('a');
+  const { members } = await cluster.boot('a');
+  await cluster.clock.pass(8_000);
+  cluster.clock.view().after(1_000, () => cluster.network.heal());
+  await cluster.clock.run(Promise.all([members.remove('b'), members.add({ id: 'b', votes: false })]));
+  t.deepEqual(
+    members.all.find(({ id }) => id === 'b'),
+    { id: 'b', votes: false },
+  );
+});

@@ -4,6 +4,9 @@ import { endWithin } from '../../plugin-kit/index.ts';
 import type { NodeCore } from '../node-core.ts';
 import { type EarlyState, initiallyNamed, type NamedCluster, namedBy } from './early-founders.ts';
 
+/** A removal is planned again after this many milliseconds. It may be waiting for a new member that the state no longer wants. */
+const removalMsMax = 60_000;
+
 const followers = new WeakMap<NodeCore, EarlyMembers>();
 
 /** Returns the `EarlyMembers` of a node; `undefined` if the node has the `members` option. */
@@ -150,17 +153,25 @@ export class EarlyMembers {
    * Returns a function that appends the next change of the members or the window size that the state wants; `undefined` if the log has all of them.
    */
   #nextChange(): (() => Promise<void>) | undefined {
-    const { contacts, members, options, replica } = this.#core;
+    const { contacts, members, newcomers, options, replica } = this.#core;
     const wanted = byId(this.members);
     const ids = differingIds(members.all, [...wanted.values()]);
     const rounds = this.#concurrency ?? replica.view.window.concurrency;
     if (rounds !== replica.view.window.concurrency) return () => members.setConcurrency(rounds);
     const member = ids.map((id) => wanted.get(id)).find((each) => each !== undefined);
     if (member !== undefined) return () => members.put(member);
-    // Removes silent members first, so that a running majority remains after each step. Removes this node last, because it appends the changes.
+    // Removes new and silent members first, so that a running majority remains after each step. Removes this node last, because it appends the
+    // changes.
     const silentMsOf = (id: NodeId): number => (id === options.id ? -1 : contacts.silentMsOf([id]));
-    const [removed] = ids.toSorted((a, b) => silentMsOf(b) - silentMsOf(a));
-    return removed === undefined ? undefined : () => members.remove(removed, { force: true });
+    const sorted = ids.toSorted((a, b) => silentMsOf(b) - silentMsOf(a));
+    const removed = sorted.find((id) => newcomers.isEarlyVoter(id)) ?? sorted[0];
+    return removed === undefined ? undefined : () => this.#remove(removed);
+  }
+
+  #remove(id: NodeId): Promise<void> {
+    const aborting = new AbortController();
+    const cancel = this.#core.options.clock.after(removalMsMax, () => aborting.abort());
+    return this.#core.members.remove(id, { force: true, signal: aborting.signal }).finally(cancel);
   }
 
   #schedule(): void {

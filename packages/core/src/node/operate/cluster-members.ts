@@ -24,28 +24,21 @@ import { addressHolder } from './address-holder.ts';
 import type { MemberWaits } from './member-waits.ts';
 import type { Newcomers } from './newcomers.ts';
 import type { NodeParts } from './node-parts.ts';
+import { isRemoval, type ReadLatest, Removals } from './removals.ts';
 
-/** Resolves once this node has applied everything that was committed before the call. */
-type ReadLatest = (signal: AbortSignal | undefined) => Promise<void>;
 type Append = (entry: Entry, options: MemberChangeOptions) => Promise<Commit<unknown>>;
-
-/** A removal waits this many milliseconds for a needed voter that does not answer, and that may only be restarting. */
-const silentMsMax = 60_000;
 
 /** Changes the cluster's members and window size by appending log entries. */
 export class ClusterMembers implements Members {
   readonly #parts: NodeParts;
   readonly #append: Append;
-  readonly #readLatest: ReadLatest;
+  readonly #removals: Removals;
   readonly #newcomers: Newcomers;
   readonly #waits: MemberWaits;
   readonly #canJoin: (node: NodeId) => boolean;
   /** For each round in which a change of the members was applied during a call: the reason why it was refused, or `undefined` if it succeeded. */
   readonly #results = new Map<RoundNum, ChangeRefusal | undefined>();
-  /** The removals and replacements of this node that are under way. */
-  readonly #removals = new Set<{ readonly node: NodeId }>();
   #calls = 0;
-  #reads = 0;
 
   /** `canJoin` returns true if a node is running, and is able to get the state. */
   constructor(
@@ -56,7 +49,7 @@ export class ClusterMembers implements Members {
     waits: MemberWaits,
     canJoin: (node: NodeId) => boolean,
   ) {
-    this.#readLatest = readLatest;
+    this.#removals = new Removals(parts, readLatest, newcomers, waits, canJoin);
     this.#newcomers = newcomers;
     this.#canJoin = canJoin;
     this.#waits = waits;
@@ -171,7 +164,9 @@ export class ClusterMembers implements Members {
     for (;;) {
       const before = unjoined().length;
       try {
-        return await this.#changeWithMajority(change, options);
+        const first = change();
+        const make = (hasWaited: boolean): Promise<void> => this.#change(hasWaited ? change() : first, options);
+        return await (isRemoval(first) ? this.#removals.onceSafe(first, options.signal, make) : make(false));
       } catch (error) {
         if (!(error instanceof MemberChangeError && error.refusal === 'noMajority')) throw error;
         await this.#waits.probeUntil(
@@ -184,59 +179,26 @@ export class ClusterMembers implements Members {
     }
   }
 
-  /**
-   * Makes a change once it cannot leave the majority to an early voter. The log does not refuse that, because it counts such a voter like any
-   * other. If the needed voters cannot catch up, even a forced change is refused, because it would stop the log.
-   */
-  async #changeWithMajority(changeOf: () => MemberChange, options: MemberChangeOptions): Promise<void> {
-    const { clock, view } = this.#parts;
-    const [change, beganAt] = [changeOf(), clock.now()];
-    if (change.type !== 'remove' && change.type !== 'replace') return await this.#change(change, options);
-    this.#reads += 1;
-    try {
-      await this.#readLatest(options.signal);
-    } finally {
-      this.#reads -= 1;
-    }
-    const others = (): readonly NodeId[] => Array.from(this.#removals, ({ node }) => node);
-    const needed = (): readonly NodeId[] =>
-      view.isMember ? this.#newcomers.neededWithout(change.node, others(), clock.now() - beganAt) : [];
-    // Followers seldom hear from each other, so the members first get time to answer.
-    const hasWaited = this.#attemptTimer();
-    const isLost = (id: NodeId): boolean =>
-      !this.#canJoin(id) && (this.#newcomers.all.includes(id) || clock.now() >= beganAt + silentMsMax);
-    const isOver = (): boolean => needed().every((id) => hasWaited() && isLost(id));
-    const mustWait = !isOver();
-    const goal = (): string => `an answer from ${showIds(needed())}, which the majority will need`;
-    while (!isOver()) await this.#waits.probeUntil(() => this.#ids, isOver, options.signal, goal);
-    if (needed().length > 0) throw stoppingChange(change.node, needed());
-    this.#removals.add(change);
-    await this.#change(mustWait ? changeOf() : change, options).finally(() => this.#removals.delete(change));
-  }
-
-  /** Returns a function that tells whether the time of one attempt has passed since this call. */
-  #attemptTimer(): () => boolean {
-    const { clock, view } = this.#parts;
-    const end = clock.now() + view.settings.tuning.attemptMs;
-    return () => clock.now() >= end;
-  }
-
   async #change(change: MemberChange, { signal }: MemberChangeOptions): Promise<void> {
-    // Must not overtake a removal that was called first, and that is still reading.
-    if (this.#reads > 0 && change.type !== 'remove' && change.type !== 'replace') await this.#readLatest(signal);
+    const { clock, view } = this.#parts;
+    const turn = this.#removals.turnOf(change, signal);
+    if (turn !== undefined) await turn;
     this.#calls += 1;
+    this.#removals.unapplied.add(change);
     try {
       const entry = memberChangeEntry(change, randomId(this.#parts.options.random));
       const commit = await this.#append(entry, signal === undefined ? {} : { signal });
       await outcomeOf(commit, signal);
       await this.#waits.until(() => this.#results.has(commit.round), signal);
+      this.#removals.unapplied.delete(change);
       const refusal = this.#results.get(commit.round);
       if (refusal !== undefined) throw new MemberChangeError('node' in change ? change.node : undefined, refusal);
       // Waits until the change has taken effect. Polls the members meanwhile, because a node that does not lead may miss the
       // last commits before that. An early vote is part of the change, but the wait for it is limited, because an older release neither asks
       // for one nor grants one.
-      const hasWaited = this.#attemptTimer();
-      const isVoteDue = (): boolean => !hasWaited() && 'member' in change && this.#newcomers.isDue(change.member.id);
+      const voteEnd = clock.now() + view.settings.tuning.attemptMs;
+      const isVoteDue = (): boolean =>
+        clock.now() < voteEnd && 'member' in change && this.#newcomers.isDue(change.member.id);
       await this.#waits.probeUntil(
         () => this.all.map(({ id }) => id),
         () => this.#governs && !isVoteDue(),
@@ -244,6 +206,7 @@ export class ClusterMembers implements Members {
       );
       await this.#waitUntilKnown(signal);
     } finally {
+      this.#removals.unapplied.delete(change);
       this.#calls -= 1;
       if (this.#calls === 0) this.#results.clear();
     }
@@ -306,17 +269,6 @@ export class ClusterMembers implements Members {
   applied(round: RoundNum, refusal: ChangeRefusal | undefined): void {
     if (this.#calls > 0) this.#results.set(round, refusal);
   }
-}
-
-const showIds = (ids: readonly NodeId[]): string => ids.map((id) => showText(id)).join(', ');
-
-/** The usual text of this refusal advises `force`, which does not help here. */
-function stoppingChange(node: NodeId, needed: readonly NodeId[]): MemberChangeError {
-  const error = new MemberChangeError(node, 'noMajority');
-  const { message, stack = '' } = error;
-  error.message = `the change to member ${showText(node)} is refused: the majority would need ${showIds(needed)}, which does not answer or cannot catch up: start or remove it first`;
-  error.stack = stack.replace(message, () => error.message);
-  return error;
 }
 
 function checkedOptions<Options extends ForcibleChangeOptions>(where: string, options: Options): Options {

@@ -1,4 +1,12 @@
-import type { HealthProblem, IncarnationId, LifeId, Message, NodeId, Sender } from '../../contracts/index.ts';
+import type {
+  HealthProblem,
+  IncarnationId,
+  LifeId,
+  MemberChange,
+  Message,
+  NodeId,
+  Sender,
+} from '../../contracts/index.ts';
 import { dropOldest } from '../../protocol/collections/fifo.ts';
 import { majorityOf, type ReplicaView } from '../../protocol/index.ts';
 import { isEarlyRequest } from '../../protocol/terms/early-request.ts';
@@ -75,11 +83,15 @@ export class Newcomers {
   /**
    * Returns the voters that may not have caught up, if the majority would depend on them once `leaving` has left. This node may have
    * missed an early request, so any voter is in doubt that has not reported the round of its vote. Another voter counts if it has sent a message
-   * within `silentMsMax`. The removals of `others` are under way, and may fail, so the worse case counts.
+   * within `silentMsMax`. The `unapplied` changes may fail, so the worse case counts. They may also let any new member have an early vote.
    */
-  neededWithout(leaving: NodeId, others: readonly NodeId[], silentMsMax: number): readonly NodeId[] {
+  neededWithout(leaving: NodeId, unapplied: readonly MemberChange[], silentMsMax: number): readonly NodeId[] {
     const { founding, peers, self, window } = this.#view;
-    const counted = this.#voters.filter((id) => window.incarnationOf(id) !== undefined || this.isDue(id));
+    const others = unapplied.flatMap((each) => (each.type === 'remove' || each.type === 'replace' ? each.node : []));
+    const added = unapplied.flatMap((each) => ('member' in each && each.member.votes !== false ? each.member.id : []));
+    const mayVote = (id: NodeId): boolean =>
+      window.incarnationOf(id) !== undefined || (unapplied.length > 0 ? this.#contacts.isRunning(id) : this.isDue(id));
+    const counted = [...new Set([...this.#voters.filter(mayVote), ...added])];
     if (!counted.includes(leaving)) return [];
     const rest = counted.filter((id) => id !== leaving);
     const doubted = rest.filter((id) => {
