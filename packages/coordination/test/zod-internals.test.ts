@@ -85,6 +85,34 @@ test('H118: a subclass with a refined inner part keeps its private fields', (t) 
   t.deepEqual(validateWith(new OrElse(z3.string().refine(Boolean).optional()._def), undefined), { value: 'ada' });
 });
 
+test('H118: a subclass that cannot be copied can have asynchronous checks, also inside another schema', async (t) => {
+  class OrElse extends z3.ZodOptional<z3.ZodTypeAny> {
+    readonly #fallback = 'ada';
+
+    override _parse(input: z3.ParseInput) {
+      return input.data === undefined ? z3.OK(this.#fallback) : super._parse(input);
+    }
+  }
+  const name = new OrElse(
+    z3
+      .string()
+      .refine(async () => true)
+      .optional()._def,
+  );
+  t.deepEqual(await validateWith(name, 'bob'), { value: 'bob' });
+  t.deepEqual(await validateWith(z3.array(name), ['bob', undefined]), { value: ['bob', 'ada'] });
+});
+
+test.serial("H118: an asynchronous check works if the class of Zod's error has another name", async (t) => {
+  const type = z.core.$ZodAsyncError;
+  const { name } = type;
+  Object.defineProperty(type, 'name', { value: 'e' });
+  t.teardown(() => void Object.defineProperty(type, 'name', { value: name }));
+  const { '~standard': standard, safeParse, safeParseAsync } = z.string().refine(async () => true);
+  const schema = { '~standard': standard, safeParse, safeParseAsync };
+  t.deepEqual(await validateWith(schema, 'ada'), { value: 'ada' });
+});
+
 test('H118: a compiled schema has the results of Zod if __originalRun is missing', (t) => {
   const postProcessor = ({ _zod }: Zod): void => {
     const { run } = _zod;
@@ -126,7 +154,7 @@ test('H118: a subclass whose private fields take no part in parsing can have asy
       readonly #label = 'user';
 
       get label(): string {
-        return (this as Zod)._zod.def.description ?? this.#label;
+        return (this as Zod).safeParse({}).success ? (this as Zod)._zod.def.description : this.#label;
       }
     };
     const slow = zod.string().refine(() => new Promise(setImmediate).then(() => true));

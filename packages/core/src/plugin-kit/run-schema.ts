@@ -74,7 +74,10 @@ export function runSchema(
     // `safeParse` may take a promise for a value, as in a `preprocess` of Zod 3. Only `run` awaits promises.
     if ('then' in result || zodPromiseCount() === promises || zodRunOf(original)) return result;
   } catch (error) {
-    if (zodPromiseCount() === promises && Object(error).constructor?.name !== '$ZodAsyncError') throw error;
+    // A part that could not be copied does not count its promises. Zod 3's error for such a promise has neither a class nor a code.
+    const { constructor: type, message } = Object(error);
+    if (zodPromiseCount() === promises && type?.name !== '$ZodAsyncError' && !/synchronous parse/i.test(message))
+      throw error;
   }
   // With `isProbe`, a Zod 3 schema is not run again, because that would repeat the side effects of its checks, such as requests to services.
   return isProbe && zod._zod === undefined ? Promise.resolve({ issues: [] }) : parseAsync();

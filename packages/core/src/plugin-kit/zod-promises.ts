@@ -165,7 +165,9 @@ export function withHandledPromises<Schema extends object>(schema: Schema, parts
   const isFrozen = !Object.isExtensible(schema) && ('_zod' in schema || '_cached' in schema);
   const needsCopy = !isWhole || isFrozen || parts.some(startsPromise);
   // A copy would lack the private fields with which a subclass parses, and the rules that its constructor sets.
-  const isCopied = needsCopy && !/^class\b((?=.*parse).*\.#|.*\._zod\b(?!\??\.def))/is.test(String(schema.constructor));
+  const isCopied =
+    needsCopy &&
+    !/^class\b((?=.*(?<!\.)\b(_|safe)parse).*\.#|.*\._zod\b(?!\??\.def))/is.test(String(schema.constructor));
   try {
     runnables.set(schema, isCopied ? ('_zod' in schema ? copyOfZod4 : copyOfZod3)(schema) : schema);
   } catch {
