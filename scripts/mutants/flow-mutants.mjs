@@ -104,14 +104,17 @@ export const flowMutants = [
     [['H113 a crowd passes the gate in a slow start', 'this.#underWay + this.#waiting.size', 'this.#underWay']],
     ['decorations/delegation', 'bulk-gate'],
   ),
-  ...of('core/src/communicator/blocks/block-fetcher', [
+  ...of(
+    'core/src/communicator/blocks/block-fetcher',
     [
-      'H113 a block that its sender lacks holds up the others',
-      'block.deniedBy = life;',
-      'if (block.length > 0) return false;',
-      'link beside a lock',
+      [
+        'H113 a block that its sender lacks holds up the others',
+        'block.deniedBy = life;',
+        'if (block.length > 0) return false;',
+      ],
     ],
-  ]),
+    ['core', 'communicator/block-order'],
+  ),
   ...of(
     'core/src/communicator/blocks/block-fetcher',
     [

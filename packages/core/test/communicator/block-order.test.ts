@@ -13,12 +13,12 @@ async function narrowLink() {
   const arrivals: Record<number, number> = {};
   const parts: Uint8Array[] = [];
   let steps = 0;
-  const send = async (name: number, partCount: number): Promise<void> => {
-    sender.communicator.send([b], longMessage(partCount * partBytes, name));
+  const send = async (name: number, partCount: number, from = sender): Promise<void> => {
+    from.communicator.send([b], longMessage(partCount * partBytes, name));
     await flushMicrotasks();
-    for (const { frame } of sender.wire.sent.splice(0)) receiver.wire.deliver(frame);
+    for (const { frame } of from.wire.sent.splice(0)) receiver.wire.deliver(frame);
   };
-  const run = (count: number, lostName?: number): void => {
+  const run = (count: number, lostName = -1): void => {
     for (const end = steps + count; steps < end; ) {
       for (const { frame } of receiver.wire.sent.splice(0)) sender.wire.deliver(frame);
       for (const { frame } of sender.wire.sent.splice(0)) if (frame[1_000] !== lostName) parts.push(frame);
@@ -65,4 +65,12 @@ test('H113: a block whose parts never arrive does not hold up a later one until 
   await send(2, 9);
   run(100, 1);
   t.deepEqual(Object.keys(arrivals), ['2']);
+});
+
+test('H113: a block that its sender no longer has gets no further share of the link', async (t) => {
+  const { arrivals, run, send } = await narrowLink();
+  await send(1, 9, await openPeer(a));
+  await send(2, 9);
+  run(100);
+  t.deepEqual(arrivals, { 2: 11 });
 });
