@@ -50,6 +50,12 @@ export const newcomerMutants = [
         'staying.length >= majorityOf(',
       ],
       [
+        'P10 a removal overlooks the early vote that another one allows',
+        'unapplied.length > 0',
+        'unapplied.length < 0',
+      ],
+      ['P10 a removal overlooks the new member of a replacement', ', ...added])', '])'],
+      [
         'P10 the versions of an early voter are unknown',
         'return isJoining ?',
         'return isJoining && sender.id === "" ?',
@@ -77,6 +83,19 @@ export const newcomerMutants = [
       ],
     ],
     joins,
+  ),
+  ...mutantsOf(
+    `${core}/node/operate/removals.ts`,
+    [['P10 an addition overtakes the removal of the same node', 'ids.includes(id)', '!ids.includes(id)']],
+    joins,
+  ),
+  ...mutantsOf(
+    `${core}/node/early/early-members.ts`,
+    [
+      ['P10 an early state waits for a member that it has dropped', 'aborting.abort()', 'aborting'],
+      ['P10 an early state removes its new member last', 'newcomers.isEarlyVoter(id)', 'id === ""'],
+    ],
+    ['core', 'node/early-members'],
   ),
   ...mutantsOf(
     `${core}/protocol/terms/catch-up-passes.ts`,
@@ -132,24 +151,23 @@ export const newcomerMutants = [
     [
       [
         'H82 a snapshot without the content of its maps replaces the log',
-        'if (whole && this.#factory)',
-        'if (whole?.length === -1 && this.#factory)',
+        'if (whole !== undefined) this.#maps',
+        'if (whole?.length === -1) this.#maps',
       ],
       [
         'H82 a snapshot in parts loses the content of its maps',
-        'if (this.#factory) yield*',
-        'if (!this.#factory) yield*',
+        'this.#maps.check(value);\n    this.#encoded',
+        'this.#encoded',
       ],
       [
         'H82 an asynchronous thaw hides that a snapshot lacks the content of its maps',
         'Promise.reject(notFrozen(cause))',
         'notFrozen(cause)',
       ],
-      ['H82 the maps in the copy of a state are not checked', 'search(this.#value,', 'search(undefined,'],
       [
-        'H82 a getter vouches for a map in the copy of a state',
-        'this.#maps = new MapCheck();',
-        'this.#maps ??= new MapCheck();',
+        'H82 the maps in the copy of a state are not checked',
+        '!this.#maps.isKnownToCodec()',
+        'this.#maps === undefined',
       ],
     ],
     ['core', 'campaigns/encoded-maps'],
@@ -158,6 +176,7 @@ export const newcomerMutants = [
     `${core}/values/check-maps-encoded.ts`,
     [
       ['H82 a getter vouches for a map that the codec skips', ' || this.#readByState.has(map)', ''],
+      ['H82 encode vouches for a map that encodeParts skips', 'state = isSkipped() ?', 'state = bytes ?'],
       ['H82 the search for maps follows getters endlessly', 'level > 1', 'level < 0'],
     ],
     ['core', 'campaigns/encoded-maps'],

@@ -24,10 +24,7 @@ const stepBytes = 131_072;
  */
 export class FrozenState {
   readonly #codec: Codec;
-  /** Absent if the maps need no check. */
-  readonly #factory: StateFactory<AnyState> | undefined;
-  #maps = new MapCheck();
-  #comparison: Promise<void> | undefined;
+  readonly #maps: MapCheck;
   /** The remaining steps of `detach`. */
   #steps: Iterator<void> | undefined;
   /** The copy of the frozen value. Unused if `#encoded` has all parts. */
@@ -39,16 +36,13 @@ export class FrozenState {
   /** Freezes a state. Throws a `SnapshotError` if that fails, or if `factory` could not restore the maps of the state. */
   constructor(state: AnyState, codec: Codec, factory?: StateFactory<AnyState>) {
     this.#codec = codec;
-    this.#factory = codec === jsonCodec ? undefined : factory;
+    this.#maps = new MapCheck(codec, factory);
     try {
       const value = syncResult('freeze', state.freeze());
       const whole = onlyPart(this.#encode(value));
       if (whole === undefined) this.#steps = this.#detach(value);
       else this.#encoded = [whole];
-      if (whole && this.#factory) this.#maps.search(value).next();
-      if (!(whole && factory && this.#maps.hasSkippedMap) || codec.decodeParts) return;
-      this.#comparison = Promise.resolve(this.#maps.compare(() => factory.thaw(codec.decode(whole.slice()))));
-      this.#comparison.catch(() => {});
+      if (whole !== undefined) this.#maps.check(value);
     } catch (cause) {
       throw notFrozen(cause);
     }
@@ -96,48 +90,27 @@ export class FrozenState {
     }
   }
 
-  /** Call this after `parts`. Rejects with a `SnapshotError` if an asynchronous `thaw` or `decodeParts` cannot restore the maps of the state. */
-  async checkMaps(pace: (bytes: number) => Promise<void>): Promise<void> {
-    this.#comparison ??= this.#factory && this.#compareParts(this.#factory, pace);
-    await this.#comparison?.catch((cause: unknown) => Promise.reject(notFrozen(cause)));
-  }
-
-  async #compareParts(state: StateFactory<AnyState>, pace: (bytes: number) => Promise<void>): Promise<void> {
-    // A copy is searched only now, so that no entry waits for the search.
-    for (const _ of this.#maps.search(this.#value, stepValues)) await pace(stepBytes);
-    async function* paced(parts: Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-      for (const part of parts) yield pace(part.length).then(() => part);
-    }
-    if (!this.#maps.hasSkippedMap) return;
-    await this.#maps.compare(async () => {
-      const thawed = await thawState({ codec: this.#codec, state }, paced(this.parts()));
-      if (this.#encoded !== undefined) return thawed;
-      // Compares a copy with a copy, because copying duplicates the maps of an object that occurs twice.
-      const copy = new ValueCopy(thawed.freeze());
-      while (!copy.advance(stepValues)) await pace(stepBytes);
-      return { freeze: () => copy.value };
-    });
+  /** Call this after `detach`. Rejects with a `SnapshotError` if an asynchronous `thaw` cannot restore the maps of the state. */
+  async checked(): Promise<void> {
+    await this.#maps.lateResult?.catch((cause: unknown) => Promise.reject(notFrozen(cause)));
   }
 
   *#encode(value: unknown): Generator<Uint8Array> {
-    const codec = this.#codec;
-    for (const part of this.#maps.watch(() => codec.encodeParts?.(value) ?? [codec.encode(value)]))
-      yield unshared(codec, part);
+    for (const part of this.#maps.encode(value)) yield unshared(this.#codec, part);
   }
 
   *#detach(value: unknown): Generator<void> {
-    // Forgets the reads of the first attempt. They may come from a getter, which the copy lacks.
-    this.#maps = new MapCheck();
     const copy = new ValueCopy(value);
     while (!copy.advance(stepValues)) yield;
+    if (copy.isShared || (copy.mayHaveMaps && !this.#maps.isKnownToCodec()))
+      yield* this.#maps.search(value, stepValues);
     // Encode from the copy later if the copy shares nothing that can change. That is always safe with the default codec: it refuses any object that
     // could not be copied, and its error names the path.
-    if (!copy.isShared || this.#codec === jsonCodec) {
+    if (!(copy.isShared || this.#maps.hasMaps) || this.#codec === jsonCodec) {
       this.#value = copy.value;
       return;
     }
-    if (this.#factory) yield* this.#maps.search(value, stepValues);
-    // The value contains an object that cannot be copied, and that only the codec can read. So encode it now, and keep the parts instead of a copy.
+    // The value contains an object that cannot be copied, or a map that the codec may skip. So encode it now, and keep the parts instead of a copy.
     const parts: Uint8Array[] = [];
     let bytes = 0;
     for (const part of this.#encode(value)) {
@@ -147,6 +120,7 @@ export class FrozenState {
       bytes = 0;
       yield;
     }
+    this.#maps.check(value);
     this.#encoded = parts;
   }
 }

@@ -37,6 +37,8 @@ export class ValueCopy {
   value: unknown;
   /** True if the copy shares an object that may still change, such as an instance of a class. */
   isShared = false;
+  /** False if the value is known to have no `StateMap` and no `BytesMap`. */
+  mayHaveMaps = false;
   readonly #original: unknown;
   readonly #isForCaller: boolean;
   readonly #open: Filling[] = [];
@@ -90,7 +92,11 @@ export class ValueCopy {
 
   /** Returns the copy of a value. If that is a collection, later steps fill it. */
   #begin(value: unknown, depth: number): unknown {
-    if (!isObject(value) || isMarkedImmutable(value)) return value;
+    if (!isObject(value)) return value;
+    if (isMarkedImmutable(value)) {
+      this.mayHaveMaps = true;
+      return value;
+    }
     if (typeof value === 'function') return this.#share(value);
     const copy = this.#copies?.get(value) ?? this.#emptyCopyOf(value, depth);
     this.#copies?.set(value, copy);
@@ -106,6 +112,7 @@ export class ValueCopy {
       this.#left -= source.byteLength / bytesPerValue;
       return copyOfBytes(source as Uint8Array);
     }
+    this.mayHaveMaps = true;
     if (prototype === Map.prototype) return this.#fillMap(source as Map<unknown, unknown>, new Map(), depth);
     if (prototype === Set.prototype) return this.#copyOfSet(source as Set<unknown>);
     if (source instanceof BytesMap && source.isFrozen) return source;

@@ -1,5 +1,6 @@
 // Goal: a node refuses exactly those snapshots that would lose the content of a map, and keeps its log. Method: each seed nests a map in
 // containers. A node with the codec of a real library takes a snapshot, and restarts. A plain round trip says whether the codec loses the map.
+import { buffer } from 'node:stream/consumers';
 import { deserialize, serialize } from 'node:v8';
 import test from 'ava';
 import { Encoder } from 'cbor-x';
@@ -209,6 +210,7 @@ const lossyShapes: Record<string, (map: Shape) => unknown> = {
     },
   }),
   'a map that toJSON iterates and returns': (map) => ({ toJSON: () => ({ map, total: keysOf(map).length }) }),
+  'a map in a property of a Map': (map) => Object.assign(new Map(), { map }),
   'an empty map that thaw needs': (map) => ({ map: [...map], other: new StateMap().freeze() }),
 };
 
@@ -281,4 +283,32 @@ test.serial('H82: a snapshot in parts is accepted if an index is in an object th
     return [rows, shared, shared];
   };
   t.deepEqual(await restarted({ codec: inParts(v8, 2), freeze, thaw: ([rows]) => rows }, keys), { keys, refusals: 0 });
+});
+
+for (const [name, codec] of Object.entries({ whole: v8, 'one part': inParts(v8, 1), 'two parts': inParts(v8, 2) }))
+  test.serial(`H82: the check undoes no entry if thaw sets a variable of the application: ${name}`, async (t) => {
+    const clock = new TestClock();
+    let rows: string[] = [];
+    const stateOf = (restored: string[]) => {
+      rows = restored;
+      const freeze = () => ({ rows: [...rows], index: new StateMap(entriesOf(rows)).freeze() });
+      return { apply: ({ id }: Shape) => rows.push(id), freeze };
+    };
+    const state = { create: () => stateOf([]), thaw: (frozen: Shape) => stateOf(frozen.rows) };
+    const transport = memoryNetwork({ clock: clock.view() }).transport('a');
+    const options = { id: 'a', members: ['a'], state, transport, clock: clock.view(), codec };
+    const node: Shape = await clock.run(createNode<Shape>(options).start());
+    const add = async (id: string) => await (await node.append({ id, type: 'add' })).applied();
+    await clock.run(add('1'));
+    const snapshot = await clock.run<Shape>(node.takeSnapshot());
+    await clock.run(add('2'));
+    await clock.run(buffer(snapshot));
+    t.deepEqual(rows, ['1', '2']);
+    await clock.run(node.stop());
+  });
+
+test.serial('H82: a snapshot is refused if only encodeParts skips a map', async (t) => {
+  const codec = { ...inParts(json, 2), encode: jsonCodec.encode, decode: jsonCodec.decode };
+  const freeze = (all: string[]) => new StateMap(all.map((key) => [key, 1])).freeze();
+  t.deepEqual(await restarted({ codec, freeze, thaw: keysOf }, keys), { keys, refusals: 2 });
 });

@@ -37,13 +37,13 @@ export class LiveSnapshot implements Snapshot {
   async *paced(dueBytes: () => number): AsyncGenerator<Uint8Array> {
     let bytes = 0;
     while (!this.#state.detach()) await this.#pauses.pause(0);
+    await this.#state.checked();
     const slices = new WorkSlices(this.#pauses);
     for (const chunk of encodeSnapshot(this.#image, this.#state.parts())) {
       yield chunk;
       bytes += chunk.length;
       await slices.next(chunk.length, bytes < dueBytes());
     }
-    await this.#state.checkMaps((length) => slices.next(length, bytes < dueBytes()));
   }
 }
 
