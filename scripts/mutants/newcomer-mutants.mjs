@@ -85,9 +85,17 @@ export const newcomerMutants = [
     joins,
   ),
   ...mutantsOf(
-    `${core}/node/operate/removals.ts`,
-    [['P10 an addition overtakes the removal of the same node', 'ids.includes(id)', '!ids.includes(id)']],
+    `${core}/node/operate/change-queue.ts`,
+    [['P10 an addition overtakes the removal of the same node', 'return !isBehind;', 'return true;']],
     joins,
+  ),
+  ...mutantsOf(
+    `${core}/node/operate/change-queue.ts`,
+    [
+      ['P10 the changes of one node are reordered', '!each.isHeld && !isBehind', 'each === call'],
+      ['P10 a held removal holds up that of the awaited voter', 'call.isHeld = !isOver();', ''],
+    ],
+    early,
   ),
   ...mutantsOf(
     `${core}/node/early/early-members.ts`,

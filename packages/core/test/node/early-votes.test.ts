@@ -129,6 +129,33 @@ test('members: a removal does not wait for an early voter that the majority does
   t.is(await cluster.append('a', add()), 101);
 });
 
+test('members: overlapping changes keep their order, with or without a signal', async (t) => {
+  const cluster = await startedCluster({ ids: 'abcde'.split(''), window: 8 });
+  const [{ members }, { signal }] = [cluster.node('a'), new AbortController()];
+  for (const id of 'de') cluster.kill(id);
+  await cluster.clock.run(
+    Promise.all([
+      members.remove('e', { signal }),
+      members.setAddress('b', 'here', { signal }),
+      members.setAddress('b', 'there'),
+      members.setAddress('d', 'away'),
+      members.remove('d', { signal }),
+      members.remove('c'),
+    ]),
+  );
+  t.deepEqual(members.all, [{ id: 'a' }, { id: 'b', address: 'there' }]);
+});
+
+test('members: the awaited voter can be removed while a removal waits for it, and others wait behind that', async (t) => {
+  const cluster = await trimmed('ab');
+  await join(cluster, 'n');
+  const { members } = cluster.node('a');
+  await cluster.clock.run(
+    Promise.all([members.remove('b'), members.add({ id: 'b', votes: false }), members.remove('n')]),
+  );
+  t.deepEqual(members.all, [{ id: 'a' }, { id: 'b', votes: false }]);
+});
+
 test('members: a change that has taken effect is repeated without harm', async (t) => {
   const cluster = await startedCluster({ ids: 'abcde'.split(''), window: 8 });
   const { members } = cluster.node('a');

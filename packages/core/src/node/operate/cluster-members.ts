@@ -21,10 +21,10 @@ import { outcomeOf } from '../append/append-once.ts';
 import { checkedConcurrency, checkedMember, isNodeId } from '../base/checked-members.ts';
 import { cleanAddress, knownIdOf } from '../base/node-names.ts';
 import { addressHolder } from './address-holder.ts';
+import { ChangeQueue, type ReadLatest } from './change-queue.ts';
 import type { MemberWaits } from './member-waits.ts';
 import type { Newcomers } from './newcomers.ts';
 import type { NodeParts } from './node-parts.ts';
-import { isRemoval, type ReadLatest, Removals } from './removals.ts';
 
 type Append = (entry: Entry, options: MemberChangeOptions) => Promise<Commit<unknown>>;
 
@@ -32,7 +32,7 @@ type Append = (entry: Entry, options: MemberChangeOptions) => Promise<Commit<unk
 export class ClusterMembers implements Members {
   readonly #parts: NodeParts;
   readonly #append: Append;
-  readonly #removals: Removals;
+  readonly #queue: ChangeQueue;
   readonly #newcomers: Newcomers;
   readonly #waits: MemberWaits;
   readonly #canJoin: (node: NodeId) => boolean;
@@ -49,7 +49,7 @@ export class ClusterMembers implements Members {
     waits: MemberWaits,
     canJoin: (node: NodeId) => boolean,
   ) {
-    this.#removals = new Removals(parts, readLatest, newcomers, waits, canJoin);
+    this.#queue = new ChangeQueue(parts, readLatest, newcomers, waits, canJoin);
     this.#newcomers = newcomers;
     this.#canJoin = canJoin;
     this.#waits = waits;
@@ -164,9 +164,7 @@ export class ClusterMembers implements Members {
     for (;;) {
       const before = unjoined().length;
       try {
-        const first = change();
-        const make = (hasWaited: boolean): Promise<void> => this.#change(hasWaited ? change() : first, options);
-        return await (isRemoval(first) ? this.#removals.onceSafe(first, options.signal, make) : make(false));
+        return await this.#change(change(), options, change);
       } catch (error) {
         if (!(error instanceof MemberChangeError && error.refusal === 'noMajority')) throw error;
         await this.#waits.probeUntil(
@@ -179,18 +177,21 @@ export class ClusterMembers implements Members {
     }
   }
 
-  async #change(change: MemberChange, { signal }: MemberChangeOptions): Promise<void> {
+  /** `renewed` returns the change with the log's current record of its node, which may differ after a long wait. */
+  #change(change: MemberChange, { signal }: MemberChangeOptions, renewed = () => change): Promise<void> {
+    return this.#queue.inTurn(change, signal, (wasHeld) => this.#commit(wasHeld ? renewed() : change, signal));
+  }
+
+  async #commit(change: MemberChange, signal: AbortSignal | undefined): Promise<void> {
     const { clock, view } = this.#parts;
-    const turn = this.#removals.turnOf(change, signal);
-    if (turn !== undefined) await turn;
     this.#calls += 1;
-    this.#removals.unapplied.add(change);
+    this.#queue.unapplied.add(change);
     try {
       const entry = memberChangeEntry(change, randomId(this.#parts.options.random));
       const commit = await this.#append(entry, signal === undefined ? {} : { signal });
       await outcomeOf(commit, signal);
       await this.#waits.until(() => this.#results.has(commit.round), signal);
-      this.#removals.unapplied.delete(change);
+      this.#queue.unapplied.delete(change);
       const refusal = this.#results.get(commit.round);
       if (refusal !== undefined) throw new MemberChangeError('node' in change ? change.node : undefined, refusal);
       // Waits until the change has taken effect. Polls the members meanwhile, because a node that does not lead may miss the
@@ -206,7 +207,7 @@ export class ClusterMembers implements Members {
       );
       await this.#waitUntilKnown(signal);
     } finally {
-      this.#removals.unapplied.delete(change);
+      this.#queue.unapplied.delete(change);
       this.#calls -= 1;
       if (this.#calls === 0) this.#results.clear();
     }

@@ -3,16 +3,17 @@ import type { MemberWaits } from './member-waits.ts';
 import type { Newcomers } from './newcomers.ts';
 import type { NodeParts } from './node-parts.ts';
 
-export type Removal = Extract<MemberChange, { type: 'remove' | 'replace' }>;
-
 /** Resolves once this node has applied everything that was committed before the call. */
 export type ReadLatest = (signal: AbortSignal | undefined) => Promise<void>;
 
 /** A removal waits this many milliseconds for a needed voter that does not answer, and that may only be restarting. */
 const silentMsMax = 60_000;
 
-export const isRemoval = (change: MemberChange): change is Removal =>
-  change.type === 'remove' || change.type === 'replace';
+/** A call that has not begun its append. `isHeld` is true while it waits for a voter. */
+interface Call {
+  readonly ids: readonly NodeId[];
+  isHeld: boolean;
+}
 
 const idsOf = (change: MemberChange): readonly NodeId[] => [
   ...('node' in change ? [change.node] : []),
@@ -20,16 +21,16 @@ const idsOf = (change: MemberChange): readonly NodeId[] => [
 ];
 
 /**
- * Holds a removal or a replacement back while it would leave the majority to an early voter. The log does not refuse that, because it counts such a
- * voter like any other. If the needed voters are lost, even a forced change is refused, because it would stop the log.
+ * Appends the changes of this node in the order of their calls, and holds a removal or a replacement back while it would leave the majority to an
+ * early voter. The log does not refuse that, because it counts such a voter like any other. If the needed voters are lost, even a forced change is
+ * refused, because it would stop the log.
  *
- * A removal first reads the latest log, and may then wait for minutes. Later calls keep their order during the read. During the wait, only those
- * about the same nodes do, because the call that removes the awaited voter must get through.
+ * A removal may be held for minutes. Calls about other nodes pass it meanwhile, because the removal of the awaited voter must get through.
  */
-export class Removals {
+export class ChangeQueue {
   /** The changes that this node has appended, and has not applied yet. */
   readonly unapplied: Set<MemberChange> = new Set();
-  readonly #held = new Set<{ readonly ids: readonly NodeId[]; isReading: boolean }>();
+  readonly #calls = new Set<Call>();
   readonly #parts: NodeParts;
   readonly #readLatest: ReadLatest;
   readonly #newcomers: Newcomers;
@@ -50,44 +51,50 @@ export class Removals {
     this.#canJoin = canJoin;
   }
 
-  /** Calls `append` once the removal is safe. `hasWaited` is true if that took more than the read. */
-  async onceSafe(
-    removal: Removal,
+  /** Calls `append` once it is the turn of this change, and the change is safe. `wasHeld` is true if it has waited for a voter. */
+  async inTurn(
+    change: MemberChange,
     signal: AbortSignal | undefined,
-    append: (hasWaited: boolean) => Promise<void>,
+    append: (wasHeld: boolean) => Promise<void>,
   ): Promise<void> {
     const { clock, view } = this.#parts;
-    const [held, beganAt] = [{ ids: idsOf(removal), isReading: true }, clock.now()];
-    this.#held.add(held);
+    const [call, beganAt] = [{ ids: idsOf(change), isHeld: false }, clock.now()];
+    const leaving = change.type === 'remove' || change.type === 'replace' ? change.node : undefined;
+    this.#calls.add(call);
     try {
-      await this.#readLatest(signal);
-      held.isReading = false;
+      if (leaving !== undefined) await this.#readLatest(signal);
+      if (!this.#isNext(call)) await this.#waits.until(() => this.#isNext(call), signal, undefined, 'none');
+      // The appends are not awaited here, so that the next call goes on as soon as this append has begun.
+      if (leaving === undefined) return append(false);
       const needed = (): readonly NodeId[] =>
-        view.isMember ? this.#newcomers.neededWithout(removal.node, [...this.unapplied], clock.now() - beganAt) : [];
+        view.isMember ? this.#newcomers.neededWithout(leaving, [...this.unapplied], clock.now() - beganAt) : [];
       // Followers seldom hear from each other, so the members first get time to answer.
       const answersAt = clock.now() + view.settings.tuning.attemptMs;
       const isLost = (id: NodeId): boolean =>
         !this.#canJoin(id) && clock.now() >= (this.#newcomers.all.includes(id) ? answersAt : beganAt + silentMsMax);
       const isOver = (): boolean => needed().every(isLost);
-      const mustWait = !isOver();
       const members = (): readonly NodeId[] => view.window.members.map(({ id }) => id);
       const goal = (): string => `an answer from ${showIds(needed())}, which the majority will need`;
+      call.isHeld = !isOver();
       while (!isOver()) await this.#waits.probeUntil(members, isOver, signal, goal);
-      if (needed().length > 0) throw stoppingChange(removal.node, needed());
-      // Not awaited here, so that later calls go on as soon as this one has begun its append.
-      return append(mustWait);
+      if (needed().length > 0) throw stoppingChange(leaving, needed());
+      return append(call.isHeld);
     } finally {
-      this.#held.delete(held);
+      this.#calls.delete(call);
       this.#waits.refresh();
     }
   }
 
-  /** Returns a promise if this change must wait for removals that were called before it. */
-  turnOf(change: MemberChange, signal: AbortSignal | undefined): Promise<void> | undefined {
-    const [earlier, ids] = [[...this.#held], idsOf(change)];
-    const isFree = (): boolean =>
-      !earlier.some((each) => this.#held.has(each) && (each.isReading || each.ids.some((id) => ids.includes(id))));
-    return isRemoval(change) || isFree() ? undefined : this.#waits.until(isFree, signal, undefined, 'none');
+  /** Returns true if each earlier call is held or waits behind a held one, and is about other nodes. */
+  #isNext(call: Call): boolean {
+    const heldIds = new Set<NodeId>();
+    for (const each of this.#calls) {
+      const isBehind = each.ids.some((id) => heldIds.has(id));
+      if (each === call) return !isBehind;
+      if (!each.isHeld && !isBehind) return false;
+      for (const id of each.ids) heldIds.add(id);
+    }
+    return true;
   }
 }
 
