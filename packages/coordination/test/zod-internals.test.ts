@@ -113,6 +113,12 @@ test.serial("H118: an asynchronous check works if the class of Zod's error has a
   t.deepEqual(await validateWith(schema, 'ada'), { value: 'ada' });
 });
 
+test('H118: an asynchronous check of Zod 3 works if typeName is missing', async (t) => {
+  const schema = z3.object({ name: z3.string().refine(async () => true) });
+  for (const { _def } of zodPartsOf(schema, true).parts) without(_def, 'typeName');
+  t.deepEqual(await validateWith(schema, { name: 'ada' }), { value: { name: 'ada' } });
+});
+
 test('H118: a compiled schema has the results of Zod if __originalRun is missing', (t) => {
   const postProcessor = ({ _zod }: Zod): void => {
     const { run } = _zod;

@@ -49,11 +49,11 @@ export class MapCheck {
     return (this.#found?.length ?? 0) > 0;
   }
 
-  /** Returns true if the codec reads both kinds of maps when it meets them. */
+  /** Returns true if the codec reads both kinds of maps, also deep in a value. */
   isKnownToCodec(): boolean {
     if (this.#factory === undefined || !mapReads.hasMaps) return true;
     const samples = [new StateMap().freeze(), new BytesMap().freeze()];
-    resultOf(() => [...this.encode(samples)], this.#read);
+    resultOf(() => [...this.encode({ outer: [{ inner: { samples } }] })], this.#read);
     return samples.every((map) => this.#read.has(map));
   }
 
@@ -87,7 +87,8 @@ export class MapCheck {
         if (parents.has(value)) continue;
         const before = open.length + computed.length;
         const items = this.#itemsOf(value, computed);
-        for (const item of items) if (isObject(item) && !(item instanceof Date)) open.push(item);
+        // Dates are skipped, because their `toJSON` is slow.
+        for (const item of items) if (isObject(item) && !('toISOString' in item)) open.push(item);
         // Small leaves are cheaper to visit again than to remember.
         if (open.length + computed.length > before || items.length > 64) parents.add(value);
         if (level > 1) nestedValues += 1 + items.length;

@@ -312,3 +312,11 @@ test.serial('H82: a snapshot is refused if only encodeParts skips a map', async 
   const freeze = (all: string[]) => new StateMap(all.map((key) => [key, 1])).freeze();
   t.deepEqual(await restarted({ codec, freeze, thaw: keysOf }, keys), { keys, refusals: 2 });
 });
+
+test.serial('H82: a snapshot is refused if its codec knows maps only at the top of a state', async (t) => {
+  const encode = (value: Shape) =>
+    v8.encode(Object.values<Shape>(value).map((each) => (Symbol.iterator in each ? [...each] : each)));
+  const freeze = (all: string[]) => ({ shop: { map: new StateMap(entriesOf(all)).freeze() } });
+  const codec = { ...inParts({ ...v8, encode }, 2), ...v8 };
+  t.deepEqual(await restarted({ codec, freeze, thaw: ([{ map }]) => keysOf(map) }, keys), { keys, refusals: 2 });
+});
