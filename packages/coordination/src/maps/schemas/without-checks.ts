@@ -3,7 +3,7 @@ import { type ZodPayload, zodOf, zodPartsOf, zodRunOf } from '@paxakos/core/plug
 import type { SchemaResult, ValueSchema } from './value-schema.ts';
 
 type Result = SchemaResult<unknown>;
-type Definition = { readonly type?: string; readonly discriminator?: string; readonly options?: readonly unknown[] };
+type Definition = { readonly discriminator?: string; readonly options?: readonly unknown[] };
 
 /**
  * Returns a schema with the same defaults and no refinements, if there is one. The result is still asynchronous if the schema has an asynchronous
@@ -13,7 +13,7 @@ export function withoutChecks(schema: ValueSchema): ValueSchema | undefined {
   try {
     return uncheckedZod(schema);
   } catch {
-    // Copying a schema of Zod 3 calls its constructors, and that of a subclass may take other parameters and throw.
+    // A private part of Zod has another form. Reads then run the schema as it is.
     return undefined;
   }
 }
@@ -42,13 +42,18 @@ const simpleTypes: ReadonlySet<string> = new Set([
   'enum',
 ]);
 
+/** Returns the variants of a union without a discriminator, and none for any other part. The name of the type is not needed, so Zod may change it. */
+const variantsOf = ({ discriminator, options }: Definition): readonly unknown[] =>
+  discriminator === undefined && Array.isArray(options) ? options : [];
+
 /** Returns true if refinements may decide which variant of a union applies: a union without a discriminator takes the first variant that passes. */
 function mayChooseByChecks(schema: ValueSchema): boolean {
   const { isWhole, parts } = zodPartsOf(schema, true);
   const isCompound = (option: unknown): boolean => !simpleTypes.has(Object(option)._zod?.def.type);
-  const chooses = ({ type, discriminator, options }: Definition = {}): boolean =>
-    type === 'union' && discriminator === undefined && (options ?? []).filter(isCompound).length > 1;
-  return !isWhole || parts.some(({ _zod }) => chooses(_zod?.def));
+  // A part without a definition may be a union, or contain one.
+  const chooses = (def: Definition | undefined): boolean =>
+    def === undefined || variantsOf(def).filter(isCompound).length > 1;
+  return !isWhole || parts.some(({ _zod }) => _zod !== undefined && chooses(_zod.def));
 }
 
 /**
@@ -59,13 +64,23 @@ function unrefined(part: unknown): unknown {
   if (Array.isArray(part)) return part.map(unrefined);
   if (part instanceof Map) return new Map(Array.from(part, ([key, each]) => [key, unrefined(each)]));
   const { _def: def, constructor: Type } = Object(part);
-  if (def?.typeName === undefined || def.typeName === 'ZodUnion') return part;
+  if (def?.typeName === undefined || variantsOf(def).length > 0) return part;
   if (def.effect?.type === 'refinement') return unrefined(def.schema);
   const copy = mapped(def);
   // These parts are made on demand, because a schema may contain itself.
   if (def.typeName === 'ZodObject') copy['shape'] = () => mapped(def.shape());
   if (def.typeName === 'ZodLazy') copy['getter'] = () => unrefined(def.getter());
-  return new Type(copy);
+  return rebuilt(Type, copy) ?? part;
+}
+
+/** Builds a part of a Zod 3 schema. Returns `undefined` if that fails, because the constructor of a subclass may take other parameters. */
+function rebuilt(Type: new (def: object) => object, def: object): object | undefined {
+  try {
+    const part = new Type(def);
+    return 'safeParse' in part ? part : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 const mapped = (parts: object): Record<string, unknown> =>
