@@ -1,5 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { connect, type NatsConnection, type NodeConnectionOptions } from '@nats-io/transport-node';
+import {
+  AuthorizationError,
+  connect,
+  type NatsConnection,
+  type NodeConnectionOptions,
+  UserAuthenticationExpiredError,
+} from '@nats-io/transport-node';
 import { TransportError } from '@paxakos/core/contracts';
 import { escapeText, plusRemedy, readHost, secretSpellings } from '@paxakos/settings';
 import { attempt, certificateProblemOf } from './attempt.ts';
@@ -112,8 +118,11 @@ function hostOf(server = '127.0.0.1'): string {
   return readHost(hostAndPort)?.host ?? hostAndPort;
 }
 
+/** The classes are the API of the NATS client. Their names also match the errors of another copy of that client. */
 const isRefusedLogin = (cause: unknown): boolean =>
-  /AuthorizationError|AuthenticationExpired/.test(describeCauses(cause));
+  causesOf(cause).some(
+    (each) => each instanceof AuthorizationError || each instanceof UserAuthenticationExpiredError,
+  ) || /AuthorizationError|AuthenticationExpired/.test(describeCauses(cause));
 
 /** Returns true if the server has refused the login, or if the NATS client has rejected a malformed NKey. */
 function isBadLogin(cause: unknown): boolean {
@@ -197,11 +206,15 @@ function addressOf({ servers, port }: NodeConnectionOptions): string {
   return typeof servers === 'string' ? servers : servers.join(', ');
 }
 
+/** Returns an error and its first causes. */
+function causesOf(error: unknown): readonly NodeJS.ErrnoException[] {
+  const causes: Error[] = [];
+  for (let each = error; each instanceof Error && causes.length < 5; each = each.cause) causes.push(each);
+  return causes;
+}
+
 function describeCauses(error: unknown): string {
-  const parts: string[] = [];
-  for (let each = error; each instanceof Error && parts.length < 5; each = each.cause) {
-    parts.push(`${each.name}: ${each.message} ${(each as NodeJS.ErrnoException).code ?? ''}`.trim());
-  }
+  const parts = causesOf(error).map(({ name, message, code }) => `${name}: ${message} ${code ?? ''}`.trim());
   return parts.join('; ') || String(error);
 }
 

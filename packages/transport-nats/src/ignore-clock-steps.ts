@@ -9,7 +9,8 @@ export function ignoreClockSteps({ options, servers }: NatsConnectionImpl['proto
   const { reconnectDelayHandler: delayMs } = options;
   if (delayMs === undefined) return;
   options.reconnectDelayHandler = () => {
-    for (const server of servers.getServers()) server.lastConnect = Math.min(server.lastConnect, Date.now());
+    const now = Date.now();
+    for (const server of servers.getServers()) if (server.lastConnect > now) server.lastConnect = now;
     return delayMs();
   };
 }

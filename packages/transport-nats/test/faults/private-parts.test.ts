@@ -2,10 +2,10 @@
 // one part hidden.
 import { rm } from 'node:fs/promises';
 import { Socket } from 'node:net';
-import { NatsConnectionImpl } from '@nats-io/transport-node';
+import { AuthorizationError, NatsConnectionImpl } from '@nats-io/transport-node';
 import { certificates, natsServer, TcpProxy } from '@paxakos/servers';
 import { hidePart } from '@paxakos/testing';
-import test from 'ava';
+import test, { type ExecutionContext } from 'ava';
 import { openNode, reach, until } from '../open-node.ts';
 
 // The name of a connection is the path of its hidden part.
@@ -64,3 +64,55 @@ test.serial(
     await t.throwsAsync(openWith('localhost'), { message: /has a certificate for another name/ });
   },
 );
+
+test('without the lastConnect of a server, a node reconnects to that server', async (t) => {
+  const server = await natsServer();
+  const proxy = await TcpProxy.start(server.port);
+  for (const each of [server, proxy]) t.teardown(() => each[Symbol.asyncDispose]());
+  const a = await openNode(t, 'a', { servers: `127.0.0.1:${proxy.port}`, name: 'protocol.server.lastConnect' });
+  const b = await openNode(t, 'b', { servers: server.url });
+  proxy.cut();
+  await until(t, 'the loss is reported', () => a.troubles.some(({ type }) => type === 'disconnected'));
+  proxy.mend();
+  await reach(t, a, b);
+});
+
+/** Gives the error of a refused login another name and another text. */
+function rewordRefusals(t: ExecutionContext): void {
+  const parse = AuthorizationError.parse.bind(AuthorizationError);
+  AuthorizationError.parse = (text) => {
+    const error = parse(text);
+    return error && Object.assign(error, { name: 'Denied', message: 'no entry' });
+  };
+  t.teardown(() => void Object.assign(AuthorizationError, { parse }));
+}
+
+test.serial('if the error of a login is reworded, open still tries each spelling, and reports a refusal', async (t) => {
+  rewordRefusals(t);
+  const server = await natsServer({ config: 'authorization { user: u, password: p, timeout: 60 }' });
+  t.teardown(() => server[Symbol.asyncDispose]());
+  await t.notThrowsAsync(openNode(t, 'a', { servers: server.url, user: 'u', pass: ' p ' }));
+  const error = await t.throwsAsync(openNode(t, 'a', { servers: server.url, user: 'u', pass: 'wrong' }));
+  t.like(error, { code: 'PAXAKOS_TRANSPORT', isRefusal: true });
+});
+
+test.serial('if the error of a login is reworded, a node reports a refused reconnection, and recovers', async (t) => {
+  rewordRefusals(t);
+  const server = await natsServer({ config: 'authorization { token: right, timeout: 60 }' });
+  const proxy = await TcpProxy.start(server.port);
+  for (const each of [server, proxy]) t.teardown(() => each[Symbol.asyncDispose]());
+  let token = 'right';
+  const a = await openNode(t, 'a', {
+    servers: `127.0.0.1:${proxy.port}`,
+    authenticator: () => ({ auth_token: token }),
+  });
+  const b = await openNode(t, 'b', { servers: server.url, token });
+  token = 'wrong';
+  proxy.cut();
+  proxy.mend();
+  await until(t, 'the refusal is reported', () =>
+    a.troubles.some(({ reason }) => reason?.includes('no entry') === true),
+  );
+  token = 'right';
+  await reach(t, a, b);
+});
