@@ -45,7 +45,8 @@ export class AttemptSettings {
     if (this.#login >= logins.length) this.#login = 0;
     Object.assign(this.#options, logins[this.#login]);
     this.#tls = tls;
-    this.#name(this.#options.host);
+    // With sentinels, `host` is not the host of the primary, so the certificate must not be checked against it.
+    this.#name(this.#options.sentinels ? undefined : this.#options.host);
   }
 
   /**

@@ -3,7 +3,7 @@
 import { redisServer, TcpProxy } from '@paxakos/servers';
 import { hidePart } from '@paxakos/testing';
 import test from 'ava';
-import { Redis } from 'ioredis';
+import { Redis, type RedisOptions } from 'ioredis';
 import { AttemptSettings } from '../../src/attempt-settings.ts';
 import { openNode, reach, until } from '../open-node.ts';
 
@@ -40,3 +40,39 @@ test('without the command in an error, a demand for a login still leads to one a
   t.deepEqual([settings.learn(error), settings.learn(error)], [true, false]);
   t.like(options, { protocol: 2 });
 });
+
+test('if ioredis does not call natMap, Node.js checks the certificate against the host of the primary', (t) => {
+  // ioredis fills in this host, and ignores it if there are sentinels.
+  const options: RedisOptions = { host: 'localhost', sentinels: [{ host: 'sentinel.test' }], tls: { ca: 'ca' } };
+  new AttemptSettings(options).apply({});
+  t.deepEqual(options.tls, { ca: 'ca' });
+});
+
+test.serial(
+  'if ioredis ignores changes of its options, a node with fixed settings connects and reconnects',
+  async (t) => {
+    const hiding = Reflect.get(Redis.prototype, 'connect');
+    const parseOptions = Reflect.get(Redis.prototype, 'parseOptions');
+    t.teardown(() => void Object.assign(Redis.prototype, { connect: hiding, parseOptions }));
+    const first = new WeakMap<Redis, RedisOptions>();
+    Object.assign(Redis.prototype, {
+      parseOptions(this: Redis, ...given: unknown[]): void {
+        parseOptions.apply(this, given);
+        first.set(this, { ...this.options });
+      },
+      connect(this: Redis) {
+        Object.assign(this.options, first.get(this));
+        return connect.call(this);
+      },
+    });
+    const server = await redisServer();
+    const proxy = await TcpProxy.start(server.port);
+    for (const each of [server, proxy]) t.teardown(() => each[Symbol.asyncDispose]());
+    const b = await openNode(t, 'b', { url: server.url });
+    const a = await openNode(t, 'a', { url: `redis://127.0.0.1:${proxy.port}` });
+    proxy.cut();
+    await until(t, 'the loss is reported', () => a.troubles.some(({ type }) => type === 'disconnected'));
+    proxy.mend();
+    await reach(t, a, b);
+  },
+);
