@@ -33,6 +33,8 @@ for (const name of moment.match(/signal-exit(-3)?/g) ?? []) {
 }
 if (moment.includes('that hides its count'))
   Reflect.deleteProperty(Reflect.get(globalThis, Symbol.for('signal-exit emitter')), 'count');
+if (moment.includes('that hides its emitter')) Reflect.deleteProperty(process, '__signal_exit_emitter__');
+if (moment.includes('that changes its emitter')) Reflect.set(process, '__signal_exit_emitter__', { count: () => 1 });
 if (moment.includes('that cannot be wrapped')) {
   Object.defineProperty(process, 'kill', { writable: false });
   // The user presses Ctrl-C again.

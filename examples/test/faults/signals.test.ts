@@ -102,6 +102,12 @@ test('stopOnSignals: if signal-exit hides its count, the node still stops, and t
   t.deepEqual(end, { code: 0, stdout: 'runs\nstops\nsignal-exit cleans up\n', error: '' });
 });
 
+for (const change of ['hides', 'changes'])
+  test(`stopOnSignals: if signal-exit 3 ${change} its emitter, the node still stops, and the process ends with its work`, async (t) => {
+    const end = await run(t, `with a signal-exit-3 that ${change} its emitter, and no other work`, 'SIGTERM');
+    t.deepEqual(end, { code: 0, stdout: 'runs\nstops\nsignal-exit-3 cleans up\n', error: '' });
+  });
+
 for (const [title, way, end] of [
   ['runs once, while all nodes of the process still work', 'works', { code: 0, stdout: 'drains\nstops\n', error: '' }],
   ['an error is printed, and the node stops', 'fails', { code: 1, stdout: 'drains\nstops\n', error: 'Error: a bug' }],

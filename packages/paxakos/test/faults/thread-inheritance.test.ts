@@ -261,3 +261,15 @@ skipUnless(
   t.regex(log, /ulimit -v/);
   t.notRegex(log, /a thread has started/);
 });
+
+test('require.main: without process.mainModule, a module that needs it runs in its process, with a warning', async (t) => {
+  const files = {
+    'main.cjs': "require('./folder.cjs'); if (process.env.HIDE) delete process.mainModule; import('./app.mjs');",
+    'folder.cjs': 'module.exports = require.main.path;',
+  };
+  const program = { seen: "(await import('./folder.cjs')).default", files, flags: ['main.cjs'] };
+  const [usual, hidden] = [await run(t, program), await run(t, { ...program, env: { HIDE: '1' } })];
+  t.like(usual, { seen: usual.own, isMainThread: false });
+  t.like(hidden, { seen: hidden.own, isMainThread: true });
+  t.regex(hidden.log, /the thread cannot load the member module/);
+});
