@@ -60,8 +60,10 @@ export class MemberWaits {
     const condition = { isMet };
     const met = new Promise<void>((resolve, reject) => this.#waiters.set(condition, { resolve, reject }));
     this.refresh();
+    // A wait with a signal ends one microtask later. So each wait gets one, and calls resume in the order in which they began to wait.
+    const given = signal ?? new AbortController().signal;
     try {
-      await unlessAborted(met, signal, (reason) => new AbortedError(effect, reason, undefined, describe?.()));
+      await unlessAborted(met, given, (reason) => new AbortedError(effect, reason, undefined, describe?.()));
     } finally {
       this.#waiters.delete(condition);
     }
