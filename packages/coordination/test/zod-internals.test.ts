@@ -108,7 +108,7 @@ test.serial("H118: an asynchronous check works if the class of Zod's error has a
   const { name } = type;
   Object.defineProperty(type, 'name', { value: 'e' });
   t.teardown(() => void Object.defineProperty(type, 'name', { value: name }));
-  const { '~standard': standard, safeParse, safeParseAsync }: Zod = z.string().refine(async () => true);
+  const { '~standard': standard, safeParse, safeParseAsync } = (z as Zod).string().refine(async () => true);
   const schema = { '~standard': standard, safeParse, safeParseAsync };
   t.deepEqual(await validateWith(schema, 'ada'), { value: 'ada' });
 });
