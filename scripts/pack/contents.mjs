@@ -26,7 +26,13 @@ export const upgradedWith = (name) => (name === core ? besideCore : [name]);
 export const drivers = {
   '@paxakos/transport-nats': {
     driver: '@nats-io/transport-node',
-    names: ['connect', 'credsAuthenticator', 'nkeyAuthenticator'],
+    names: [
+      'AuthorizationError',
+      'UserAuthenticationExpiredError',
+      'connect',
+      'credsAuthenticator',
+      'nkeyAuthenticator',
+    ],
   },
   '@paxakos/transport-redis': { driver: 'ioredis', names: ['Redis'] },
   '@paxakos/transport-zmq': { driver: 'zeromq', names: ['Context', 'Pull', 'Push', 'Reply', 'curveKeyPair'] },
