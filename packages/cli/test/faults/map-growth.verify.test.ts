@@ -37,8 +37,9 @@ async function roundTrip(t: ExecutionContext, count: number) {
   const replica = await startReplica({ storage: data, maps: { from: true, to: true }, logger: false });
   t.teardown(() => replica.stop());
   await replica.maps.setLimits({ keysMax: 4_000_000, bytesMax: 2 ** 30 });
-  // The heap is smaller than the file of a million keys.
-  const through = [process.execPath, '--max-old-space-size=48', '--require', reporter];
+  // The heap is smaller than the file of a million keys. The young generation needs a limit too: in a long run, Node.js 26 lets it outgrow
+  // the room in so small an old one, and from then on makes each collection a full one.
+  const through = [process.execPath, '--max-old-space-size=48', '--max-semi-space-size=4', '--require', reporter];
   const measured = async (...args: string[]) => {
     const [before, beganAt] = [process.cpuUsage(), performance.now()];
     const { code, err } = await ran(t, ['map', ...args, '--data', data, '--timeout', '2m'], { through });
