@@ -3,7 +3,7 @@
 import test from 'ava';
 import { startedCluster, type TestCluster } from './test-cluster.ts';
 import { TestDisk } from './test-disk.ts';
-import { add } from './test-state.ts';
+import { add, setMembers } from './test-state.ts';
 
 const idsOf = (cluster: TestCluster, id: string): string =>
   cluster
@@ -300,5 +300,15 @@ test('members: a needed voter that is removed and added again gets the proposals
   cluster.network.setAll({ delayMs: 5 });
   const { members } = cluster.node('a');
   await cluster.clock.run(Promise.all([members.remove('b'), members.add({ id: 'b', votes: false })]), 1_000);
+  t.is(await cluster.append('a', add()), 2);
+});
+
+test('H76: a voter that one batch removes and adds again gets the proposals of its last rounds', async (t) => {
+  const cluster = await startedCluster({ ids: ['a', 'b'] });
+  await cluster.append('a', add());
+  cluster.network.setAll({ delayMs: 5 });
+  const a = cluster.node('a');
+  // Both entries are applied before the leader proposes again. So b is already a new member when the remaining rounds need its former vote.
+  await cluster.clock.run(Promise.all([a.append(setMembers('a')), a.append(setMembers('a', 'b'))]));
   t.is(await cluster.append('a', add()), 2);
 });
