@@ -1,7 +1,7 @@
-// Writes the data directories of three nodes and of three replicas, or checks them. The record of a release contains a copy of this file,
-// which stays unchanged.
+// Writes the data directories of two clusters and of three replicas, or checks them. The record of a release contains a copy of each
+// file `data-*.mjs`, which stays unchanged.
 //
-//   node data-program.mjs stop|kill   writes the directories a, b, c, machine, shop and hall, a backup, an export, and facts.json;
+//   node data-program.mjs stop|kill   writes the directories a, b, c, x, y, z, machine, shop and hall, a backup, an export, and facts.json;
 //                                     then stops, or is killed
 //   node data-program.mjs open        starts the nodes on these directories, and checks all data
 //   node data-program.mjs restore     founds a new cluster from the backup, and checks all data. `paxakos restore --data` must have
@@ -15,6 +15,7 @@ import { promisify } from 'node:util';
 import { defineRecipe } from '@paxakos/coordination';
 import { applyWith, BytesMap, fsStorage, RetryAfterError, StateMap, startNode, startReplica } from 'paxakos';
 import { keyvStore, rateLimitStore, sessionStore } from 'paxakos/stores';
+import { checkEarlyVoter, writeEarlyVoter } from './data-early-voter.mjs';
 
 const [, , mode] = process.argv;
 const isWriting = ['stop', 'kill'].includes(mode);
@@ -593,7 +594,7 @@ async function check(nodes, [replica, shop, hall]) {
   for (const [part, recorded] of parts.entries()) await checkPart(nodes[part], part, recorded);
   if (replica !== undefined) await checkReplica(replica, facts.machine);
   if (shop !== undefined) await checkShops(shop, hall, facts);
-  if (mode === 'open') await checkNewcomer(nodes, last + 2);
+  if (mode === 'open') await Promise.all([checkNewcomer(nodes, last + 2), checkEarlyVoter()]);
   console.log('all data is there');
 }
 
@@ -615,5 +616,6 @@ async function startReplicas() {
 const nodes = await Promise.all(ids.map(start));
 // The backup belongs to the three nodes.
 const replicas = mode === 'restore' ? [] : await startReplicas();
+const growing = isWriting ? await writeEarlyVoter() : [];
 await (isWriting ? write : check)(nodes, replicas);
-await Promise.all([...nodes, ...replicas].map(async (each) => await each.stop()));
+await Promise.all([...nodes, ...replicas, ...growing].map(async (each) => await each.stop()));

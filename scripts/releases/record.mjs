@@ -8,14 +8,13 @@ import { writeArchive } from '../pack/tarballs.mjs';
 import { archivePackages, buildCommit } from './build-commit.mjs';
 import { controlsOf } from './controls.mjs';
 import { goldenSamplesOf } from './format-breaks.mjs';
-import { installRelease, latestRelease, releasesFolder, unpackArchive } from './releases.mjs';
+import { copyDataProgram, installRelease, latestRelease, releasesFolder, unpackArchive } from './releases.mjs';
 import { digestsIn } from './tarball-digests.mjs';
 
 /** Lets the release in `consumer` write its data, and proves that the release itself can read the archived copy. */
 function recordData(workspace, consumer, record) {
   const program = join(consumer, 'data-program.mjs');
-  for (const copy of [program, join(record, 'data-program.mjs')])
-    copyFileSync(join(root, 'scripts/releases/data-program.mjs'), copy);
+  for (const folder of [consumer, record]) copyDataProgram(join(root, 'scripts/releases'), folder);
   const data = join(consumer, 'data');
   for (const ending of ['stop', 'kill']) {
     const cwd = join(data, ending);

@@ -1,5 +1,5 @@
 // Reads the records of the released commits in the folder `tests/releases`. docs/release-tests.md describes their files.
-import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { extract } from 'tar';
 import { publicPackagesOf, root } from '../bootstrap.mjs';
@@ -16,6 +16,11 @@ export function releasesWith(part) {
     .filter(({ path }) => existsSync(path));
   if (found.length === 0) throw new Error(`no folder in releases has ${part}`);
   return found;
+}
+
+/** Copies `data-program.mjs` and its modules from one folder to another. */
+export function copyDataProgram(from, to) {
+  for (const file of readdirSync(from)) if (/^data-.+\.mjs$/.test(file)) copyFileSync(join(from, file), join(to, file));
 }
 
 export function unpackArchive(file, folder, options) {

@@ -35,7 +35,7 @@ export function repositoryPaths(root) {
 }
 
 /** The programs of a release must stay unchanged, whatever the rules of today say. */
-const isReleased = (path) => /^tests\/releases\/[^/]+\/(programs\/|data-program\.mjs$)/.test(path);
+const isReleased = (path) => /^tests\/releases\/[^/]+\/(programs\/|data-[\w-]+\.mjs$)/.test(path);
 
 /** Returns the files below `root` as a map from path to text. The text of a binary file is empty. */
 export function repositoryFiles(root) {

@@ -32,6 +32,7 @@ const traits = {
   aac1d530: { formatMax: 8, env: withSchedules },
   '1e06c992': { formatMax: 9, env: withSchedules },
   '3316240c': { formatMax: 9, env: withSchedules },
+  '1a6b931b': { formatMax: 9, env: withSchedules },
 };
 const formers = archives.map(({ name, path }, at) => ({
   name: `commit ${name}`,

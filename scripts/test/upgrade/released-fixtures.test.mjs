@@ -10,7 +10,7 @@ import { inTime, isVerifying, livenessMs, until } from '@paxakos/testing';
 import test from 'ava';
 import pLimit from 'p-limit';
 import { binPath, root } from '../../bootstrap.mjs';
-import { linkForeignDependencies, releasesWith, unpackArchive } from '../../releases/releases.mjs';
+import { copyDataProgram, linkForeignDependencies, releasesWith, unpackArchive } from '../../releases/releases.mjs';
 import { succeeds } from '../workspace.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
 import { isRunning } from './running-releases.mjs';
@@ -161,7 +161,7 @@ for (const { name, folder, path } of releasesWith('data.tar.br'))
     test(`H41: release ${name}: ${what}`, async (t) => {
       const copy = mkdtempSync(join(consumer, 'data-'));
       unpackArchive(path, copy);
-      cpSync(join(folder, 'data-program.mjs'), join(copy, 'data-program.mjs'));
+      copyDataProgram(folder, copy);
       const options = { cwd: join(copy, ending), limitMs: livenessMs };
       const output = await fewAtATime(() => succeeds(t, process.execPath, ['../data-program.mjs', mode], options));
       t.regex(output, /^all data is there$/m);

@@ -1,11 +1,11 @@
 // Goal: the commands work on the stopped directories of each release, and that release still opens them afterwards (H106). Method: the
 // tarball of the working tree reads and changes the recorded directories. The release then runs its own check of their data.
-import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { livenessMs } from '@paxakos/testing';
 import test from 'ava';
-import { installRelease, releasesWith, unpackArchive } from '../../releases/releases.mjs';
+import { copyDataProgram, installRelease, releasesWith, unpackArchive } from '../../releases/releases.mjs';
 import { succeeds } from '../workspace.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
 
@@ -39,7 +39,7 @@ for (const { name, folder, path } of releasesWith('data.tar.br'))
       const home = join(scratch, `${name}-${ending}`);
       installRelease(join(folder, 'packages.tar.br'), home);
       unpackArchive(path, home);
-      cpSync(join(folder, 'data-program.mjs'), join(home, 'data-program.mjs'));
+      copyDataProgram(folder, home);
       writeFileSync(join(home, 'sole.mjs'), sole);
       writeFileSync(notesFile, notes);
       const cwd = join(home, ending);
