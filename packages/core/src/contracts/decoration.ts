@@ -399,6 +399,7 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    *
    * @throws `SnapshotError` (`PAXAKOS_SNAPSHOT`) if no such snapshot can be taken now, for the same reasons as in
    * `node.takeSnapshot`.
+   * @throws `StorageError` if a new snapshot cannot be stored. With `isTransient`, the node stores one later.
    */
   openSnapshot(this: void, atLeast: RoundNum): Promise<StoredSnapshot>;
   /** The node has dropped the entries before this round. It may also lack later entries that it skipped by installing a peer's snapshot. */

@@ -162,14 +162,20 @@ export class StorageError extends PaxakosError {
    * (`'mayBeInUse'`).
    */
   declare readonly reason?: 'inUse' | 'mayBeInUse';
+  /**
+   * Set if the call has failed only for a shortage that may end, such as of file descriptors. No data is in doubt, the storage still works, and the
+   * same call may succeed later.
+   */
+  declare readonly isTransient?: true;
 
   constructor(
     code: StorageErrorCode,
     message: string,
-    options?: { readonly cause?: unknown; readonly reason?: StorageError['reason'] },
+    options?: { readonly cause?: unknown; readonly reason?: StorageError['reason']; readonly isTransient?: boolean },
   ) {
     super(code, message, options);
     if (options?.reason !== undefined) this.reason = options.reason;
+    if (options?.isTransient === true) this.isTransient = true;
   }
 }
 

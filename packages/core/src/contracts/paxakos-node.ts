@@ -180,6 +180,7 @@ export interface PaxakosNode<E extends AnyLogEntry = AnyLogEntry, S = unknown> {
    *
    * @throws `SnapshotError` (`PAXAKOS_SNAPSHOT`) if the snapshot is damaged, belongs to another cluster, is not ahead, or cannot
    * be thawed. An outdated node also throws this error if the snapshot contains the entry that the node's code does not handle.
+   * @throws `StorageError` if the snapshot cannot be stored. With `isTransient`, it is installed nevertheless, and the node stores it later.
    * @throws `InvalidError` (`PAXAKOS_INVALID`) if the argument is not a snapshot.
    * @throws `StoppedError` (`PAXAKOS_STOPPED`) after the node has stopped or failed.
    */

@@ -85,6 +85,10 @@ export interface StoredLog {
  *
  * If a write or a sync fails, the storage is poisoned. The failed call, all pending appends, and every later call to `append` or
  * `saveSnapshot` reject with a `StorageError`, and nothing is acknowledged any more.
+ *
+ * A shortage that leaves no record in doubt, such as of file descriptors, need not poison the storage. `append` may wait for its end, but only until
+ * `close` is called. `saveSnapshot`, `useFormat` and all reads may reject with a `StorageError` that has `isTransient`. The storage reports the
+ * shortage to `onTrouble`, and the node keeps running.
  */
 export interface Storage {
   /** Identifies the storage in reports to an operator, for example by its directory. */
@@ -124,7 +128,8 @@ export interface Storage {
    * Each storage decides how many rounds it retains. A storage that is not durable may drop the records without reading the snapshot.
    *
    * If reading the snapshot throws, rejects with that error, and keeps the previous snapshot and all records. This does not count as a
-   * storage failure.
+   * storage failure. The same holds for a transient error, after which the node takes another snapshot. The next `open` may then return either the
+   * previous snapshot or the rejected one, each with the records that it has not replaced.
    *
    * `hasPeers` is false if the node is the only member of its cluster, so that no other member can ask for retained rounds.
    */
@@ -161,7 +166,7 @@ export interface Storage {
   /**
    * Limits the storage's on-disk format (`paxakos/storage`) to `versionMax`, because a process that may open the storage next can
    * read no higher version. The storage upgrades or downgrades its data, even while it saves a snapshot. A failure poisons the
-   * storage, and is reported to `onFailure`.
+   * storage, and is reported to `onFailure`. After a transient error, the storage completes the change by itself.
    */
   useFormat?(versionMax: number): Promise<void>;
   /** Makes all appended records durable and releases the storage. Idempotent. */

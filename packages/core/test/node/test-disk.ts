@@ -14,10 +14,11 @@ interface Kept {
  * - `works`: Every write succeeds.
  * - `fails`: The next write and all later ones reject.
  * - `failsSnapshots`: The next snapshot and all later writes reject.
+ * - `isShort`: Snapshots and reads of the log reject with a transient error.
  * - `throws`: A write throws an error instead of returning a promise that rejects.
  * - `hangs`: No write completes until `resume` is called.
  */
-export type DiskMode = 'works' | 'fails' | 'failsSnapshots' | 'throws' | 'hangs';
+export type DiskMode = 'works' | 'fails' | 'failsSnapshots' | 'isShort' | 'throws' | 'hangs';
 
 /** An in-memory disk that keeps all synced records if its node crashes, and that can fail or hang. */
 export class TestDisk {
@@ -25,6 +26,8 @@ export class TestDisk {
   /** The arguments of `useFormat`. */
   readonly formats: number[] = [];
   mode: DiskMode = 'works';
+  /** The number of calls that were rejected with a transient error. */
+  refusals = 0;
   /** The number of appends that have been synced. */
   syncs = 0;
   /** The number of rounds before a snapshot for which the disk retains records. */
@@ -140,6 +143,7 @@ class DiskStorage implements Storage {
   }
 
   async saveSnapshot(snapshot: Snapshot): Promise<void> {
+    this.#refuseIfShort();
     if (this.#disk.mode === 'failsSnapshots') this.#poison ??= new StorageError('PAXAKOS_STORAGE_FULL', 'ENOSPC');
     const position = this.#disk.appended;
     const bytes = await bytesOf(snapshot);
@@ -148,6 +152,12 @@ class DiskStorage implements Storage {
 
   async openSnapshot(): Promise<StoredSnapshot | undefined> {
     return this.#disk.snapshot;
+  }
+
+  #refuseIfShort(): void {
+    if (this.#disk.mode !== 'isShort') return;
+    this.#disk.refusals += 1;
+    throw new StorageError('PAXAKOS_STORAGE_FAILED', 'EMFILE', { isTransient: true });
   }
 
   #write(write: () => void): Promise<void> {
@@ -175,6 +185,7 @@ class DiskStorage implements Storage {
   }
 
   async *read({ from, to }: RoundRange): AsyncIterable<Uint8Array> {
+    this.#refuseIfShort();
     for (const { bytes, rounds } of this.#disk.records)
       if (rounds !== undefined && rounds.from <= to && rounds.to >= from) yield bytes.slice();
   }

@@ -4,6 +4,7 @@ import {
   type NodeId,
   type NodeInfo,
   type RoundNum,
+  type StorageError,
   type StoredSnapshot,
 } from '@paxakos/core/contracts';
 import { type CatchUpMessage, indexesMax, membersMax, type SnapshotName } from './catch-up-message.ts';
@@ -17,6 +18,9 @@ const heldMax = 2;
 const peersMax = 32;
 /** The number of chunks to send before other work can run. */
 const chunksPerTurn = 4;
+
+/** Returns true for a shortage of the storage, which damages nothing, and which the storage reports itself. */
+const isTransient = (error: unknown): boolean => (error as StorageError | undefined)?.isTransient === true;
 
 /** Decides whether a snapshot may be served to peers. The decision may take a while. */
 export type Vet = (snapshot: { readonly round: number }) => boolean | Promise<boolean>;
@@ -156,7 +160,7 @@ export class SnapshotProvider {
     const atLeast = Math.max(this.#undamagedFrom, ...[...this.#waiting.values()].map((waiting) => waiting.atLeast));
     const held = await this.#opened(atLeast, () => era === this.#era && !host.signal.aborted).catch(
       (error: unknown) => {
-        if (!host.signal.aborted) host.reportError('takeSnapshot', error);
+        if (!host.signal.aborted && !isTransient(error)) host.reportError('takeSnapshot', error);
         return undefined;
       },
     );
@@ -265,7 +269,8 @@ export class SnapshotProvider {
         filled += part.length;
       }
     } catch (error) {
-      if (!this.#held.includes(held)) return;
+      // After a shortage, the peer asks for the chunk again, or turns to another node.
+      if (!this.#held.includes(held) || isTransient(error)) return;
       this.#undamagedFrom = held.name.round + 1;
       this.#hold(this.#held.filter((other) => other !== held));
       host.reportError('readSnapshot', error);

@@ -1,6 +1,6 @@
 // Goal: a peer gets a snapshot even if many peers that are now dead have asked for one before. Method: a provider without a node.
 // The test takes the role of peers that come and go.
-import { type DecorationHost, SnapshotError, StoppedError, type StoredSnapshot } from '@paxakos/core';
+import { type DecorationHost, SnapshotError, StoppedError, StorageError, type StoredSnapshot } from '@paxakos/core';
 import { flushMicrotasks, TestClock } from '@paxakos/testing';
 import test from 'ava';
 import type { CatchUpMessage, SnapshotName } from '../src/catch-up-message.ts';
@@ -140,4 +140,29 @@ test('SnapshotProvider: reports a damaged snapshot, and prepares a later one for
   await open('b', 5);
   t.deepEqual(asked, [5, 6]);
   return provider.dropAll();
+});
+
+test('H126 SnapshotProvider: reports no fault for a shortage of the storage, and serves the same snapshot afterwards', async (t) => {
+  const { provider, clock, source, reported, said, open } = testProvider();
+  const shortage = new StorageError('PAXAKOS_STORAGE_FAILED', 'EMFILE', { isTransient: true });
+  let isShort = true;
+  async function* read(): AsyncGenerator<Uint8Array> {
+    if (isShort) throw shortage;
+    yield new Uint8Array(10);
+  }
+  source.open = async () => ({ ...storedAt(5), read });
+  await open('peer', 5);
+  t.is(said().at(-1)?.type, 'none');
+  isShort = false;
+  await clock.pass(5_000);
+  await open('peer', 5);
+  const { name } = said().at(-1) as { readonly name: SnapshotName };
+  const answers: string[][] = [];
+  for (isShort of [true, false]) {
+    provider.want({ id: 'peer' }, { type: 'want', name, indexes: [0] });
+    await clock.pass(10);
+    answers.push(said().map(({ type }) => type));
+  }
+  t.deepEqual(answers, [[], ['chunk']]);
+  t.deepEqual(reported, []);
 });

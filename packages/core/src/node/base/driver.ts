@@ -22,6 +22,7 @@ import type {
   Settlement,
 } from '../../protocol/index.ts';
 import type { ChannelListeners } from './channel-listeners.ts';
+import { isTransient } from './is-transient.ts';
 import type { PaceMeter } from './pace-meter.ts';
 import { readHistory } from './read-history.ts';
 
@@ -268,6 +269,8 @@ export class Driver {
       .then(
         (entries) => answer(entries, rounds.from + 1),
         (error: unknown) => {
+          // The entries are not damaged, so keep offering them. Without an answer, the peer asks again, or asks another node.
+          if (isTransient(error)) return;
           // The error is not fatal: this node does not need these entries itself, and the peer can get them from another node.
           const isKnown = rounds.to < this.readableFrom;
           this.readableFrom = Math.max(this.readableFrom, rounds.to + 1);

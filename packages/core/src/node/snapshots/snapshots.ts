@@ -8,6 +8,7 @@ import { clusterIdOf, type Replica, type SnapshotImage } from '../../protocol/in
 import { isBinaryPart } from '../../values/binary-part.ts';
 import type { Applier } from '../apply/applier.ts';
 import type { Driver } from '../base/driver.ts';
+import { isTransient } from '../base/is-transient.ts';
 import type { CheckedOptions } from '../base/node-options.ts';
 import { withoutEarlySnapshot } from '../early/early-api.ts';
 import { LiveSnapshot, snapshotInMemory } from './live-snapshot.ts';
@@ -38,6 +39,12 @@ const paceSlackBytes = 4 * 1_024 * 1_024;
  * starts without a completed snapshot, it stores the snapshot before it starts.
  */
 const livesMax = 2;
+/**
+ * After a transient error of the storage, the next snapshot waits for `retryMsMin`, or `retryFactor` times as long as the failed one took. So a large
+ * state does not keep the node busy, or a nearly full disk full.
+ */
+const retryMsMin = 1_000;
+const retryFactor = 10;
 
 /** A snapshot that the storage is saving. */
 interface Saving {
@@ -65,6 +72,8 @@ export class Snapshots {
   #installed: RoundNum = 0;
   /** True if the stored snapshot contains a state that the node has ejected. */
   #isStoredWrong = false;
+  /** Defined while the node waits to repeat a snapshot after a transient error. */
+  #retry: { readonly error: unknown; readonly cancel: () => void } | undefined;
 
   constructor(parts: SnapshotsParts) {
     this.#parts = parts;
@@ -125,11 +134,12 @@ export class Snapshots {
 
   /**
    * Takes a snapshot and stores it, if one can be taken now. The storage may then drop the log up to the snapshot. If the storage
-   * fails, the node fails. `final` is true if the node makes no promises after this snapshot.
+   * fails, the node fails. After a transient error, this call rejects, and the node tries again later. `final` is true if the node makes no promises after this snapshot.
    */
   async store(final = false): Promise<Snapshot | undefined> {
     const { applier, driver, replica } = this.#parts;
     driver.bytesWritten = 0;
+    this.#endRetry();
     this.#last = { round: applier.round, at: this.#parts.options.clock.now(), workMs: applier.workMs };
     const { state } = applier;
     const snapshot = state === undefined || replica.isProvisional ? undefined : this.#take(state, final);
@@ -140,10 +150,33 @@ export class Snapshots {
     this.#saving = saving;
     try {
       await saving.done;
+    } catch (error) {
+      if (!isTransient(error)) throw error;
+      // The log has everything, so a stop needs no stored snapshot.
+      if (final && this.isStorageWhole) return snapshot;
+      if (this.#saving === saving) this.#retryLater(error);
+      throw error;
     } finally {
       if (this.#saving === saving) this.#saving = undefined;
     }
     return snapshot;
+  }
+
+  #retryLater(error: unknown): void {
+    const { driver, isStopping, options } = this.#parts;
+    if (driver.halted) return;
+    const tookMs = options.clock.now() - this.#last.at;
+    const cancel = options.clock.after(Math.max(retryMsMin, retryFactor * tookMs), () => {
+      this.#retry = undefined;
+      this.#isOverdue = true;
+      if (driver.hasBegun && !driver.halted && !isStopping()) this.storeIfDue();
+    });
+    this.#retry = { error, cancel };
+  }
+
+  #endRetry(): void {
+    this.#retry?.cancel();
+    this.#retry = undefined;
   }
 
   /** Stores a snapshot, unless `isReplaced` returns true before it is complete. */
@@ -169,7 +202,7 @@ export class Snapshots {
       await saved;
     } catch (error) {
       if (isReplaced()) return;
-      if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT')) onFailure(error);
+      if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT') && !isTransient(error)) onFailure(error);
       throw error;
     }
     this.#hasBase = true;
@@ -232,7 +265,7 @@ export class Snapshots {
     try {
       await this.store();
     } catch (error) {
-      if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT')) throw error;
+      if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT') && !isTransient(error)) throw error;
       // Tries the snapshot again after the next entry. By then, the application has added its listeners, and sees the error if it recurs.
       this.#isOverdue = true;
     } finally {
@@ -245,7 +278,7 @@ export class Snapshots {
   storeIfDue(): void {
     const { applier, replica } = this.#parts;
     const isOverdue = (this.#isOverdue || this.lacksBase) && applier.round >= replica.view.learner.committed;
-    if (this.#isStoring || this.#saving !== undefined) return;
+    if (this.#isStoring || this.#saving !== undefined || this.#retry !== undefined) return;
     if (!isOverdue && !this.#schedule.isDue(this.#growth, () => replica.status === 'lagging')) return;
     this.#isStoring = true;
     this.store()
@@ -289,6 +322,7 @@ export class Snapshots {
   /** Abandons the snapshot that is being stored, if there is one. */
   abandon(): void {
     this.#saving = undefined;
+    this.#endRetry();
   }
 
   /** Records that the state was ejected. Snapshots of this state must no longer be stored or sent to other nodes. */
@@ -307,6 +341,7 @@ export class Snapshots {
     const stored = this.#isStoredWrong ? undefined : await storage.openSnapshot();
     if (stored !== undefined && stored.round >= atLeast) return stored;
     await stored?.close();
+    if (this.#retry !== undefined) throw this.#retry.error;
     const snapshot = (await this.store()) ?? this.take();
     return (await storage.openSnapshot()) ?? (await snapshotInMemory(snapshot));
   }
