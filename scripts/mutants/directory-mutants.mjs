@@ -6,7 +6,7 @@ const conversion = ['storage-fs', 'faults/directory-version'];
 
 export const directoryMutants = [
   ...mutantsOf(
-    `${src}/stable-storage.ts`,
+    `${src}/directory/conversion.ts`,
     [
       [
         'H115 the snapshot is renamed before the fence stands',
@@ -18,8 +18,12 @@ export const directoryMutants = [
         'if (version === latestVersion) await fence',
         'await fence',
       ],
-      ['H115 the fence is deleted with the first segment', 'segment.number === 1 ?', 'segment.number === 0 ?'],
     ],
+    conversion,
+  ),
+  ...mutantsOf(
+    `${src}/stable-storage.ts`,
+    [['H115 the fence is deleted with the first segment', 'segment.number === 1 ?', 'segment.number === 0 ?']],
     conversion,
   ),
   ...mutantsOf(`${src}/log/fence.ts`, [['H115 the fence is not synced', 'await file.sync();', '']], conversion),
@@ -36,6 +40,7 @@ export const directoryMutants = [
     `${src}/snapshots/snapshot-store.ts`,
     [
       ['H115 an older release sees an older snapshot', 'version === 1 ? all.reverse() : all', 'all'],
+      ['H115 a deleted snapshot returns after an upgrade', 'all.length > 0 || ', ''],
       ['H115 a new name is not synced', 'await this.#files.syncDirectory(directory);', ''],
     ],
     conversion,

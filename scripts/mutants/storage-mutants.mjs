@@ -3,7 +3,81 @@ import { mutantsOf } from './mutants-of.mjs';
 
 const src = 'packages/storage-fs/src';
 
+const shortage = ['storage-fs', 'faults/shortage'];
+
 export const storageMutants = [
+  ...mutantsOf(
+    `${src}/stable-storage.ts`,
+    [
+      ['H126 a shortage during a snapshot poisons the storage', ' && !isShortageOrFull(error);', ';'],
+      [
+        'H126 a shortage during a conversion poisons the storage',
+        "if (failures.repeats('convert the directory', error)) throw error;",
+        '',
+      ],
+      ['H126 a shortage during a read passes for damage', 'if (!isShortageOrFull(cause)) return', 'if (cause) return'],
+      ['H126 close waits for the end of a shortage', 'log.failures.endWaits();', ''],
+      ['H126 drafts pile up', 'this.#draft ??=', 'this.#draft ='],
+    ],
+    shortage,
+  ),
+  ...mutantsOf(
+    `${src}/log/log-writer.ts`,
+    [
+      [
+        'H126 the log does not wait for its next segment',
+        'this.#waitFor(() => this.#preallocator.take(number + 1))',
+        'this.#preallocator.take(number + 1)',
+      ],
+      [
+        'H126 a failed write of the log is repeated',
+        'await this.#writeFrame(records, kind);',
+        'await this.#waitFor(() => this.#writeFrame(records, kind));',
+      ],
+      ['H126 a snapshot waits for the end of a shortage', 'this.#onShortage?.(cause);', ''],
+    ],
+    shortage,
+  ),
+  ...mutantsOf(
+    `${src}/log/segment-preallocator.ts`,
+    [['H126 a late retry replaces the current segment', 'this.#prepared > this.#taken && ', '']],
+    shortage,
+  ),
+  ...mutantsOf(
+    `${src}/log/fence.ts`,
+    [['H126 a failed sync of the first segment is repeated', 'this.#hasRecords && isShortageOrFull(error)', 'false']],
+    shortage,
+  ),
+  ...mutantsOf(
+    `${src}/snapshots/snapshot-store.ts`,
+    [
+      [
+        'H126 a name is used in the middle of a conversion',
+        'if (this.#unfinished !== undefined) await this.#rename(this.#unfinished);',
+        '',
+      ],
+    ],
+    shortage,
+  ),
+  ...mutantsOf(
+    'packages/core/src/node/snapshots/snapshots.ts',
+    [
+      ['H126 a transient error of a snapshot stops the node', ' && !isTransient(error)) onFailure', ') onFailure'],
+      ['H126 a refused snapshot is never repeated', 'if (this.#saving === saving) this.#retryLater(error);', ''],
+      ['H126 a stop hides that the storage lacks the state', 'final && this.isStorageWhole', 'final'],
+    ],
+    ['core', 'node/shortage'],
+  ),
+  ...mutantsOf(
+    'packages/core/src/node/base/driver.ts',
+    [['H126 a transient error of a read passes for damage', 'if (isTransient(error)) return;', '']],
+    ['core', 'node/shortage'],
+  ),
+  ...mutantsOf(
+    'packages/decorations/catch-up/src/snapshot-provider.ts',
+    [['H126 a shortage makes a snapshot pass for damaged', ' || isTransient(error)) return;', ') return;']],
+    ['decorations/catch-up', 'snapshot-provider'],
+  ),
   ...mutantsOf(
     `${src}/directory/directory-setting.ts`,
     [['H72 a node begins empty above the data of a node', 'if (below.length > 0) {', 'if (below.length < 0) {']],
@@ -97,14 +171,14 @@ export const storageMutants = [
     ['H39 a snapshot gets its name before it is durable', '    await file.sync();\n', ''],
   ]),
   ...mutantsOf(`${src}/snapshots/snapshot-store.ts`, [
-    ['H48 the name of a snapshot is not synced', 'await this.#files.syncDirectory(this.#directory);', ''],
+    ['H48 the name of a snapshot is not synced', '        await this.#files.syncDirectory(this.#directory);', ''],
   ]),
   ...mutantsOf(`${src}/log/make-segment.ts`, [
     ['H48 the name of a segment is not synced', '      await files.syncDirectory(directory);\n', ''],
     ['H48 a segment gets its name before it is durable', '      await file.sync();\n', ''],
   ]),
   ...mutantsOf(`${src}/stable-storage.ts`, [
-    ['H37 a snapshot is saved before the records that it replaces are durable', '    await writer.append([]);\n', ''],
+    ['H37 a snapshot is saved before the records that it replaces are durable', '      await writer.flush();\n', ''],
     [
       'H37 a snapshot replaces a record that was written after it',
       'const position = log.writer.nextSequence;',

@@ -24,6 +24,9 @@ export function fsStorage(
  * - `append` and `saveSnapshot`: `PAXAKOS_STORAGE_POISONED`, `PAXAKOS_STORAGE_FULL` or `PAXAKOS_STORAGE_CLOSED`.
  * - `read`: the same codes as `append`, and also `PAXAKOS_STORAGE_CORRUPT` and `PAXAKOS_STORAGE_FAILED`.
  *
+ * While file descriptors or memory are short, `append` may wait, and `saveSnapshot` and `read` reject with `PAXAKOS_STORAGE_FAILED` and
+ * `isTransient`. So does `saveSnapshot` on a full disk, with `PAXAKOS_STORAGE_FULL`. The storage still works after such an error.
+ *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is invalid.
  * @example
  * ```ts

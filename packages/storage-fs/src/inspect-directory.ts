@@ -6,6 +6,7 @@ import { readRecords } from './log/read-records.ts';
 import { recoverLog } from './log/recover-log.ts';
 import { readPlacedBackup } from './snapshots/placed-backup.ts';
 import { SnapshotStore } from './snapshots/snapshot-store.ts';
+import { storageErrors } from './storage-errors.ts';
 
 /** The content of a node's directory. Reading it throws a `StorageError` if a file is damaged. */
 export interface InspectedDirectory {
@@ -34,10 +35,11 @@ export async function inspectDirectory(directory: string): Promise<InspectedDire
   const { hasBackup, isClean, segments, snapshot, tornEnd, version } = await recoverLog(nodeFileSystem, directory, 0);
   const captured = segments.map((segment) => ({ segment, blocks: segment.blocks() }));
   const nothing = async (): Promise<void> => {};
+  const errors = { delete: nothing, ofRead: (cause: unknown) => storageErrors.failed(directory, cause) };
   return {
     isClean,
     tornBytes: Math.max(0, tornEnd - (segments.at(-1)?.endOffset ?? 0)),
-    snapshot: new SnapshotStore(nodeFileSystem, directory, snapshot, version).open()?.read(),
+    snapshot: new SnapshotStore(nodeFileSystem, directory, snapshot, version, errors).open()?.read(),
     ...(hasBackup && snapshot === undefined && { backup: readPlacedBackup(nodeFileSystem, directory, version) }),
     records: readRecords(nodeFileSystem, captured, { position: snapshot?.position ?? 1 }, () => {}, nothing),
   };

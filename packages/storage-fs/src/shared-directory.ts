@@ -8,6 +8,7 @@ import { makeDirectories } from './files/make-directories.ts';
 import { nodeFileSystem } from './files/node-file-system.ts';
 import { segmentNumber } from './log/segment.ts';
 import type { Located } from './stable-storage.ts';
+import { isShortage, storageErrors } from './storage-errors.ts';
 
 export { gitIgnoreName, hideFromGit } from './directory/git-ignore.ts';
 export { hasAddressRoom } from './files/address-room.ts';
@@ -20,6 +21,7 @@ export { listenIn, type SocketServer, stateOf, watchSocket } from './lock/socket
 export { withShortPath } from './lock/with-short-path.ts';
 export { type PlacedFile, placedBackup, placedFence } from './snapshots/placed-backup.ts';
 export { openStopped, type StoppedDirectory } from './stopped-directory.ts';
+export { isShortage, unlessShortage } from './storage-errors.ts';
 
 /**
  * The folder through which the replicas of a directory find each other, and the files in it that the command line uses. All releases must agree
@@ -44,9 +46,13 @@ export const hasLog = async (directory: string): Promise<boolean> =>
 export function directoryLocator(option: string): { readonly expected: string; locate(this: void): Promise<Located> } {
   const setting = new DirectorySetting(option);
   const locate = async (): Promise<Located> => {
-    const located = await setting.locate();
-    await refuseEarlyFormat(nodeFileSystem, located.directory);
-    return located;
+    try {
+      const located = await setting.locate();
+      await refuseEarlyFormat(nodeFileSystem, located.directory);
+      return located;
+    } catch (error) {
+      throw isShortage(error) ? storageErrors.failed(setting.expected, error) : error;
+    }
   };
   return { expected: setting.expected, locate };
 }

@@ -12,6 +12,7 @@ import type {
 } from '@paxakos/core/contracts';
 import { InvalidError, StorageError } from '@paxakos/core/contracts';
 import { BackgroundFailures } from './background-failures.ts';
+import { Conversion } from './directory/conversion.ts';
 import { type DirectoryVersion, latestVersion } from './directory/directory-version.ts';
 import { notePath, readNote, writeNote } from './directory/note-file.ts';
 import type { DirectoryLock, FileSystem, HolderTraits } from './files/file-system.ts';
@@ -30,8 +31,8 @@ import type { Block, Segment } from './log/segment.ts';
 import { scanSkipped } from './log/skip-covered.ts';
 import { readPlacedBackup } from './snapshots/placed-backup.ts';
 import { writeSnapshot } from './snapshots/snapshot-file.ts';
-import { SnapshotStore } from './snapshots/snapshot-store.ts';
-import { storageErrors } from './storage-errors.ts';
+import { type SnapshotErrors, SnapshotStore } from './snapshots/snapshot-store.ts';
+import { isShortageOrFull, storageErrors } from './storage-errors.ts';
 
 /** The options of a `StableStorage`. `checkedOptions` has checked them, and filled in the defaults. */
 export interface StableStorageOptions {
@@ -65,6 +66,8 @@ interface OpenLog {
   readonly writer: LogWriter;
   readonly snapshots: SnapshotStore;
   readonly fence: Fence;
+  readonly conversion: Conversion;
+  readonly failures: BackgroundFailures;
 }
 
 const recordBytesMax = 2 ** 31 - 1;
@@ -76,7 +79,9 @@ const recordBytesMax = 2 ** 31 - 1;
  * the node refuses leaves the files unchanged. `append` goes to the `LogWriter`. `saveSnapshot` waits until the covered records are durable,
  * writes the snapshot, and only then deletes old segments. `close` waits for all pending writes before it releases the lock.
  *
- * After a failed write or the loss of the lock, the storage is *poisoned*: it acknowledges nothing more.
+ * After a failed write or the loss of the lock, the storage is *poisoned*: it acknowledges nothing more. A shortage of file descriptors or memory
+ * does not poison it, unless a write or sync of the log fails, and neither does a snapshot that finds the disk full (H126). Appends then wait, other
+ * calls reject with a transient error, and `BackgroundFailures` repeats what their callers would not.
  */
 export class StableStorage implements Storage {
   readonly #files: FileSystem;
@@ -98,10 +103,14 @@ export class StableStorage implements Storage {
   #defersChanges = false;
   #formats: HolderTraits['formats'];
   #hasBackup = false;
+  /** The temporary file of the next snapshot. After a failure, its name stays even across a conversion, so that no second draft piles up. */
+  #draft: string | undefined;
   /** Separate queues, so that notes and format conversions do not wait for a snapshot, which can take a minute. */
   readonly #saving = new SerialQueue();
   readonly #noting = new SerialQueue();
   readonly #converting = new SerialQueue();
+  /** The latest content of each note that this storage was asked to write. */
+  readonly #notes = new Map<string, Uint8Array>();
   /** Segments that are no longer part of the log, but whose files still exist, for example because a reader needs them. */
   readonly #dropped = new Set<Segment>();
 
@@ -193,23 +202,23 @@ export class StableStorage implements Storage {
 
   async useFormat(versionMax: number): Promise<void> {
     const log = this.#opened();
-    await this.#converting.run(() => this.#convert(log, versionMax < latestVersion ? 1 : latestVersion));
+    const work = 'convert the directory';
+    log.conversion.wanted = versionMax < latestVersion ? 1 : latestVersion;
+    try {
+      await log.failures.attempt(work, () => this.#converting.run(() => this.#convert(log)));
+    } catch (error) {
+      throw isShortageOrFull(error) ? storageErrors.transient(this.#directory, work, error) : error;
+    }
   }
 
-  /**
-   * Converts the directory to another format version. The fence is the version in segment 1, which makes earlier releases refuse the directory. An
-   * upgrade sets the fence before it renames the snapshots, and a downgrade removes the fence afterwards. So an earlier release never starts while it
-   * cannot see the snapshot.
-   */
-  async #convert({ fence, snapshots, writer }: OpenLog, version: DirectoryVersion): Promise<void> {
-    if (version === snapshots.version) return;
+  async #convert({ conversion, failures, writer }: OpenLog): Promise<void> {
+    if (!conversion.isDue) return;
     try {
       await writer.begin();
       if (writer.failure !== undefined) throw writer.failure;
-      if (version === latestVersion) await fence.set(version);
-      await snapshots.rename(version);
-      await fence.set(version);
+      await conversion.run();
     } catch (error) {
+      if (failures.repeats('convert the directory', error)) throw error;
       this.#fail(error);
       throw writer.failure;
     }
@@ -249,8 +258,10 @@ export class StableStorage implements Storage {
   }
 
   async writeNote(name: string, bytes: Uint8Array): Promise<void> {
-    const [{ files }, path] = [this.#opened(), notePath(this.#directory, name)];
-    await this.#noting.run(() => writeNote(files, path, bytes));
+    const [{ failures, files }, path] = [this.#opened(), notePath(this.#directory, name)];
+    this.#notes.set(name, bytes);
+    const write = (): Promise<void> => writeNote(files, path, this.#notes.get(name) as Uint8Array);
+    await failures.attempt('write a note', () => this.#noting.run(write), name);
   }
 
   async readNote(name: string): Promise<Uint8Array | undefined> {
@@ -279,15 +290,21 @@ export class StableStorage implements Storage {
       const recovered = await recoverLog(files, this.#directory, segmentBytes, true, (scanned, total) =>
         this.#onProgress?.({ step: 'checkLog', bytes: scanned * segmentBytes, bytesTotal: total * segmentBytes }),
       );
-      const failures = new BackgroundFailures(this.#directory, (trouble) => this.#report(trouble));
+      const failures = new BackgroundFailures(files, this.#directory, (trouble) => this.#report(trouble));
       const repair: RecoveredLog['repair'] = async () => {
         this.#addStartupTrouble(await this.#options.prepare?.(this.#directory));
         return await recovered.repair();
       };
       const writer = new LogWriter(files, lock, this.#directory, { ...recovered, repair }, segmentBytes, failures);
       if (!this.#defersChanges) await writer.begin();
-      const snapshots = new SnapshotStore(files, this.#directory, recovered.snapshot, recovered.version);
-      this.#log = { lock, files, logId: recovered.logId, writer, snapshots, fence: recovered.fence };
+      const errors: SnapshotErrors = {
+        delete: (name, task) => this.#delete(name, task),
+        ofRead: (cause) => this.#readError(cause),
+      };
+      const { fence, logId, snapshot, version } = recovered;
+      const snapshots = new SnapshotStore(files, this.#directory, snapshot, version, errors);
+      const conversion = new Conversion(fence, snapshots);
+      this.#log = { lock, files, logId, writer, snapshots, fence, conversion, failures };
       if (lock.isOfCopy === true) this.#addStartupTrouble(copiedDirectory(this.#directory));
       return { ...this.#stored(recovered), ...(lock.holders && { holders: lock.holders }) };
     } catch (error) {
@@ -386,18 +403,24 @@ export class StableStorage implements Storage {
     try {
       yield* readRecords(this.#files, captured, selection, check, done);
     } catch (error) {
-      throw storageErrors.failed(this.#directory, error);
+      throw this.#readError(error);
     }
   }
 
+  #readError(cause: unknown): Error {
+    // A full disk can fail a read too, if that read must first complete a conversion.
+    if (!isShortageOrFull(cause)) return storageErrors.failed(this.#directory, cause);
+    // The read may never be repeated, so a listing of the directory finds out when the shortage is over.
+    this.#log?.failures.retryLater('read a file', cause, async () => void (await this.#files.list(this.#directory)));
+    return storageErrors.transient(this.#directory, 'read a file', cause);
+  }
+
   async #save(
-    { files, logId, snapshots, writer }: OpenLog,
+    { failures, files, logId, snapshots, writer }: OpenLog,
     snapshot: Snapshot,
     position: number,
     limits: RetentionLimits,
   ): Promise<void> {
-    // The records that the snapshot covers must be durable first.
-    await writer.append([]);
     const sourceErrors: unknown[] = [];
     const parts = this.#onProgress === undefined ? snapshot : this.#counted('saveSnapshot', snapshot);
     const data = async function* (): AsyncGenerator<Uint8Array> {
@@ -409,11 +432,14 @@ export class StableStorage implements Storage {
       }
     };
     try {
+      // The records that the snapshot covers must be durable first.
+      await writer.flush();
       if (writer.failure !== undefined) throw writer.failure;
       let dropped: readonly Segment[] = [];
       const { round } = snapshot;
       const identity = { logId, number: snapshots.lastNumber + 1 };
-      const draft = `${snapshots.pathOf(identity.number)}.tmp`;
+      this.#draft ??= `${snapshots.pathOf(identity.number)}.tmp`;
+      const draft = this.#draft;
       const header = await writeSnapshot(files, draft, identity, data(), () => {
         dropped = writer.segments.slice(0, countDropped(writer.segments, round, position, limits));
         const { number, firstFrame, firstSequence } = writer.segments[dropped.length] as Segment;
@@ -421,6 +447,7 @@ export class StableStorage implements Storage {
         return { round, position, firstSegment: number, firstFrame, firstSequence, retainedFrom };
       });
       await snapshots.place(draft, header.number);
+      this.#draft = undefined;
       this.#retainedFrom = Math.max(this.#retainedFrom, header.retainedFrom);
       writer.segments.splice(0, dropped.length);
       for (const segment of dropped) this.#dropped.add(segment);
@@ -429,16 +456,34 @@ export class StableStorage implements Storage {
       this.#hasBackup = false;
       await Promise.all(dropped.map((segment) => this.#deleteIfUnread(segment)));
     } catch (error) {
-      // If the incomplete file remains, the next snapshot overwrites it, or the next `open` deletes it.
-      throw sourceErrors.length === 0 ? writer.poison(error) : error;
+      const isFatal = !sourceErrors.includes(error) && !isShortageOrFull(error);
+      if (isFatal) writer.poison(error);
+      // If the disk is full, the log needs the space of the draft. If the draft remains, the next snapshot overwrites it, or the next `open` deletes it.
+      if (this.#draft !== undefined) await files.remove(this.#draft).catch(() => {});
+      if (sourceErrors.includes(error)) throw error;
+      if (writer.failure !== undefined) throw writer.failure;
+      failures.failed('store a snapshot', error);
+      throw storageErrors.transient(this.#directory, 'store a snapshot', error);
     }
+    failures.succeeded('store a snapshot');
   }
 
   /** Deletes the file of a dropped segment when no reader needs it. If that fails, the next `open` deletes it. */
   async #deleteIfUnread(segment: Segment): Promise<void> {
     if (segment.readers > 0 || !this.#dropped.delete(segment)) return;
     const { fence, files } = this.#log as OpenLog;
-    await (segment.number === 1 ? fence.dropRecords() : removeIfThere(files, segment.path));
+    await this.#delete(segment.path, () =>
+      segment.number === 1 ? fence.dropRecords() : removeIfThere(files, segment.path),
+    );
+  }
+
+  /** Deletes a file that a durable snapshot has replaced. After a shortage, resolves nevertheless, and deletes the file later. */
+  async #delete(name: string, task: () => Promise<void>): Promise<void> {
+    try {
+      await (this.#log as OpenLog).failures.attempt('delete an old file', task, name);
+    } catch (error) {
+      if (!isShortageOrFull(error)) throw error;
+    }
   }
 
   async #close(): Promise<void> {
@@ -446,11 +491,13 @@ export class StableStorage implements Storage {
     await this.#opening?.catch(() => {});
     const log = this.#log;
     if (log === undefined) return;
+    log.failures.endWaits();
     await this.#saving.ended;
     await this.#noting.ended;
     await this.#converting.ended;
     await log.fence.settled;
     await log.writer.close();
+    await log.failures.close();
     await log.lock.release();
   }
 }

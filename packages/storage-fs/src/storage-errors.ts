@@ -32,12 +32,17 @@ function notOpen(directory: string): StorageError {
 function poisoned(directory: string, cause: unknown): StorageError {
   if (cause instanceof StorageError) return cause;
   const code: StorageErrorCode = isFull(cause) ? 'PAXAKOS_STORAGE_FULL' : 'PAXAKOS_STORAGE_POISONED';
-  const what = isFull(cause)
-    ? 'the disk is full: free some space outside this directory'
-    : `a write or sync failed (${reasonOf(cause)}): ${limitRemedies.get(codeOf(cause) ?? '') ?? 'check the disk'}`;
+  const what = isFull(cause) ? remedyOf(cause) : `a write or sync failed (${reasonOf(cause)}): ${remedyOf(cause)}`;
   return new StorageError(code, `${directory}: ${what}, then restart the node; until then nothing is acknowledged`, {
     cause,
   });
+}
+
+/** Returns the error for work that has failed for a lack of file descriptors, memory or space. The storage still works. */
+function transient(directory: string, work: string, cause: unknown): StorageError {
+  const code: StorageErrorCode = isFull(cause) ? 'PAXAKOS_STORAGE_FULL' : 'PAXAKOS_STORAGE_FAILED';
+  const message = `${directory}: could not ${work} (${reasonOf(cause)}): ${remedyOf(cause)}`;
+  return new StorageError(code, message, { cause, isTransient: true });
 }
 
 /** Returns the error for a directory that the storage no longer holds. From then on, nothing is acknowledged. */
@@ -65,6 +70,21 @@ export function isFull(error: unknown): boolean {
   return codeOf(error) === 'ENOSPC' || codeOf(error) === 'EDQUOT';
 }
 
+/** Returns true if the process or the machine has run out of file descriptors or memory. Such an error says nothing about the file. */
+export function isShortage(error: unknown): boolean {
+  return ['EMFILE', 'ENFILE', 'ENOMEM'].includes(codeOf(error) ?? '');
+}
+
+export const isShortageOrFull = (error: unknown): boolean => isShortage(error) || isFull(error);
+
+/** Returns a handler that replaces an error by `fallback`, but rethrows a shortage. A file that was not looked at must not count as missing. */
+export function unlessShortage<Fallback>(fallback: Fallback): (error: unknown) => Fallback {
+  return (error) => {
+    if (isShortage(error)) throw error;
+    return fallback;
+  };
+}
+
 const lacking: readonly string[] = ['ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EINVAL'];
 
 /**
@@ -79,6 +99,7 @@ export function isUnsupported(error: unknown): boolean {
 const limitRemedies = new Map([
   ['EMFILE', 'raise the limit on open files (ulimit -n)'],
   ['ENFILE', 'raise the limit on open files of the system'],
+  ['ENOMEM', 'free some memory, or raise the limit on memory'],
   ['EFBIG', 'raise the limit on the size of files (ulimit -f)'],
   ['ERR_ACCESS_DENIED', 'start node without --permission, which forbids the syncs that make data durable'],
 ]);
@@ -93,6 +114,12 @@ const remedies = new Map<string, string>([
   ...limitRemedies,
 ]);
 
+/** Returns what an operator can do about a failed call to the file system of an open storage. */
+export function remedyOf(cause: unknown): string {
+  if (isFull(cause)) return 'the disk is full: free some space outside this directory';
+  return limitRemedies.get(codeOf(cause) ?? '') ?? 'check the disk';
+}
+
 export function reasonOf(cause: unknown): string {
   return cause instanceof Error ? cause.message : String(cause);
 }
@@ -104,6 +131,7 @@ export const storageErrors: {
   readonly earlyFormat: typeof earlyFormat;
   readonly notOpen: typeof notOpen;
   readonly poisoned: typeof poisoned;
+  readonly transient: typeof transient;
   readonly lost: typeof lost;
   readonly failed: typeof failed;
-} = { corrupt, unknownVersion, earlyFormat, notOpen, poisoned, lost, failed };
+} = { corrupt, unknownVersion, earlyFormat, notOpen, poisoned, transient, lost, failed };

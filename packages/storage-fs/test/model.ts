@@ -1,4 +1,4 @@
-import type { LogRecord, RoundRange, Snapshot, Storage } from '@paxakos/core/contracts';
+import type { LogRecord, RoundRange, Snapshot, Storage, StorageError } from '@paxakos/core/contracts';
 import { StableStorage } from '../src/stable-storage.ts';
 import type { SimulatedDisk } from './simulated-disk.ts';
 
@@ -98,14 +98,18 @@ export class Model {
     return copied;
   }
 
-  /** Appends records and saves snapshots at random, as a node does. Stops at the first rejection. */
+  /** Appends records and saves snapshots at random, as a node does. Stops at the first error that is not transient. */
   async work(storage: StableStorage, steps: number): Promise<void> {
     for (let step = 0; step < steps; step += 1) {
       const what = this.#random(10);
-      if (what === 0) await this.#save(storage);
-      else if (what === 1) await Promise.all([this.#append(storage), this.#save(storage), this.#append(storage)]);
+      if (what === 0) await this.save(storage);
+      else if (what === 1) await Promise.all([this.#append(storage), this.save(storage), this.#append(storage)]);
       else await Promise.all(Array.from({ length: 1 + this.#random(4) }, () => this.#append(storage)));
     }
+  }
+
+  async appendOften(storage: StableStorage, count: number): Promise<void> {
+    for (let left = count; left > 0; left -= 1) await this.#append(storage);
   }
 
   /** Opens a storage, and throws if its contents are wrong. Otherwise, the model continues from these contents. */
@@ -160,11 +164,17 @@ export class Model {
     this.resolved = Math.max(this.resolved, last);
   }
 
-  async #save(storage: StableStorage): Promise<void> {
+  /** Saves a snapshot. Like a node, goes on after a transient error. */
+  async save(storage: StableStorage): Promise<void> {
     const round = this.round++;
     const saved = { round, position: this.appended.length, isResolved: false };
     this.saved.push(saved);
-    await storage.saveSnapshot(snapshotOf(round, bytesOf(round, 4 + this.#random(3_000))));
+    try {
+      await storage.saveSnapshot(snapshotOf(round, bytesOf(round, 4 + this.#random(3_000))));
+    } catch (error) {
+      if ((error as StorageError).isTransient === true) return;
+      throw error;
+    }
     saved.isResolved = true;
     this.resolved = Math.max(this.resolved, saved.position);
   }

@@ -72,10 +72,10 @@ export class SimulatedDisk implements FileSystem {
     return after;
   }
 
-  /** Returns a disk with the same contents and nothing pending, for tests that damage it. */
-  copy(): SimulatedDisk {
+  /** Returns a disk with the same contents and nothing pending, for tests that damage it. With `isKept`, it is what a power cut would leave. */
+  copy(isKept: () => boolean = () => true): SimulatedDisk {
     const isOff = this.#isOff;
-    const copied = this.cut(() => true);
+    const copied = this.cut(isKept);
     this.#isOff = isOff;
     return copied;
   }

@@ -12,6 +12,7 @@ export { collect } from './collect.ts';
 export { dataFolder, type TestEnd } from './data-folder.ts';
 export { DecoratedCluster, type DecoratedClusterOptions, type DecoratedNode } from './decorated-cluster.ts';
 export { execute } from './execute.ts';
+export { type FileSystemCall, failingFiles } from './failing-files.ts';
 export { fakeBlocks } from './fake-blocks.ts';
 export { flushMicrotasks } from './flush-microtasks.ts';
 export { freshId } from './fresh-id.ts';

@@ -1,15 +1,18 @@
 // A replica that a test steers with messages. Each message names a call, and gets `{ value }` or `{ error }` as its answer.
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, openSync, read, rmSync } from 'node:fs';
+import { closeSync, mkdtempSync, openSync, read, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Replica, type ReplicaOptions, startReplica } from '../../src/index.ts';
+import { type Replica, type ReplicaOptions, startNode, startReplica } from '../../src/index.ts';
 
 /** No lock expires while a test runs. */
 const durationMs = 600_000;
 let replica: Replica<{ m: number }>;
 let threads = 0;
 let failure: unknown;
+const logged: string[] = [];
+const hoarded: number[] = [];
+let hoarding: NodeJS.Timeout | undefined;
 process.on('worker', (worker) => {
   threads += 1;
   worker.on('exit', () => (threads -= 1));
@@ -22,6 +25,44 @@ const calls = {
     replica = await startReplica<{ m: number }>(all);
     replica.on('failure', ({ error }) => (failure = (error as { code?: string }).code));
   },
+  /** Starts a node or a replica whose log lines the call `logged` returns. */
+  async startLogged(entrance: 'startNode' | 'startReplica', options: ReplicaOptions): Promise<void> {
+    const log = (_: unknown, line: string): void => void logged.push(line);
+    const all = { ...options, maps: { m: true }, logger: { error: log, warn: log, info: log, debug() {} } };
+    replica = (await { startNode, startReplica }[entrance](all as never)) as never;
+    replica.on('failure', ({ error }) => (failure = String(error)));
+  },
+  logged: (): string => logged.join('\n'),
+  /** Takes all file descriptors but `spared`. With none spared, also takes each one that becomes free. */
+  hoard(spared = 0): void {
+    const take = (): void => {
+      try {
+        for (;;) hoarded.push(openSync('/dev/null', 'r'));
+      } catch {
+        // The limit is reached.
+      }
+    };
+    take();
+    for (const descriptor of hoarded.splice(0, spared)) closeSync(descriptor);
+    if (spared === 0) hoarding = setInterval(take, 1);
+  },
+  release(): void {
+    clearInterval(hoarding);
+    for (const descriptor of hoarded.splice(0)) closeSync(descriptor);
+  },
+  /** Keeps writing large values, until `release`. Returns at once. */
+  keepWriting(): void {
+    const write = async (): Promise<void> => {
+      const map = replica.maps.m as Replica<{ m: unknown }>['maps']['m'];
+      while (hoarded.length > 0) await map.set('large', 'x'.repeat(200_000));
+    };
+    write().catch((error: unknown) => logged.push(`the write has failed: ${error}`));
+  },
+  stop: (): Promise<string> =>
+    replica.stop().then(
+      () => 'stopped',
+      (error: { code: string }) => error.code,
+    ),
   status: (): { threads: number; isHost: boolean; failure: unknown } => ({ threads, isHost: replica.isHost, failure }),
   count: (): Promise<number> => replica.maps.m.increment('count'),
   take: async (name: string, options: object = {}): Promise<number> => (await replica.locks.take(name, options)).token,

@@ -26,5 +26,6 @@ export function watchedFiles(files: FileSystem, onError: (code: string | undefin
     lock: (directory, onLost) => files.lock(directory, onLost).catch(report),
     uniqueId: () => files.uniqueId(),
     atEndOfTurn: (callback) => files.atEndOfTurn(callback),
+    ...(files.after !== undefined && { after: files.after.bind(files) }),
   };
 }

@@ -6,7 +6,7 @@ import { hasInvisible, showText } from '@paxakos/settings';
 import { readdir, realpath, stat } from '../files/file-calls.ts';
 import { isAbsence } from '../lock/claim-file.ts';
 import type { Located } from '../stable-storage.ts';
-import { codeOf } from '../storage-errors.ts';
+import { codeOf, isShortage, unlessShortage } from '../storage-errors.ts';
 import { holdsBackup, isData, nodeAbove, nodesBelow } from './nested-nodes.ts';
 import { isWithin, programPackage } from './program-package.ts';
 import { type PathReading, pathProblemOf, readPath, separator } from './read-path.ts';
@@ -139,11 +139,15 @@ export class DirectorySetting {
   }
 }
 
-/** Resolves to true if a directory holds a node's data. An unreadable directory counts too, so that opening it reports the real error. */
+/**
+ * Resolves to true if a directory holds a node's data. An unreadable directory counts too, so that opening it reports the real error. A shortage
+ * rejects instead: it may be over by then, and the node would begin empty in a directory that never existed (H126).
+ */
 async function holdsData(directory: string): Promise<boolean> {
   try {
     return (await readdir(directory)).some(isData);
   } catch (error) {
+    if (isShortage(error)) throw error;
     return !isAbsence(error) && codeOf(error) !== 'ENAMETOOLONG';
   }
 }
@@ -166,7 +170,7 @@ async function isBelowOddParent(path: string, base: string): Promise<boolean> {
   const names = path.split(separator);
   const oddEnd = names.findLastIndex((name) => pathProblemOf(name) !== undefined) + 1;
   if (oddEnd === 0 || names.slice(oddEnd).join('') === '') return false;
-  return (await stat(resolve(base, names.slice(0, oddEnd).join('/'))).catch(() => undefined)) !== undefined;
+  return (await stat(resolve(base, names.slice(0, oddEnd).join('/'))).catch(unlessShortage(undefined))) !== undefined;
 }
 
 /** Returns the directories with data that an earlier release has created for other spellings of `directory`. */
@@ -194,7 +198,7 @@ async function misspellingsOf(directory: string, base: string): Promise<readonly
  */
 async function follow(parent: string, names: readonly string[]): Promise<readonly string[]> {
   const [name = '', ...rest] = names;
-  const listed = await readdir(parent).catch((): string[] => []);
+  const listed = await readdir(parent).catch(unlessShortage<string[]>([]));
   const next = listed.filter((each) => each !== name && bareName(each) === name);
   if (name !== '') next.push(name);
   const found = await Promise.all(next.map((each) => follow(join(parent, each), rest)));

@@ -16,7 +16,7 @@ import {
 } from '../log/format.ts';
 import { isWhole } from '../log/scan-segment.ts';
 import { segmentPath } from '../log/segment.ts';
-import { storageErrors } from '../storage-errors.ts';
+import { storageErrors, unlessShortage } from '../storage-errors.ts';
 import { backupNumber, snapshotPath, snapshotsAmong } from './directory-version.ts';
 
 /**
@@ -29,18 +29,20 @@ const headBytes = 4_096;
 
 /**
  * Rejects with a `StorageError` if a directory has the early format, which `@paxakos/migrate` converts. That format also has the version number
- * 1, so only its content identifies it. The check takes no lock, because it must not write. It ignores all other errors, which `open` reports.
+ * 1, so only its content identifies it. The check takes no lock, because it must not write. It rejects for a shortage too, but ignores
+ * all other errors, which `open` reports.
  */
 export async function refuseEarlyFormat(files: FileSystem, directory: string): Promise<void> {
-  if (await isEarly(files, directory).catch(() => false)) throw storageErrors.earlyFormat(directory);
+  if (await isEarly(files, directory).catch(unlessShortage(false))) throw storageErrors.earlyFormat(directory);
 }
 
 async function isEarly(files: FileSystem, directory: string): Promise<boolean> {
   const newest = snapshotsAmong(await files.list(directory)).findLast(({ number }) => number !== backupNumber);
   const path = newest ? snapshotPath(directory, newest.number, newest.version) : segmentPath(directory, 1);
   const file = await files.open(path, 'read');
-  const head = await readFully(file, 0, headBytes).catch(() => new Uint8Array(snapshotHeaderBytes));
-  await file.close();
+  const head = await readFully(file, 0, headBytes)
+    .catch(unlessShortage(new Uint8Array(snapshotHeaderBytes)))
+    .finally(() => file.close());
   if (viewOf(head).getUint32(versionOffset, true) !== formatVersion) return false;
   if (newest === undefined) return beginsWithEarlyIdentity(head);
   return decodeSnapshotHeader(head) === undefined && startsWith(head.subarray(snapshotHeaderBytes), earlySnapshotStart);

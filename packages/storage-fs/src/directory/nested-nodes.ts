@@ -2,6 +2,7 @@
 import { basename, dirname, join } from 'node:path';
 import { readdir } from '../files/file-calls.ts';
 import { segmentNumber } from '../log/segment.ts';
+import { unlessShortage } from '../storage-errors.ts';
 import { backupNumber, snapshotsAmong } from './directory-version.ts';
 
 /** The search below a directory ends after this many levels, or after this many names on one level. */
@@ -12,7 +13,7 @@ export function isData(name: string): boolean {
   return segmentNumber(name) !== undefined || snapshotsAmong([name]).length > 0;
 }
 
-const namesIn = (path: string): Promise<readonly string[]> => readdir(path).catch(() => []);
+const namesIn = (path: string): Promise<readonly string[]> => readdir(path).catch(unlessShortage([]));
 
 /**
  * Returns true for a folder that the search skips. That includes hidden folders: file systems keep their own copies in `.snapshot` or `.zfs`, and an

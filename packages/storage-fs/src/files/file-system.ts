@@ -72,8 +72,8 @@ export interface FileSystem {
   /** Calls `callback` after all other work of this turn of the event loop. */
   atEndOfTurn(callback: () => void): void;
   /**
-   * Calls `callback` after `delayMs`, without keeping the process alive. Returns a function that cancels the call. Without this method, the
-   * storage records the length of its log only when it closes.
+   * Calls `callback` after `delayMs`, and keeps the process alive only with `keepsAlive`. Returns a function that cancels the call. Without this
+   * method, the storage records the length of its log only when it closes, and cannot wait for the end of a shortage.
    */
-  after?(delayMs: number, callback: () => void): () => void;
+  after?(delayMs: number, callback: () => void, keepsAlive?: boolean): () => void;
 }

@@ -1,4 +1,5 @@
 import { Worker } from 'node:worker_threads';
+import { codeOf } from '../storage-errors.ts';
 
 /** A call of the synchronous variant of a function of `node:fs`. */
 export interface FileCall {
@@ -15,7 +16,7 @@ export interface FileCall {
 
 interface Reply {
   readonly value?: unknown;
-  readonly error?: { readonly message: string };
+  readonly error?: { readonly message: string; readonly code?: string | undefined };
 }
 
 /** The size of the data buffer that a file thread shares with its parent. A longer read or write is partial, as a system call may also be. */
@@ -96,16 +97,16 @@ export class FileThread {
       // By default, a thread reserves 512 MB of address space for code. If that exceeds `ulimit -v`, the whole process aborts.
       resourceLimits: { codeRangeSizeMb: 8 },
     });
-    let message = 'the thread for files has ended';
+    let end: NonNullable<Reply['error']> = { message: 'the thread for files has ended' };
     this.#worker.on('message', (reply: Reply | number) =>
       this.#settle?.(typeof reply === 'number' ? { value: reply } : reply),
     );
     this.#worker.on('error', (error) => {
-      message = String(error);
+      end = { message: String(error), code: codeOf(error) };
     });
     this.#worker.on('exit', () => {
       this.#hasEnded = true;
-      this.#settle?.({ error: { message } });
+      this.#settle?.({ error: end });
     });
   }
 

@@ -1,4 +1,5 @@
 import { realTime } from '@paxakos/core/plugin-kit';
+import { codeOf, isShortage } from '../storage-errors.ts';
 import { hasAddressRoom } from './address-room.ts';
 import { type FileCall, FileThread } from './file-thread.ts';
 import { PoolProbe } from './pool-probe.ts';
@@ -21,7 +22,8 @@ const poolWaitMsMax = 250;
  * hashes, and the log must not wait behind that work.
  *
  * `run` takes an idle thread, or waits in a FIFO queue. The pool grows by one thread at a time while the queue does not move, and a periodic
- * sweep ends unused threads. Each thread runs one call at a time. If not even one thread can start, all calls use libuv's pool from then on.
+ * sweep ends unused threads. Each thread runs one call at a time. If not even one thread can start, all calls use libuv's pool from then on. If the
+ * cause is a shortage of file descriptors or memory, they do so only for `sweepMs`.
  */
 export class FileThreads {
   /**
@@ -83,17 +85,20 @@ export class FileThreads {
   }
 
   async #add(): Promise<void> {
-    const thread = hasAddressRoom(addressSpaceMb) ? await FileThread.start().catch(() => undefined) : undefined;
+    let mayStartLater = false;
+    const noteFailure = (error: unknown): undefined => {
+      mayStartLater = isShortage(error) || codeOf(error) === 'ERR_WORKER_INIT_FAILED';
+    };
+    const thread = hasAddressRoom(addressSpaceMb) ? await FileThread.start().catch(noteFailure) : undefined;
     if (thread !== undefined) {
       this.#count += 1;
       this.#release(thread);
     } else if (this.#count > 0) {
       this.#countMax = this.#count;
     } else {
-      // Not even one thread can start, so use libuv's pool, and never switch back. If this code runs in a worker, Node.js can track the files that
-      // the worker opens through that pool, and closes them when the worker ends. If a file thread had closed such a file, Node.js would close the
-      // descriptor a second time, when it may belong to another file.
       this.usesPool = true;
+      // A later return to the threads is safe: in a worker whose descriptors Node.js tracks, files are always opened and closed in libuv's pool.
+      if (mayStartLater) realTime.setTimeout(() => (this.usesPool = false), sweepMs).unref();
       for (const resolve of this.#waiting.splice(0)) resolve(undefined);
     }
   }

@@ -16,7 +16,7 @@ import {
   write,
 } from './file-calls.ts';
 import type { FileSystem, OpenFile } from './file-system.ts';
-import { shareDirectory, shareFile } from './share-file.ts';
+import { shareDirectory, shareOrRethrowShortage } from './share-file.ts';
 
 const flags = { read: 'r', write: 'r+', create: 'w+' };
 
@@ -84,8 +84,14 @@ export const nodeFileSystem: FileSystem = {
   list: readdir,
   async open(path, how) {
     const file = new NodeFile(await open(path, flags[how]));
-    if (how === 'create') await shareFile(path);
-    return file;
+    if (how !== 'create') return file;
+    try {
+      await shareOrRethrowShortage(path);
+      return file;
+    } catch (error) {
+      await file.close().catch(() => {});
+      throw error;
+    }
   },
   rename,
   remove: unlink,
@@ -93,8 +99,9 @@ export const nodeFileSystem: FileSystem = {
   lock: lockDirectory,
   uniqueId: () => randomBytes(16),
   atEndOfTurn: (callback) => realTime.setImmediate(callback),
-  after(delayMs, callback) {
-    const timer = realTime.setTimeout(callback, delayMs).unref();
+  after(delayMs, callback, keepsAlive) {
+    const timer = realTime.setTimeout(callback, delayMs);
+    if (keepsAlive !== true) timer.unref();
     return () => realTime.clearTimeout(timer);
   },
 };

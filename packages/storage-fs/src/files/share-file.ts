@@ -1,6 +1,7 @@
 import { constants } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { segmentNumber } from '../log/segment.ts';
+import { unlessShortage } from '../storage-errors.ts';
 import { chmod, close, type FileStats, fstat, lchown, lstat, open, readdir, stat } from './file-calls.ts';
 
 /**
@@ -21,13 +22,19 @@ export async function isOfGroup(directory: string): Promise<boolean> {
  * Never rejects: many volumes and containers allow no change of owner or mode, and this process can use the file anyway.
  */
 export async function shareFile(path: string, kind: 'file' | 'folder' = 'file'): Promise<void> {
-  try {
-    if (await isOfGroup(dirname(path)))
-      await (isRoot() ? chmodUnlessLink : chmod)(path, kind === 'folder' ? 0o2770 : 0o660);
-  } catch {
-    // The file keeps its mode.
-  }
+  await giveToGroup(path, kind).catch(() => {});
   await giveToOwner(path);
+}
+
+/** Like `shareFile`, but rejects for a shortage of descriptors or memory. The caller creates the file again, because the next start must open it. */
+export async function shareOrRethrowShortage(path: string): Promise<void> {
+  await giveToGroup(path, 'file').catch(unlessShortage(undefined));
+  await changeOwner(path, dirname(path)).catch(unlessShortage(undefined));
+}
+
+async function giveToGroup(path: string, kind: 'file' | 'folder'): Promise<void> {
+  if (await isOfGroup(dirname(path)))
+    await (isRoot() ? chmodUnlessLink : chmod)(path, kind === 'folder' ? 0o2770 : 0o660);
 }
 
 /**
@@ -55,12 +62,12 @@ const isRoot = (): boolean => process.geteuid?.() === 0;
  * rejects.
  */
 export async function giveToOwner(path: string, directory: string = dirname(path)): Promise<void> {
-  try {
-    const owner = isRoot() ? await ownerOf(directory) : undefined;
-    if (owner !== undefined) await lchown(path, Number(owner.uid), Number(owner.gid));
-  } catch {
-    // The file keeps its owner.
-  }
+  await changeOwner(path, directory).catch(() => {});
+}
+
+async function changeOwner(path: string, directory: string): Promise<void> {
+  const owner = isRoot() ? await ownerOf(directory) : undefined;
+  if (owner !== undefined) await lchown(path, Number(owner.uid), Number(owner.gid));
 }
 
 /** Linux's `O_PATH` flag, for which Node.js has no constant. Unlike other flags, it can also open a socket file. */
@@ -87,6 +94,7 @@ async function chmodUnlessLink(path: string, mode: number): Promise<void> {
  */
 async function ownerOf(directory: string): Promise<FileStats | undefined> {
   const segment = (await readdir(directory)).find((name) => segmentNumber(name) !== undefined);
-  const log = segment === undefined ? undefined : await lstat(join(directory, segment)).catch(() => undefined);
+  const log =
+    segment === undefined ? undefined : await lstat(join(directory, segment)).catch(unlessShortage(undefined));
   return [log, await stat(directory)].find((stats) => stats !== undefined && stats.uid !== 0n);
 }

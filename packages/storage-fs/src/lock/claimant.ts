@@ -1,6 +1,7 @@
 import { hostname } from 'node:os';
 import { readlink, readText, stat, statfs } from '../files/file-calls.ts';
 import type { HolderTraits } from '../files/file-system.ts';
+import { unlessShortage } from '../storage-errors.ts';
 
 /** A process that claims a directory, and its view of this directory. */
 export interface Claimant extends HolderTraits {
@@ -46,13 +47,13 @@ const localTypes: ReadonlySet<number> = new Set(
 /** Describes this process as a claimant of a directory. */
 export async function thisClaimant(directory: string, id: string, hasSocket: boolean): Promise<Claimant> {
   const { dev, ino } = await stat(directory);
-  const boot = await readText('/proc/sys/kernel/random/boot_id').catch(() => '');
-  const type = (await statfs(directory).catch(() => undefined))?.type ?? 0;
+  const boot = await readText('/proc/sys/kernel/random/boot_id').catch(unlessShortage(''));
+  const type = (await statfs(directory).catch(unlessShortage(undefined)))?.type ?? 0;
   return {
     id,
     hasSocket,
     pid: process.pid,
-    pidSpace: await readlink('/proc/self/ns/pid').catch(() => ''),
+    pidSpace: await readlink('/proc/self/ns/pid').catch(unlessShortage('')),
     host: hostname(),
     platform: process.platform,
     boot: boot.trim(),

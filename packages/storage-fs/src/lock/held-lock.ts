@@ -2,7 +2,7 @@ import type { StorageError, StorageHolders } from '@paxakos/core/contracts';
 import { realTime } from '@paxakos/core/plugin-kit';
 import { readdir, stat } from '../files/file-calls.ts';
 import type { DirectoryLock, HolderTraits, OpenFile } from '../files/file-system.ts';
-import { storageErrors } from '../storage-errors.ts';
+import { isShortage, storageErrors } from '../storage-errors.ts';
 import { type ClaimFile, isAbsence } from './claim-file.ts';
 import type { HolderSocket } from './holder-socket.ts';
 
@@ -18,8 +18,8 @@ const idleCheckMs = 1_000;
  * The directory lock that this process holds.
  *
  * An operator can delete or replace the directory while the node runs, and writes to open files would still succeed. So `check` verifies that
- * the claim file is still in place, before writes and once a second. The checks only read metadata. After one failed check, all later checks
- * fail too.
+ * the claim file is still in place, before writes and once a second. The checks only read metadata. Once a check has found a loss, all later
+ * checks fail too. A check that lacks memory finds nothing: it rejects with the system's error, and can be repeated.
  *
  * Call `keep` before the first change to the directory. Without that call, `release` leaves the directory as the lock found it.
  */
@@ -121,6 +121,7 @@ export class HeldLock implements DirectoryLock {
       else if (!(await file.isAt(path))) return storageErrors.lost(this.#directory, `${path} was replaced`);
       return undefined;
     } catch (error) {
+      if (isShortage(error)) throw error;
       const what = isAbsence(error) ? `${path} was deleted` : `the directory cannot be checked (${String(error)})`;
       return storageErrors.lost(this.#directory, what, error);
     }

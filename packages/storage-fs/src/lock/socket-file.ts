@@ -3,7 +3,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { shareFile } from '../files/share-file.ts';
-import { codeOf, isUnsupported } from '../storage-errors.ts';
+import { codeOf, isShortage, isUnsupported } from '../storage-errors.ts';
 import { withShortPath } from './with-short-path.ts';
 
 /** The result of an attempt to connect to a socket. */
@@ -25,14 +25,17 @@ const states: ReadonlyMap<string | undefined, SocketState> = new Map([
   ['ENOENT', 'missing'],
 ]);
 
+/** Rejects if this process lacks the descriptor or the memory for the attempt. */
 export function stateOf(directory: string, name: string): Promise<SocketState> {
   const probe = (path: string): Promise<SocketState> =>
-    new Promise((resolve) => {
+    new Promise((resolve, reject) => {
       const socket = connect({ path }, () => {
         socket.destroy();
         resolve('answers');
       });
-      socket.on('error', (error) => resolve(states.get(codeOf(error)) ?? 'unreachable'));
+      socket.on('error', (error) =>
+        isShortage(error) ? reject(error) : resolve(states.get(codeOf(error)) ?? 'unreachable'),
+      );
     });
   return withShortPath(directory, name, probe);
 }

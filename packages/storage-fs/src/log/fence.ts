@@ -4,7 +4,7 @@ import { readFully } from '../files/read-fully.ts';
 import { removeIfThere } from '../files/remove-if-there.ts';
 import { SerialQueue } from '../files/serial-queue.ts';
 import { writeAll } from '../files/write-all.ts';
-import { isFull } from '../storage-errors.ts';
+import { isFull, isShortageOrFull, storageErrors, unlessShortage } from '../storage-errors.ts';
 import { decodeSegmentHeader, type SegmentHeader, segmentHeaderBytes, versionOffset, viewOf } from './format.ts';
 import { makeSegment } from './make-segment.ts';
 import { segmentPath } from './segment.ts';
@@ -27,8 +27,12 @@ export interface FirstSegment {
  */
 export async function readFirstSegment(files: FileSystem, directory: string): Promise<FirstSegment | undefined> {
   const file = await files.open(segmentPath(directory, 1), 'read');
-  const bytes = await readFully(file, 0, segmentHeaderBytes).catch(() => undefined);
-  await file.close();
+  let bytes: Uint8Array | undefined;
+  try {
+    bytes = await readFully(file, 0, segmentHeaderBytes).catch(unlessShortage(undefined));
+  } finally {
+    await file.close();
+  }
   const header = bytes?.length === segmentHeaderBytes ? decodeSegmentHeader(bytes) : undefined;
   if (bytes === undefined || header === undefined) return undefined;
   return { version: viewOf(bytes).getUint32(versionOffset, true), isStub: header.capacityBytes === segmentHeaderBytes };
@@ -89,8 +93,12 @@ export class Fence {
     try {
       await writeAll(file, [Uint8Array.of(version)], versionOffset);
       await file.sync();
+    } catch (error) {
+      // A failed sync of a log file may have dropped records, so it must not pass for a shortage that the storage can wait out.
+      throw this.#hasRecords && isShortageOrFull(error) ? storageErrors.poisoned(this.#directory, error) : error;
     } finally {
-      await file.close();
+      // An error of `close` must not hide that of the sync, and loses nothing after a successful one.
+      await file.close().catch(() => {});
     }
   }
 

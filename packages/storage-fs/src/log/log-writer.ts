@@ -2,7 +2,7 @@ import type { LogRecord, StorageError } from '@paxakos/core/contracts';
 import type { BackgroundFailures } from '../background-failures.ts';
 import type { DirectoryLock, FileSystem, OpenFile } from '../files/file-system.ts';
 import { writeDurably } from '../files/write-all.ts';
-import { storageErrors } from '../storage-errors.ts';
+import { isShortage, storageErrors } from '../storage-errors.ts';
 import { frameHeaderBytes, frameKinds, type LogFrameKind, tableEntryBytes } from './format.ts';
 import { FrameEncoder } from './frame-encoder.ts';
 import type { RecoveredLog } from './recover-log.ts';
@@ -29,6 +29,9 @@ const groupBytesMax = 1_048_576;
  * Writes records in groups. A group contains the records that are appended in one turn of the event loop, or while the previous
  * group is being written. When a group reaches `groupBytesMax`, a new one begins. Each group becomes one frame, with one write and
  * one sync. The next write begins only after that sync. Recovery depends on this order.
+ *
+ * A failed write or sync poisons the writer. The steps before a write, such as creating the next segment, leave no byte of the log in doubt. If
+ * they fail for a shortage, the groups wait until it ends. The node limits their size, as it does for a slow disk (H87).
  */
 export class LogWriter {
   /** The segments in order. New frames are written to the last one. */
@@ -49,6 +52,9 @@ export class LogWriter {
   /** Resolves when no write is in progress. */
   #settled: Promise<void> = Promise.resolve();
   #failure: StorageError | undefined;
+  /** The error of the shortage for which the groups wait, and the function that tells the caller of `flush` about it. */
+  #shortage: unknown;
+  #onShortage: ((cause: unknown) => void) | undefined;
   #nextSequence: number;
   #isClean: boolean;
 
@@ -120,6 +126,15 @@ export class LogWriter {
     return group.durable;
   }
 
+  /** Like an empty `append`, but rejects with the system's error instead of waiting for the end of a shortage. Takes one caller at a time. */
+  flush(): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#onShortage = reject;
+      if (this.#shortage !== undefined && this.#failure === undefined) reject(this.#shortage);
+      else this.append([]).then(resolve, reject);
+    });
+  }
+
   /** Rejects all pending and future appends, and returns the error that they reject with. The first call determines this error. */
   poison(cause: unknown): StorageError {
     this.#failure ??= storageErrors.poisoned(this.#directory, cause);
@@ -185,7 +200,7 @@ export class LogWriter {
     const { endOffset, firstFrame, endFrame, header, path } = this.#active;
     // Check that the segment is still in place, because writes and syncs of an open file succeed even if the file was deleted or replaced.
     const checked = this.#lock.checkIfDue(path, this.#file);
-    if (checked !== undefined) await checked;
+    if (checked !== undefined) await checked.catch(() => this.#waitFor(() => this.#lock.check(path, this.#file)));
     // Each segment reserves space for the frame that marks its end. A frame that is larger than a segment makes its segment longer.
     const isFull = endOffset + bytesLength + frameHeaderBytes > header.capacityBytes;
     if (isFull && endFrame > firstFrame && kind === frameKinds.records) await this.#startNextSegment();
@@ -200,19 +215,33 @@ export class LogWriter {
    */
   async #startNextSegment(): Promise<void> {
     const { number } = this.#active;
-    const next = await this.#preallocator.take(number + 1);
+    const next = await this.#waitFor(() => this.#preallocator.take(number + 1));
     try {
       // The next segment may have been open for a long time. If its file is gone, the seal would point to a missing segment, and the whole log would
       // be unreadable.
-      await this.#lock.check(segmentPath(this.#directory, number + 1), next.file);
+      await this.#waitFor(() => this.#lock.check(segmentPath(this.#directory, number + 1), next.file));
       await this.#writeFrame([], frameKinds.seal);
-      await this.#file.close();
+      // All its bytes are durable, and the system frees the descriptor even if `close` fails.
+      await this.#file.close().catch((error: unknown) => (isShortage(error) ? undefined : Promise.reject(error)));
     } catch (error) {
       await next.file.close().catch(() => {});
       throw error;
     }
     this.segments.push(new Segment(this.#directory, next.header, this.#active.end));
     this.#file = next.file;
+  }
+
+  /** Repeats a step that writes nothing to the log for as long as a shortage lasts. */
+  async #waitFor<Result>(step: () => Promise<Result>): Promise<Result> {
+    const attempt = (): Promise<Result> => (this.#failure === undefined ? step() : Promise.reject(this.#failure));
+    try {
+      return await this.#failures.waitFor('continue the log', attempt, (cause) => {
+        this.#shortage = cause;
+        this.#onShortage?.(cause);
+      });
+    } finally {
+      this.#shortage = undefined;
+    }
   }
 
   async #writeFrame(records: readonly LogRecord[], kind: LogFrameKind): Promise<void> {

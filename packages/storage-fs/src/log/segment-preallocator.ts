@@ -19,7 +19,11 @@ export class SegmentPreallocator {
   readonly #failures: BackgroundFailures;
   /** An empty segment that already existed when the log was opened. */
   #spare: SegmentHeader | undefined;
+  /** The creation that is in progress, or that has succeeded. */
   #making: Promise<PreparedSegment | undefined> | undefined;
+  /** The numbers of the last segments for which `prepare` was called, and that `take` has returned. */
+  #prepared = 0;
+  #taken = 0;
   #shallStop = false;
 
   constructor(
@@ -38,18 +42,23 @@ export class SegmentPreallocator {
     this.#failures = failures;
   }
 
-  /** Starts creating a segment in the background, and tries only once. Further attempts would fill a nearly full disk again and again. */
+  /** Starts creating a segment in the background. Tries again only after a shortage: further attempts would fill a nearly full disk again and again. */
   prepare(number: number): void {
-    this.#making ??= this.#make(number).catch((error: unknown) => {
-      this.#failures.failed('prepare the next log file', error);
-      return undefined;
-    });
+    if (number === this.#prepared) return;
+    this.#prepared = number;
+    const task = async (): Promise<void> => {
+      // A late repetition must not replace a segment that the log already uses.
+      if (this.#prepared > this.#taken && !this.#shallStop) await this.#made(this.#prepared);
+    };
+    const work = 'prepare the next log file';
+    this.#failures.attempt(work, task).catch((error: unknown) => this.#failures.failed(work, error));
   }
 
   /** Resolves when the segment is ready. If it could not be created in advance, tries again. */
   async take(number: number): Promise<PreparedSegment> {
-    const made = (await this.#making) ?? (await this.#make(number));
+    const made = (await this.#making?.catch(() => undefined)) ?? (await this.#made(number));
     this.#making = undefined;
+    this.#taken = number;
     if (made === undefined) throw new Error('the storage was closed while a segment was being created');
     this.#failures.succeeded('prepare the next log file');
     return made;
@@ -63,6 +72,14 @@ export class SegmentPreallocator {
     } catch {
       // The segment is empty, so a failed close loses nothing.
     }
+  }
+
+  #made(number: number): Promise<PreparedSegment | undefined> {
+    this.#making ??= this.#make(number).catch((error: unknown) => {
+      this.#making = undefined;
+      throw error;
+    });
+    return this.#making;
   }
 
   async #make(number: number): Promise<PreparedSegment | undefined> {

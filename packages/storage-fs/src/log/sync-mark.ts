@@ -78,13 +78,18 @@ export class SyncMark {
 
   async #moveInBackground(): Promise<void> {
     const to = this.#durable;
-    // A failed rename of the mark file is not retried on a timer, so that an idle log causes no work. The next append or `close` tries again.
+    const work = 'record the length of the log';
+    // Only a shortage is retried on a timer, so that an idle log on a broken disk causes no work. Otherwise, the next append or `close` tries again.
+    let isRepeated = false;
     await this.#move(to).then(
-      () => this.#failures.succeeded('record the length of the log'),
-      (error: unknown) => this.#isStopped || this.#failures.failed('record the length of the log', error),
+      () => this.#failures.succeeded(work),
+      (error: unknown) => {
+        isRepeated = this.#failures.repeats(work, error);
+        if (!this.#isStopped) this.#failures.failed(work, error);
+      },
     );
     this.#cancel = undefined;
-    if (this.#durable > to) this.#schedule(moveDelayMs);
+    if (this.#durable > to || isRepeated) this.#schedule(moveDelayMs);
   }
 
   async #move(to: number): Promise<void> {

@@ -28,7 +28,7 @@ export type SnapshotFile = Pick<SnapshotHeader, 'logId' | 'number'>;
 
 /**
  * Writes a snapshot to a temporary file as its data arrives, and syncs it. When all data is written, `headerOf` is called. It returns the
- * other fields of the header.
+ * other fields of the header. After a failure, the caller must delete the file.
  */
 export async function writeSnapshot(
   files: FileSystem,
@@ -46,8 +46,6 @@ export async function writeSnapshot(
     await file.sync();
   } catch (error) {
     await file.close().catch(() => {});
-    // Delete the incomplete file. If the disk is full, the log needs that space.
-    await files.remove(temporary).catch(() => {});
     throw error;
   }
   await file.close();

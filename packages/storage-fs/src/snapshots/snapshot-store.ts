@@ -4,20 +4,38 @@ import type { FileSystem, OpenFile } from '../files/file-system.ts';
 import { removeIfThere } from '../files/remove-if-there.ts';
 import { SerialQueue } from '../files/serial-queue.ts';
 import type { SnapshotHeader } from '../log/format.ts';
-import { storageErrors } from '../storage-errors.ts';
+import { isShortageOrFull, storageErrors } from '../storage-errors.ts';
 import { readBlocks } from './snapshot-file.ts';
+
+/** How the storage deals with the errors of a `SnapshotStore`. */
+export interface SnapshotErrors {
+  /** Runs the deletion of a file, and repeats it in the background if it has failed for a shortage. */
+  delete(this: void, name: string, task: () => Promise<void>): Promise<void>;
+  /** Returns the error with which a failed read rejects. */
+  ofRead(this: void, cause: unknown): Error;
+}
 
 /** The snapshots in a directory: the newest one, and earlier ones that are still being read. */
 export class SnapshotStore {
   readonly #files: FileSystem;
   readonly #directory: string;
+  readonly #errors: SnapshotErrors;
   #newest: SnapshotHeader | undefined;
   #version: DirectoryVersion;
+  /** The version of a `rename` that a shortage has interrupted. Some files already have their new names. */
+  #unfinished: DirectoryVersion | undefined;
   readonly #open = new Set<SnapshotReader>();
   /** Serialises opening, renaming and deleting files, so that no call uses a file name while `rename` changes the version. */
   readonly #naming = new SerialQueue();
 
-  constructor(files: FileSystem, directory: string, newest: SnapshotHeader | undefined, version: DirectoryVersion) {
+  constructor(
+    files: FileSystem,
+    directory: string,
+    newest: SnapshotHeader | undefined,
+    version: DirectoryVersion,
+    errors: SnapshotErrors,
+  ) {
+    this.#errors = errors;
     this.#files = files;
     this.#directory = directory;
     this.#newest = newest;
@@ -43,11 +61,13 @@ export class SnapshotStore {
     const header = this.#newest;
     if (header === undefined) return undefined;
     const openFile: FileOpener = () =>
-      this.#naming.run(async () => {
+      this.#withNames(async () => {
         const path = this.pathOf(header.number);
         return { path, file: await this.#files.open(path, 'read') };
       });
-    const reader = new SnapshotReader(openFile, this.#directory, header, (closed) => this.#closed(closed));
+    const reader = new SnapshotReader(openFile, this.#directory, header, this.#errors.ofRead, (closed) =>
+      this.#closed(closed),
+    );
     reader.onRead = onRead;
     this.#open.add(reader);
     return reader;
@@ -55,9 +75,15 @@ export class SnapshotStore {
 
   /** Renames a complete and durable snapshot to its final name, with the extension of the directory's current version. */
   place(draft: string, number: number): Promise<void> {
-    return this.#naming.run(async () => {
+    return this.#withNames(async () => {
       await this.#files.rename(draft, this.pathOf(number));
-      await this.#files.syncDirectory(this.#directory);
+      try {
+        await this.#files.syncDirectory(this.#directory);
+      } catch (error) {
+        // The previous snapshot and its log stay, so a crash may find either snapshot. Free the space, which the next attempt needs.
+        if (isShortageOrFull(error)) await this.#files.remove(this.pathOf(number)).catch(() => {});
+        throw error;
+      }
     });
   }
 
@@ -73,8 +99,12 @@ export class SnapshotStore {
    * either.
    */
   async removeBackup(): Promise<void> {
-    for (const version of [1, 8] as const)
-      await this.#naming.run(() => removeIfThere(this.#files, snapshotPath(this.#directory, backupNumber, version)));
+    await this.#errors.delete('backup', () =>
+      this.#withNames(async () => {
+        for (const version of [1, 8] as const)
+          await removeIfThere(this.#files, snapshotPath(this.#directory, backupNumber, version));
+      }),
+    );
   }
 
   /**
@@ -83,15 +113,33 @@ export class SnapshotStore {
    * outdated state.
    */
   rename(version: DirectoryVersion): Promise<void> {
+    return this.#withNames(() => this.#rename(version));
+  }
+
+  /** Runs a task that uses file names. First completes an interrupted `rename`, because the names are in doubt until then. */
+  #withNames<Result>(task: () => Promise<Result>): Promise<Result> {
     return this.#naming.run(async () => {
-      const directory = this.#directory;
+      if (this.#unfinished !== undefined) await this.#rename(this.#unfinished);
+      return await task();
+    });
+  }
+
+  async #rename(version: DirectoryVersion): Promise<void> {
+    const directory = this.#directory;
+    try {
       const all = snapshotsAmong(await this.#files.list(directory)).filter((each) => each.version !== version);
+      // The order holds only if all earlier changes are durable. Otherwise, a deleted snapshot could return under its old name.
+      if (all.length > 0 || this.#unfinished !== undefined) await this.#files.syncDirectory(this.#directory);
       for (const { number, version: from } of version === 1 ? all.reverse() : all) {
         await this.#files.rename(snapshotPath(directory, number, from), snapshotPath(directory, number, version));
         await this.#files.syncDirectory(directory);
       }
-      this.#version = version;
-    });
+    } catch (error) {
+      this.#unfinished = isShortageOrFull(error) ? version : undefined;
+      throw error;
+    }
+    this.#unfinished = undefined;
+    this.#version = version;
   }
 
   async close(): Promise<void> {
@@ -106,7 +154,8 @@ export class SnapshotStore {
 
   async #removeIfUnread(number: number): Promise<void> {
     for (const { header } of this.#open) if (header.number === number) return;
-    await this.#naming.run(() => removeIfThere(this.#files, this.pathOf(number)));
+    const remove = (): Promise<void> => removeIfThere(this.#files, this.pathOf(number));
+    await this.#errors.delete(`snapshot ${number}`, () => this.#withNames(remove));
   }
 }
 
@@ -116,6 +165,7 @@ class SnapshotReader implements StoredSnapshot {
   readonly header: SnapshotHeader;
   readonly #openFile: FileOpener;
   readonly #directory: string;
+  readonly #errorOf: SnapshotErrors['ofRead'];
   readonly #onClose: (reader: SnapshotReader) => Promise<void>;
   #isClosed = false;
   onRead: ((bytes: number, bytesTotal: number) => void) | undefined;
@@ -124,8 +174,10 @@ class SnapshotReader implements StoredSnapshot {
     openFile: FileOpener,
     directory: string,
     header: SnapshotHeader,
+    errorOf: SnapshotErrors['ofRead'],
     onClose: (reader: SnapshotReader) => Promise<void>,
   ) {
+    this.#errorOf = errorOf;
     this.#openFile = openFile;
     this.#directory = directory;
     this.header = header;
@@ -159,7 +211,7 @@ class SnapshotReader implements StoredSnapshot {
         await file.close();
       }
     } catch (error) {
-      throw storageErrors.failed(this.#directory, error);
+      throw this.#errorOf(error);
     }
   }
 

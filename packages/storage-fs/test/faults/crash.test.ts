@@ -1,7 +1,7 @@
 // Goal: the storage returns everything that it acknowledged, and nothing that was not appended, whenever the power fails and
 // whichever unsynced bytes and file names reach the disk. Method: a simulated disk that can lose unsynced changes, and a model
 // that records what the storage acknowledged.
-import { casesOf } from '@paxakos/testing';
+import { casesOf, seedCount } from '@paxakos/testing';
 import test from 'ava';
 import fc from 'fast-check';
 import { Model, randomOf, storageOver } from '../model.ts';
@@ -77,7 +77,8 @@ test('H2 H3 H44 H48 random workloads, power cuts and restarts lose no acknowledg
     }
     await model.check(storageOver(disk));
   });
-  await t.notThrowsAsync(fc.assert(run, { numRuns: 400 }));
+  const { FROM } = process.env;
+  await t.notThrowsAsync(fc.assert(run, { numRuns: seedCount(400, 400), ...(FROM && { seed: Number(FROM) }) }));
 });
 
 test('H45 a record that a failed sync left only in the page cache is durable once a restart has read it back', async (t) => {

@@ -4,21 +4,8 @@ import test from 'ava';
 import { placedBackup, placedFence } from '../../src/snapshots/placed-backup.ts';
 import type { StableStorage } from '../../src/stable-storage.ts';
 import { bytesOf, directory, Model, numberOf, randomOf, snapshotOf, storageOver } from '../model.ts';
+import { firstSegment, verdictOfOlder } from '../older-release.ts';
 import { SimulatedDisk } from '../simulated-disk.ts';
-
-const firstSegment = 'log-0000000000000001.seg';
-const numberIn = (name: string): number => Number(/\d+/.exec(name)) % Number.MAX_SAFE_INTEGER;
-const newestOf = (names: readonly string[], pattern: RegExp): number =>
-  Math.max(-1, ...names.filter((name) => pattern.test(name)).map(numberIn));
-
-/** Returns what release 0.5 does: it begins with its newest `.snap` file, or else with the first segment. */
-async function verdictOfOlder(disk: SimulatedDisk): Promise<'opens' | 'refuses' | 'misreads'> {
-  const names = await disk.list(directory).catch((): string[] => []);
-  const [seen, newest] = [newestOf(names, /\.snap$/), newestOf(names, /\.(snap|state)$/)];
-  const isFenced = names.includes(firstSegment) && disk.bytes(`${directory}/${firstSegment}`)[8] === 8;
-  if (seen === newest) return isFenced ? 'refuses' : 'opens';
-  return seen <= 0 && isFenced ? 'refuses' : 'misreads';
-}
 
 /** Converts with and without a snapshot, with the first segment and its stub, and beside an older snapshot that is still being read. */
 async function convertOften(model: Model, storage: StableStorage): Promise<void> {
@@ -62,6 +49,22 @@ async function worked(): Promise<[SimulatedDisk, StableStorage]> {
   await new Model(1).work(storage, 60);
   return [disk, storage];
 }
+
+test('H115 a power cut during an upgrade does not bring back a deleted snapshot for an older release', async (t) => {
+  const [disk, storage] = await worked();
+  await storage.useFormat(7);
+  await storage.saveSnapshot(snapshotOf(900, bytesOf(900, 50)));
+  await storage.saveSnapshot(snapshotOf(901, bytesOf(901, 50)));
+  const cuts: SimulatedDisk[] = [];
+  disk.onCall = () => {
+    for (let seed = 0; seed < 20; seed += 1) {
+      const random = randomOf(seed);
+      cuts.push(disk.copy(() => random(2) === 0));
+    }
+  };
+  await storage.useFormat(8);
+  for (const left of cuts) t.not(await verdictOfOlder(left), 'misreads');
+});
 
 test('H115 a snapshot can be read while its name changes', async (t) => {
   const [disk, storage] = await worked();

@@ -18,7 +18,7 @@ for (const [code, expected] of [
   ['EIO', 'PAXAKOS_STORAGE_POISONED'],
   ['ENOSPC', 'PAXAKOS_STORAGE_FULL'],
 ] as const) {
-  test(`H45 H46 if an append or snapshot fails with ${code}, nothing more is acknowledged, and no acknowledged data is lost`, async (t) => {
+  test(`H45 H46 if ${code === 'EIO' ? 'an append or snapshot' : 'an append'} fails with ${code}, nothing more is acknowledged, and no acknowledged data is lost`, async (t) => {
     const whole = new SimulatedDisk();
     const first = storageOver(whole);
     await first.open();
@@ -31,7 +31,12 @@ for (const [code, expected] of [
       await storage.open();
       failAt(disk, at, code);
       const error = await model.work(storage, 30).catch((thrown: unknown) => thrown);
-      if (error === undefined) continue; // the failed call was creating a segment that was not needed yet
+      // The failed call was creating a segment that was not needed yet, or a snapshot has found the disk full (see shortage.test.ts).
+      if (error === undefined) {
+        t.false(/^(write|sync) log-\d+\.seg$/.test(whole.calls[at] ?? ''), whole.calls[at]);
+        if (code === 'EIO') t.notRegex(whole.calls[at] ?? '', /snapshot-/);
+        continue;
+      }
       t.true(error instanceof StorageError && error.code === expected, whole.calls[at]);
       t.is((error as Error).cause instanceof Error, true);
       await t.throwsAsync(storage.append([recordOf(1)]), { code: expected });

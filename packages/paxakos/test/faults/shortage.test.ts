@@ -1,0 +1,121 @@
+// Goal: processes whose application holds all file descriptors report that, and go on by themselves afterwards (H126). Method: real
+// processes under `ulimit -n`, on real buses, which open /dev/null until that fails.
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { natsServer, redisServer } from '@paxakos/servers';
+import { cases, casesOf, dataFolder, isVerifying, until } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+import type { ReplicaOptions } from '../../src/index.ts';
+import { SteeredReplica } from './steered-replica.ts';
+
+type Entrance = 'startNode' | 'startReplica';
+
+interface Bus {
+  readonly transport: string;
+  /** Ends all connections to the broker. */
+  interrupt?(): Promise<void>;
+}
+
+async function brokerOf(t: ExecutionContext, start: typeof natsServer | typeof redisServer): Promise<Bus> {
+  const server = await start();
+  t.teardown(() => server.kill());
+  return { transport: server.url, interrupt: () => server.kill().then(() => server.start()) };
+}
+
+const buses: Readonly<Record<string, (t: ExecutionContext) => Promise<Bus>>> = {
+  TCP: async (t) => ({ transport: `tcp+unix://${dataFolder(t)}` }),
+  ZeroMQ: async (t) => ({ transport: `zmq+ipc://${dataFolder(t)}` }),
+  NATS: (t) => brokerOf(t, natsServer),
+  Redis: (t) => brokerOf(t, redisServer),
+};
+
+async function started(t: ExecutionContext, entrance: Entrance, options: ReplicaOptions): Promise<SteeredReplica> {
+  const child = new SteeredReplica(t, [], '-n 256');
+  await child.call('startLogged', entrance, options);
+  return child;
+}
+
+/** Resolves once one of the processes has logged a line. Rejects if one of them has failed. */
+async function untilLogged(children: readonly SteeredReplica[], pattern: RegExp): Promise<void> {
+  let text = '';
+  await until(
+    () => `${text}\na line with ${pattern}`,
+    async () => {
+      text = '';
+      for (const child of children) {
+        text += await child.call('logged');
+        const { failure } = await child.call('status');
+        if (failure !== undefined) throw new Error(`a process has failed: ${failure}`);
+      }
+      return pattern.test(text);
+    },
+  );
+}
+
+async function trio(t: ExecutionContext, entrance: Entrance, { transport }: Bus) {
+  const [members, folder] = [['a', 'b', 'c'], dataFolder(t)];
+  const start = (id: string) => started(t, entrance, { id, members, transport, storage: join(folder, id) });
+  const all = (await Promise.all(members.map(start))) as [SteeredReplica, SteeredReplica, SteeredReplica];
+  for (const [index, each] of all.entries()) t.is(await each.call('count'), index + 1);
+  return { all, folder, start };
+}
+
+for (const [name, busOf] of casesOf(buses, 'TCP'))
+  for (const entrance of cases(['startNode'], ['startReplica'])) {
+    test.serial(
+      `H126 ${entrance}: three members on ${name} go on after all of them have run out of descriptors`,
+      async (t) => {
+        const { all, folder } = await trio(t, entrance, await busOf(t));
+        for (const each of all) await each.call('hoard');
+        await all[0].call('keepWriting');
+        await untilLogged(all, /could not continue the log \(EMFILE.*ulimit -n/);
+        for (const each of all) await untilLogged([each], /could not store a snapshot \(EMFILE.*ulimit -n/);
+        for (const each of all) await each.call('release');
+        for (const [index, each] of all.entries()) t.is(await each.call('count'), index + 4);
+        for (const each of all) await untilLogged([each], /the disk works again/);
+        for (const id of ['a', 'b', 'c']) t.true(readdirSync(join(folder, id)).some((file) => file.endsWith('.state')));
+        for (const each of all) await each.call('hoard');
+        for (const each of all) t.is(await each.call('stop'), 'stopped');
+      },
+    );
+
+    if (!isVerifying) continue;
+    test.serial(
+      `H126 ${entrance}: a member on ${name} that has lost its connections without descriptors connects again`,
+      async (t) => {
+        const bus = await busOf(t);
+        const { all, start } = await trio(t, entrance, bus);
+        const [a, b, c] = all;
+        await a.call('hoard');
+        await Promise.all([b.end('SIGKILL'), c.end('SIGKILL'), bus.interrupt?.()]);
+        const starting = start('b');
+        // Gives the attempts to connect time to fail. The test also passes if none is made.
+        await sleep(5_000);
+        await a.call('release');
+        t.is(await (await starting).call('count'), 4);
+        t.is(await a.call('count'), 5);
+      },
+    );
+
+    if (entrance === 'startNode') continue;
+    test.serial(`H126 startReplica: standbys on ${name} take over once they have descriptors again`, async (t) => {
+      const options = { id: 'a', members: ['a'], transport: (await busOf(t)).transport, storage: dataFolder(t) };
+      let host = await started(t, entrance, options);
+      // With each further descriptor, the takeover fails at a later step.
+      for (const [index, spared] of [0, 1, 2, 3, 4, 5, 6, 7, 8, 10, 12].entries()) {
+        const heir = await started(t, entrance, options);
+        await heir.call('hoard', spared);
+        await host.end('SIGKILL');
+        await sleep(1_500);
+        await heir.call('release');
+        t.is(
+          await heir.call('count').catch(async (error) => `${error} ${await heir.call('logged')}`),
+          index + 1,
+          `${spared} spared`,
+        );
+        t.log(spared, await heir.call('logged'));
+        host = heir;
+      }
+    });
+  }
