@@ -1,6 +1,7 @@
 import { TransportError } from '@paxakos/core/contracts';
 import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
 import { type OpenErrorContext, openTimeoutError, permanentOpenError } from './open-errors.ts';
+import { SentinelError } from './sentinel-failures.ts';
 
 interface Step {
   readonly isDone: () => boolean;
@@ -52,6 +53,11 @@ export class OpenAttempt {
     this.#lastError = error;
     const permanentError = this.#step === undefined ? undefined : permanentOpenError(error, this.#step.context);
     if (permanentError !== undefined) this.#step?.reject(permanentError);
+  }
+
+  /** Called when a sentinel has named a server. A timeout must then no longer blame the sentinels. */
+  noteAnnounced(): void {
+    if (this.#lastError instanceof SentinelError) this.#lastError = undefined;
   }
 
   end(): void {

@@ -55,7 +55,7 @@ export class RedisConnection {
   readonly #selector: ServerSelector | undefined;
   readonly #callbacks: ConnectionCallbacks;
   readonly #probeTimer: NodeJS.Timeout;
-  /** The last error of the current connection or attempt. */
+  /** The last error of the current connection or attempt. Each success clears it, so that it is not blamed for a later loss. */
   #failure: string | undefined;
   #server: Endpoint | undefined;
   #wasReady = false;
@@ -88,9 +88,15 @@ export class RedisConnection {
     const sentinels = new SentinelFailures(redis.options);
     this.sentinelFailures = sentinels;
     redis.on('sentinelError', (error: Error) => sentinels.add(error));
-    redis.on('connect', () => sentinels.noteConnected());
+    redis.on('connect', () => {
+      this.#failure = undefined;
+      sentinels.noteConnected();
+    });
     redis.on('ready', () => this.#awaitLogin());
-    redis.on('error', (error: Error) => this.#onError(sentinels.explain(error)));
+    redis.on('error', (error: Error) => {
+      if (sentinels.isPremature(error)) this.#failure = 'no sentinel has named the primary yet';
+      else this.#onError(sentinels.explain(error));
+    });
     redis.on('end', () => this.#onLost());
     this.#probeTimer = setInterval(() => this.#onProbeTimer(), probeMs).unref();
   }
@@ -118,6 +124,7 @@ export class RedisConnection {
       if (this.#server !== undefined) this.serverText = textOf(this.#server);
       Object.assign(redis.options, this.#server);
       this.#settings.apply(credentials);
+      this.sentinelFailures.noteAttempt();
       redis.connect().catch(() => {}); // an 'error' event reports the failure
     }, fail);
   }
@@ -179,6 +186,7 @@ export class RedisConnection {
         // check `writable` too.
         if (!isCurrent() || stream?.writable === false || this.downReason === undefined) return;
         this.downReason = undefined;
+        this.#failure = undefined;
         this.#losses = 0;
         this.#callbacks.onChange();
       },
@@ -218,8 +226,14 @@ export class RedisConnection {
 
   /** If the error says that another server now serves the channels, reconnects to that server. */
   followRedirect(error: unknown): void {
-    if (this.#selector?.followRedirect(error) !== true || this.redis.status !== 'ready') return;
-    this.#down('the slot of the channels is on another server');
+    if (this.#selector?.followRedirect(error) === true) this.leaveForSlot();
+  }
+
+  /** Replaces a connection whose server no longer serves the channels. */
+  leaveForSlot(): void {
+    if (this.redis.status !== 'ready') return;
+    this.#failure = 'the slot of the channels is on another server';
+    this.#down(this.#failure);
     this.redis.disconnect(true);
   }
 

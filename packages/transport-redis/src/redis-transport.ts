@@ -142,6 +142,7 @@ export class OverRedis implements RedisTransport {
       },
       onAnnounced: (announced: string) => {
         context.server = announced;
+        attempt.noteAnnounced();
       },
       onError: (error: unknown, at?: Endpoint, tls?: TlsCertificates) => {
         // Ignore a `MOVED` redirect if an earlier error came from another server than the first one. The message would otherwise show the redirect
@@ -156,7 +157,7 @@ export class OverRedis implements RedisTransport {
       },
     };
     const control = channels.controlOf(self);
-    const subscriber = new Subscriber([channels.of(self), channels.all, control], target, callbacks, this.#echo);
+    const subscriber = new Subscriber([control, channels.of(self), channels.all], target, callbacks, this.#echo);
     this.#subscriber = subscriber;
     const groups = this.#receive(subscriber, channels, self, deliver);
     subscriber.connection.connect();

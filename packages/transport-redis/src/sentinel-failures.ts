@@ -42,6 +42,8 @@ export class SentinelFailures {
   readonly #reasons = new Map<string, string>();
   /** The sentinels that had failed before another one led to the primary. */
   #passed: readonly string[] = [];
+  /** How often a sentinel has failed in the current attempt to connect. */
+  #failures = 0;
 
   constructor(options: RedisOptions) {
     this.#options = options;
@@ -49,8 +51,13 @@ export class SentinelFailures {
 
   /** Takes the argument of a `sentinelError` event. */
   add({ message }: Error): void {
+    this.#failures += 1;
     const [, host, port, reason = ''] = /sentinel (\S+):(\w+) (?:because |successfully, )(.*)/s.exec(message) ?? [];
     if (host !== undefined) this.#reasons.set(hostText(host, Number(port) || sentinelPort), redactArguments(reason));
+  }
+
+  noteAttempt(): void {
+    this.#failures = 0;
   }
 
   noteConnected(): void {
@@ -65,20 +72,29 @@ export class SentinelFailures {
     return { ...options, sentinels: sentinelsOf(options).sort((one, other) => rankOf(one) - rankOf(other)) };
   }
 
+  /**
+   * Returns true if the error blames all sentinels before each one has failed. Before version 6.1, ioredis begins an attempt behind the sentinel
+   * that answered last, and reports that error when it reaches the end of its list. Then it asks the others.
+   */
+  isPremature(error: Error): boolean {
+    return endsRound(error) && this.#failures < (this.#options.sentinels?.length ?? 0);
+  }
+
   /** Returns a `SentinelError` in place of the error with which ioredis ends a round of questions. Returns any other error as it is. */
   explain(error: Error): Error {
-    if (this.#reasons.size === 0 || !error.message.startsWith('All sentinels')) return error;
+    if (this.#reasons.size === 0 || !endsRound(error)) return error;
     const reasons = [...this.#reasons];
     this.#reasons.clear();
     const { name, sentinels } = this.#options;
     const refusals = reasons.filter(([, reason]) => isRefusedLogin(reason));
     return new SentinelError(
       `no Redis sentinel has named the primary ${JSON.stringify(name)}: ${reasons.map(problemOf).join('; ')}`,
-      // After a lost connection, ioredis begins in the middle of its list.
       refusals.length === reasons.length && refusals.length >= (sentinels?.length ?? 0),
     );
   }
 }
+
+const endsRound = ({ message }: Error): boolean => message.startsWith('All sentinels');
 
 const isRefusedLogin = (reason: string): boolean => /^(WRONGPASS|NOAUTH)|invalid password/.test(reason);
 

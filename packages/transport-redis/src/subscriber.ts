@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import { checkServer } from './check-server.ts';
 import type { ConnectionTarget } from './connection-target.ts';
-import type { EchoCheck } from './echo-check.ts';
+import { type EchoCheck, echoMessage } from './echo-check.ts';
 import { type ConnectionCallbacks, RedisConnection } from './redis-connection.ts';
 
 /** The connection that receives frames. It subscribes to its channels again after each reconnection. */
@@ -9,10 +9,12 @@ export class Subscriber {
   readonly connection: RedisConnection;
   readonly #isSharded: boolean;
   readonly #added = new Set<string>();
+  /** Holds a function that rejects each sharded subscription that ioredis has not settled. */
+  readonly #unsettled = new Set<(error: unknown) => void>();
 
-  /** The connection is usable only while the server lets it subscribe to all of `needed`. */
+  /** The connection is usable only while the server lets it subscribe to all of `needed`. The first of them is the control channel of this node. */
   constructor(
-    needed: readonly string[],
+    needed: readonly [string, ...string[]],
     target: ConnectionTarget,
     callbacks: Pick<ConnectionCallbacks, 'onChange' | 'onAnnounced' | 'onError'>,
     echo: EchoCheck,
@@ -28,6 +30,7 @@ export class Subscriber {
       // Subscribes again to probe the connection. If the server accepts the subscription, it still serves the channels.
       probe: (redis) => echo.check(this.#subscribe(redis, needed)),
     });
+    this.connection.redis.on('moved', () => void this.#onMoved(needed[0]));
   }
 
   /** Subscribes to a further channel. Rejects if the server refuses it, or if there is no connection. */
@@ -44,6 +47,34 @@ export class Subscriber {
   }
 
   #subscribe(redis: Redis, channels: readonly string[]): Promise<unknown> {
-    return this.#isSharded ? redis.ssubscribe(...channels) : redis.subscribe(...channels);
+    if (!this.#isSharded) return redis.subscribe(...channels);
+    return new Promise((resolve, reject) => {
+      this.#unsettled.add(reject);
+      void redis
+        .ssubscribe(...channels)
+        .then(resolve, reject)
+        .then(() => this.#unsettled.delete(reject));
+    });
+  }
+
+  /**
+   * If the server redirects a subscription, ioredis 5.8 to 5.11 only emits `moved`. It neither settles the command nor tells where the slot is.
+   * So this method publishes an echo, which gets the same redirect as an ordinary error. The server answers in order, so a subscription
+   * that is still unsettled after that answer has been redirected.
+   */
+  async #onMoved(control: string): Promise<void> {
+    const { connection } = this;
+    const earlier = [...this.#unsettled];
+    if (earlier.length === 0) return;
+    const error = await connection.redis.spublish(control, echoMessage).then(
+      () => new Error('the slot of the channels has moved away and back'),
+      (refusal: unknown) => refusal,
+    );
+    const redirected = earlier.filter((reject) => this.#unsettled.delete(reject));
+    if (redirected.length === 0) return;
+    for (const reject of redirected) reject(error);
+    connection.followRedirect(error);
+    // ioredis refuses to publish while the connection has a subscription. A new connection has none, and so gets the redirect.
+    connection.leaveForSlot();
   }
 }

@@ -121,6 +121,29 @@ test.serial("client: a Cluster client's natMap also applies to the transport's c
   await until(t, 'the loss is reported', () => a.troubles.some(({ type }) => type === 'disconnected'));
 });
 
+test.serial('Redis Cluster: a node leaves a replica that has begun to follow another primary', async (t) => {
+  const b = await openNode(t, 'b', { url: urlOf(...servers) });
+  const owner = await ownerOf('{paxakos:main}:all');
+  const bus = `${await freePort()}`;
+  const replica = await redisServer({ args: ['--cluster-enabled', 'yes', '--cluster-port', bus] });
+  t.teardown(() => replica[Symbol.asyncDispose]());
+  for (const server of servers) await server.command('CLUSTER', 'MEET', '127.0.0.1', `${replica.port}`, bus);
+  const follow = async (index: number): Promise<void> => {
+    const id = String(await admins[index]?.call('CLUSTER', 'MYID'));
+    while (!(await replica.command('CLUSTER', 'INFO')).includes('state:ok')) await delay(50);
+    await replica.command('CLUSTER', 'REPLICATE', id);
+  };
+  await follow(owner);
+  const a = await openNode(t, 'a', { url: urlOf(replica), protocol: 2 });
+  await reach(t, b, a);
+  t.regex(await replica.command('PUBSUB', 'SHARDCHANNELS'), /:node:a/);
+  // Redis 7.0 keeps the subscriptions of this replica, although it redirects each further command.
+  await follow((owner + 1) % servers.length);
+  await until(t, 'the recovery is reported', () => a.troubles.some(({ type }) => type === 'reconnected'));
+  await reach(t, b, a);
+  await reach(t, a, b);
+});
+
 test('Redis Cluster: a redirect to an address that the certificate lacks names that server, and servername helps', async (t) => {
   const tls = await certificates('localhost');
   t.teardown(() => rm(tls.folder, { recursive: true }));

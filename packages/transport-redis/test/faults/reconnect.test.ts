@@ -251,6 +251,10 @@ test('reconnect: retries a subscription that the server refuses, over the same c
   await admin.call('ACL', 'SETUSER', 'u', '+subscribe');
   await until(t, 'the recovery is reported', tells(a.troubles, 'reconnected'));
   await reach(t, b, a);
+  a.troubles.length = 0;
+  await admin.call('CLIENT', 'KILL', 'TYPE', 'pubsub', 'USER', 'u');
+  await until(t, 'the next loss is reported', tells(a.troubles, 'disconnected'));
+  t.notRegex(JSON.stringify(a.troubles), /NOPERM/, 'the former refusal is not blamed');
 });
 
 test('reconnect: keeps trying if the server refuses the login', async (t) => {

@@ -38,8 +38,9 @@ function clientOf(t: ExecutionContext, ports: number[], options: Omit<RedisOptio
 }
 
 /** Resolves to the first failure of `open` that matches. On a busy machine, a short `openMsMax` can end before the first answer. */
-async function timeoutOf(t: ExecutionContext, client: Redis, pattern: RegExp): Promise<string> {
+async function timeoutOf(t: ExecutionContext, client: Redis, pattern: RegExp, before = () => {}): Promise<string> {
   for (let openMsMax = 250; ; openMsMax *= 2) {
+    before();
     const { message } = await t.throwsAsync(openNode(t, 'a', { client, openMsMax }), { code: 'PAXAKOS_TRANSPORT' });
     if (pattern.test(message) || openMsMax > livenessMs / 4) return message;
   }
@@ -78,6 +79,37 @@ test("client: if the application's client uses sentinels, the nodes follow a fai
   await until(t, 'the loss of the new primary is reported', () =>
     a.troubles.some(({ reason }) => reason?.endsWith(`(at 127.0.0.1:${replica.port})`)),
   );
+});
+
+for (const isLastDead of [false, true])
+  test(`sentinels: a connection that the primary closes is not blamed on them${isLastDead ? ', even if one is dead' : ''}`, async (t) => {
+    const primary = await serve(t);
+    const running = await Promise.all((isLastDead ? [1, 2] : [1, 2, 3]).map(() => sentinelOf(t, primary.port)));
+    const ports = isLastDead ? [...running, await freePort()] : running;
+    const { troubles } = await openNode(t, 'a', { client: clientOf(t, ports) });
+    const reported = (wanted: string) => troubles.filter(({ type }) => type === wanted);
+    // ioredis asks the next sentinel for each connection, so the losses lead it beyond the end of its list.
+    for (let losses = 1; losses <= 5; losses += 1) {
+      await primary.command('CLIENT', 'KILL', 'TYPE', 'pubsub');
+      await until(t, 'the recovery is reported', () => reported('reconnected').length >= losses);
+    }
+    for (const { reason } of reported('disconnected')) t.notRegex(reason ?? '', /sentinel/);
+  });
+
+test('sentinels: open blames a silent primary, although the sentinel had failed at first', async (t) => {
+  const [primary, announced] = [await TcpProxy.start((await serve(t)).port), await freePort()];
+  const sentinel = await TcpProxy.start(await sentinelOf(t, announced));
+  for (const proxy of [primary, sentinel]) t.teardown(() => proxy[Symbol.asyncDispose]());
+  primary.hold();
+  const client = clientOf(t, [sentinel.port], {
+    natMap: { [`127.0.0.1:${announced}`]: { host: '127.0.0.1', port: primary.port } },
+    sentinelRetryStrategy: () => {
+      sentinel.mend();
+      return 1;
+    },
+  });
+  const message = new RegExp(`server at 127.0.0.1:${primary.port} did not answer`);
+  t.regex(await timeoutOf(t, client, message, () => sentinel.cut()), message);
 });
 
 test('open: names the primary that refuses the login', async (t) => {
