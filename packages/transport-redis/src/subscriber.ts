@@ -74,7 +74,7 @@ export class Subscriber {
     if (redirected.length === 0) return;
     for (const reject of redirected) reject(error);
     connection.followRedirect(error);
-    // ioredis refuses to publish while the connection has a subscription. A new connection has none, and so gets the redirect.
+    // If the server has kept a subscription, ioredis refuses to publish. A new connection has no subscription, and so gets the redirect.
     connection.leaveForSlot();
   }
 }

@@ -137,7 +137,6 @@ test.serial('Redis Cluster: a node leaves a replica that has begun to follow ano
   const a = await openNode(t, 'a', { url: urlOf(replica), protocol: 2 });
   await reach(t, b, a);
   t.regex(await replica.command('PUBSUB', 'SHARDCHANNELS'), /:node:a/);
-  // Redis 7.0 keeps the subscriptions of this replica, although it redirects each further command.
   await follow((owner + 1) % servers.length);
   await until(t, 'the recovery is reported', () => a.troubles.some(({ type }) => type === 'reconnected'));
   await reach(t, b, a);

@@ -9,6 +9,7 @@ import { freePort, redisServer, ServerProcess, TcpProxy } from '@paxakos/servers
 import { dataFolder } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { Redis, type RedisOptions } from 'ioredis';
+import { RedisConnection } from '../../src/redis-connection.ts';
 import { livenessMs, openNode, reach, until } from '../open-node.ts';
 
 async function serve(t: ExecutionContext, ...args: string[]) {
@@ -95,6 +96,23 @@ for (const isLastDead of [false, true])
     }
     for (const { reason } of reported('disconnected')) t.notRegex(reason ?? '', /sentinel/);
   });
+
+test('sentinels: a connection reports no error if ioredis only reaches the end of its list', async (t) => {
+  const primary = await serve(t);
+  const { options } = clientOf(t, [await sentinelOf(t, primary.port)]);
+  const errors: unknown[] = [];
+  const ping = (redis: Redis) => redis.ping();
+  const connection = new RedisConnection(
+    { options, credentials: async () => ({}), selector: undefined, server: 'main' },
+    { prepare: ping, probe: ping, onChange: () => {}, onError: (error) => errors.push(error) },
+  );
+  t.teardown(() => connection.close());
+  connection.connect();
+  await until(t, 'the connection is usable', () => connection.downReason === undefined);
+  connection.reconnect('for the test');
+  await until(t, 'the connection is usable again', () => connection.downReason === undefined);
+  t.deepEqual(errors, []);
+});
 
 test('sentinels: open blames a silent primary, although the sentinel had failed at first', async (t) => {
   const [primary, announced] = [await TcpProxy.start((await serve(t)).port), await freePort()];
