@@ -15,8 +15,8 @@ importers:
   .:
     dependencies:
       croner:
-        specifier: 11.2.0
-        version: 11.2.0
+        specifier: 11.2.2
+        version: 11.2.2
     devDependencies:
       '@biomejs/biome':
         specifier: 2.6.8
@@ -98,7 +98,7 @@ importers:
         version: link:../packages/transport-zmq
       bullmq:
         specifier: 6.7.6
-        version: 6.7.6(ioredis@6.0.0(supports-color@8.1.1))(redis@6.4.0(@opentelemetry/api@1.10.0))
+        version: 6.7.6(ioredis@6.2.0(supports-color@8.1.1))(redis@6.4.0(@opentelemetry/api@1.10.0))
       connect-redis:
         specifier: 9.0.0
         version: 9.0.0(express-session@1.19.0(supports-color@8.1.1))(redis@6.4.0(@opentelemetry/api@1.10.0))
@@ -116,10 +116,10 @@ importers:
         version: 1.19.0(supports-color@8.1.1)
       groupmq:
         specifier: 1.1.0
-        version: 1.1.0(ioredis@6.0.0(supports-color@8.1.1))
+        version: 1.1.0(ioredis@6.2.0(supports-color@8.1.1))
       ioredis:
-        specifier: 6.0.0
-        version: 6.0.0(supports-color@8.1.1)
+        specifier: 6.2.0
+        version: 6.2.0(supports-color@8.1.1)
       linkedom:
         specifier: 0.18.15
         version: 0.18.15
@@ -1373,8 +1373,8 @@ importers:
         specifier: 7.0.0
         version: 7.0.0(@ava/typescript@6.0.0)(supports-color@8.1.1)
       ioredis:
-        specifier: 6.0.0
-        version: 6.0.0(supports-color@8.1.1)
+        specifier: 6.2.0
+        version: 6.2.0(supports-color@8.1.1)
       typescript:
         specifier: 7.0.2
         version: 7.0.2
@@ -1409,8 +1409,8 @@ importers:
         specifier: workspace:^
         version: link:../coordination
       croner:
-        specifier: 11.2.0
-        version: 11.2.0
+        specifier: 11.2.2
+        version: 11.2.2
     devDependencies:
       '@ava/typescript':
         specifier: 6.0.0
@@ -1656,8 +1656,8 @@ importers:
         specifier: workspace:^
         version: link:../settings
       ioredis:
-        specifier: 6.0.0
-        version: 6.0.0(supports-color@8.1.1)
+        specifier: 6.2.0
+        version: 6.2.0(supports-color@8.1.1)
     devDependencies:
       '@ava/typescript':
         specifier: 6.0.0
@@ -1896,9 +1896,6 @@ importers:
       ignore:
         specifier: 7.0.16
         version: 7.0.16
-      keyv:
-        specifier: 6.2.0
-        version: 6.2.0
       knip:
         specifier: 6.44.2
         version: 6.44.2
@@ -2786,8 +2783,8 @@ packages:
       '@types/node':
         optional: true
 
-  '@ioredis/commands@2.0.0':
-    resolution: {integrity: sha512-vrx0AE/T0h7cRZwfo1M39Cr+ZhZrkf0V8mQN75wucKCxCLD9l/VX6no3gFvrLqD1IlG/1LtzWovqEw3t0Vr9zg==}
+  '@ioredis/commands@2.4.0':
+    resolution: {integrity: sha512-fyu7ZM5RvtsYZ3pz4DFlPqSGB3aoVD9ir0vL6/TLtRo8EMuC7f0Z+qGBskDkUL/gJs5fzelxityZAfNNUCrVrQ==}
 
   '@isaacs/fs-minipass@4.0.1':
     resolution: {integrity: sha512-wgm9Ehl2jpeqP3zw/7mo3kRHFp5MEDhqAdwy1fTGkHAwnkGOVsgpvQhL8B5n1qlb01jV3n/bI0ZfZp5lWA1k4w==}
@@ -4668,10 +4665,6 @@ packages:
     resolution: {integrity: sha512-k7ndgKhwoQveBL+/1tqGJYNz097I7WOvwbmmU2AR5+magtbjPWQTS1C5vzGkBC8Ym8UWRzfKUzUUqFLypY4Q+w==}
     engines: {node: '>=20'}
 
-  cluster-key-slot@1.1.1:
-    resolution: {integrity: sha512-rwHwUfXL40Chm1r08yrhU3qpUvdVlgkKNeyeGPOxnW8/SyVDvgRaed/Uz54AqWNaTCAThlj6QAs3TZcKI0xDEw==}
-    engines: {node: '>=0.10.0'}
-
   cmake-ts@1.0.2:
     resolution: {integrity: sha512-5l++JHE7MxFuyV/OwJf3ek7ZZN1aGPFPM5oUz6AnK5inQAPe4TFXRMz5sA2qg2FRgByPWdqO+gSfIPo8GzoKNQ==}
     hasBin: true
@@ -4801,8 +4794,8 @@ packages:
     resolution: {integrity: sha512-TagNqYzoV/C7Ty7VAQjrQg+57WsEOuQEUh0tWT5Dc+l/GOuoAdWVIzFU0CqYdQswqdjUalrdmOvaMtQhErYZTA==}
     engines: {node: '>=18'}
 
-  croner@11.2.0:
-    resolution: {integrity: sha512-+Aq6/3KuXdJLKVS7sjykUMyqgfIOogCJwcaqhB/6QU/toTrOnEWNhr5EPblhms5Wx+rlOr63N9m7al6lQR0NrQ==}
+  croner@11.2.2:
+    resolution: {integrity: sha512-Yb8+4TPcXvRV8Ssz4SKSmLrn7C+C9l+W4L97fTLoTp1wH9Z9rPv/9dFqTYgJjkmSbu3WNKa/67ZLiQhl/BcVEQ==}
     engines: {node: '>=18.0'}
 
   croner@4.1.97:
@@ -5562,8 +5555,8 @@ packages:
   interval-tree-1d@1.0.4:
     resolution: {integrity: sha512-wY8QJH+6wNI0uh4pDQzMvl+478Qh7Rl4qLmqiluxALlNvl+I+o5x38Pw3/z7mDPTPS1dQalZJXsmbvxx5gclhQ==}
 
-  ioredis@6.0.0:
-    resolution: {integrity: sha512-f+Dtubxfpf6KYFq7WVXJoOLn0bk4TJrMrN9SzeE+jrWrCWj7XX3fA6vkryafhADX+GMymRxgDJDOI33COkJc0w==}
+  ioredis@6.2.0:
+    resolution: {integrity: sha512-83CkI1bvtxX/Cw02kXUpLe4vrc5UX1N4q3iQawwXTiM2/+G0zSzkvUrTxn8fW4dCuWe5yDOd/HoYfmGLtk4Nfg==}
     engines: {node: '>=20.0.0'}
 
   ip-address@10.7.8:
@@ -5707,10 +5700,6 @@ packages:
 
   keyv@5.6.0:
     resolution: {integrity: sha512-CYDD3SOtsHtyXeEORYRx2qBtpDJFjRTGXUtmNEMGyzYOKj1TE3tycdlho7kA1Ufx9OYWZzg52QFBGALTirzDSw==}
-
-  keyv@6.2.0:
-    resolution: {integrity: sha512-stcmPgmJT57t6PEYcjgkYsNXz2f46tklCoT/fTTOR8MEEexWTbu836wYFHDXA5QbJPmYhcy8yAcJlbjEbLJkJw==}
-    engines: {node: '>= 22.19.0'}
 
   knip@6.44.2:
     resolution: {integrity: sha512-6URO7pnqtOnyvSsXfW6+8C9j1lfcicxUCysXO0RgMtHTZ96HqCXh29op8iabeQW5JeIc8dJWwzSdJVWDokeScQ==}
@@ -7948,7 +7937,7 @@ snapshots:
     optionalDependencies:
       '@types/node': 20.19.43
 
-  '@ioredis/commands@2.0.0': {}
+  '@ioredis/commands@2.4.0': {}
 
   '@isaacs/fs-minipass@4.0.1':
     dependencies:
@@ -9412,7 +9401,7 @@ snapshots:
     dependencies:
       fill-range: 7.1.1
 
-  bullmq@6.7.6(ioredis@6.0.0(supports-color@8.1.1))(redis@6.4.0(@opentelemetry/api@1.10.0)):
+  bullmq@6.7.6(ioredis@6.2.0(supports-color@8.1.1))(redis@6.4.0(@opentelemetry/api@1.10.0)):
     dependencies:
       cron-parser: 5.10.4
       msgpackr: 2.1.4
@@ -9420,7 +9409,7 @@ snapshots:
       semver: 7.8.6
       tslib: 2.9.1
     optionalDependencies:
-      ioredis: 6.0.0(supports-color@8.1.1)
+      ioredis: 6.2.0(supports-color@8.1.1)
       redis: 6.4.0(@opentelemetry/api@1.10.0)
 
   bytes@3.1.2: {}
@@ -9524,8 +9513,6 @@ snapshots:
       strip-ansi: 7.2.0
       wrap-ansi: 9.0.2
 
-  cluster-key-slot@1.1.1: {}
-
   cmake-ts@1.0.2: {}
 
   cockatiel@3.2.1: {}
@@ -9621,7 +9608,7 @@ snapshots:
     dependencies:
       luxon: 3.7.2
 
-  croner@11.2.0: {}
+  croner@11.2.2: {}
 
   croner@4.1.97: {}
 
@@ -10453,10 +10440,10 @@ snapshots:
 
   graceful-fs@4.2.12: {}
 
-  groupmq@1.1.0(ioredis@6.0.0(supports-color@8.1.1)):
+  groupmq@1.1.0(ioredis@6.2.0(supports-color@8.1.1)):
     dependencies:
       cron-parser: 4.9.0
-      ioredis: 6.0.0(supports-color@8.1.1)
+      ioredis: 6.2.0(supports-color@8.1.1)
 
   has-flag@4.0.0: {}
 
@@ -10569,10 +10556,9 @@ snapshots:
     dependencies:
       binary-search-bounds: 2.0.5
 
-  ioredis@6.0.0(supports-color@8.1.1):
+  ioredis@6.2.0(supports-color@8.1.1):
     dependencies:
-      '@ioredis/commands': 2.0.0
-      cluster-key-slot: 1.1.1
+      '@ioredis/commands': 2.4.0
       debug: 4.4.3(supports-color@8.1.1)
       denque: 2.1.0
       redis-errors: 1.2.0
@@ -10690,10 +10676,6 @@ snapshots:
   keyv@5.6.0:
     dependencies:
       '@keyv/serialize': 1.1.1
-
-  keyv@6.2.0:
-    dependencies:
-      hookified: 3.3.1
 
   knip@6.44.2:
     dependencies:

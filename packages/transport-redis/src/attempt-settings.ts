@@ -12,16 +12,16 @@ import type { Credentials } from './credentials.ts';
 export class AttemptSettings {
   /** The options of the client library, which reads them for each attempt. */
   readonly #options: RedisOptions;
-  readonly #given: Pick<RedisOptions, 'tls' | 'family'>;
+  readonly #given: Pick<RedisOptions, 'family'> & Pick<Credentials, 'tls'>;
   #tls: ConnectionOptions | undefined;
   #login = 0;
   #logins = 0;
 
   /** `onAnnounced` gets each address that a sentinel names. The last one before a connection is that of the primary. */
   constructor(options: RedisOptions, onAnnounced?: (server: Endpoint) => void) {
-    const { tls, family, natMap } = options;
+    const { family, natMap } = options;
     this.#options = options;
-    this.#given = { tls, family };
+    this.#given = { tls: this.tls, family };
     if (!options.sentinels) return;
     // With sentinels, the host is not known in advance. ioredis passes the address of the primary through `natMap` right before it connects there, so
     // that hook sets the TLS server name.
@@ -37,6 +37,11 @@ export class AttemptSettings {
     options.natMap = new Proxy(translate, {
       get: (target, key) => (typeof key === 'string' && key.includes(':') ? translate(key) : Reflect.get(target, key)),
     });
+  }
+
+  /** The TLS options of the last attempt. The constructor of ioredis has replaced the name of a TLS profile by its options. */
+  get tls(): ConnectionOptions | undefined {
+    return this.#options.tls as ConnectionOptions | undefined;
   }
 
   /** Prepares the next attempt. Call it after the host is set. */

@@ -27,7 +27,8 @@ export interface RedisTlsOptions extends Omit<ConnectionOptions, 'ca' | 'cert' |
 type Login = Pick<RedisOptions, 'username' | 'password'>;
 
 /** The current login and TLS settings. */
-export interface Credentials extends Pick<RedisOptions, 'tls'> {
+export interface Credentials {
+  readonly tls?: ConnectionOptions | undefined;
   /** The variants of the user name and the password to try (see `secretSpellings`), the most likely one first. */
   readonly logins?: readonly Login[];
 }

@@ -1,3 +1,4 @@
+import type { ConnectionOptions } from 'node:tls';
 import { TransportError } from '@paxakos/core/contracts';
 import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
 import { Redis, type RedisOptions } from 'ioredis';
@@ -23,7 +24,7 @@ export interface ConnectionCallbacks {
   /** Called when a sentinel names the server that the attempt uses. */
   onAnnounced?(server: string): void;
   /** In a Redis Cluster, `server` is the server at which the error occurred. `tls` holds the certificates that the attempt used. */
-  onError(error: unknown, server?: Endpoint, tls?: RedisOptions['tls']): void;
+  onError(error: unknown, server?: Endpoint, tls?: ConnectionOptions): void;
 }
 
 const probeMs = 1_000;
@@ -203,7 +204,7 @@ export class RedisConnection {
     if (error instanceof Error && 'code' in error && error.code === 'ETIMEDOUT') this.#extendConnectTimeout();
     // Adjust the settings only after a failed attempt to connect. The error of an established connection says nothing about them.
     if (this.#wasReady || !this.#settings.learn(error))
-      this.#callbacks.onError(error, this.#server, this.redis.options.tls);
+      this.#callbacks.onError(error, this.#server, this.#settings.tls);
     this.followRedirect(error);
   }
 
@@ -247,7 +248,7 @@ export class RedisConnection {
   #onLost(): void {
     if (this.#failure === undefined && !this.#wasReady) {
       const error = new Error('the server closed the connection immediately');
-      this.#callbacks.onError(Object.assign(error, { code: 'CLOSED' }), this.#server, this.redis.options.tls);
+      this.#callbacks.onError(Object.assign(error, { code: 'CLOSED' }), this.#server, this.#settings.tls);
     }
     const detail = this.#failure === undefined ? '' : `: ${this.#failure}`;
     this.#down(`no connection to the Redis server${detail}`);
@@ -312,6 +313,8 @@ const fixedOptions = {
   failoverDetector: false,
   keyPrefix: '',
   lazyConnect: true,
+  // From 6.1 on, ioredis would move the publisher to a server that a notice names, and leave the subscriber behind.
+  maintNotifications: 'disabled',
   monitor: false,
   readOnly: false,
   reconnectOnError: null,

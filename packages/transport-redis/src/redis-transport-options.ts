@@ -5,6 +5,13 @@ import type { Cluster, Redis, RedisOptions } from 'ioredis';
 import { type Address, readAddress } from './address.ts';
 import { credentialsOf, type ReadCredentials, type RedisTlsOptions, type Renewable } from './credentials.ts';
 
+/** A `Redis` or a `Cluster` of another copy of `ioredis` than that of this package. TypeScript takes the classes of two versions as different. */
+export interface OtherRedisClient {
+  readonly isCluster: boolean;
+  readonly options: object;
+  readonly status: string;
+}
+
 /** The options of `redisTransport`. */
 export interface RedisTransportOptions {
   /**
@@ -43,7 +50,7 @@ export interface RedisTransportOptions {
    * Your application's `ioredis` client, used instead of all the options above. The transport creates its own connections with this
    * client's settings, and never uses or closes the client itself. A client for a Redis Cluster must be connected or connecting.
    */
-  readonly client?: Redis | Cluster;
+  readonly client?: Redis | Cluster | OtherRedisClient;
   /**
    * The first part of every channel name. It consists of letters, digits, `-`, `_`, `.` and `:`, and must be the same on every
    * node.
@@ -135,7 +142,8 @@ export function resolveOptions(options: RedisTransportOptions, given?: Address):
   // The message does not contain the value, because it may be a secret.
   if (unknown !== undefined)
     throw new InvalidError(unknown, undefined, `the options are ${names.join(', ')}`, 'is not an option');
-  const { client, frameBytesMax = 64 * kibibyte, openMsMax = 10_000 } = options;
+  const client = options.client as Redis | Cluster | undefined;
+  const { frameBytesMax = 64 * kibibyte, openMsMax = 10_000 } = options;
   if (client !== undefined) checkClient(options);
   checkConnection(options);
   const address = given ?? readAddress('url', options.url ?? 'redis://127.0.0.1:6379');

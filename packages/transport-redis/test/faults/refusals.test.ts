@@ -142,7 +142,7 @@ test('open: the error names the tls option if only one side speaks TLS', async (
 
 test('open: succeeds with the permissions in the README, and rejects immediately with fewer', async (t) => {
   const user = (name: string, ...rules: string[]) => ['--user', name, 'on', '>p', '-@all', 'resetchannels', ...rules];
-  const { url } = await serve(t, {
+  const server = await serve(t, {
     args: [
       ...user('enough', '&paxakos:*', '+subscribe', '+publish'),
       ...user('foreign', '&other:*', '+subscribe', '+publish'),
@@ -150,7 +150,9 @@ test('open: succeeds with the permissions in the README, and rejects immediately
       ...user('subscriber', '&paxakos:*', '+subscribe'),
     ],
   });
+  const { url } = server;
   for (const protocol of [2, 3] as const) await opens(t, { url, protocol, username: 'enough', password: 'p' });
+  t.notRegex(await server.command('INFO', 'errorstats'), /errorstat_/, 'the server knew each command');
   const admin = new Redis(url);
   t.teardown(() => admin.disconnect());
   t.deepEqual(await admin.call('ACL', 'LOG'), [], 'the transport used only permitted commands');
