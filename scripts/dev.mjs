@@ -120,6 +120,12 @@ function testUpgrade([commit]) {
   return test(['test:upgrade'], []);
 }
 
+/** Tries the newest versions of the libraries that users install beside paxakos. The arguments are for AVA. */
+function testNewest(args) {
+  process.env.PAXAKOS_NEWEST = 'true';
+  return unit(['scripts', 'test/faults/libraries.test.mjs', ...args]);
+}
+
 /** Builds the public packages, and writes their tarballs into a folder: all, or those of `names`. Prints their paths. */
 async function pack([folder, ...names]) {
   const built = await build('./packages/**');
@@ -250,6 +256,7 @@ const commands = {
   'test:faults': (args) => test(['test:faults'], args),
   'test:campaigns': (args) => test(['test:campaigns'], args),
   'test:upgrade': testUpgrade,
+  'test:newest': testNewest,
   'test:browser': (args) => test(['test:browser'], args),
   playground,
   docs,

@@ -15,7 +15,7 @@ interface Driver {
 
 /**
  * The client library (the driver) of each transport. The version ranges are not in `package.json`, because a range there would make npm refuse an
- * application that uses another version of the driver itself. `drivers.verify.test.mjs` tests each transport at both ends of its range.
+ * application that uses another version of the driver itself. `scripts/test/libraries.mjs` lists the tested versions of each range.
  */
 const drivers: Readonly<Record<string, Driver>> = {
   // The advised version is 3.3, because later versions of the NATS client ask for Node.js 22.

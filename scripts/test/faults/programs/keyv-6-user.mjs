@@ -1,8 +1,11 @@
-// Uses the store under Keyv 6, and prints the title of each case that passes.
+// Uses the store under Keyv 6.
+// biome-ignore-all lint/correctness/noUndeclaredDependencies: the test installs these packages
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { Keyv } from 'keyv';
 import { startReplica } from 'paxakos';
 import { keyvStore } from 'paxakos/stores';
+import { runCases } from './run-cases.mjs';
 
 const maps = { cache: true, early: true, small: true };
 const replica = await startReplica({ storage: process.argv[2], maps, logger: false });
@@ -11,7 +14,7 @@ const keyvOf = (namespace, map = replica.maps.cache) => new Keyv({ store: storeO
 const byKey = ([one], [other]) => (one < other ? -1 : 1);
 const listOf = async (keyv) => (await Array.fromAsync(keyv.iterator())).sort(byKey);
 
-const cases = {
+await runCases({
   async namespaces() {
     const keys = ['k', 'a:k', 'a::k', 'b::k', '::1', 'x'.repeat(5_000)];
     const keyvs = [undefined, 'a', 'a::b', 'a:b', 'ab'].map((namespace) => keyvOf(namespace));
@@ -42,10 +45,11 @@ const cases = {
     assert.deepEqual([await keyvOf('n', early).get('a'), await keyvOf('m', early).get('a')], [undefined, 'old']);
   },
   async 'a shared store'() {
-    const store = storeOf(replica.maps.cache);
+    const [store, warned] = [storeOf(replica.maps.cache), once(process, 'warning')];
     const [one, other, same] = ['one', 'other', 'one'].map((namespace) => new Keyv({ store, namespace }));
     await Promise.all([one.set('k', 1), other.set('k', 2)]);
     assert.deepEqual([await one.get('k'), await other.get('k'), await same.get('k')], [1, 2, 1]);
+    assert.match((await warned)[0].message, /call keyvStore\(map\) for each Keyv/);
   },
   async eviction() {
     await replica.maps.small.setLimits({ keysMax: 2 });
@@ -59,9 +63,4 @@ const cases = {
     await replica.stop();
     assert.deepEqual([await keyv.get('k'), errors.length], [undefined, 1]);
   },
-};
-
-for (const [title, run] of Object.entries(cases)) {
-  await run();
-  console.log(title);
-}
+});
