@@ -19,6 +19,7 @@ import { type OpenErrorContext, refusalOf } from './open-errors.ts';
 import { Publisher } from './publisher.ts';
 import type { RedisConnection } from './redis-connection.ts';
 import { type RedisTransportOptions, type ResolvedRedisOptions, resolveOptions } from './redis-transport-options.ts';
+import { isRedirect } from './server-selector.ts';
 import { Subscriber } from './subscriber.ts';
 
 /** A transport over Redis. */
@@ -147,7 +148,7 @@ export class OverRedis implements RedisTransport {
       onError: (error: unknown, at?: Endpoint, tls?: TlsCertificates) => {
         // Ignore a `MOVED` redirect if an earlier error came from another server than the first one. The message would otherwise show the redirect
         // instead of that server's error.
-        if (error instanceof Error && error.message.startsWith('MOVED ') && context.server !== server) return;
+        if (isRedirect(error) && context.server !== server) return;
         if (at !== undefined)
           context.server = `${textOf(at)}${selector?.isFollowed(at) ? ', to which the cluster redirects,' : ''}`;
         context.certificates = tls;

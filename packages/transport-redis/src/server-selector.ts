@@ -4,6 +4,9 @@ import type { Endpoint } from './address.ts';
 /** The maximum number of servers to remember in addition to those in the options. */
 const followedMax = 16;
 
+/** Returns true if a server has answered that another one owns the slot. */
+export const isRedirect = (error: unknown): boolean => error instanceof Error && error.message.startsWith('MOVED ');
+
 /**
  * Selects the server to connect to. If a server redirects the client to another one, selects that server. Otherwise, tries all
  * known servers in turn.
