@@ -21,7 +21,7 @@ export const livenessMutants = [
     strained,
   ),
   ...mutantsOf(
-    `${core}/protocol/follow/early-proposals.ts`,
+    `${core}/protocol/follow/proposal-buffer.ts`,
     [
       [
         'H57 a proposal that finds a full voter waits for its resend',
@@ -44,7 +44,7 @@ export const livenessMutants = [
         'sameCoordNum(writes.promised, reply.number)',
         'record === undefined && writes !== undefined',
       ],
-      ['H57 an early proposal waits for its resend', 'this.#early.keep(message);', ''],
+      ['H57 a buffered proposal waits for its resend', 'this.#buffer.keep(message);', ''],
     ],
     ['core', 'protocol/rules-heartbeat', 'protocol/rules-proposer'],
   ),

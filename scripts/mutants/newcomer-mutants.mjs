@@ -4,7 +4,7 @@ import { mutantsOf } from './mutants-of.mjs';
 const core = 'packages/core/src';
 const missing = ['core', 'node/missing-decorations'];
 
-const early = ['core', 'node/early-votes'];
+const advance = ['core', 'node/advance-votes'];
 const table = ['paxakos', 'campaigns/changes'];
 const joins = ['paxakos', 'campaigns/joins'];
 
@@ -20,43 +20,43 @@ export const newcomerMutants = [
     joins,
   ),
   ...mutantsOf(
-    `${core}/protocol/identity/early-votes.ts`,
+    `${core}/protocol/identity/advance-votes.ts`,
     [
       [
-        'P10 no new member gets an early vote',
+        'P10 no new member gets an advance vote',
         'if (this.#requests.size === 0) return;',
         'if (this.#requests.size >= 0) return;',
       ],
-      ['P10 each new member gets an early vote', 'mayGrant && window.keepsMajorityWith(node) &&', 'mayGrant &&'],
+      ['P10 each new member gets an advance vote', 'mayGrant && window.keepsMajorityWith(node) &&', 'mayGrant &&'],
     ],
     table,
   ),
   ...mutantsOf(
-    `${core}/protocol/identity/early-votes.ts`,
-    [['P10 two early votes raise the majority', ' && !this.#granter.isChangePending()', '']],
-    early,
+    `${core}/protocol/identity/advance-votes.ts`,
+    [['P10 two advance votes raise the majority', ' && !this.#granter.isChangePending()', '']],
+    advance,
   ),
   ...mutantsOf(
     `${core}/protocol/state/window.ts`,
-    [['P10 an early vote replaces a voter', 'return allStay &&', 'return (allStay || isNew) &&']],
-    early,
+    [['P10 an advance vote replaces a voter', 'return allStay &&', 'return (allStay || isNew) &&']],
+    advance,
   ),
   ...mutantsOf(
     `${core}/node/operate/newcomers.ts`,
     [
       [
-        'P10 a removal leaves the majority to an early voter',
+        'P10 a removal leaves the majority to an advance voter',
         'staying.filter(isAble).length >= majorityOf(',
         'staying.length >= majorityOf(',
       ],
       [
-        'P10 a removal overlooks the early vote that another one allows',
+        'P10 a removal overlooks the advance vote that another one allows',
         'unapplied.length > 0',
         'unapplied.length < 0',
       ],
       ['P10 a removal overlooks the new member of a replacement', ', ...added])', '])'],
       [
-        'P10 the versions of an early voter are unknown',
+        'P10 the versions of an advance voter are unknown',
         'return isJoining ?',
         'return isJoining && sender.id === "" ?',
       ],
@@ -72,7 +72,7 @@ export const newcomerMutants = [
     `${core}/node/operate/cluster-members.ts`,
     [
       [
-        'P10 a replacement resolves before the early vote',
+        'P10 a replacement resolves before the advance vote',
         'this.#governs && !isVoteDue()',
         'this.#governs && isVoteDue !== undefined',
       ],
@@ -95,13 +95,13 @@ export const newcomerMutants = [
       ['P10 the changes of one node are reordered', '!each.isHeld && !isBehind', 'each === call'],
       ['P10 a held removal holds up that of the awaited voter', 'call.isHeld = !isOver();', ''],
     ],
-    early,
+    advance,
   ),
   ...mutantsOf(
     `${core}/node/early/early-members.ts`,
     [
       ['P10 an early state waits for a member that it has dropped', 'aborting.abort()', 'aborting'],
-      ['P10 an early state removes its new member last', 'newcomers.isEarlyVoter(id)', 'id === ""'],
+      ['P10 an early state removes its new member last', 'newcomers.isAdvanceVoter(id)', 'id === ""'],
     ],
     ['core', 'node/early-members'],
   ),
@@ -131,8 +131,8 @@ export const newcomerMutants = [
     [
       [
         'P10 a new member asks for its vote before it has joined',
-        'isEarly ? earlySince(fact) : fact.since',
-        'isEarly && founding ? earlySince(fact) : fact.since',
+        'isAdvance ? advanceSince(fact) : fact.since',
+        'isAdvance && founding ? advanceSince(fact) : fact.since',
       ],
       ['P10 the leader gives a vote to a new member that is stranded', 'lacked < this.#fetcher.retained', 'lacked < 0'],
       [

@@ -58,7 +58,7 @@ import { type NodeIdentity, replicaSettings } from './replica-settings.ts';
 import { Snapshots } from './snapshots/snapshots.ts';
 import { isTrouble, troubleOf, unusedBackup } from './trouble-of.ts';
 
-const earlyReportsMax = 256;
+const reportsBeforeStartMax = 256;
 
 /** Creates and connects the parts of one running node. */
 export class NodeCore {
@@ -296,7 +296,7 @@ export class NodeCore {
     const trouble =
       given.reason === undefined ? given : { ...given, reason: escapeText(given.reason, Number.POSITIVE_INFINITY) };
     this.contacts.noteTrouble(trouble);
-    if (this.#started || this.#onStarted.length < earlyReportsMax)
+    if (this.#started || this.#onStarted.length < reportsBeforeStartMax)
       this.whenStarted(() => this.emit({ type: 'trouble', trouble }));
   }
 

@@ -111,7 +111,7 @@ for (const ids of ['a', 'ab', 'abc'])
     for (const id of ids) t.notRegex(textOf(await healthOf(cluster, id)), /memberJoining/);
   });
 
-test('P10: the versions of a member with an early vote are known before it has joined', async (t) => {
+test('P10: the versions of a member with an advance vote are known before it has joined', async (t) => {
   const cluster = new ChangingCluster(['a', 'b']);
   cluster.options = { maps: { notes: true } };
   await cluster.found();
@@ -154,7 +154,7 @@ for (const bytesPerSecond of [25_000, 50_000])
 
 for (const first of ['remove', 'replace'])
   for (const gapMs of [100, 130, 155])
-    test(`P10: a removal ${gapMs} ms after a call of ${first} does not leave the majority to an early voter`, async (t) => {
+    test(`P10: a removal ${gapMs} ms after a call of ${first} does not leave the majority to an advance voter`, async (t) => {
       const cluster = await founded('abc', 800_000);
       if (first === 'remove') await cluster.clock.run(cluster.node('a').members.add('n'));
       cluster.narrow('n', 10_000);

@@ -79,7 +79,7 @@ const differences: ReadonlyMap<string, string> = new Map([
     'delegation: the append of the passive member goes to the leader, and succeeds',
   ],
   [
-    'members: a removal is refused if the majority would need an early voter that is stranded',
+    'members: a removal is refused if the majority would need an advance voter that is stranded',
     'catchUp: the removal waits for the snapshot of the new member, which the decoration `keeping` withholds',
   ],
   [

@@ -164,7 +164,7 @@ export class EarlyMembers {
     // changes.
     const silentMsOf = (id: NodeId): number => (id === options.id ? -1 : contacts.silentMsOf([id]));
     const sorted = ids.toSorted((a, b) => silentMsOf(b) - silentMsOf(a));
-    const removed = sorted.find((id) => newcomers.isEarlyVoter(id)) ?? sorted[0];
+    const removed = sorted.find((id) => newcomers.isAdvanceVoter(id)) ?? sorted[0];
     return removed === undefined ? undefined : () => this.#remove(removed);
   }
 

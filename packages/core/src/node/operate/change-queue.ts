@@ -22,7 +22,7 @@ const idsOf = (change: MemberChange): readonly NodeId[] => [
 
 /**
  * Appends the changes of this node in the order of their calls, and holds a removal or a replacement back while it would leave the majority to an
- * early voter. The log does not refuse that, because it counts such a voter like any other. If the needed voters are lost, even a forced change is
+ * advance voter. The log does not refuse that, because it counts such a voter like any other. If the needed voters are lost, even a forced change is
  * refused, because it would stop the log.
  *
  * A removal may be held for minutes. Calls about other nodes pass it meanwhile, because the removal of the awaited voter must get through.

@@ -195,7 +195,7 @@ export class ClusterMembers implements Members {
       const refusal = this.#results.get(commit.round);
       if (refusal !== undefined) throw new MemberChangeError('node' in change ? change.node : undefined, refusal);
       // Waits until the change has taken effect. Polls the members meanwhile, because a node that does not lead may miss the
-      // last commits before that. An early vote is part of the change, but the wait for it is limited, because an older release neither asks
+      // last commits before that. An advance vote is part of the change, but the wait for it is limited, because an older release neither asks
       // for one nor grants one.
       const voteEnd = clock.now() + view.settings.tuning.attemptMs;
       const isVoteDue = (): boolean =>

@@ -180,7 +180,7 @@ export class HealthCheck {
     const { peers, window } = replica.view;
     const lacksItsVote = (id: NodeId): boolean => (peers.get(id)?.committed ?? 0) < (window.factOf(id)?.since ?? 0);
     const runs = (id: NodeId): boolean =>
-      newcomers.isEarlyVoter(id) ? contacts.isRunning(id) : contacts.silentMsOf([id]) < waitedMs;
+      newcomers.isAdvanceVoter(id) ? contacts.isRunning(id) : contacts.silentMsOf([id]) < waitedMs;
     const late = silent.filter((id) => this.#epoch.incarnations.has(id) && lacksItsVote(id) && runs(id));
     if (late.length === 0) return absentVoters(replica.view, silent);
     return { message: `a new voter is catching up: ${escapeText(late.join(', '))}`, remedy: remedies.voterBehind };
@@ -216,7 +216,7 @@ export class HealthCheck {
   #cannotVote(id: NodeId): boolean {
     const { missing, newcomers, replica } = this.#core;
     const lacked = missing.stranded.roundOf(id) ?? Number.POSITIVE_INFINITY;
-    return this.#isBehind(id) || newcomers.isEarlyVoter(id) || lacked <= (replica.view.window.factOf(id)?.since ?? 0);
+    return this.#isBehind(id) || newcomers.isAdvanceVoter(id) || lacked <= (replica.view.window.factOf(id)?.since ?? 0);
   }
 
   async run(given: HealthOptions = {}): Promise<Health> {
@@ -267,7 +267,7 @@ export class HealthCheck {
         silentMs: contacts.silentMsOf([id]),
         ...(given.progress && {
           isVoting:
-            answers.has(id) && answers.get(id) === this.#epoch.incarnations.get(id) && !newcomers.isEarlyVoter(id),
+            answers.has(id) && answers.get(id) === this.#epoch.incarnations.get(id) && !newcomers.isAdvanceVoter(id),
           ...(newcomers.all.includes(id) && { isJoining: true as const }),
           committed: peers.get(id)?.committed ?? 0,
         }),
@@ -420,7 +420,7 @@ export class HealthCheck {
       const message = `no majority of ${voters.map(([id]) => id).join(', ')} answers this node, which ${removal}`;
       return spare < 0 ? removedProblem('noMajority', message) : undefined;
     }
-    // A node that is joining knows only the voters of an early round, which may have left long ago.
+    // A node that is joining knows only the voters of a former round, which may have left long ago.
     if (newcomers.isJoining) {
       const message = `no answer from ${silent.join(', ')}, which this node takes for voters until it has caught up`;
       return spare < 0 ? problem('noMajority', [message, ...this.#obstacles(silent)].join('; ')) : undefined;
@@ -440,9 +440,9 @@ export class HealthCheck {
       return { ...found, remedy: absent?.remedy ?? found.remedy };
     }
     // A member that has not answered the probe counts as down only if it has sent nothing else during the wait. Otherwise, it is only busy.
-    const down = silent.filter((id) => contacts.silentMsOf([id]) >= waitedMs && !newcomers.isEarlyVoter(id));
+    const down = silent.filter((id) => contacts.silentMsOf([id]) >= waitedMs && !newcomers.isAdvanceVoter(id));
     if (down.length === 0 || driver.halted) return undefined;
-    const left = spareVotes(this.#epoch, (id, voter) => hasVoted(id, voter) && !newcomers.isEarlyVoter(id));
+    const left = spareVotes(this.#epoch, (id, voter) => hasVoted(id, voter) && !newcomers.isAdvanceVoter(id));
     const margin = left <= 0 ? 'no further member may fail' : `only ${left} more may fail`;
     const message = `no answer from ${down.join(', ')} for ${seconds(contacts.silentMsOf(down))}, so ${margin}`;
     return problem('memberDown', [message, ...this.#obstacles(down)].join('; '));

@@ -9,7 +9,7 @@ import type {
 } from '../../contracts/index.ts';
 import { dropOldest } from '../../protocol/collections/fifo.ts';
 import { majorityOf, type ReplicaView } from '../../protocol/index.ts';
-import { isEarlyRequest } from '../../protocol/terms/early-request.ts';
+import { isAdvanceRequest } from '../../protocol/terms/advance-request.ts';
 import type { Contacts } from './contacts.ts';
 import { problem } from './health-problem.ts';
 
@@ -17,14 +17,14 @@ import { problem } from './health-problem.ts';
 const requestsMax = 64;
 
 /**
- * Tracks the listed voters that cannot vote yet. The log shows only those without an incarnation. A new member with an early vote (see
- * `EarlyVotes`) looks like any other voter there, but keeps sending early `rejoin` requests until it has caught up.
+ * Tracks the listed voters that cannot vote yet. The log shows only those without an incarnation. A new member with an advance vote (see
+ * `AdvanceVotes`) looks like any other voter there, but keeps sending advance `rejoin` requests until it has caught up.
  */
 export class Newcomers {
   readonly #view: ReplicaView;
   readonly #contacts: Contacts;
-  /** The members whose last `rejoin` request was an early one. */
-  readonly #early = new Map<NodeId, { readonly incarnation: IncarnationId; readonly life: LifeId }>();
+  /** The members whose last `rejoin` request was an advance one. */
+  readonly #advanceRequests = new Map<NodeId, { readonly incarnation: IncarnationId; readonly life: LifeId }>();
 
   constructor(view: ReplicaView, contacts: Contacts) {
     this.#view = view;
@@ -37,28 +37,28 @@ export class Newcomers {
     const fact = window.factOf(id);
     if (fact === undefined || (cluster ?? clusterId) !== clusterId) return;
     if (message.type === 'progress') {
-      if (fact.incarnation !== undefined && message.committed >= fact.since) this.#early.delete(id);
-    } else if (isEarlyRequest(message)) {
-      this.#early.set(id, { incarnation: message.incarnation, life });
-      dropOldest(this.#early, requestsMax);
-    } else if (message.since !== undefined && message.incarnation === this.#early.get(id)?.incarnation) {
-      this.#early.delete(id);
+      if (fact.incarnation !== undefined && message.committed >= fact.since) this.#advanceRequests.delete(id);
+    } else if (isAdvanceRequest(message)) {
+      this.#advanceRequests.set(id, { incarnation: message.incarnation, life });
+      dropOldest(this.#advanceRequests, requestsMax);
+    } else if (message.since !== undefined && message.incarnation === this.#advanceRequests.get(id)?.incarnation) {
+      this.#advanceRequests.delete(id);
     }
   }
 
   /**
-   * Returns the sender as a node of this cluster if it has asked for an early vote. It names no cluster during its first seconds, but its versions
+   * Returns the sender as a node of this cluster if it has asked for an advance vote. It names no cluster during its first seconds, but its versions
    * count as soon as it has the vote.
    */
   adopt(sender: Sender): Sender {
-    const isJoining = sender.cluster === undefined && this.#early.get(sender.id)?.life === sender.life;
+    const isJoining = sender.cluster === undefined && this.#advanceRequests.get(sender.id)?.life === sender.life;
     return isJoining ? { ...sender, cluster: this.#view.clusterId } : sender;
   }
 
-  /** Returns true if a member is known to have an early vote, but has not reached its `rejoin` entry, without which it cannot vote. */
-  isEarlyVoter(id: NodeId): boolean {
+  /** Returns true if a member is known to have an advance vote, but has not reached its `rejoin` entry, without which it cannot vote. */
+  isAdvanceVoter(id: NodeId): boolean {
     const { peers, window } = this.#view;
-    const [asked, fact] = [this.#early.get(id), window.factOf(id)];
+    const [asked, fact] = [this.#advanceRequests.get(id), window.factOf(id)];
     return (
       fact?.incarnation !== undefined &&
       asked?.incarnation === fact.incarnation &&
@@ -66,14 +66,14 @@ export class Newcomers {
     );
   }
 
-  /** Returns true if a new member runs, and may get an early vote. */
+  /** Returns true if a new member runs, and may get an advance vote. */
   isDue(id: NodeId): boolean {
     return this.#view.window.keepsMajorityWith(id) && this.#contacts.isRunning(id);
   }
 
   /** The listed voters that cannot vote yet. */
   get all(): readonly NodeId[] {
-    return this.#voters.filter((id) => this.#view.window.incarnationOf(id) === undefined || this.isEarlyVoter(id));
+    return this.#voters.filter((id) => this.#view.window.incarnationOf(id) === undefined || this.isAdvanceVoter(id));
   }
 
   get #voters(): readonly NodeId[] {
@@ -82,8 +82,8 @@ export class Newcomers {
 
   /**
    * Returns the voters that may not have caught up, if the majority would depend on them once `leaving` has left. This node may have
-   * missed an early request, so any voter is in doubt that has not reported the round of its vote. Another voter counts if it has sent a message
-   * within `silentMsMax`. The `unapplied` changes may fail, so the worse case counts. They may also let any new member have an early vote.
+   * missed an advance request, so any voter is in doubt that has not reported the round of its vote. Another voter counts if it has sent a message
+   * within `silentMsMax`. The `unapplied` changes may fail, so the worse case counts. They may also let any new member have an advance vote.
    */
   neededWithout(leaving: NodeId, unapplied: readonly MemberChange[], silentMsMax: number): readonly NodeId[] {
     const { founding, peers, self, window } = this.#view;

@@ -16,8 +16,8 @@ import { compareCoordNums, sameCoordNum } from '../terms/coord-num.ts';
 import { voteOn } from '../terms/may-reject.ts';
 import { addToRuns, endOf, type Run } from '../terms/run.ts';
 import { sameBytes } from '../terms/same-bytes.ts';
-import { EarlyProposals } from './early-proposals.ts';
 import type { Fetcher } from './fetcher.ts';
+import { ProposalBuffer } from './proposal-buffer.ts';
 
 const noData: readonly Uint8Array[] = [];
 
@@ -26,7 +26,7 @@ export class AcceptorHandler {
   readonly #shared: SharedState;
   /** Fetches entries if a message shows that this node lacks them. */
   readonly #fetcher: Fetcher;
-  readonly #early: EarlyProposals;
+  readonly #buffer: ProposalBuffer;
   /**
    * The last coordination number (ballot) whose candidate the application's voter hook has approved. The hook is not asked again for that number.
    * This can differ from `acceptor.promised`, because accepting a proposal also promises its number, but does not ask the hook about the candidate.
@@ -45,7 +45,7 @@ export class AcceptorHandler {
   ) {
     this.#shared = shared;
     this.#fetcher = fetcher;
-    this.#early = new EarlyProposals(shared);
+    this.#buffer = new ProposalBuffer(shared);
     this.#onPromised = onPromised;
     this.#onLearned = onLearned;
   }
@@ -121,7 +121,7 @@ export class AcceptorHandler {
    * late vote is safe, because it equals a vote on a message that the network has delayed (rule P11).
    */
   resume(): void {
-    for (const message of this.#early.takeDue()) this.#vote(this.#shared.nodeOf(message.number.node), message);
+    for (const message of this.#buffer.takeDue()) this.#vote(this.#shared.nodeOf(message.number.node), message);
   }
 
   #vote(sender: NodeInfo, message: ProposeMessage): void {
@@ -142,7 +142,7 @@ export class AcceptorHandler {
       else if (!writes.isFull && this.#mayAccept(sender, { round, number, entry }, from, repeated === true))
         addToRuns(fresh, round, number, entry);
     }
-    this.#early.keep(message);
+    this.#buffer.keep(message);
     for (const run of known) this.#converged(sender, number, run.from, endOf(run));
     for (const run of held) this.#confirm(sender, number, run.from, endOf(run));
     if (fresh.length > 0) this.#accept(sender, number, fresh);
@@ -296,6 +296,6 @@ export class AcceptorHandler {
   }
 
   privateFields(): object {
-    return { '#granted': this.#granted, '#data': this.#data, '#early': this.#early };
+    return { '#granted': this.#granted, '#data': this.#data, '#buffer': this.#buffer };
   }
 }

@@ -12,11 +12,11 @@ import type {
 } from '../../contracts/index.ts';
 import type { Fetcher } from '../follow/fetcher.ts';
 import type { SharedState } from '../state/shared-state.ts';
+import { advanceSince } from '../terms/advance-request.ts';
 import { CatchUpPasses } from '../terms/catch-up-passes.ts';
-import { earlySince } from '../terms/early-request.ts';
 import { IdentityConflict } from '../terms/invariant.ts';
 import { Resend } from '../terms/resend.ts';
-import { EarlyVotes, type Granter } from './early-votes.ts';
+import { AdvanceVotes, type Granter } from './advance-votes.ts';
 import type { Lives } from './lives.ts';
 
 /**
@@ -33,8 +33,8 @@ const requestsMinToReplace = 10;
  * node, which would then never become a voter.
  */
 const grantsPerDeposal = 5;
-/** An early vote is urgent, and its request does not reach a leader that the new member does not know, or that runs an older release. */
-const earlyGrantsPerDeposal = 2;
+/** An advance vote is urgent, and its request does not reach a leader that the new member does not know, or that runs an older release. */
+const advanceGrantsPerDeposal = 2;
 
 /** A node that wants to rejoin stops with an error if another process with its id keeps answering the members for this many milliseconds. */
 const occupiedMs = 30_000;
@@ -66,20 +66,20 @@ interface Request {
  *
  * A new member, or one that has lost its disk, repeats a `rejoin` request (`ask`). The receivers (`asked`) first check that the old incarnation, if
  * any, no longer answers. Then the leader appends a `rejoin` entry. If the requests continue, the other voters append it in round robin. Until a
- * new member has caught up, its requests are *early* ones, which `EarlyVotes` grants only if the majority does not grow.
+ * new member has caught up, its requests are *advance* ones, which `AdvanceVotes` grants only if the majority does not grow.
  */
 export class Rejoining {
   readonly #shared: SharedState;
   readonly #lives: Lives;
   readonly #fetcher: Fetcher;
   readonly #granter: Granter;
-  readonly #earlyVotes: EarlyVotes;
+  readonly #advanceVotes: AdvanceVotes;
   /** The log's record of this node, according to the last report of a peer. */
   #ownFact: MemberFact | undefined;
   #factCluster: ClusterId | undefined;
   #attempt = 0;
   #passes: CatchUpPasses | undefined;
-  /** True while the requests of this node are early ones. */
+  /** True while the requests of this node are advance ones. */
   #isCatchingUp = false;
   #wasPassive = false;
   /** The time at which a member first reported that another process is running under this node's id. */
@@ -92,7 +92,7 @@ export class Rejoining {
     this.#lives = lives;
     this.#fetcher = fetcher;
     this.#granter = granter;
-    this.#earlyVotes = new EarlyVotes(shared, granter);
+    this.#advanceVotes = new AdvanceVotes(shared, granter);
   }
 
   /**
@@ -107,23 +107,25 @@ export class Rejoining {
     if (!asks || window.incarnationOf(self.id) === incarnation) return;
     const fact = this.#ownFact ?? window.factOf(self.id);
     // A member that has lost its disk need not catch up first, because it already counts towards the size of the majority.
-    const isEarly = (fact?.incarnation ?? incarnation) === incarnation && !this.#hasCaughtUp();
-    if (this.#isCatchingUp && !isEarly && fact?.incarnation === undefined) {
+    const isAdvance = (fact?.incarnation ?? incarnation) === incarnation && !this.#hasCaughtUp();
+    if (this.#isCatchingUp && !isAdvance && fact?.incarnation === undefined) {
       // This node has just caught up, so restart the count of its requests. The leader could not grant the earlier ones, and a high count would
       // make another voter start an election to append the `rejoin` entry.
       this.#attempt = 0;
       this.#resend.reset();
     }
-    this.#isCatchingUp = isEarly;
+    this.#isCatchingUp = isAdvance;
     if (!this.#resend.take(this.#shared)) return;
     // A request without `since` only asks how the cluster was founded, and what its log records about this node.
-    const since = fact && (isEarly ? earlySince(fact) : fact.since);
+    const since = fact && (isAdvance ? advanceSince(fact) : fact.since);
     this.#attempt += 1;
     // Once a `rejoin` request takes effect, this node must never found another cluster, not even after a restart. So the request is sent only after
     // the storage has recorded that a running cluster has answered.
     const request = { type: 'rejoin', incarnation, since, attempt: this.#attempt } as const;
     // The members that this node knows from the start of the log may all be gone.
-    const given = isEarly ? settings.initial.members.filter(({ id }) => id !== self.id && !this.#shared.knows(id)) : [];
+    const given = isAdvance
+      ? settings.initial.members.filter(({ id }) => id !== self.id && !this.#shared.knows(id))
+      : [];
     for (const node of [...audience, ...given]) effects.sendDurably(node, request);
   }
 
@@ -138,9 +140,9 @@ export class Rejoining {
     return this.#passes.isOver(window.applied, end, now, settings.tuning);
   }
 
-  /** Must be called on each step. Grants early requests, and tells the members once the log has made this node a voter. */
+  /** Must be called on each step. Grants advance requests, and tells the members once the log has made this node a voter. */
   run(): void {
-    this.#earlyVotes.run();
+    this.#advanceVotes.run();
     const { audience, founding, participation, self, window } = this.#shared;
     const wasPassive = this.#wasPassive;
     this.#wasPassive = participation.type === 'passive';
@@ -151,7 +153,7 @@ export class Rejoining {
     this.#passes = undefined;
   }
 
-  /** Tells a new member that the log lists it, if it may get an early vote. It then asks at once. */
+  /** Tells a new member that the log lists it, if it may get an advance vote. It then asks at once. */
   probe(node: NodeId): void {
     const { self, window } = this.#shared;
     if (node !== self.id && window.keepsMajorityWith(node))
@@ -192,8 +194,8 @@ export class Rejoining {
     this.#shared.sendFounded(sender, receiver);
     // Only members can rejoin, because anyone on the bus can invent ids (H81).
     if (participation.type !== 'active' || receiver === undefined) return;
-    if (since === earlySince(receiver) && receiver.incarnation === undefined)
-      return this.#askedEarly(sender.id, incarnation, receiver, attempt);
+    if (since === advanceSince(receiver) && receiver.incarnation === undefined)
+      return this.#askedInAdvance(sender.id, incarnation, receiver, attempt);
     if (since === undefined || receiver.since !== since || receiver.incarnation === incarnation) return;
     // Do not make a new member a voter if it lacks entries that this node has already discarded. A new member sends this request once it has caught
     // up, but it may have fallen behind again. With an older release, it even asks before it has any state.
@@ -210,16 +212,16 @@ export class Rejoining {
       this.#append(request, settings.entries.rejoin({ node: sender.id, incarnation, since }));
   }
 
-  /** Handles an early request. Only a leader grants one. So if the requests continue, the other voters append a no-op, in order to lead. */
-  #askedEarly(node: NodeId, incarnation: IncarnationId, fact: MemberFact, attempt: number): void {
+  /** Handles an advance request. Only a leader grants one. So if the requests continue, the other voters append a no-op, in order to lead. */
+  #askedInAdvance(node: NodeId, incarnation: IncarnationId, fact: MemberFact, attempt: number): void {
     const { now, settings, window } = this.#shared;
-    this.#earlyVotes.note({ node, incarnation, since: fact.since });
+    this.#advanceVotes.note({ node, incarnation, since: fact.since });
     if (this.#granter.isLeading() || !window.keepsMajorityWith(node)) return;
-    const request = this.#requestOf(node, incarnation, earlySince(fact));
+    const request = this.#requestOf(node, incarnation, advanceSince(fact));
     // `attempt` also counts the requests that no leader could grant, so give the leader time from the first one that it could.
     const isDue = now >= Math.max(request.grantedUntil, request.firstAt + settings.tuning.retransmitMs * requestsMin);
     if (isDue && this.#isAppender(node, attempt - requestsMin))
-      this.#append(request, settings.entries.noop, earlyGrantsPerDeposal);
+      this.#append(request, settings.entries.noop, advanceGrantsPerDeposal);
   }
 
   #append(request: Request, entry: Entry, perDeposal = grantsPerDeposal): void {
@@ -304,7 +306,7 @@ export class Rejoining {
   privateFields(): object {
     return [
       [this.#ownFact, this.#factCluster, this.#attempt, this.#displacedAt, this.#resend, this.#requests],
-      [this.#passes, this.#isCatchingUp, this.#wasPassive, this.#earlyVotes],
+      [this.#passes, this.#isCatchingUp, this.#wasPassive, this.#advanceVotes],
     ];
   }
 }

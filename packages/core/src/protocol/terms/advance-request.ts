@@ -1,14 +1,14 @@
 import type { MemberFact, RejoinMessage, RoundNum } from '../../contracts/index.ts';
 
 /**
- * Returns the `since` of an early `rejoin` request, whose sender has not caught up. The round is counted down from the greatest safe integer. So a
+ * Returns the `since` of an advance `rejoin` request, whose sender has not caught up. The round is counted down from the greatest safe integer. So a
  * member with an older release, which would grant the request even if that raised the majority, takes it for an outdated one.
  */
-export function earlySince({ since }: MemberFact): RoundNum {
+export function advanceSince({ since }: MemberFact): RoundNum {
   return Number.MAX_SAFE_INTEGER - since;
 }
 
 /** Returns true if the sender of a request has not caught up. */
-export function isEarlyRequest({ since = 0 }: RejoinMessage): boolean {
+export function isAdvanceRequest({ since = 0 }: RejoinMessage): boolean {
   return since > Number.MAX_SAFE_INTEGER / 2;
 }

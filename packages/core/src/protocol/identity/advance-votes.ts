@@ -19,7 +19,7 @@ export interface Granter {
  * `note` keeps a request, and `run` grants it as soon as possible, which may be only after another new member has become a voter. Two votes that
  * are harmless alone raise the majority together. So only the leader grants a request, and only while no other change is under way.
  */
-export class EarlyVotes {
+export class AdvanceVotes {
   readonly #shared: SharedState;
   readonly #granter: Granter;
   /** The last request of each new member. It expires if the member does not repeat it. */

@@ -42,7 +42,7 @@ for (const [before, added, after] of [
     t.is(await cluster.append('a', add()), 101);
   });
 
-test('P10: an early vote does not end the rounds of a voter that was removed by force', async (t) => {
+test('P10: an advance vote does not end the rounds of a voter that was removed by force', async (t) => {
   const cluster = await trimmed('ab');
   await cluster.clock.run(cluster.node('a').members.replace('b', 'n', { force: true }));
   await cluster.start('n');
@@ -65,7 +65,7 @@ for (const hasLeader of [true, false])
   });
 
 for (const condition of ['stranded', 'dead'])
-  test(`members: a removal is refused if the majority would need an early voter that is ${condition}`, async (t) => {
+  test(`members: a removal is refused if the majority would need an advance voter that is ${condition}`, async (t) => {
     const cluster = await trimmed('ab');
     await join(cluster, 'n');
     if (condition === 'dead') cluster.kill('n');
@@ -75,7 +75,7 @@ for (const condition of ['stranded', 'dead'])
     t.is(votersOf(cluster), 'ab');
   });
 
-test('members: a restarted caller, which has missed the early request, waits, and says for whom', async (t) => {
+test('members: a restarted caller, which has missed the advance request, waits, and says for whom', async (t) => {
   const cluster = await trimmed('ab');
   await join(cluster, 'n');
   cluster.kill('n');
@@ -89,7 +89,7 @@ test('members: a restarted caller, which has missed the early request, waits, an
   t.is(await cluster.append('a', add()), 101);
 });
 
-test('members: neither concurrent removals nor a voter that has just died leave the majority to an early voter', async (t) => {
+test('members: neither concurrent removals nor a voter that has just died leave the majority to an advance voter', async (t) => {
   for (const leaving of ['bcd', 'd']) {
     const cluster = await trimmed('abcd');
     await join(cluster, 'n');
@@ -108,7 +108,7 @@ test('members: neither concurrent removals nor a voter that has just died leave 
   }
 });
 
-test('members: a forced replacement during an outage is refused, and names the dead early voter', async (t) => {
+test('members: a forced replacement during an outage is refused, and names the dead advance voter', async (t) => {
   const cluster = await trimmed('ab');
   await join(cluster, 'n');
   for (const id of 'bn') cluster.kill(id);
@@ -122,7 +122,7 @@ test('members: a forced replacement during an outage is refused, and names the d
   t.is(await cluster.append('a', add()), 101);
 });
 
-test('members: a removal does not wait for an early voter that the majority does not need', async (t) => {
+test('members: a removal does not wait for an advance voter that the majority does not need', async (t) => {
   const cluster = await trimmed('abcd');
   await join(cluster, 'n');
   await cluster.clock.run(cluster.node('b').members.remove('d'));

@@ -11,7 +11,7 @@ const none: readonly ProposeMessage[] = [];
  * uncommitted bytes. The voter votes on them once it has learned the earlier commits. Without the buffer, a leader that needs this vote would have
  * to resend each of these proposals.
  */
-export class EarlyProposals {
+export class ProposalBuffer {
   readonly #shared: SharedState;
   #kept: { readonly message: ProposeMessage; readonly bytes: number }[] = [];
 
