@@ -42,19 +42,75 @@ export const newcomerMutants = [
     advance,
   ),
   ...mutantsOf(
-    `${core}/node/operate/newcomers.ts`,
+    `${core}/protocol/follow/fetcher.ts`,
+    [
+      [
+        'P10 a new member counts as caught up by the rounds that it has fetched',
+        'isPassive ? Math.min(',
+        'isUrgent && isPassive ? Math.min(',
+      ],
+      [
+        'P10 health hides that a new member cannot apply the log',
+        'peer.isOutdated = partial === true',
+        'peer.isOutdated = false',
+      ],
+    ],
+    joins,
+  ),
+  ...mutantsOf(
+    `${core}/node/operate/stranded-members.ts`,
+    [['P10 an outdated new member is said to need a snapshot', ' && !peer?.isOutdated', '']],
+    joins,
+  ),
+  ...mutantsOf(
+    `${core}/protocol/message-router.ts`,
+    [
+      [
+        'P10 a member that returns with its old disk is not told to ask',
+        'this.#roles.rejoining.invite(sender.id);',
+        '',
+      ],
+    ],
+    joins,
+  ),
+  ...mutantsOf(
+    `${core}/protocol/identity/rejoining.ts`,
+    [
+      [
+        'P10 a member that returns with its old disk asks for no vote',
+        'return isListed && (',
+        'return !isListed && isListed && (',
+      ],
+    ],
+    joins,
+  ),
+  ...mutantsOf(
+    `${core}/node/operate/needed-voters.ts`,
+    [
+      [
+        'P10 a removal overlooks the other removals of its node',
+        'this.#isBeingRemoved(id)).length',
+        'this.#isBeingRemoved(id)).length * 0',
+      ],
+    ],
+    advance,
+  ),
+  ...mutantsOf(
+    `${core}/node/operate/needed-voters.ts`,
     [
       [
         'P10 a removal leaves the majority to an advance voter',
-        'staying.filter(isAble).length >= majorityOf(',
-        'staying.length >= majorityOf(',
+        'return able.length - lost',
+        'return remaining.length - lost',
       ],
-      [
-        'P10 a removal overlooks the advance vote that another one allows',
-        'unapplied.length > 0',
-        'unapplied.length < 0',
-      ],
+      ['P10 a removal overlooks the advance vote that another one allows', 'unapplied.size > 0', 'unapplied.size < 0'],
       ['P10 a removal overlooks the new member of a replacement', ', ...added])', '])'],
+    ],
+    joins,
+  ),
+  ...mutantsOf(
+    `${core}/node/operate/newcomers.ts`,
+    [
       [
         'P10 the versions of an advance voter are unknown',
         'return isJoining ?',

@@ -293,6 +293,11 @@ export interface DecorationHost<E extends AnyLogEntry = AnyLogEntry, N extends N
    * because the entries that added them are among the lacking ones.
    */
   readonly peersAhead?: readonly NodeInfo[];
+  /**
+   * The members for which calls of `node.members` on this node wait before they make their changes. `condition` is a phrase for a message, such as
+   * "is catching up".
+   */
+  readonly awaitedMembers?: readonly { readonly id: NodeId; readonly condition: string }[];
   /** True if an append may be sent while an earlier large entry is still in transit, because all members can restore the order. */
   readonly overlapsLargeEntries: boolean;
   /** The number and size of the application's appends that are waiting for earlier ones, and have not been passed to a route yet. */

@@ -8,7 +8,7 @@ export interface HealthOptions {
    * @defaultValue 250, plus two measured round trips
    */
   readonly waitMs?: number;
-  /** Adds `isVoting`, `isJoining` and `committed` to each member. */
+  /** Adds `isVoting`, `isJoining`, `isCounted` and `committed` to each member. */
   readonly progress?: boolean;
 }
 
@@ -21,6 +21,8 @@ export interface MemberHealth {
   readonly isVoting?: boolean;
   /** Set if the member is listed as a voter, but does not vote until it has caught up. */
   readonly isJoining?: true;
+  /** Exists with `isJoining`. True if the member already counts towards the majority, as a voter that is down does. */
+  readonly isCounted?: boolean;
   /** According to its last report, the member knows that every round up to this one is committed. */
   readonly committed?: RoundNum;
   /** The time since the last message from the member, or since this node started, in milliseconds. */
@@ -84,7 +86,7 @@ export type HealthProblemCode =
   | 'memberDown'
   /** Another member needs a snapshot, and this node has no `catchUp` to serve one. */
   | 'memberStranded'
-  /** Another member is listed as a voter, but does not vote yet: it is catching up, or has never started. */
+  /** Another member is listed as a voter, but does not vote yet: it is catching up, cannot apply the log, or does not answer. */
   | 'memberJoining'
   /** Committed entries cannot be applied because an earlier round is undecided, and this node has no `autofill` decoration to fill that round. */
   | 'gapOpen'

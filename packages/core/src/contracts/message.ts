@@ -212,7 +212,7 @@ export interface SeenVote {
 /**
  * Reports the progress of the sender. `retained` is the first round whose entry the sender can still send. `reply` asks the
  * receiver to report its own progress. `seen` is the latest vote that the sender has seen from the receiver. If the receiver has
- * forgotten this vote, its storage was rolled back (H9).
+ * forgotten this vote, its storage was rolled back (H9). A sender that does not vote reports only the rounds that it has applied.
  */
 export interface ProgressMessage {
   readonly type: 'progress';
@@ -220,8 +220,8 @@ export interface ProgressMessage {
   readonly retained: RoundNum;
   readonly reply: boolean;
   /**
-   * True if some entries up to `committed` are missing from the sender's storage, and the storage has no snapshot that replaces
-   * them.
+   * In an answer: some entries up to `committed` may be missing from the sender's storage. In a request (`reply`): the sender does not vote, and
+   * its code cannot apply the entry after `committed`. Releases up to 0.9 neither set nor read the flag in a request.
    */
   readonly partial?: true;
   readonly seen?: SeenVote;

@@ -145,6 +145,11 @@ export class CoreDecorationHost implements DecorationHost {
     return this.#core.replica.peersAhead;
   }
 
+  get awaitedMembers(): readonly { readonly id: NodeId; readonly condition: string }[] {
+    const { memberWaits, newcomers } = this.#core;
+    return memberWaits.awaited.map((id) => ({ id, condition: newcomers.conditionOf(id) }));
+  }
+
   get isExiled(): boolean {
     const { replica } = this.#core;
     const { learner, participation, window } = replica.view;

@@ -93,7 +93,7 @@ export class NodeCore {
   bidGuard: BidGuard | undefined;
   onReadQuery: ((query: number) => void) | undefined;
   failure: unknown;
-  readonly #memberWaits: MemberWaits;
+  readonly memberWaits: MemberWaits;
   #status: Status = 'following';
   #started = false;
   #isFounded = false;
@@ -164,13 +164,14 @@ export class NodeCore {
     const awaited = (): string | undefined => this.health.awaitedSnapshot([options.id]);
     this.readQueue = new ReadQueue((key) => this.driver.feed({ type: 'read', key }), errorOf, awaited);
     this.appends = this.#createAppends(errorOf, onHookError);
-    this.#memberWaits = new MemberWaits(parts, (ids) => this.health.awaitedCatchUp(ids));
+    this.memberWaits = new MemberWaits(parts, (ids) => this.health.awaitedCatchUp(ids));
     this.members = new ClusterMembers(
       parts,
       (entry, given) => this.appends.appendSystemEntry(this.appends.outermost, entry, given),
       (signal) => this.readQueue.wait(signal),
+      this.contacts,
       this.newcomers,
-      this.#memberWaits,
+      this.memberWaits,
       (id) => this.contacts.isRunning(id) && !this.missing.staysStranded(id),
     );
     this.snapshots = this.#createSnapshots();
@@ -352,7 +353,7 @@ export class NodeCore {
     this.#refreshStatus();
     this.#wasListed ||= this.replica.view.isMember === true;
     this.likelyLeader.refresh(this.#status);
-    this.#memberWaits.refresh();
+    this.memberWaits.refresh();
     this.formats.refresh();
     if (!this.#isFounded && this.replica.view.founding !== undefined) {
       this.#isFounded = true;
@@ -445,7 +446,7 @@ export class NodeCore {
     this.missing.stop();
     this.#refuseCalls(error);
     this.applier.failUnlearned(new ShutDownError('unknown', error));
-    this.#memberWaits.shut(new ShutDownError('unknown', error));
+    this.memberWaits.shut((effect) => new ShutDownError(effect, error));
     this.#setStatus('failed');
     this.emit({ type: 'failure', error });
   }
@@ -471,7 +472,7 @@ export class NodeCore {
     if (this.applier.state === undefined) return Promise.resolve();
     this.applier.drop(new DisorientedError('unknown'));
     this.snapshots.ejected();
-    this.#memberWaits.fail();
+    this.memberWaits.fail((effect) => new DisorientedError(effect));
     // Warns that the node needs a snapshot, unless an `apply` handler has thrown. A handler throws on every member, so no member could provide a
     // snapshot. The errors of the node's calls explain that case.
     if (entryType === undefined) this.whenStarted(() => this.missing.noteEjection(reason));
@@ -530,7 +531,7 @@ export class NodeCore {
     this.missing.stop();
     this.snapshots.abandon();
     this.applier.drop(new ShutDownError('unknown'));
-    this.#memberWaits.shut(new ShutDownError('unknown'));
+    this.memberWaits.shut((effect) => new ShutDownError(effect));
     this.#setStatus('stopped');
     this.hub.close();
   }

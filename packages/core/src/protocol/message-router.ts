@@ -126,6 +126,7 @@ export class MessageRouter {
       case 'progress':
         this.#roles.election.noteProgress(sender.id, message.committed);
         this.#roles.fetcher.progress(sender, message);
+        this.#roles.rejoining.invite(sender.id);
         return this.#roles.inquiries.answered(sender, message.committed);
       case 'inquire':
         return this.#roles.fetcher.sendProgress([sender], false, !this.#shared.writes.isEmpty);

@@ -249,7 +249,7 @@ export class Replica {
       case 'probe':
         this.#fetcher.probe(input.node);
         this.#lives.probe(input.node);
-        this.#rejoining.probe(input.node);
+        this.#rejoining.invite(input.node);
         break;
       case 'moved':
         this.#shared.addresses.suggest(input.node, this.#shared.audience);

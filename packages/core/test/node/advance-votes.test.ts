@@ -173,3 +173,14 @@ test('members: a change that has taken effect is repeated without harm', async (
   t.is(await twice(() => members.remove('e')), 'notMember');
   t.is(await twice(() => members.replace('d', 'n')), 'PAXAKOS_INVALID');
 });
+
+test('members: a held removal has no effect if its node stops', async (t) => {
+  const cluster = await trimmed('ab');
+  await join(cluster, 'n');
+  cluster.kill('n');
+  const a = await cluster.restart('a', small);
+  const removal = a.members.remove('b').catch((error: unknown) => error);
+  await cluster.clock.pass(10_000);
+  await cluster.clock.run(a.stop());
+  t.like(await removal, { code: 'PAXAKOS_SHUT_DOWN', effect: 'none' });
+});

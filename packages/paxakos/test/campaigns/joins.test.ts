@@ -3,10 +3,9 @@
 import type { Health } from '@paxakos/core';
 import test from 'ava';
 import type { StartedNode } from '../../src/index.ts';
-import { ChangingCluster } from '../changes/changing-cluster.ts';
+import { ChangingCluster, wholeLog } from '../changes/changing-cluster.ts';
 
 const founded = (ids: string, stateBytes?: number) => new ChangingCluster(ids.split('')).found(stateBytes);
-const votes = (cluster: ChangingCluster, id: string): boolean => cluster.node(id).participation.type === 'active';
 const healthOf = (cluster: ChangingCluster, id: string) => cluster.clock.run(cluster.node(id).health());
 const textOf = ({ details }: Health): string =>
   details.map(({ code, message, remedy }) => `${code}: ${message}: ${remedy}`).join('\n');
@@ -25,7 +24,7 @@ for (const source of ['a snapshot', 'the log'])
     let installs = 0;
     (await cluster.boot('n')).on('install', () => (installs += 1));
     // If each byte travels once, the transfer takes 27 s.
-    t.true(await cluster.within(40_000, () => votes(cluster, 'n')));
+    t.true(await cluster.within(40_000, () => cluster.votes('n')));
     await cluster.clock.pass(3_000);
     t.is(installs > 0, source === 'a snapshot');
     t.is(cluster.failedWrites, 0);
@@ -56,7 +55,7 @@ for (const order of ['before', 'after'])
       await cluster.clock.run(cluster.node(id === 'x' ? 'c' : 'x').members.replace(leaving, id));
       cluster.kill(leaving);
       await cluster.boot(id, { members: cluster.running });
-      await cluster.clock.until(() => votes(cluster, id));
+      await cluster.clock.until(() => cluster.votes(id));
     }
     cluster.kill('y');
     for (const id of 'xz') cluster.network.link(id, 'n').set({ bytesPerSecond: 100_000 });
@@ -105,7 +104,7 @@ for (const ids of ['a', 'ab', 'abc'])
       t.true(health.isHealthy);
       t.regex(textOf(health), /^memberJoining: n does not vote yet, because it is catching up/);
     }
-    await cluster.clock.until(() => votes(cluster, 'n'));
+    await cluster.clock.until(() => cluster.votes('n'));
     await cluster.clock.pass(1_000);
     cluster.kill('n');
     for (const id of ids) t.notRegex(textOf(await healthOf(cluster, id)), /memberJoining/);
@@ -149,7 +148,7 @@ for (const bytesPerSecond of [25_000, 50_000])
     await cluster.clock.run(cluster.node('a').members.add('n'));
     cluster.narrow('n', bytesPerSecond);
     await cluster.boot('n');
-    t.true(await cluster.within((1.3 * 2_000_000 * 1_000) / bytesPerSecond, () => votes(cluster, 'n')));
+    t.true(await cluster.within((1.3 * 2_000_000 * 1_000) / bytesPerSecond, () => cluster.votes('n')));
   });
 
 for (const first of ['remove', 'replace'])
@@ -188,3 +187,151 @@ test('members: an addition does not overtake a removal of the same node that wai
     { id: 'b', votes: false },
   );
 });
+
+/** Founds a cluster that keeps its whole log. The code of `n` lacks the type of the entries in that log. */
+function foundedWithOutdatedN(ids: string): Promise<ChangingCluster> {
+  const cluster = new ChangingCluster(ids.split(''));
+  cluster.options = wholeLog;
+  cluster.outdated.add('n');
+  return cluster.found(100_000);
+}
+
+async function upgradeN(cluster: ChangingCluster): Promise<void> {
+  cluster.outdated.delete('n');
+  cluster.kill('n');
+  await cluster.boot('n');
+}
+
+for (const moment of ['while it fetches', 'after it has fetched', 'after a restart of the caller'])
+  test(`P10: a removal waits for a new member that cannot apply the log, ${moment}`, async (t) => {
+    const cluster = await foundedWithOutdatedN('abc');
+    cluster.kill('b');
+    await cluster.clock.run(cluster.node('a').members.replace('b', 'n'));
+    await cluster.boot('n');
+    await cluster.clock.pass(moment === 'while it fetches' ? 500 : 10_000);
+    if (moment === 'after a restart of the caller') {
+      cluster.kill('a');
+      await cluster.boot('a');
+    }
+    const removal = cluster.node('a').members.remove('c');
+    await cluster.clock.pass(10_000);
+    t.is(cluster.node('n').status, 'outdated');
+    await t.notThrowsAsync(cluster.clock.run(cluster.put('a', 'meanwhile')));
+    t.regex(cluster.warnings.join('\n'), /a change of the members waits for .*n does not vote.*cannot apply the log/);
+    for (const id of 'ac')
+      t.regex(
+        textOf(await healthOf(cluster, id)),
+        /^memberJoining: n does not vote.*cannot apply the log.*already counts.*restart n with the current code/,
+      );
+    await upgradeN(cluster);
+    await cluster.clock.run(removal);
+    await t.notThrowsAsync(cluster.clock.run(cluster.put('a', 'later')));
+    t.is(textOf(await healthOf(cluster, 'a')), '');
+  });
+
+test('P10: a promotion waits for a learner that cannot apply the log', async (t) => {
+  const cluster = new ChangingCluster(['a']);
+  cluster.options = wholeLog;
+  await cluster.found(0);
+  const { members } = cluster.node('a');
+  await cluster.clock.run(members.add({ id: 'n', votes: false }));
+  await cluster.boot('n');
+  await cluster.clock.pass(5_000);
+  cluster.kill('n');
+  await cluster.writeState(100_000);
+  cluster.outdated.add('n');
+  await cluster.boot('n');
+  const promotion = members.promote('n');
+  await cluster.clock.pass(10_000);
+  await t.notThrowsAsync(cluster.clock.run(cluster.put('a', 'meanwhile')));
+  t.regex(cluster.warnings.join('\n'), /a change of the members waits for .*"n".*cannot apply the log/);
+  await upgradeN(cluster);
+  await cluster.clock.run(promotion);
+  await t.notThrowsAsync(cluster.clock.run(cluster.put('a', 'later')));
+});
+
+test('health: a new member that cannot apply the log is not said to need a snapshot once the log is trimmed', async (t) => {
+  const cluster = new ChangingCluster(['a', 'b', 'c']);
+  cluster.options = { features: { catchUp: false } };
+  cluster.outdated.add('n');
+  await cluster.found(0);
+  await cluster.clock.run(cluster.put('a', 'first'));
+  await cluster.clock.run(cluster.node('a').members.add('n'));
+  await cluster.boot('n');
+  await cluster.clock.pass(5_000);
+  await cluster.writeState(600_000);
+  await cluster.clock.pass(10_000);
+  t.regex(textOf(await healthOf(cluster, 'a')), /^memberJoining: .*cannot apply the log.*does not count.*$/);
+});
+
+for (const role of ['voter', 'learner'])
+  for (const order of ['before', 'after'])
+    test(`P10: a former ${role} that starts with its old disk ${order} it is added again gets an advance vote`, async (t) => {
+      const cluster = await founded(role === 'voter' ? 'abc' : 'ac');
+      const { members } = cluster.node('a');
+      if (role === 'learner') {
+        await cluster.clock.run(members.add({ id: 'b', votes: false }));
+        await cluster.boot('b');
+        await cluster.clock.pass(10_000);
+      }
+      cluster.retire('b');
+      await cluster.clock.run(members.remove('b'));
+      await cluster.writeState(900_000);
+      cluster.narrow('b', 50_000);
+      if (order === 'before') await cluster.boot('b').then(() => cluster.clock.pass(1_000));
+      await cluster.clock.run(members.add('b'));
+      if (order === 'after') await cluster.boot('b');
+      await cluster.clock.pass(4_000);
+      t.false(cluster.hasFetched('b'));
+      cluster.keepWriting();
+      await cluster.clock.pass(300);
+      cluster.kill('c');
+      t.regex(textOf(await healthOf(cluster, 'a')), /memberJoining: b does not vote yet.*already counts/);
+      t.true(await cluster.commits(60_000));
+      t.deepEqual(await cluster.lostWrites(), []);
+    });
+
+test('health: says whether a joining member already counts, also if it has died in its transfer', async (t) => {
+  const cluster = await founded('abc', 800_000);
+  const a = cluster.node('a');
+  cluster.kill('b');
+  await cluster.clock.run(a.members.replace('b', 'n'));
+  cluster.narrow('n');
+  await cluster.boot('n');
+  await cluster.clock.pass(4_000);
+  t.regex(
+    textOf(await healthOf(cluster, 'a')),
+    /n does not vote yet, because it is catching up, but it already counts/,
+  );
+  cluster.kill('n');
+  await cluster.clock.run(a.members.add('m'));
+  await cluster.clock.pass(6_000);
+  const health = await cluster.clock.run(a.health({ progress: true }));
+  t.regex(textOf(health), /n counts towards the majority, but has not caught up, and does not answer/);
+  t.regex(textOf(health), /m does not vote yet, because it is new, and does not answer, and it does not count/);
+  t.regex(textOf(health), /start or remove n before you add another member/);
+  t.deepEqual(health.members.map(({ id, isCounted, isJoining }) => [id, isJoining, isCounted]).sort(), [
+    ['c', undefined, undefined],
+    ['m', true, false],
+    ['n', true, true],
+  ]);
+});
+
+for (const [ids, vote] of [
+  ['abc', 'an advance vote'],
+  ['a', 'no vote'],
+] as const)
+  test(`members: an aborted removal has no effect, and names the new member with ${vote} and the way out`, async (t) => {
+    const cluster = await founded(ids, 800_000);
+    const { members } = cluster.node('a');
+    await cluster.clock.run(ids === 'a' ? members.add('n') : members.replace('b', 'n'));
+    cluster.narrow('n', 10_000);
+    await cluster.boot('n');
+    await cluster.clock.pass(3_000);
+    const [before, aborting] = [members.all, new AbortController()];
+    cluster.clock.view().after(10_000, () => aborting.abort());
+    const error = await cluster.clock.failure(members.remove(ids.slice(-1), { signal: aborting.signal }));
+    t.like(error, { code: 'PAXAKOS_ABORTED', effect: 'none' });
+    t.regex(String(error), /waited for .*\bn\b.*to go on without "n", remove it first/);
+    t.deepEqual(members.all, before);
+  });

@@ -15,6 +15,13 @@ const member = defineMember({
   queries: { ids: (state: ReturnType<typeof texts>) => Object.keys(state.freeze()) },
 });
 
+/** Old code, which has no handler for `put`. */
+const olderTexts = () => ({ apply: applyWith<LogEntry<'clear'>>({ clear() {} }), freeze: () => ({}) });
+const olderMember = defineMember({ state: { create: olderTexts, thaw: olderTexts } });
+
+/** With these options, the members keep their whole log, so a new member fetches the entries instead of a snapshot. */
+export const wholeLog = { snapshotEveryBytes: 100_000_000, tuning: {} };
+
 /** Nodes of `startNode` with a trimmed log, a state that takes a new member 3 s to fetch, and an application that keeps writing. */
 export class ChangingCluster extends MemberCluster {
   /** The ids of the acknowledged writes. */
@@ -26,8 +33,11 @@ export class ChangingCluster extends MemberCluster {
   writtenAt = 0;
   /** Further options of each node. */
   options: object = {};
+  /** The nodes that start with code which lacks the type of the writes. */
+  readonly outdated = new Set<string>();
   readonly #founders: readonly string[];
   readonly #disks = new Map<string, TestDisk>();
+  readonly #retiredIn = new Map<string, number>();
   readonly #kills = new Map<string, () => void>();
 
   constructor(founders: readonly string[]) {
@@ -48,11 +58,17 @@ export class ChangingCluster extends MemberCluster {
   /** Starts the founders, makes `a` their leader, and writes the state. */
   async found(stateBytes = 300_000): Promise<this> {
     for (const id of this.#founders) await this.boot(id);
-    for (let at = 0; at < stateBytes; at += 100_000) await this.clock.run(this.put('a', `state ${at}`, 100_000));
+    await this.writeState(stateBytes);
+    await this.clock.until(() => this.node('a').leader !== undefined);
     const leader = this.node('a').leader as string;
     if (leader !== 'a') await this.clock.run(this.node(leader).leadership.transfer('a'));
     await this.clock.pass(500);
     return this;
+  }
+
+  /** Writes the state. If that is done again, a member that is down needs a snapshot. */
+  async writeState(stateBytes = 300_000): Promise<void> {
+    for (let at = 0; at < stateBytes; at += 100_000) await this.clock.run(this.put('a', `state ${at}`, 100_000));
   }
 
   /** Starts a node on its disk. */
@@ -63,7 +79,8 @@ export class ChangingCluster extends MemberCluster {
     disk.isTrimming = true;
     const storage = disk.storage();
     const trimming = { snapshotEveryBytes: 200_000, tuning: { recentBytesMax: 50_000 } };
-    const node = await this.start(id, member, { clock, transport, storage, ...trimming, ...this.options, ...more });
+    const code = this.outdated.has(id) ? olderMember : member;
+    const node = await this.start(id, code, { clock, transport, storage, ...trimming, ...this.options, ...more });
     this.#kills.set(id, () => {
       clock.kill();
       disk.crash();
@@ -80,6 +97,22 @@ export class ChangingCluster extends MemberCluster {
   kill(id: string): void {
     this.#kills.get(id)?.();
     this.#kills.delete(id);
+  }
+
+  /** Kills a member that will be removed. If it returns with its disk, its old log still lists it as a voter. */
+  retire(id: string): void {
+    this.#retiredIn.set(id, this.node(id).round);
+    this.kill(id);
+  }
+
+  /** Returns true if a new or returning member has applied anything that it got from the others. */
+  hasFetched(id: string): boolean {
+    return this.node(id).round > (this.#retiredIn.get(id) ?? 0);
+  }
+
+  /** Returns true if a node votes, and not only by an old log. */
+  votes(id: string): boolean {
+    return this.node(id).participation.type === 'active' && (!this.#retiredIn.has(id) || this.hasFetched(id));
   }
 
   loseDisk(id: string): void {

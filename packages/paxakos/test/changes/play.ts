@@ -1,5 +1,5 @@
 import type { HealthProblem } from '@paxakos/core';
-import { ChangingCluster } from './changing-cluster.ts';
+import { ChangingCluster, wholeLog } from './changing-cluster.ts';
 import type { Failure, Phase, Story } from './stories.ts';
 
 /** How a story has ended. */
@@ -21,19 +21,21 @@ export interface Outcome {
 export async function play(story: Story, failure: Failure | undefined): Promise<Outcome | undefined> {
   const cluster = new ChangingCluster(story.founders);
   if (story.isStranded) cluster.options = { features: { catchUp: false } };
+  if (story.isOutdated) cluster.options = wholeLog;
+  for (const id of story.isOutdated ? story.newcomers : []) cluster.outdated.add(id);
   await cluster.found();
-  if (story.dead !== undefined) cluster.kill(story.dead);
+  if (story.dead !== undefined) cluster.retire(story.dead);
   const change = await interrupt(cluster, story, failure);
   if (change === undefined) return undefined;
 
   const listed = () => (cluster.foremost?.members.all ?? []).filter(({ votes }) => votes !== false);
   const running = () => listed().filter(({ id }) => cluster.running.includes(id));
-  const isSettled = (): boolean =>
-    change.call !== 'open' && running().every(({ id }) => cluster.node(id).participation.type === 'active');
+  const isSettled = (): boolean => change.call !== 'open' && running().every(({ id }) => cluster.votes(id));
+  const isStuck = story.isStranded || story.isOutdated;
   // The second wait covers a change that the next leader finds and commits.
-  const mayRecover = 2 * running().length > listed().length && !story.isStranded;
+  const mayRecover = 2 * running().length > listed().length && !isStuck;
   await cluster.within(mayRecover ? 90_000 : 15_000, isSettled);
-  if ((await cluster.commits()) && !story.isStranded) await cluster.within(15_000, isSettled);
+  if ((await cluster.commits()) && !isStuck) await cluster.within(15_000, isSettled);
   let commits: Outcome['commits'] = (await cluster.commits()) ? 'yes' : 'no';
   const healths = await cluster.clock.run(Promise.all(cluster.running.map((id) => cluster.node(id).health())));
   const problems = healths.flatMap(({ details }) => details);
@@ -51,12 +53,13 @@ async function interrupt(cluster: ChangingCluster, story: Story, failure: Failur
     if (startedAt !== undefined) return;
     startedAt = clock.now;
     for (const id of story.newcomers) {
-      cluster.narrow(id, id === 'n' ? 100_000 : 40_000);
+      cluster.narrow(id, id === 'm' ? 40_000 : 100_000);
       await cluster.boot(id);
     }
   };
-  if (story.prepare !== undefined) await clock.run(story.prepare(members));
+  if (story.prepare !== undefined) await clock.run(story.prepare(members, cluster));
   if (story.startsFirst) await startNewcomers();
+  if (story.isOutdated) await clock.pass(10_000);
   cluster.keepWriting();
   await clock.pass(600);
   const [before, calledAt, change] = [members.all, clock.now, { call: 'open' }];
@@ -64,15 +67,16 @@ async function interrupt(cluster: ChangingCluster, story: Story, failure: Failur
     () => (change.call = 'resolved'),
     (error) => (change.call = error.refusal ?? error.code.replace('PAXAKOS_', '')),
   );
+  const [first = 'n'] = story.newcomers;
   let reachedAt = calledAt;
   const isReached: Record<Phase, () => boolean> = {
     called: () => clock.now > calledAt,
     listed: () => members.all !== before,
     resolved: () => change.call === 'resolved',
     started: () => clock.now >= (startedAt as number) + 500,
-    fetching: () => (cluster.node('n').catchUp.progress?.bytesReceived ?? 0) > 0,
-    fetched: () => cluster.node('n').round > 0,
-    voting: () => cluster.node('n').participation.type === 'active',
+    fetching: () => (cluster.node(first).catchUp.progress?.bytesReceived ?? 0) > 0,
+    fetched: () => cluster.hasFetched(first),
+    voting: () => cluster.votes(first),
     later: () => clock.now >= reachedAt + 1_000,
   };
   for (const phase of story.phases) {
@@ -100,6 +104,12 @@ async function remedy(cluster: ChangingCluster, problems: readonly HealthProblem
       cluster.kill(id);
       await cluster.boot(id);
     }
+    if (await cluster.commits(20_000)) return true;
+  }
+  for (const id of cluster.running.filter((each) => advice.includes(`restart ${each} with the current code`))) {
+    cluster.outdated.delete(id);
+    cluster.kill(id);
+    await cluster.boot(id);
     if (await cluster.commits(20_000)) return true;
   }
   const [, id] = /start (\w)\b.*on an empty one, with all members.*forceActive/.exec(advice) ?? [];

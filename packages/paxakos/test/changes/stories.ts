@@ -1,5 +1,6 @@
 // All changes of the members that the table lists, and all failures that can interrupt them.
 import type { Members } from '@paxakos/core';
+import type { ChangingCluster } from './changing-cluster.ts';
 
 /**
  * The moments of a change, in their order.
@@ -8,7 +9,7 @@ import type { Members } from '@paxakos/core';
  * - `listed`: the caller has applied that entry, and the change is not in effect yet.
  * - `resolved`: the call has resolved. Unless the story says otherwise, the new members start next.
  * - `started`: the new members have run for half a second, and have not joined yet.
- * - `fetching`: `n` has received a part of the snapshot.
+ * - `fetching`: the first new member, which is usually `n`, has received a part of the snapshot.
  * - `fetched`: `n` has installed the snapshot.
  * - `voting`: `n` votes.
  * - `later`: `n` has voted for a second, and `m`, whose link is slower, is still fetching.
@@ -27,7 +28,9 @@ export interface Story {
   readonly startsFirst?: boolean;
   /** True if no node has the `catchUp` decoration, so that the new members cannot get the state. */
   readonly isStranded?: boolean;
-  prepare?(members: Members): Promise<void>;
+  /** True if the code of the new members lacks a type of entry. They fetch the whole log before the call, and cannot apply it. */
+  readonly isOutdated?: boolean;
+  prepare?(members: Members, cluster: ChangingCluster): Promise<void>;
   call(members: Members): Promise<unknown>;
 }
 
@@ -77,12 +80,37 @@ function storiesOf(count: number, hasDead: boolean): readonly Story[] {
   ];
 }
 
+const afterDeathOfB = { founders: ['a', 'b', 'c'], dead: 'b' } as const;
+
+/** New members whose log does not tell them that they have been added. */
+const unawareStories: readonly Story[] = [
+  {
+    ...afterDeathOfB,
+    title: 'a b c, b is dead: replace b by n, which cannot apply the log, and remove c',
+    newcomers: ['n'],
+    phases: ['called'],
+    startsFirst: true,
+    isOutdated: true,
+    prepare: (members) => members.replace('b', 'n'),
+    call: (members) => members.remove('c'),
+  },
+  {
+    ...afterDeathOfB,
+    title: 'a b c, b is dead: remove b, and add it again with its old disk',
+    newcomers: ['b'],
+    phases: ofJoin,
+    prepare: (members, cluster) => members.remove('b').then(() => cluster.writeState(600_000)),
+    call: (members) => members.add('b'),
+  },
+];
+
 /** With one or two voters, a dead one leaves no majority that could commit a change. So one such story stands for all. */
 export const stories: readonly Story[] = [
   ...storiesOf(1, false),
   ...storiesOf(2, false),
   { ...(storiesOf(2, true)[0] as Story), phases: [] },
   ...[3, 5].flatMap((count) => [...storiesOf(count, false), ...storiesOf(count, true)]),
+  ...unawareStories,
 ];
 
 /** Returns each failure of each node in each phase. */

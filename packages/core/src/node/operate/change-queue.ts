@@ -1,5 +1,7 @@
 import { type MemberChange, MemberChangeError, type NodeId, showText } from '../../contracts/index.ts';
-import type { MemberWaits } from './member-waits.ts';
+import type { Contacts } from './contacts.ts';
+import type { Hold, MemberWaits } from './member-waits.ts';
+import { NeededVoters } from './needed-voters.ts';
 import type { Newcomers } from './newcomers.ts';
 import type { NodeParts } from './node-parts.ts';
 
@@ -34,12 +36,14 @@ export class ChangeQueue {
   readonly #parts: NodeParts;
   readonly #readLatest: ReadLatest;
   readonly #newcomers: Newcomers;
+  readonly #needed: NeededVoters;
   readonly #waits: MemberWaits;
   readonly #canJoin: (node: NodeId) => boolean;
 
   constructor(
     parts: NodeParts,
     readLatest: ReadLatest,
+    contacts: Contacts,
     newcomers: Newcomers,
     waits: MemberWaits,
     canJoin: (node: NodeId) => boolean,
@@ -47,6 +51,7 @@ export class ChangeQueue {
     this.#parts = parts;
     this.#readLatest = readLatest;
     this.#newcomers = newcomers;
+    this.#needed = new NeededVoters(parts.view, contacts, newcomers, this.unapplied);
     this.#waits = waits;
     this.#canJoin = canJoin;
   }
@@ -67,16 +72,15 @@ export class ChangeQueue {
       // The appends are not awaited here, so that the next call goes on as soon as this append has begun.
       if (leaving === undefined) return append(false);
       const needed = (): readonly NodeId[] =>
-        view.isMember ? this.#newcomers.neededWithout(leaving, [...this.unapplied], clock.now() - beganAt) : [];
+        view.isMember ? this.#needed.without(leaving, clock.now() - beganAt) : [];
       // Followers seldom hear from each other, so the members first get time to answer.
       const answersAt = clock.now() + view.settings.tuning.attemptMs;
       const isLost = (id: NodeId): boolean =>
         !this.#canJoin(id) && clock.now() >= (this.#newcomers.all.includes(id) ? answersAt : beganAt + silentMsMax);
       const isOver = (): boolean => needed().every(isLost);
       const members = (): readonly NodeId[] => view.window.members.map(({ id }) => id);
-      const goal = (): string => `an answer from ${showIds(needed())}, which the majority will need`;
       call.isHeld = !isOver();
-      while (!isOver()) await this.#waits.probeUntil(members, isOver, signal, goal);
+      while (!isOver()) await this.#waits.probeUntil(members, isOver, signal, holdFor(needed));
       if (needed().length > 0) throw stoppingChange(leaving, needed());
       return append(call.isHeld);
     } finally {
@@ -99,6 +103,13 @@ export class ChangeQueue {
 }
 
 const showIds = (ids: readonly NodeId[]): string => ids.map((id) => showText(id)).join(', ');
+
+/** Returns the wait of a change whose resulting majority needs these voters. */
+export const holdFor = (awaited: () => readonly NodeId[]): Hold => ({
+  awaited,
+  goal: () => `an answer from ${showIds(awaited())}, which the majority will need`,
+  wayOut: () => `to go on without ${showIds(awaited())}, remove it first`,
+});
 
 /** The usual text of this refusal advises `force`, which does not help here. */
 function stoppingChange(node: NodeId, needed: readonly NodeId[]): MemberChangeError {

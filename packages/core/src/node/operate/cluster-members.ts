@@ -21,7 +21,8 @@ import { outcomeOf } from '../append/append-once.ts';
 import { checkedConcurrency, checkedMember, isNodeId } from '../base/checked-members.ts';
 import { cleanAddress, knownIdOf } from '../base/node-names.ts';
 import { addressHolder } from './address-holder.ts';
-import { ChangeQueue, type ReadLatest } from './change-queue.ts';
+import { ChangeQueue, holdFor, type ReadLatest } from './change-queue.ts';
+import type { Contacts } from './contacts.ts';
 import type { MemberWaits } from './member-waits.ts';
 import type { Newcomers } from './newcomers.ts';
 import type { NodeParts } from './node-parts.ts';
@@ -45,11 +46,12 @@ export class ClusterMembers implements Members {
     parts: NodeParts,
     append: Append,
     readLatest: ReadLatest,
+    contacts: Contacts,
     newcomers: Newcomers,
     waits: MemberWaits,
     canJoin: (node: NodeId) => boolean,
   ) {
-    this.#queue = new ChangeQueue(parts, readLatest, newcomers, waits, canJoin);
+    this.#queue = new ChangeQueue(parts, readLatest, contacts, newcomers, waits, canJoin);
     this.#newcomers = newcomers;
     this.#canJoin = canJoin;
     this.#waits = waits;
@@ -154,8 +156,9 @@ export class ClusterMembers implements Members {
   }
 
   /**
-   * Makes a change that the log refuses unless a majority of the resulting voters can vote. A new member counts only once it has caught up. So if the
-   * change is refused while new members are still catching up, this method waits for them, and tries again.
+   * Makes a change that the log refuses unless a majority of the resulting voters has an incarnation in the log. A new member without an advance vote
+   * gets its incarnation recorded only once it has caught up. So if the change is refused while such members are catching up, this method waits for
+   * them, and tries again. A member with an advance vote satisfies the log, so `ChangeQueue` waits for that one.
    */
   async #changeAfterJoins(change: () => MemberChange, options: MemberChangeOptions): Promise<void> {
     const { window } = this.#parts.view;
@@ -171,6 +174,7 @@ export class ClusterMembers implements Members {
           joining,
           () => unjoined().length < before || joining().length === 0,
           options.signal,
+          holdFor(joining),
         );
         if (unjoined().length >= before) throw error;
       }
@@ -239,12 +243,12 @@ export class ClusterMembers implements Members {
       if (!isProven || proven.at < startedAt || behind > view.window.concurrency) return false;
       return passes.isOver(committed, view.learner.committed, clock.now(), view.settings.tuning);
     };
-    await this.#waits.probeUntil(
-      () => [node],
-      hasCaughtUp,
-      signal,
-      () => `the learner ${showText(node)} to catch up`,
-    );
+    const awaited = (): readonly NodeId[] => [node];
+    await this.#waits.probeUntil(awaited, hasCaughtUp, signal, {
+      awaited,
+      goal: () => `the learner ${showText(node)} to catch up: it ${this.#newcomers.conditionOf(node)}`,
+      wayOut: () => 'its own health() says what it needs',
+    });
     // Throws if this node was removed, because the wait has then ended without checking the learner. The node may still vote in open rounds, so its
     // append of the promotion could otherwise succeed.
     if (!isMember(view.self.id)) throw new ExiledError('none');

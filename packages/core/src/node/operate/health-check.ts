@@ -268,7 +268,7 @@ export class HealthCheck {
         ...(given.progress && {
           isVoting:
             answers.has(id) && answers.get(id) === this.#epoch.incarnations.get(id) && !newcomers.isAdvanceVoter(id),
-          ...(newcomers.all.includes(id) && { isJoining: true as const }),
+          ...(newcomers.all.includes(id) && { isJoining: true as const, isCounted: newcomers.isAdvanceVoter(id) }),
           committed: peers.get(id)?.committed ?? 0,
         }),
       })),

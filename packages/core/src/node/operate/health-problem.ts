@@ -28,7 +28,8 @@ export const remedies: Readonly<Record<OwnCode, string>> = {
   unfounded: 'all founders must run at the same time once, with the same members and cluster options, on the same bus',
   unjoined: 'start its members, and check the members and cluster options and the bus',
   occupied: 'stop one of them, or give each its own id',
-  noMajority: 'start the missing members, or repair the network',
+  noMajority:
+    'start the missing members, or repair the network. If most disks are gone for good, follow the guide "Recover from lost disks" (docs/guides/lost-disks.md)',
   abstained: 'check the voter hook of these members',
   memberDown: 'start the missing members, or replace them with members.replace',
   notVoting: 'stop no other member until it votes',

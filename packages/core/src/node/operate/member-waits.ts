@@ -1,10 +1,28 @@
 import type { AppendEffect, AppendError, NodeId } from '../../contracts/index.ts';
-import { AbortedError, DisorientedError, OutdatedError } from '../../contracts/index.ts';
+import { AbortedError, OutdatedError } from '../../contracts/index.ts';
 import { unlessAborted } from '../../plugin-kit/index.ts';
 import type { NodeParts } from './node-parts.ts';
 
 /** Describes why these nodes make no progress, if that is known. */
 type DescribeWait = (nodes: readonly NodeId[]) => string | undefined;
+
+type ErrorOf = (effect: AppendEffect) => AppendError;
+
+/** A wait for members before a change is made. A call that ends during such a wait has no effect. */
+export interface Hold {
+  awaited(): readonly NodeId[];
+  /** Describes the wait, if nothing more is known about the awaited members. */
+  goal(): string;
+  /** What the caller can do instead of waiting. */
+  wayOut(): string;
+}
+
+interface Waiter {
+  readonly effect: AppendEffect;
+  isMet(): boolean;
+  resolve(): void;
+  reject(error: unknown): void;
+}
 
 /** A call warns once it has waited for a member for this many milliseconds. */
 const warnMs = 5_000;
@@ -13,23 +31,32 @@ const warnMs = 5_000;
 export class MemberWaits {
   readonly #parts: NodeParts;
   readonly #describeWait: DescribeWait;
-  readonly #waiters = new Map<{ isMet(): boolean }, { resolve(): void; reject(error: unknown): void }>();
-  #refusal: AppendError | undefined;
+  readonly #waiters = new Set<Waiter>();
+  readonly #holds = new Set<Hold>();
+  #refusalOf: ErrorOf | undefined;
 
   constructor(parts: NodeParts, describeWait: DescribeWait) {
     this.#parts = parts;
     this.#describeWait = describeWait;
   }
 
-  /** Repeatedly asks the nodes for their progress until the condition is met. A wait before the append has a `goal`, which describes it. */
+  /** The members for which changes wait that have not been made yet. */
+  get awaited(): readonly NodeId[] {
+    return [...new Set([...this.#holds].flatMap((hold) => hold.awaited()))];
+  }
+
+  /** Repeatedly asks the nodes for their progress until the condition is met. A wait before the change is made has a `hold`. */
   async probeUntil(
     nodes: () => readonly NodeId[],
     isMet: () => boolean,
     signal: AbortSignal | undefined,
-    goal?: () => string,
+    hold?: Hold,
   ): Promise<void> {
     const { clock, view } = this.#parts;
-    const describe = (): string | undefined => this.#describeWait(nodes()) ?? goal?.();
+    const describe = (): string | undefined =>
+      hold === undefined
+        ? this.#describeWait(nodes())
+        : `${this.#describeWait(hold.awaited()) ?? hold.goal()}; ${hold.wayOut()}`;
     let cancel = (): void => {};
     let warnAt = clock.now() + warnMs;
     const probe = (): void => {
@@ -42,9 +69,11 @@ export class MemberWaits {
       cancel = clock.after(view.settings.tuning.retransmitMs, probe);
     };
     if (!isMet()) probe();
+    if (hold !== undefined) this.#holds.add(hold);
     try {
-      await this.until(isMet, signal, describe, goal === undefined ? 'unknown' : 'none');
+      await this.until(isMet, signal, describe, hold === undefined ? 'unknown' : 'none');
     } finally {
+      if (hold !== undefined) this.#holds.delete(hold);
       cancel();
     }
   }
@@ -56,36 +85,36 @@ export class MemberWaits {
     effect: AppendEffect = 'unknown',
   ): Promise<void> {
     if (isMet()) return;
-    if (this.#refusal !== undefined) throw this.#refusal;
-    const condition = { isMet };
-    const met = new Promise<void>((resolve, reject) => this.#waiters.set(condition, { resolve, reject }));
+    if (this.#refusalOf !== undefined) throw this.#refusalOf(effect);
+    const waiter: Waiter = { effect, isMet, resolve: () => {}, reject: () => {} };
+    const met = new Promise<void>((resolve, reject) => Object.assign(waiter, { resolve, reject }));
+    this.#waiters.add(waiter);
     this.refresh();
     // A wait with a signal ends one microtask later. So each wait gets one, and calls resume in the order in which they began to wait.
     const given = signal ?? new AbortController().signal;
     try {
       await unlessAborted(met, given, (reason) => new AbortedError(effect, reason, undefined, describe?.()));
     } finally {
-      this.#waiters.delete(condition);
+      this.#waiters.delete(waiter);
     }
   }
 
   /** Called when the node has processed inputs, because the condition of a waiting call may now be met. */
   refresh(): void {
-    for (const [condition, waiter] of this.#waiters) if (condition.isMet()) waiter.resolve();
+    for (const waiter of this.#waiters) if (waiter.isMet()) waiter.resolve();
     const { outdated } = this.#parts.view;
     // Rejects the waiting calls if this node's code cannot apply the next entry, because the node then applies no further change of the members.
-    if (outdated !== undefined && this.#waiters.size > 0)
-      this.fail(new OutdatedError('unknown', outdated.round, outdated.entryType));
+    if (outdated !== undefined) this.fail((effect) => new OutdatedError(effect, outdated.round, outdated.entryType));
   }
 
   /** Rejects every call that waits now or later, because the node has stopped or failed. */
-  shut(refusal: AppendError): void {
-    this.#refusal = refusal;
-    this.fail(refusal);
+  shut(refusalOf: ErrorOf): void {
+    this.#refusalOf = refusalOf;
+    this.fail(refusalOf);
   }
 
   /** Rejects every waiting call, because the node applies no further entries. */
-  fail(error: unknown = new DisorientedError('unknown')): void {
-    for (const waiter of this.#waiters.values()) waiter.reject(error);
+  fail(errorOf: ErrorOf): void {
+    for (const waiter of this.#waiters) waiter.reject(errorOf(waiter.effect));
   }
 }

@@ -1,14 +1,7 @@
-import type {
-  HealthProblem,
-  IncarnationId,
-  LifeId,
-  MemberChange,
-  Message,
-  NodeId,
-  Sender,
-} from '../../contracts/index.ts';
+import type { HealthProblem, IncarnationId, LifeId, Message, NodeId, Sender } from '../../contracts/index.ts';
+import { escapeText } from '../../contracts/index.ts';
 import { dropOldest } from '../../protocol/collections/fifo.ts';
-import { majorityOf, type ReplicaView } from '../../protocol/index.ts';
+import type { ReplicaView } from '../../protocol/index.ts';
 import { isAdvanceRequest } from '../../protocol/terms/advance-request.ts';
 import type { Contacts } from './contacts.ts';
 import { problem } from './health-problem.ts';
@@ -16,9 +9,19 @@ import { problem } from './health-problem.ts';
 /** The maximum number of remembered requests. A forgotten one is repeated within seconds. */
 const requestsMax = 64;
 
+/** What a member does that has not caught up, and the phrase for that. */
+const conditions = {
+  catchingUp: 'is catching up',
+  outdated: 'cannot apply the log, whose entries have a type that its code lacks',
+  silent: 'does not answer',
+} as const;
+
+type State = keyof typeof conditions;
+
 /**
  * Tracks the listed voters that cannot vote yet. The log shows only those without an incarnation. A new member with an advance vote (see
- * `AdvanceVotes`) looks like any other voter there, but keeps sending advance `rejoin` requests until it has caught up.
+ * `AdvanceVotes`) looks like any other voter there, but keeps sending advance `rejoin` requests until it has caught up, or reports that it
+ * cannot apply the log.
  */
 export class Newcomers {
   readonly #view: ReplicaView;
@@ -55,15 +58,15 @@ export class Newcomers {
     return isJoining ? { ...sender, cluster: this.#view.clusterId } : sender;
   }
 
-  /** Returns true if a member is known to have an advance vote, but has not reached its `rejoin` entry, without which it cannot vote. */
+  /**
+   * Returns true if a member counts towards the majority, but is known not to have applied the entry that gave it its vote. Without that entry, it
+   * cannot vote.
+   */
   isAdvanceVoter(id: NodeId): boolean {
     const { peers, window } = this.#view;
-    const [asked, fact] = [this.#advanceRequests.get(id), window.factOf(id)];
-    return (
-      fact?.incarnation !== undefined &&
-      asked?.incarnation === fact.incarnation &&
-      (peers.get(id)?.committed ?? 0) < fact.since
-    );
+    const [fact, peer] = [window.factOf(id), peers.get(id)];
+    if (fact?.incarnation === undefined || (peer?.committed ?? 0) >= fact.since) return false;
+    return this.#advanceRequests.get(id)?.incarnation === fact.incarnation || peer?.isOutdated === true;
   }
 
   /** Returns true if a new member runs, and may get an advance vote. */
@@ -73,36 +76,12 @@ export class Newcomers {
 
   /** The listed voters that cannot vote yet. */
   get all(): readonly NodeId[] {
-    return this.#voters.filter((id) => this.#view.window.incarnationOf(id) === undefined || this.isAdvanceVoter(id));
+    const { window } = this.#view;
+    return this.listedVoters.filter((id) => window.incarnationOf(id) === undefined || this.isAdvanceVoter(id));
   }
 
-  get #voters(): readonly NodeId[] {
+  get listedVoters(): readonly NodeId[] {
     return this.#view.window.members.flatMap(({ id, votes }) => (votes === false ? [] : id));
-  }
-
-  /**
-   * Returns the voters that may not have caught up, if the majority would depend on them once `leaving` has left. This node may have
-   * missed an advance request, so any voter is in doubt that has not reported the round of its vote. Another voter counts if it has sent a message
-   * within `silentMsMax`. The `unapplied` changes may fail, so the worse case counts. They may also let any new member have an advance vote.
-   */
-  neededWithout(leaving: NodeId, unapplied: readonly MemberChange[], silentMsMax: number): readonly NodeId[] {
-    const { founding, peers, self, window } = this.#view;
-    const others = unapplied.flatMap((each) => (each.type === 'remove' || each.type === 'replace' ? each.node : []));
-    const added = unapplied.flatMap((each) => ('member' in each && each.member.votes !== false ? each.member.id : []));
-    const mayVote = (id: NodeId): boolean =>
-      window.incarnationOf(id) !== undefined || (unapplied.length > 0 ? this.#contacts.isRunning(id) : this.isDue(id));
-    const counted = [...new Set([...this.#voters.filter(mayVote), ...added])];
-    if (!counted.includes(leaving)) return [];
-    const rest = counted.filter((id) => id !== leaving);
-    const doubted = rest.filter((id) => {
-      const { incarnation, since = 0 } = window.factOf(id) ?? {};
-      const reached = id === self.id ? since : Math.max(peers.get(id)?.committed ?? 0, founding?.snapshot?.round ?? 0);
-      return incarnation === undefined || reached < since;
-    });
-    const isAble = (id: NodeId): boolean =>
-      !doubted.includes(id) && (id === self.id || this.#contacts.silentMsOf([id]) < silentMsMax);
-    const staying = rest.filter((id) => !(isAble(id) && others.includes(id)));
-    return staying.filter(isAble).length >= majorityOf(staying.length) ? [] : doubted;
   }
 
   /** True if this node has been added, but has not reached the entry that added it. */
@@ -110,21 +89,45 @@ export class Newcomers {
     return this.#view.isMember === false && this.#contacts.isListedAhead;
   }
 
-  /** Says which of these members cannot vote yet, and why. Returns `undefined` if all can. */
+  #stateOf(id: NodeId): State {
+    if (!this.#contacts.isRunning(id)) return 'silent';
+    return this.#view.peers.get(id)?.isOutdated ? 'outdated' : 'catchingUp';
+  }
+
+  /** Returns a phrase that says what a member does that has not caught up. */
+  conditionOf(id: NodeId): string {
+    return conditions[this.#stateOf(id)];
+  }
+
+  /** Says which of these members cannot vote yet, why, and whether they count. Returns `undefined` if all can vote. */
   describe(ids: readonly NodeId[]): string | undefined {
-    const causes = this.all
-      .filter((id) => ids.includes(id))
-      .map(
-        (id) =>
-          `${id} does not vote yet, because it ${this.#contacts.isRunning(id) ? 'is catching up' : 'is new, and does not answer'}`,
-      );
+    const causes = this.all.filter((id) => ids.includes(id)).map((id) => this.#describeOne(id));
     return causes.length === 0 ? undefined : causes.join('; ');
+  }
+
+  #describeOne(id: NodeId): string {
+    const [isSilent, counts] = [this.#stateOf(id) === 'silent', this.isAdvanceVoter(id)];
+    if (isSilent && counts) return `${id} counts towards the majority, but has not caught up, and does not answer`;
+    const cause = `${isSilent ? 'is new, and ' : ''}${this.conditionOf(id)}`;
+    const weight = counts ? 'but it already counts' : 'and it does not count';
+    return `${id} does not vote yet, because it ${cause}, ${weight} towards the majority`;
   }
 
   /** The problem that other members cannot vote yet. A node that does not vote itself reports none, because its log may be far behind. */
   get problem(): HealthProblem | undefined {
     const { audience, participation } = this.#view;
     const cause = participation.type === 'active' ? this.describe(audience.map(({ id }) => id)) : undefined;
-    return cause === undefined ? undefined : problem('memberJoining', cause);
+    if (cause === undefined) return undefined;
+    const found = problem('memberJoining', cause);
+    const steps = this.all.flatMap((id) => this.#remedyFor(id) ?? []);
+    return steps.length === 0 ? found : { ...found, remedy: `${steps.join('; ')}; stop no other member until then` };
+  }
+
+  /** Returns the remedy for a member that does harm while the operator only waits. */
+  #remedyFor(id: NodeId): string | undefined {
+    const [state, name] = [this.#stateOf(id), escapeText(id)];
+    if (state === 'outdated') return `restart ${name} with the current code, or remove it`;
+    const isDeadWeight = state === 'silent' && this.isAdvanceVoter(id);
+    return isDeadWeight ? `start or remove ${name} before you add another member` : undefined;
   }
 }

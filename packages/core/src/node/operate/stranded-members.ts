@@ -60,7 +60,8 @@ export class StrandedMembers {
   roundOf(id: NodeId): RoundNum | undefined {
     const { learner, peers, self } = this.#replica.view;
     if (id === self.id) return this.#replica.isStranded ? learner.missing : undefined;
-    const lack = this.#lacks.get(id);
-    return lack?.isConfirmed && (peers.get(id)?.committed ?? 0) < lack.round ? lack.round : undefined;
+    const [lack, peer] = [this.#lacks.get(id), peers.get(id)];
+    // An outdated peer has the entry after the reported round, and only cannot apply it.
+    return lack?.isConfirmed && !peer?.isOutdated && (peer?.committed ?? 0) < lack.round ? lack.round : undefined;
   }
 }

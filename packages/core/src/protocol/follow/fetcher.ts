@@ -327,7 +327,8 @@ export class Fetcher {
     if (seen !== undefined) this.#shared.checkVote(sender.id, seen);
     const peer = this.#shared.peers.noteProgress(sender, committed, undefined, this.#shared.now);
     peer.retained = retained;
-    if (!reply && !partial) peer.stored = committed;
+    if (reply) peer.isOutdated = partial === true;
+    else if (!partial) peer.stored = committed;
     if (reply) this.sendProgress([sender], false);
     // A peer that lacks the requested round answers only with `progress`. End the request now, so that the next one need not wait for the timeout.
     const asked = this.#asked;
@@ -345,11 +346,16 @@ export class Fetcher {
   /**
    * Sends this node's progress. If `reply` is true, the message is a request, and the receivers answer with their own progress. If `reply` is
    * false, the message waits until the reported entries are on this node's disk, unless `isUrgent` is true.
+   *
+   * A node that does not vote reports only the rounds that it has applied. It begins to vote when it applies the entry that gives it the vote, so
+   * the members must not take it for a voter when it has only fetched that entry.
    */
   sendProgress(to: readonly NodeInfo[], reply: boolean, isUrgent = false): void {
-    const { effects, learner, peers } = this.#shared;
-    const partial = !reply && (isUrgent || !this.#shared.isStorageWhole()) && ({ partial: true } as const);
-    const { committed } = learner;
+    const { effects, learner, outdated, participation, peers, window } = this.#shared;
+    const isPassive = participation.type === 'passive';
+    const committed = isPassive ? Math.min(learner.committed, window.applied) : learner.committed;
+    const isPartial = reply ? isPassive && outdated !== undefined : isUrgent || !this.#shared.isStorageWhole();
+    const partial = isPartial && ({ partial: true } as const);
     const progress = { type: 'progress', committed, retained: this.retained, reply, ...partial } as const;
     // If there is only one receiver, reminds it of its last vote, in case its storage has been rolled back to before that vote.
     const [only] = to;

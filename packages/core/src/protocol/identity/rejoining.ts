@@ -100,14 +100,12 @@ export class Rejoining {
    * is true if a running cluster has answered.
    */
   ask(isLate: boolean): void {
-    const { founding, incarnation, effects, isMember, participation, self, settings, window, audience } = this.#shared;
-    if (participation.type !== 'passive') return;
-    // A node that is behind may lack the entry that adds it.
-    const asks = founding === undefined ? settings.origin === 'newcomer' || isLate : isMember || this.#fetcher.behind;
-    if (!asks || window.incarnationOf(self.id) === incarnation) return;
+    const { incarnation, effects, self, settings, window, audience } = this.#shared;
+    const { isReturning } = this;
+    if (!isReturning && !this.#lacksVote(isLate)) return;
     const fact = this.#ownFact ?? window.factOf(self.id);
     // A member that has lost its disk need not catch up first, because it already counts towards the size of the majority.
-    const isAdvance = (fact?.incarnation ?? incarnation) === incarnation && !this.#hasCaughtUp();
+    const isAdvance = (fact?.incarnation ?? incarnation) === incarnation && (isReturning || !this.#hasCaughtUp());
     if (this.#isCatchingUp && !isAdvance && fact?.incarnation === undefined) {
       // This node has just caught up, so restart the count of its requests. The leader could not grant the earlier ones, and a high count would
       // make another voter start an election to append the `rejoin` entry.
@@ -127,6 +125,26 @@ export class Rejoining {
       ? settings.initial.members.filter(({ id }) => id !== self.id && !this.#shared.knows(id))
       : [];
     for (const node of [...audience, ...given]) effects.sendDurably(node, request);
+  }
+
+  /** Returns true if this node is a member, or may be one, and its own log lacks its incarnation. */
+  #lacksVote(isLate: boolean): boolean {
+    const { founding, incarnation, isMember, participation, self, settings, window } = this.#shared;
+    if (participation.type !== 'passive' || window.incarnationOf(self.id) === incarnation) return false;
+    // A node that is behind may lack the entry that adds it.
+    return founding === undefined ? settings.origin === 'newcomer' || isLate : isMember || this.#fetcher.behind;
+  }
+
+  /**
+   * True if this node was removed and added again, and has not fetched these entries. Its own log still lists its incarnation, but a peer has reported
+   * a later record. The node is then a new member that has not caught up. It may ask under its old incarnation, because its storage has all promises.
+   */
+  get isReturning(): boolean {
+    const { clusterId, incarnation, participation, self, window } = this.#shared;
+    const fact = this.#factCluster === clusterId ? this.#ownFact : undefined;
+    if (fact === undefined || fact.since <= window.applied) return false;
+    const isListed = participation.type !== 'passive' || window.incarnationOf(self.id) === incarnation;
+    return isListed && (fact.incarnation ?? incarnation) === incarnation;
   }
 
   #hasCaughtUp(): boolean {
@@ -153,8 +171,11 @@ export class Rejoining {
     this.#passes = undefined;
   }
 
-  /** Tells a new member that the log lists it, if it may get an advance vote. It then asks at once. */
-  probe(node: NodeId): void {
+  /**
+   * Tells a new member that the log lists it, if it may get an advance vote. It then asks at once. A member that returns with its old log has no
+   * other way to learn that it must ask.
+   */
+  invite(node: NodeId): void {
     const { self, window } = this.#shared;
     if (node !== self.id && window.keepsMajorityWith(node))
       this.#shared.sendFounded(this.#shared.nodeOf(node), window.factOf(node));

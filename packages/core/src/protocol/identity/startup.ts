@@ -33,9 +33,9 @@ export class Startup {
    */
   run(): void {
     const { audience, isMember, participation } = this.#shared;
-    const isOutside = participation.type === 'passive' || isMember === false;
-    if (!isOutside && this.#doneFor === audience) return;
     const { founder, joining, progress, rejoining } = this.#roles;
+    const isOutside = participation.type === 'passive' || isMember === false || rejoining.isReturning;
+    if (!isOutside && this.#doneFor === audience) return;
     joining.check();
     founder.sendFounding(false);
     rejoining.ask(joining.isLate);

@@ -16,6 +16,8 @@ export interface Peer {
   committed: RoundNum;
   /** As far as this node knows, the peer's storage has every entry up to this round. */
   stored: RoundNum;
+  /** True if the peer has reported that it does not vote, and that its code cannot apply the entry after `committed`. */
+  isOutdated: boolean;
   /** The first round whose entry the peer claims to have. */
   retained: RoundNum;
   /** The time at which the peer last made progress. Initially, the time at which this node first heard of the peer. */
@@ -74,6 +76,7 @@ export class Peers {
       transferredAt: Number.NEGATIVE_INFINITY,
       committed: 0,
       stored: 0,
+      isOutdated: false,
       retained: 1,
       progressedAt: now,
       behindSince: undefined,
