@@ -73,7 +73,19 @@ export const adminMutants = [
     [
       ['P11 two endpoints remove members at once', ' && !survey.hasRivalChange', ''],
       ['P11 one endpoint removes two members at once', 'node.changes === 1 && ', ''],
+      ['P11 any removal passes another change', ' && survey.isAwaited(memberIn(call).id)', ''],
     ],
     ['admin', 'faults/members'],
+  ),
+  ...mutantsOf(
+    `${admin}/routes/member-routes.ts`,
+    [
+      [
+        'P10 the removal of an awaited member is refused',
+        '(isAlone || isWayOut)',
+        '(isAlone || (isWayOut && isAlone))',
+      ],
+    ],
+    ['cli', 'faults/joining'],
   ),
 ];

@@ -21,7 +21,10 @@ export interface Problem {
 export interface ErrorAnswer extends Problem {
   /** For a change: `'none'` if it will never take effect, and `'unknown'` if it still may. */
   readonly effect?: 'none' | 'unknown';
-  /** The `reason` of the library's error. For `PAXAKOS_LEASE_TIMEOUT`, `'held'` means that another caller has the lock, and rules out an outage. */
+  /**
+   * The `reason` of the library's error. For `PAXAKOS_LEASE_TIMEOUT`, `'held'` means that another caller has the lock, and rules out an outage. For
+   * `PAXAKOS_ADMIN_TIMEOUT`, `'changeWaiting'` means that a change of the members has waited for a member.
+   */
   readonly reason?: string;
   /** For `PAXAKOS_INVALID`: the field or option that is invalid. */
   readonly option?: string;
@@ -60,6 +63,8 @@ export interface NodeStatus {
   readonly isStopping: boolean;
   /** True while the endpoint of this node removes, replaces or promotes a member. */
   readonly isChangingMembers: boolean;
+  /** The members for which a change on this node waits before it is made. Absent if there are none. */
+  readonly awaitedMembers?: readonly NodeId[];
   readonly hasMajority: boolean;
   /** The node that last led. It may have stopped since then. */
   readonly leader: NodeId | null;
@@ -81,6 +86,8 @@ export interface MemberStatus {
   readonly isReachable: boolean;
   /** True if the member is reachable, and its vote counts now. */
   readonly isVoting: boolean;
+  /** True if the member counts towards the majority, even if it is down or has not caught up. An older release omits this field. */
+  readonly isCounted?: boolean;
   /** True if the member has a usable state, and lags by at most `concurrency` rounds, which is the number of rounds that may be open at once. */
   readonly isCaughtUp: boolean;
   /** True if this member can stop safely: the others that vote, have caught up and reach each other are still a majority. */

@@ -13,6 +13,7 @@ import type { Schedules } from '@paxakos/schedules';
 import type { NodeStatus, ProcessStatus } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
 import { CatchUpCheck } from './catch-up-check.ts';
+import { heldChange } from './held-changes.ts';
 import { lackingAddress } from './member-conflicts.ts';
 import { MemberLink } from './member-link.ts';
 import { RecentProblems } from './recent-problems.ts';
@@ -202,6 +203,7 @@ export class AdminNode {
     const { committed, clusterId, id, members } = this.host.node;
     const isVoter = members.all.some((member) => member.id === id && member.votes !== false);
     const processes = this.host.uses.sharedMember?.processes?.();
+    const held = heldChange(this.host);
     const votes =
       participation.type === 'partiallyActive' ? participation.from <= committed + 1 : participation.type === 'active';
     return {
@@ -211,13 +213,14 @@ export class AdminNode {
       isVoting: isVoter && votes && status !== 'failed' && status !== 'stopped',
       isStopping: this.isStopping,
       isChangingMembers: this.changes > 0,
+      ...(held && { awaitedMembers: this.host.awaitedMembers?.map((member) => member.id) ?? [] }),
       hasMajority: hasQuorum,
       leader: leader ?? null,
       appliedRound: round,
       lagRounds,
       hears: heard.map((member) => member.id),
       ...(processes && { processes }),
-      problems: details,
+      problems: held === undefined ? details : [...details, held],
     };
   }
 }

@@ -15,7 +15,7 @@ import { Refusal } from '../http/refusal.ts';
 type Host = Pick<DecorationHost, 'checkedAddress' | 'node'>;
 
 /** Returns a command that can be pasted into a shell. */
-const command = (...words: readonly string[]): string =>
+export const command = (...words: readonly string[]): string =>
   `paxakos members ${words.map((word) => (/^[\w.:/@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(' ')}`;
 
 const conflict = (problem: string, remedy: string): Refusal => new Refusal('PAXAKOS_MEMBERS', problem, remedy, 'none');

@@ -17,7 +17,7 @@ export interface SurveyAnswers {
   readonly waitMs: number;
 }
 
-type Seen = Omit<MemberStatus, 'canStop' | 'role'> & { readonly isLearner: boolean };
+type Seen = Omit<MemberStatus, 'canStop' | 'isCounted' | 'role'> & { readonly isLearner: boolean };
 
 const stopping: Problem = { code: 'stopping', message: 'this node is stopping', remedy: 'wait until it runs again' };
 
@@ -82,6 +82,7 @@ export class Survey {
       members: this.#seen.map(({ isLearner, ...member }) => ({
         ...member,
         role: isLearner ? 'learner' : member.id === leader ? 'leader' : 'follower',
+        isCounted: this.#votersByCluster.some((voters) => voters.includes(member.id)),
         canStop: this.stopObstacle(member.id) === undefined,
         problems: [...member.problems, ...this.#contactProblems(member.id)],
       })),
@@ -93,6 +94,12 @@ export class Survey {
   /** True if the endpoint of another member is changing the voters. */
   get hasRivalChange(): boolean {
     return [...this.#answers.reports.values()].some((report) => report.isChangingMembers);
+  }
+
+  /** Returns true if a change on any member waits for this member. */
+  isAwaited(id: NodeId): boolean {
+    const { own, reports } = this.#answers;
+    return [own, ...reports.values()].some(({ awaitedMembers }) => awaitedMembers?.includes(id));
   }
 
   /** Returns the reason why the cluster would stop without this member; `undefined` if it would not. */
@@ -202,6 +209,10 @@ export class Survey {
         remedy: `wait until ${own.id} has joined a cluster`,
       };
     const message = `no answer from ${id} for ${((peer?.silentMs ?? 0) / 1_000).toFixed(1)} s`;
-    return { code: 'unreachable', message, remedy: 'start it, repair the network, or replace it' };
+    // A replacement is an entry of the log, so it needs a majority.
+    const remedy = own.hasMajority
+      ? 'start it, repair the network, or replace it'
+      : 'start it, or repair the network. If its disk is gone for good, follow the guide "Recover from lost disks" (docs/guides/lost-disks.md)';
+    return { code: 'unreachable', message, remedy };
   }
 }

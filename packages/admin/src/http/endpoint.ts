@@ -6,7 +6,7 @@ import { actionLogOf } from './action-log.ts';
 import { type Exchange, exchangeOf } from './exchange.ts';
 import { Fields, readBody, readQuery } from './fields.ts';
 import { type Admission, tokenHeader } from './guard.ts';
-import { answerOf, Refusal, statusOf } from './refusal.ts';
+import { answerOf, Refusal, statusOf, Timeout } from './refusal.ts';
 import { Reply } from './reply.ts';
 import type { Call, Route } from './route.ts';
 
@@ -79,7 +79,9 @@ export class Endpoint {
       limit.signal.throwIfAborted();
       reply.end();
     } catch (error) {
-      const answer = answerOf(limit.signal.aborted ? limit.signal.reason : error, hasToken);
+      // A route throws a `Timeout` of its own if it knows the effect and the cause.
+      const isAborted = limit.signal.aborted && !(error instanceof Timeout);
+      const answer = answerOf(isAborted ? limit.signal.reason : error, hasToken);
       // Answer a wrong token from the status page with 403 instead of 401. After a 401, the browser would forget the password of a proxy in front of
       // the node, and ask its user again.
       const status = answer.code === 'PAXAKOS_ADMIN_TOKEN' && tokenHeader in request.headers ? 403 : statusOf(answer);
@@ -170,10 +172,7 @@ class CallLimit {
   allow(ms: number | undefined, effect: 'none' | 'unknown' | undefined): void {
     this.#limit?.cancel();
     if (ms === undefined) return;
-    const problem = `the request has not ended within ${ms} ms${effect === 'unknown' ? ', but may still take effect' : ''}`;
-    const remedy = 'look at the status of the cluster, or pass a greater timeoutMs';
-    const abort = (): void => this.#controller.abort(new Refusal('PAXAKOS_ADMIN_TIMEOUT', problem, remedy, effect));
-    this.#limit = new TimeLimit(realTimers, ms, abort);
+    this.#limit = new TimeLimit(realTimers, ms, () => this.#controller.abort(new Timeout(ms, effect)));
   }
 
   onEnd(cleanup: () => unknown): void {

@@ -1,5 +1,5 @@
 import { escapeText, isPaxakosError } from '@paxakos/core/contracts';
-import type { ErrorAnswer } from '../answers.ts';
+import type { ErrorAnswer, Problem } from '../answers.ts';
 
 /** The HTTP status for each error code. A code that is not listed gets 503. */
 const statuses: Readonly<Record<string, number>> = {
@@ -46,9 +46,28 @@ const remedies: Readonly<Record<string, string>> = {
 export class Refusal extends Error {
   readonly answer: ErrorAnswer;
 
-  constructor(code: string, message: string, remedy: string, effect?: ErrorAnswer['effect']) {
+  constructor(code: string, message: string, remedy: string, effect?: ErrorAnswer['effect'], reason?: string) {
     super(message);
-    this.answer = { code, message: escapeText(message, 4_000), remedy, ...(effect && { effect }) };
+    this.answer = {
+      code,
+      message: escapeText(message, 4_000),
+      remedy,
+      ...(effect && { effect }),
+      ...(reason && { reason }),
+    };
+  }
+}
+
+/** A request whose time is up. `effect` tells the client whether the request may still take effect, and `cause` is what it has waited for. */
+export class Timeout extends Refusal {
+  readonly ms: number;
+
+  constructor(ms: number, effect: ErrorAnswer['effect'], cause?: Problem) {
+    const outcome = effect && { none: ', and has no effect', unknown: ', but may still take effect' }[effect];
+    const message = `the request has not ended within ${ms} ms${outcome ?? ''}${cause ? `: ${cause.message}` : ''}`;
+    const remedy = cause?.remedy ?? 'look at the status of the cluster, or pass a greater timeoutMs';
+    super('PAXAKOS_ADMIN_TIMEOUT', message, remedy, effect, cause?.code);
+    this.ms = ms;
   }
 }
 

@@ -1,9 +1,11 @@
 import { cleanSetting, type ForcibleChangeOptions, type Member, type Members, showText } from '@paxakos/core/contracts';
-import type { CanStopAnswer, MembersAnswer, TransferAnswer } from '../answers.ts';
+import { whenAborted } from '@paxakos/core/plugin-kit';
+import type { CanStopAnswer, MembersAnswer, Problem, TransferAnswer } from '../answers.ts';
 import { answerMs, longAnswerMs, noMajority } from '../cluster/admin-node.ts';
+import { heldChange } from '../cluster/held-changes.ts';
 import { lackingAddress, noAddress, refuseOtherMember, unlessTaken } from '../cluster/member-conflicts.ts';
 import type { Survey } from '../cluster/survey.ts';
-import { answerOf, Refusal } from '../http/refusal.ts';
+import { answerOf, Refusal, Timeout } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
 import { plainCluster, plainStatus } from './without-values.ts';
 
@@ -42,9 +44,10 @@ type ObstacleOf = (survey: Survey, call: Call) => string | undefined;
  * Throws if a change of the members is unsafe, or if another change may be in progress: two changes can each be safe alone, but unsafe together.
  *
  * To detect that, each request increments `node.changes` before it asks the members for their status. So of two concurrent requests, at least one
- * sees the other, in that counter, in a member's status or in the log, and is refused.
+ * sees the other, in that counter, in a member's status or in the log, and is refused. The exception is the removal of a member for which the other change
+ * waits. That removal is the way out of the wait, and the other change has not relied on the vote of this member.
  */
-async function demandSafety(call: Call, obstacleOf: ObstacleOf): Promise<void> {
+async function demandSafety(call: Call, obstacleOf: ObstacleOf, isRemoval: boolean): Promise<void> {
   const { node, signal } = call;
   const listed = (): string => JSON.stringify(node.host.node.members.all);
   const before = listed();
@@ -53,7 +56,8 @@ async function demandSafety(call: Call, obstacleOf: ObstacleOf): Promise<void> {
   const remedy = 'start, connect or remove these members first, or force the change';
   if (obstacle !== undefined) throw new Refusal('PAXAKOS_ADMIN_UNSAFE', obstacle, remedy, 'none');
   const isAlone = node.changes === 1 && !survey.hasRivalChange;
-  if (isAlone && (await node.isCurrent(longAnswerMs, signal)) && listed() === before) return;
+  const isWayOut = isRemoval && survey.isAwaited(memberIn(call).id);
+  if ((isAlone || isWayOut) && (await node.isCurrent(longAnswerMs, signal)) && listed() === before) return;
   const problem = 'another change of the members may be in progress';
   throw new Refusal('PAXAKOS_ADMIN_UNSAFE', problem, 'make one change at a time, and try again', 'none');
 }
@@ -76,14 +80,25 @@ function changeRoute(
       const force = call.fields.flag('force');
       const weight = obstacleOf === undefined ? 0 : 1;
       node.changes += weight;
+      let hasBegun = false;
+      let held: Problem | undefined;
+      // The cause of a wait is read when the time is up, because the abort ends the wait.
+      const unwatch = whenAborted(signal, () => {
+        held = hasBegun ? heldChange(node.host) : undefined;
+      });
       try {
         // Even a forced change is an entry, which a majority must commit.
         await node.demandMajority(signal);
-        if (!force && obstacleOf !== undefined) await demandSafety(call, obstacleOf);
+        if (!force && obstacleOf !== undefined) await demandSafety(call, obstacleOf, name === 'remove');
         const { members } = node.host.node;
+        hasBegun = true;
         await change(members, call, { force, signal });
         return membersAnswer(call, false);
+      } catch (error) {
+        const hasNoEffect = !hasBegun || answerOf(error, true).effect === 'none';
+        throw signal.reason instanceof Timeout && hasNoEffect ? new Timeout(signal.reason.ms, 'none', held) : error;
       } finally {
+        unwatch();
         node.changes -= weight;
       }
     },
