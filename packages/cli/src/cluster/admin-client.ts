@@ -44,10 +44,12 @@ export const clientCodes = { unreachable: 'UNREACHABLE', noEndpoint: 'NO_ENDPOIN
 
 /** Converts an error that a member has sent. */
 export function errorOf(answer: ErrorAnswer, status = 503): CommandError {
-  const { code, effect, message, remedy } = answer;
+  const { code, effect, message, reason, remedy } = answer;
   const exitCode =
     effect === 'unknown' ? exitCodes.unknownOutcome : (exitCodesByStatus[status] ?? exitCodes.unavailable);
-  return new CommandError(`${message}: ${remedies[code] ?? remedy}`, { cause: answer, code, exitCode });
+  // An error with a reason has a remedy that fits that reason.
+  const advice = (reason === undefined ? remedies[code] : undefined) ?? remedy;
+  return new CommandError(`${message}: ${advice}`, { cause: answer, code, exitCode });
 }
 
 /** An HTTP client for the admin endpoint of one member. Each call rejects with a `CommandError`. */
@@ -74,8 +76,13 @@ export class AdminClient {
     return this.#directory?.isOld === true;
   }
 
-  get<Answer>(path: string, fields: Fields = {}): Promise<Answer> {
-    return this.#call('GET', path, fields, { timeoutMs: this.#timeoutMs });
+  get<Answer>(
+    path: string,
+    fields: Fields = {},
+    timeoutMs: number = this.#timeoutMs,
+    signal?: AbortSignal,
+  ): Promise<Answer> {
+    return this.#call('GET', path, fields, { timeoutMs, signal });
   }
 
   post<Answer>(

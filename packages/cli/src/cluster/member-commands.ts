@@ -8,6 +8,7 @@ import { addConfirmation, type ConfirmArguments, confirm } from '../terminal/con
 import { print, say, tableOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
 import type { AdminClient } from './admin-client.ts';
+import { marginLines, withChangeProgress } from './change-report.ts';
 import {
   addClusterCommand,
   addReadingCommand,
@@ -89,7 +90,8 @@ async function change(name: string, fields: object, given: ChangeArguments, dang
   const client = await connect(given, longMs);
   if (force || danger.length > 0) await confirm(given, force ? [...danger, forcedDanger] : danger);
   const answer = client.post<MembersAnswer>(`/api/members/${name}`, { ...fields, force });
-  printMembers(given, await withProgress(() => 'waiting until the members have carried out the change', answer));
+  printMembers(given, await withChangeProgress(client, answer));
+  for (const line of await marginLines(client)) say(line);
 }
 
 function printMembers(given: ConnectionArguments, answer: MembersAnswer): void {

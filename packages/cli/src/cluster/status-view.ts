@@ -1,5 +1,10 @@
-import type { ClusterStatus, MemberStatus } from '@paxakos/admin';
+import type { ClusterStatus, MemberStatus, Problem } from '@paxakos/admin';
 import { tableOf } from '../terminal/output.ts';
+
+/** The codes of the problems that each member finds in the replicated state. Their figures differ if a member lags. */
+const ofSharedState: ReadonlySet<string> = new Set(['jobsFailed', 'jobsPaused', 'mapsNearlyFull']);
+/** The codes of the problems that concern the cluster if several members report them in the same words. */
+const ofCluster: ReadonlySet<string> = new Set(['memberJoining', 'memberStranded', 'workOverdue']);
 
 /** Returns the lines that show a cluster: one table of all members, one of their processes, a summary, and the problems. */
 export function statusLines(cluster: ClusterStatus): string[] {
@@ -12,18 +17,32 @@ export function statusLines(cluster: ClusterStatus): string[] {
     member.canStop ? 'yes' : 'no',
     member.address ?? '-',
   ]);
-  const problems = cluster.members.flatMap(({ id, problems }) =>
-    // Leave out `memberDown`: the table already shows that member as unreachable.
-    problems.filter(({ code }) => code !== 'memberDown').map(({ message, remedy }) => `${id}: ${message}: ${remedy}`),
-  );
   return [
     ...tableOf([['ID', 'ROLE', 'STATE', 'ROUND', 'LAG', 'CAN STOP', 'ADDRESS'], ...rows]),
     '',
     ...processLines(cluster),
     summaryOf(cluster),
     ...versionLines(cluster),
-    ...problems,
+    ...problemLines(cluster),
   ];
+}
+
+/** Returns the problems of the members. If several members report one problem of the cluster, the line of the answering node stands for all. */
+function problemLines({ members, node }: ClusterStatus): string[] {
+  const lines = new Map<unknown, string>();
+  // Leave out `memberDown`: the table already shows that member as unreachable.
+  for (const { id, problems } of members)
+    for (const problem of problems.filter(({ code }) => code !== 'memberDown')) {
+      const key = keyOf(problem);
+      if (id === node || !lines.has(key)) lines.set(key, `${id}: ${problem.message}: ${problem.remedy}`);
+    }
+  return [...lines.values()];
+}
+
+/** Returns the same key for the reports of one problem of the cluster, and a key of its own for a problem of a member. */
+function keyOf(problem: Problem): unknown {
+  if (ofSharedState.has(problem.code)) return problem.code;
+  return ofCluster.has(problem.code) ? problem.message : problem;
 }
 
 function versionLines({ version }: ClusterStatus): string[] {

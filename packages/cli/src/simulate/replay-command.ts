@@ -1,9 +1,8 @@
 import type { SimulationResult } from '@paxakos/simulator';
+import { shellWord } from '../terminal/shell-word.ts';
 import type { RunSettings } from './run-settings.ts';
 
 /** Returns the shell command that repeats the run. */
 export function replayCommand({ replay }: SimulationResult, { state }: RunSettings): string {
-  if (state === undefined) return replay;
-  const isPlain = /^[\w@%+:,./-]+$/.test(state);
-  return `${replay} --state ${isPlain ? state : `'${state.replaceAll("'", `'\\''`)}'`}`;
+  return state === undefined ? replay : `${replay} --state ${shellWord(state)}`;
 }
