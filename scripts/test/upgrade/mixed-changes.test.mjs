@@ -1,15 +1,15 @@
-// Goal: members of two releases can be added, replaced, promoted and removed under load, and no result lies. Method: the real code of both
+// Goal: members of two releases can be added, replaced, promoted, removed and added again under load, and no result lies. Method: the real code of both
 // releases runs seeded changes on a virtual clock, with trimmed logs, while members restart or are cut off. `FROM` and `SEEDS` choose other seeds.
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { seedCount } from '@paxakos/testing';
+import { isVerifying, seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { flawsOf, MixedAppends } from './mixed-appends.mjs';
 import { loadReleases, memberIds } from './two-releases.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'paxakos-changes-'));
-const commits = { '0.8.1': '3316240c', '0.7.3': '1e06c992' };
+const commits = { '0.9.0': '1a6b931b', '0.8.1': '3316240c', ...(isVerifying && { '0.7.3': '1e06c992' }) };
 const pairs = {};
 
 test.before('the releases can be loaded', async () => {
@@ -62,25 +62,27 @@ class MixedChanges extends MixedAppends {
       'add',
       'add two',
       'promote',
-      ...(this.listed.length > 2 ? ['replace', 'replace', 'remove'] : []),
+      ...(this.listed.length > 2 ? ['replace', 'replace', 'remove', 'return'] : []),
     ]);
-    const added = this.#spares.splice(0, { remove: 0, 'add two': 2 }[kind] ?? 1);
+    const added = this.#spares.splice(0, { remove: 0, return: 0, 'add two': 2 }[kind] ?? 1);
     const startsFirst = this.random() < 0.3;
     for (const id of startsFirst ? added : []) await this.startAny(id);
-    if (kind === 'replace' || kind === 'remove') {
+    if (['replace', 'remove', 'return'].includes(kind)) {
       const [leaving] = this.listed.splice(1 + this.below(this.listed.length - 1), 1);
       if (this.random() < 0.5) await this.kill(leaving);
-      const call = (members) => (kind === 'remove' ? members.remove(leaving) : members.replace(leaving, added[0]));
+      const call = (members) => (kind === 'replace' ? members.replace(leaving, added[0]) : members.remove(leaving));
       await this.#insist((all) => all.every(({ id }) => id !== leaving), call);
       if (this.processes.has(leaving)) await this.kill(leaving);
-    } else {
-      for (const id of added)
-        await this.#insist(
-          () => false,
-          (members) => members.add(kind === 'promote' ? { id, votes: false } : id),
-        );
+      // The member keeps its disk, whose log may not show the removal.
+      if (kind === 'return') added.push(leaving);
     }
-    for (const id of startsFirst ? [] : added) await this.startAny(id);
+    for (const id of kind === 'replace' ? [] : added)
+      await this.#insist(
+        () => false,
+        (members) => members.add(kind === 'promote' ? { id, votes: false } : id),
+      );
+    const { round } = this.processes.get('a').api;
+    for (const id of added) if (!this.processes.has(id)) await this.startAny(id);
     this.listed.push(...added);
     await this.#fail();
     if (kind === 'promote')
@@ -88,8 +90,8 @@ class MixedChanges extends MixedAppends {
         () => false,
         (members) => members.promote(added[0]),
       );
-    const votes = (id) => this.processes.get(id).api.participation.type === 'active';
-    await this.clock.until(() => this.listed.every(votes), 120_000);
+    const votes = ({ api }) => api.participation.type === 'active' && api.round >= round;
+    await this.clock.until(() => this.listed.every((id) => votes(this.processes.get(id))), 120_000);
   }
 
   async #fail() {
