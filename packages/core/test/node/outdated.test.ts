@@ -252,9 +252,12 @@ test('a membership change fails if the node becomes outdated while the change wa
     if (type === 'bytes') throw new UnknownEntryError(type);
   };
   const a = cluster.node('a');
-  // The learner d never starts, so its promotion waits.
+  // The learner d never starts, so its promotion waits, and is never appended.
   const changes = [a.members.promote('d'), a.members.remove('c')].map((change) => cluster.clock.failure(change));
   await cluster.clock.run(a.append(bytes()));
-  for (const change of changes) t.like(await change, { code: 'PAXAKOS_OUTDATED', effect: 'unknown' });
+  t.like(await Promise.all(changes), [
+    { code: 'PAXAKOS_OUTDATED', effect: 'none' },
+    { code: 'PAXAKOS_OUTDATED', effect: 'unknown' },
+  ]);
   await cluster.stopAll();
 });
