@@ -118,7 +118,7 @@ for (const entrance of isVerifying ? ['--url', '--data'] : ['--url'])
       await c.api.stop();
       const outage = await shows('status', /no majority, as a sees it/);
       t.regex(outage.out, /c: no answer from c .*"Recover from lost disks" \(docs\/guides\/lost-disks\.md\)/);
-      t.notRegex(outage.out, /replace/);
+      t.notRegex(outage.out, /replace|remove/);
     },
   );
 

@@ -309,7 +309,7 @@ test('health: says whether a joining member already counts, also if it has died 
   const health = await cluster.clock.run(a.health({ progress: true }));
   t.regex(textOf(health), /n counts towards the majority, but has not caught up, and does not answer/);
   t.regex(textOf(health), /m does not vote yet, because it is new, and does not answer, and it does not count/);
-  t.regex(textOf(health), /start or remove n before you add another member/);
+  t.regex(textOf(health), /start n, or remove it before you add another member/);
   t.deepEqual(health.members.map(({ id, isCounted, isJoining }) => [id, isJoining, isCounted]).sort(), [
     ['c', undefined, undefined],
     ['m', true, false],

@@ -240,7 +240,9 @@ export class HealthCheck {
       quorum,
       this.#votingProblem(hasQuorum),
       this.#storageProblem(),
-      ...(driver.halted ? [] : [...this.#core.missing.lastingProblems, newcomers.problem, ...slownessOf(this.#core)]),
+      ...(driver.halted
+        ? []
+        : [...this.#core.missing.lastingProblems, newcomers.problemOf(hasQuorum), ...slownessOf(this.#core)]),
     ];
     const own = all.filter((each) => each !== undefined);
     const added = driver.halted ? [] : [...this.finders].flatMap((find) => find() ?? []);

@@ -18,7 +18,7 @@ export const remedies: Readonly<Record<OwnCode, string>> = {
     'the catchUp decoration fetches one from a member that has a state; without such a member, fix the cause and restart',
   stranded: catchUpRemedy,
   memberStranded: catchUpRemedy,
-  memberJoining: 'start or remove a member that does not run, and stop no other member until it votes',
+  memberJoining: 'stop no other member until each new one votes',
   gapOpen: 'append further entries, or add the autofill decoration',
   handlerThrew: faultRemedy,
   outdated: 'until then, the node votes but applies nothing',

@@ -113,21 +113,25 @@ export class Newcomers {
     return `${id} does not vote yet, because it ${cause}, ${weight} towards the majority`;
   }
 
-  /** The problem that other members cannot vote yet. A node that does not vote itself reports none, because its log may be far behind. */
-  get problem(): HealthProblem | undefined {
+  /**
+   * Returns the problem that other members cannot vote yet. A node that does not vote itself reports none, because its log may be far behind. The
+   * remedy includes a removal only with a majority, which the removal needs.
+   */
+  problemOf(hasQuorum: boolean): HealthProblem | undefined {
     const { audience, participation } = this.#view;
     const cause = participation.type === 'active' ? this.describe(audience.map(({ id }) => id)) : undefined;
     if (cause === undefined) return undefined;
     const found = problem('memberJoining', cause);
-    const steps = this.all.flatMap((id) => this.#remedyFor(id) ?? []);
-    return steps.length === 0 ? found : { ...found, remedy: `${steps.join('; ')}; stop no other member until then` };
+    const steps = this.all.flatMap((id) => this.#stepFor(id, hasQuorum) ?? []);
+    return { ...found, remedy: [...steps, found.remedy].join('; ') };
   }
 
-  /** Returns the remedy for a member that does harm while the operator only waits. */
-  #remedyFor(id: NodeId): string | undefined {
+  /** Returns what an operator must do for a member, unless waiting is enough. */
+  #stepFor(id: NodeId, canRemove: boolean): string | undefined {
     const [state, name] = [this.#stateOf(id), escapeText(id)];
-    if (state === 'outdated') return `restart ${name} with the current code, or remove it`;
-    const isDeadWeight = state === 'silent' && this.isAdvanceVoter(id);
-    return isDeadWeight ? `start or remove ${name} before you add another member` : undefined;
+    if (state === 'catchingUp') return undefined;
+    const start = state === 'outdated' ? `restart ${name} with the current code` : `start ${name}`;
+    if (!canRemove) return start;
+    return `${start}, or remove it${this.isAdvanceVoter(id) ? ' before you add another member' : ''}`;
   }
 }
