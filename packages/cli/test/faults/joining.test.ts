@@ -53,7 +53,8 @@ async function found(t: ExecutionContext, entrance: string) {
     });
     return result;
   }
-  const note = () => a.api.append({ id: crypto.randomUUID(), type: 'note' });
+  const writer: { append(entry: LogEntry<'note'>): Promise<unknown> } = a.api;
+  const note = () => writer.append({ id: crypto.randomUUID(), type: 'note' });
   await until('all founders vote', () => b.participation.type === 'active');
   return { a, argsOf, b, c, cli, note, shows, start };
 }

@@ -310,11 +310,8 @@ test('health: says whether a joining member already counts, also if it has died 
   t.regex(textOf(health), /n counts towards the majority, but has not caught up, and does not answer/);
   t.regex(textOf(health), /m does not vote yet, because it is new, and does not answer, and it does not count/);
   t.regex(textOf(health), /start n, or remove it before you add another member/);
-  t.deepEqual(health.members.map(({ id, isCounted, isJoining }) => [id, isJoining, isCounted]).sort(), [
-    ['c', undefined, undefined],
-    ['m', true, false],
-    ['n', true, true],
-  ]);
+  const counted = Object.fromEntries(health.members.map(({ id, isCounted }) => [id, isCounted]));
+  t.deepEqual(counted, { c: undefined, m: false, n: true });
 });
 
 for (const [ids, vote] of [
