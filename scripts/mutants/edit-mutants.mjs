@@ -38,7 +38,12 @@ export const editMutants = [
       'false',
       'the correction',
     ],
-    ['H108 a small state is not stored early', 'return this.#canThaw === true &&', 'return false &&', 'stored soon'],
+    [
+      'H108 a small state is not stored when the log is idle',
+      'return this.#canThaw === true &&',
+      'return false &&',
+      'stored soon',
+    ],
     ['H108 the entries of a trial stay in the state', 'after !== before &&', 'false &&', 'no trial doubles'],
     ['H108 a program keeps the copy of a trial', 'this.#rewound ?? state', 'state', 'keeps the state'],
   ),

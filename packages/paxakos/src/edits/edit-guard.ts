@@ -6,7 +6,6 @@ import type { DecorationProblem } from '@paxakos/core/contracts';
 import { afterThaw, isThenable, syncResult } from '@paxakos/core/plugin-kit';
 import type { ProblemLog } from '@paxakos/logging';
 import { cleanSetting } from '@paxakos/settings';
-import { earlySnapshots } from './early-snapshots.ts';
 import {
   accepted,
   changedRule,
@@ -23,6 +22,7 @@ import {
 } from './edit-findings.ts';
 import { formerStates, keepFormerState } from './former-states.ts';
 import { forgottenBy } from './freeze-trial.ts';
+import { idleSnapshots } from './idle-snapshots.ts';
 import { Journal } from './journal.ts';
 import type { Sample } from './journal-format.ts';
 import { rehearseLog } from './log-rehearsal.ts';
@@ -36,10 +36,10 @@ import { digestOf, idDigestOf, resultDigestOf } from './value-digest.ts';
 import { fieldsOf, hasNoLeafOf, kindOf } from './value-leaves.ts';
 
 /**
- * The guard normally stores a snapshot as soon as the log goes quiet. It skips that early snapshot if the last snapshot, including locks and maps,
+ * The guard normally stores a snapshot as soon as the log goes quiet. It skips that idle snapshot if the last snapshot, including locks and maps,
  * had more than this many bytes. Regular snapshots continue.
  */
-const earlyBytesMax = 1024 * 1024;
+const idleSnapshotBytesMax = 1024 * 1024;
 
 /** A state with maps, which records the jobs that its handlers plan. An older `@paxakos/coordination` lacks `handlerJobs`. */
 type Planning = { readonly handlerJobs?: { readonly calls: readonly unknown[] } };
@@ -241,7 +241,7 @@ export class EditGuard {
   }
 
   /**
-   * Reports what the checks have found, and starts the journal and the early snapshots once the node is initialised. It runs after the replay of the
+   * Reports what the checks have found, and starts the journal and the idle snapshots once the node is initialised. It runs after the replay of the
    * log, and before the node changes a file.
    */
   async install(host: DecorationHost): Promise<void> {
@@ -259,7 +259,7 @@ export class EditGuard {
     host.problems?.add(() => this.#problem());
     host.onEvent('init', ({ round }) => {
       journal.begin();
-      this.#onEntry = earlySnapshots(host, () => this.#wantsSnapshot());
+      this.#onEntry = idleSnapshots(host, () => this.#wantsSnapshot());
       if (this.#state !== undefined) this.#onEntry(round);
     });
     host.onEvent('install', ({ round }) => {
@@ -274,7 +274,7 @@ export class EditGuard {
    */
   #wantsSnapshot(): boolean {
     const isSuspect = this.#findings.has('replay') || this.#findings.has('rule');
-    return this.#canThaw === true && this.#sampler.isSmall && this.#snapshotBytes <= earlyBytesMax && !isSuspect;
+    return this.#canThaw === true && this.#sampler.isSmall && this.#snapshotBytes <= idleSnapshotBytesMax && !isSuspect;
   }
 
   /** Backs up the stored snapshot if `thaw` has lost or converted values. Refuses the start if such a backup cannot make up for the loss. */

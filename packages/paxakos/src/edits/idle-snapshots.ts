@@ -2,14 +2,14 @@ import type { DecorationHost, RoundNum } from '@paxakos/core';
 
 /** The polling interval, in milliseconds. A snapshot is taken once no entry has arrived for a whole interval. */
 const pollMs = 250;
-/** The minimum time between two early snapshots, in milliseconds. Each one costs as much as several appends. */
+/** The minimum time between two idle snapshots, in milliseconds. Each one costs as much as several appends. */
 const gapMs = 10_000;
 
 /**
  * Stores a snapshot as soon as the log goes quiet, so that a restart with edited code has no entries to replay. Call the returned
  * function with the round of each application entry.
  */
-export function earlySnapshots(host: DecorationHost, isWanted: () => boolean): (round: RoundNum) => void {
+export function idleSnapshots(host: DecorationHost, isWanted: () => boolean): (round: RoundNum) => void {
   let last = 0;
   let seen = 0;
   let pollAt = Number.POSITIVE_INFINITY;
