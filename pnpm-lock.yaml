@@ -251,8 +251,8 @@ importers:
         specifier: 7.8.2
         version: 7.8.2
       zod:
-        specifier: 4.6.7
-        version: 4.6.7
+        specifier: 4.7.0
+        version: 4.7.0
     devDependencies:
       '@ava/typescript':
         specifier: 6.0.0
@@ -617,8 +617,8 @@ importers:
         specifier: 7.0.2
         version: 7.0.2
       zod:
-        specifier: 4.6.7
-        version: 4.6.7
+        specifier: 4.7.0
+        version: 4.7.0
       zod-3.24:
         specifier: npm:zod@3.24.0
         version: zod@3.24.0
@@ -643,6 +643,9 @@ importers:
       zod-4.5:
         specifier: npm:zod@4.5.4
         version: zod@4.5.4
+      zod-4.6:
+        specifier: npm:zod@4.6.7
+        version: zod@4.6.7
 
   packages/core:
     devDependencies:
@@ -1056,8 +1059,8 @@ importers:
         specifier: 7.0.2
         version: 7.0.2
       zod:
-        specifier: 4.6.7
-        version: 4.6.7
+        specifier: 4.7.0
+        version: 4.7.0
 
   packages/decorations/tracing:
     devDependencies:
@@ -7250,6 +7253,9 @@ packages:
   zod@4.6.7:
     resolution: {integrity: sha512-g8W2D2kU6a8untc053fX1uVBKzM7yqAxW/3zwk83+6RyF2+SKOuV+c0wBDhUwzV1PaGapmZH+rmcUzPf+3CGwg==}
 
+  zod@4.7.0:
+    resolution: {integrity: sha512-zfU+lGsAIx+GXunCQLufU2fNJjLfEOVv+zi69rXETHCUlo2q0K2vFF4G+7Pt1nHRFhDvkcM7rELnESVqXkAyHw==}
+
   zwitch@2.0.4:
     resolution: {integrity: sha512-bXE4cR/kVZhKZX/RjPEflHaKVhUVl85noU3v6b8apfQEc1x4A+zBxjZ4lN8LqGd6WZ3dl98pY4o717VFmoPp+A==}
 
@@ -10690,7 +10696,7 @@ snapshots:
       tinyglobby: 0.2.17
       unbash: 6.0.6
       yaml: 2.9.1
-      zod: 4.6.7
+      zod: 4.7.0
 
   kuler@2.0.0: {}
 
@@ -12307,5 +12313,7 @@ snapshots:
   zod@4.5.4: {}
 
   zod@4.6.7: {}
+
+  zod@4.7.0: {}
 
   zwitch@2.0.4: {}

@@ -14,7 +14,7 @@ export const zodVersions: readonly (readonly [string, Zod])[] = cases(
     'zod/v3',
     'zod-4.0/mini',
     'zod-4.3/mini',
-    ...['zod-4.1', 'zod-4.2', 'zod-4.4', 'zod-4.5'].flatMap(withMini),
+    ...['zod-4.1', 'zod-4.2', 'zod-4.4', 'zod-4.5', 'zod-4.6'].flatMap(withMini),
   ],
 ).map((name) => {
   // The versions would otherwise share their configuration, and run each other's code for circular values.

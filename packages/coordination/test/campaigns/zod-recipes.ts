@@ -52,6 +52,9 @@ const keyOf = ({ z, pick }: Builder): Zod =>
 const variants = (schema: Zod, { z }: Builder): Zod =>
   ['a', 'b'].map((kind) => z.object({ kind: z.literal(kind), a: schema }));
 const variant = (value: () => unknown, b: Builder) => ({ kind: b.pick('a', 'b'), a: value() });
+const unrelatedVariants = around((make, schema, b) => make([b.inner()[0], schema]));
+/** Both variants accept most values, with different outputs, so the order of the variants matters. */
+const overlappingVariants = fields((make, shape, { z }) => make([z.object(shape), z.object({ a: shape.a })]));
 const boxed = (value: unknown) => ({ boxed: value });
 const codecOf = (schema: Zod, b: Builder): Zod =>
   b.z.codec(schema, b.z.any(), { decode: b.own(boxed), encode: b.own((value) => value) });
@@ -91,6 +94,10 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   instanceof: leaf([new Date(0), {}], Date),
   stringFormat: leaf(texts, 'short', (text: string) => text.length < 5),
   fromJSONSchema: leaf([{}, { a: 1 }], { type: 'object', properties: { a: { type: 'number', default: 2 } } }),
+  deserialize: (make, b) => [
+    make(b.z.serialize(b.z.object({ a: b.z._default(b.z.number(), 2) }))),
+    () => b.pick<object>({}, { a: 1 }),
+  ],
   templateLiteral: (make, b) => [make(['a', b.refined(b.z.int())]), () => b.pick('a1', 'a1.5')],
   keyof: (make, b) => [make(b.z.object({ a: b.z.any() })), () => b.pick('a', 'b')],
   transform: (make, b) => [make(b.own(Boolean)), () => b.pick(...texts)],
@@ -189,7 +196,7 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   intersection: fields((make, shape, b) => make(b.z.object({ a: shape.a }), b.z.object({ b: shape.b }))),
   ...each(
     'union xor',
-    around((make, schema, b) => make([b.inner()[0], schema])),
+    (make, b) => b.pick(unrelatedVariants, overlappingVariants)(make, b),
   ),
   discriminatedUnion: around((make, schema, b) => make('kind', variants(schema, b)), variant),
   getDiscriminatedOption: around(
@@ -218,7 +225,8 @@ export const recipes: Readonly<Record<string, Recipe>> = {
 const helpers =
   namesIn(`defaultErrorMap setErrorMap getErrorMap makeIssue addIssueToContext isAborted isDirty isValid isAsync getParsedType
   datetimeRegex quotelessJson registry config treeifyError prettifyError formatError flattenError toJSONSchema parse parseAsync safeParse
-  safeParseAsync encode decode encodeAsync decodeAsync safeEncode safeDecode safeEncodeAsync safeDecodeAsync memoizer validate validateAsync`);
+  safeParseAsync encode decode encodeAsync decodeAsync safeEncode safeDecode safeEncodeAsync safeDecodeAsync memoizer validate validateAsync
+  serialize`);
 
 /** Returns the functions of Zod that build schemas and checks, by name. Classes are left out, because these functions create their instances. */
 export const constructorsOf = (z: Zod): [string, Zod][] =>

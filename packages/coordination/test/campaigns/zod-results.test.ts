@@ -15,12 +15,18 @@ const fails = (): never => {
   throw new Error('the service is down');
 };
 
+/** The number of calls of asynchronous functions of the application. */
+let promises = 0;
+
 function sampleOf(z: Zod, constructors: [string, Zod][], seed: number, mode: Mode): Sample {
   const all = constructors.filter(([name]) => mode !== 'synchronous' || name !== 'promise');
   const random = seeded(seed);
   const pick: Builder['pick'] = (...items) => items[Math.floor(random() * items.length)] as never;
   const own: Builder['own'] = (run) => {
-    const later = async (...args: unknown[]) => run(...args);
+    const later = async (...args: unknown[]) => {
+      promises += 1;
+      return run(...args);
+    };
     if (mode === 'failing')
       return pick<unknown>(
         run,
@@ -83,12 +89,13 @@ for (const [version, z] of zodVersions) {
         const [[ours, ourValue], [theirs, theirValue]] = [sampleOf(z, all, seed, mode), sampleOf(z, all, seed, mode)];
         for (const isAsync of [false, false, false, true]) {
           let result: unknown;
+          const before = promises;
           const actual = await outcomeOf(() => {
             result = runSchema(ours, ourValue(), isAsync);
             return result;
           });
-          // Zod's two methods list the issues in different orders. A union of Zod 4 may end before its asynchronous variant, where `safeParse` throws.
-          const awaits = result instanceof Promise || (z.core && z.ZodType && mode === 'asynchronous');
+          // Zod's two methods differ in details, such as the order of the issues. Only `safeParseAsync` is right for a value that has met a promise.
+          const awaits = result instanceof Promise || promises > before;
           const expected = await outcomeOf(() => theirs[awaits ? 'safeParseAsync' : 'safeParse'](theirValue()));
           if (!isDeepStrictEqual(actual, expected)) t.deepEqual(actual, expected, `seed ${seed}`);
           if ('value' in expected) accepted += 1;

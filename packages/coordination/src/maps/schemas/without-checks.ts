@@ -1,5 +1,5 @@
 // A read needs only the defaults of a schema. Zod can give them without its refinements, which may ask other services.
-import { type ZodPayload, zodOf, zodPartsOf, zodRunOf } from '@paxakos/core/plugin-kit';
+import { runSchema, zodOf, zodPartsOf } from '@paxakos/core/plugin-kit';
 import type { SchemaResult, ValueSchema } from './value-schema.ts';
 
 type Result = SchemaResult<unknown>;
@@ -21,14 +21,10 @@ export function withoutChecks(schema: ValueSchema): ValueSchema | undefined {
 function uncheckedZod(schema: ValueSchema): ValueSchema | undefined {
   const zod = zodOf(schema);
   if (zod !== undefined && zod._zod === undefined) return unrefined(schema) as ValueSchema;
-  const run = zodRunOf(zod);
-  if (run === undefined || mayChooseByChecks(schema)) return undefined;
-  const resultIn = ({ value, issues }: ZodPayload): Result =>
-    issues.length > 0 ? { issues: issues as never } : { value };
-  const validate = (value: unknown): Result | Promise<Result> => {
-    const payload = run({ value, issues: [] }, { skipChecks: true });
-    return 'then' in payload ? payload.then(resultIn) : resultIn(payload);
-  };
+  // Zod Mini, which has no `refine`, takes the plain way.
+  if (zod?.refine === undefined || mayChooseByChecks(schema)) return undefined;
+  const validate = (value: unknown): Result | Promise<Result> =>
+    runSchema(schema, value, false, false, { skipChecks: true });
   return { '~standard': { version: 1, validate } };
 }
 
