@@ -210,39 +210,4 @@ export const newcomerMutants = [
     ],
     missing,
   ),
-  ...mutantsOf(
-    `${core}/formats/frozen-state.ts`,
-    [
-      [
-        'H82 a snapshot without the content of its maps replaces the log',
-        'if (whole !== undefined) this.#maps',
-        'if (whole?.length === -1) this.#maps',
-      ],
-      [
-        'H82 a snapshot in parts loses the content of its maps',
-        'this.#maps.check(value);\n    this.#encoded',
-        'this.#encoded',
-      ],
-      [
-        'H82 an asynchronous thaw hides that a snapshot lacks the content of its maps',
-        'Promise.reject(notFrozen(cause))',
-        'notFrozen(cause)',
-      ],
-      [
-        'H82 the maps in the copy of a state are not checked',
-        '!this.#maps.isKnownToCodec()',
-        'this.#maps === undefined',
-      ],
-    ],
-    ['core', 'campaigns/encoded-maps'],
-  ),
-  ...mutantsOf(
-    `${core}/values/check-maps-encoded.ts`,
-    [
-      ['H82 a getter vouches for a map that the codec skips', ' || this.#readByState.has(map)', ''],
-      ['H82 encode vouches for a map that encodeParts skips', 'state = isSkipped() ?', 'state = bytes ?'],
-      ['H82 the search for maps follows getters endlessly', 'level > 1', 'level < 0'],
-    ],
-    ['core', 'campaigns/encoded-maps'],
-  ),
 ];

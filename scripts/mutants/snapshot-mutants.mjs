@@ -4,6 +4,7 @@ import { mutantsOf } from './mutants-of.mjs';
 const core = 'packages/core/src';
 const simulation = ['simulator', 'campaigns/short-lives'];
 const sharedObjects = ['core', 'node/shared-objects'];
+const codecs = ['core', 'campaigns/own-codecs', 'campaigns/encoded-maps'];
 
 export const snapshotMutants = [
   ...mutantsOf(
@@ -11,8 +12,8 @@ export const snapshotMutants = [
     [
       [
         'H102 a large state is encoded from the objects that it still changes',
-        'this.#value = copy.value;',
-        'this.#value = value;',
+        'new MapCheck(copy.value, checkParts)',
+        'new MapCheck(value, checkParts)',
       ],
     ],
     simulation,
@@ -59,5 +60,59 @@ export const snapshotMutants = [
       ],
     ],
     ['storage-fs', 'skip-covered'],
+  ),
+  ...mutantsOf(
+    `${core}/formats/frozen-state.ts`,
+    [
+      ['H82 a failed trial does not refuse its snapshot', 'if (!this.maps.isSuspect) return;', 'this.maps.found = [];'],
+      ['H82 entries are applied while a trial decodes', ' && !this.maps.isDecoding', ''],
+      [
+        'H82 entries wait for the encoding of each state',
+        'copy.isShared || this.holdsEntries',
+        'copy.isShared || value',
+      ],
+    ],
+    codecs,
+  ),
+  ...mutantsOf(
+    `${core}/node/snapshots/live-snapshot.ts`,
+    [
+      [
+        'H82 the maps in the copy of a state are not checked',
+        'this.needsTrial = maps.isSuspect',
+        'this.needsTrial = false',
+      ],
+      ['H82 a suspect snapshot replaces the log', 'if (this.needsTrial) throw', 'if (bytes < 0) throw'],
+      [
+        'H82 an asynchronous thaw hides a loss',
+        '    await this.#state.trial;\n',
+        '    if (this.#state.trial) this.#state.maps.found = [];\n',
+      ],
+    ],
+    codecs,
+  ),
+  ...mutantsOf(
+    `${core}/values/check-maps-encoded.ts`,
+    [
+      ['H82 a getter vouches for a map that the codec skips', ' || isReadWhole(this.#readByState, map)', ''],
+      ['H82 a verdict holds for a map that was empty', ' || skipped.some(isNew)', ''],
+      ['H82 a verdict holds for a map that grows alone', '(bytes > former ? 2 : 1)', '(bytes >= former ? 2 : 1)'],
+      ['H82 a small state relies on a verdict', 'bytes <= 4_096 || ', ''],
+      ['H82 a cancelled trial thaws an old state', '    if (!this.isDecoding) return;\n', ''],
+    ],
+    codecs,
+  ),
+  ...mutantsOf(
+    `${core}/values/map-reads.ts`,
+    [['H82 one key vouches for a whole map', 'keys?.size === map.size', '(keys?.size ?? 0) > 0']],
+    codecs,
+  ),
+  ...mutantsOf(
+    `${core}/values/find-maps.ts`,
+    [
+      ['H82 the search for maps follows getters endlessly', '+ 50_000', '+ 5_000_000'],
+      ['H82 a row hides its map', "(Symbol.iterator in value || 'toJSON' in value)", "'toJSON' in value"],
+    ],
+    codecs,
   ),
 ];

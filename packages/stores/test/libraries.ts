@@ -1,4 +1,4 @@
-// The versions of the libraries that the reference names. `scripts/test/faults/keyv.test.mjs` has Keyv 6, which needs a newer Node.js.
+// The newest and the oldest versions of the libraries. `scripts/test/libraries.mjs` lists the others.
 import { createRequire } from 'node:module';
 import cookie from '@fastify/cookie';
 import fastifySession from '@fastify/session';

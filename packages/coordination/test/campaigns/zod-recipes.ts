@@ -194,10 +194,7 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   deepPartial: (make, b) => [make(b.z.object({ a: b.refined(b.z.string()) })), () => someKeys(() => 'a', b)],
   catchall: fields((make, shape, b) => make(b.z.object({ a: shape.a }), shape.b)),
   intersection: fields((make, shape, b) => make(b.z.object({ a: shape.a }), b.z.object({ b: shape.b }))),
-  ...each(
-    'union xor',
-    (make, b) => b.pick(unrelatedVariants, overlappingVariants)(make, b),
-  ),
+  ...each('union xor', (make, b) => b.pick(unrelatedVariants, overlappingVariants)(make, b)),
   discriminatedUnion: around((make, schema, b) => make('kind', variants(schema, b)), variant),
   getDiscriminatedOption: around(
     (make, schema, b) => make(b.z.discriminatedUnion('kind', variants(schema, b)), 'a'),

@@ -1,6 +1,6 @@
 import { type ApplyContext, type Codec, SnapshotError, type StateFactory } from '../contracts/index.ts';
 import { syncResult } from '../plugin-kit/state-results.ts';
-import { MapCheck } from '../values/check-maps-encoded.ts';
+import { type CheckParts, lostMapsError, MapCheck } from '../values/check-maps-encoded.ts';
 import { jsonCodec, unshared } from '../values/json-codec.ts';
 import { ValueCopy } from '../values/value-copy.ts';
 
@@ -23,45 +23,45 @@ const stepBytes = 131_072;
  * Call `detach` until it returns true, and then read `parts`. The state must not change until `detach` has completed the copy (H82).
  */
 export class FrozenState {
-  readonly #codec: Codec;
-  readonly #maps: MapCheck;
+  maps: MapCheck;
+  /** Set this before `detach` to let the entries wait for the whole encoding. Only then can a suspect state of several parts get its trial. */
+  holdsEntries = false;
+  /** Resolves when the trial of a suspect state has ended, and has set `failure` if need be. */
+  trial: Promise<void> | undefined;
+  failure: SnapshotError | undefined;
   /** The remaining steps of `detach`. */
   #steps: Iterator<void> | undefined;
-  /** The copy of the frozen value. Unused if `#encoded` has all parts. */
-  #value: unknown;
   #encoded: readonly Uint8Array[] | undefined;
-  #failure: SnapshotError | undefined;
   #readers = 1;
 
-  /** Freezes a state. Throws a `SnapshotError` if that fails, or if `factory` could not restore the maps of the state. */
-  constructor(state: AnyState, codec: Codec, factory?: StateFactory<AnyState>) {
-    this.#codec = codec;
-    this.#maps = new MapCheck(codec, factory);
+  /** Freezes a state. Throws a `SnapshotError` if that fails. */
+  constructor(state: AnyState, parts: CheckParts) {
     try {
       const value = syncResult('freeze', state.freeze());
-      const whole = onlyPart(this.#encode(value));
-      if (whole === undefined) this.#steps = this.#detach(value);
-      else this.#encoded = [whole];
-      if (whole !== undefined) this.#maps.check(value);
+      this.maps = new MapCheck(value, parts);
+      const [first, second] = this.maps.encode();
+      const isWhole = first !== undefined && second === undefined;
+      this.#steps = isWhole ? this.#keep([first], parts.codec) : this.#detach(value, parts);
+      if (isWhole) this.detach();
     } catch (cause) {
       throw notFrozen(cause);
     }
   }
 
-  /** True once this object no longer reads the live state, so that the state may change again. */
+  /** True once the live state may change again. */
   get isDetached(): boolean {
-    return this.#steps === undefined;
+    return this.#steps === undefined && !this.maps.isDecoding;
   }
 
-  /** Does a short step of copying the state, so that this object no longer depends on it. Returns true if no work remains. Never throws. */
+  /** Does a short step of copying the state, so that this object no longer depends on it. Returns `isDetached`. Never throws. */
   detach(): boolean {
     try {
       if (this.#steps?.next().done === false) return false;
     } catch (cause) {
-      this.#failure = notFrozen(cause);
+      this.failure = notFrozen(cause);
     }
     this.#steps = undefined;
-    return true;
+    return this.isDetached;
   }
 
   /** Registers one more reader of the parts. */
@@ -70,10 +70,7 @@ export class FrozenState {
     return this;
   }
 
-  /**
-   * Unregisters a reader that will not read the parts. If no reader remains, the copying is cancelled, because the node
-   * applies no entries while it runs.
-   */
+  /** Unregisters a reader that will not read the parts. If no reader remains, the copying is cancelled, because entries wait for it. */
   release(): void {
     this.#readers -= 1;
     if (this.#readers === 0) this.#steps = undefined;
@@ -81,57 +78,45 @@ export class FrozenState {
 
   /** Yields the encoded state. Equal states are encoded to equal parts. Throws a `SnapshotError` if the codec fails. */
   *parts(): Generator<Uint8Array> {
-    while (!this.detach());
-    if (this.#failure !== undefined) throw this.#failure;
+    while (this.#steps !== undefined) this.detach();
+    if (this.failure !== undefined) throw this.failure;
     try {
-      yield* this.#encoded ?? this.#encode(this.#value);
+      yield* this.#encoded ?? this.maps.encode();
     } catch (cause) {
       throw notFrozen(cause);
     }
   }
 
-  /** Call this after `detach`. Rejects with a `SnapshotError` if an asynchronous `thaw` cannot restore the maps of the state. */
-  async checked(): Promise<void> {
-    await this.#maps.lateResult?.catch((cause: unknown) => Promise.reject(notFrozen(cause)));
-  }
-
-  *#encode(value: unknown): Generator<Uint8Array> {
-    for (const part of this.#maps.encode(value)) yield unshared(this.#codec, part);
-  }
-
-  *#detach(value: unknown): Generator<void> {
+  *#detach(value: unknown, checkParts: CheckParts): Generator<void> {
     const copy = new ValueCopy(value);
     while (!copy.advance(stepValues)) yield;
-    if (copy.isShared || (copy.mayHaveMaps && !this.#maps.isKnownToCodec()))
-      yield* this.#maps.search(value, stepValues);
     // Encode from the copy later if the copy shares nothing that can change. That is always safe with the default codec: it refuses any object that
     // could not be copied, and its error names the path.
-    if (!(copy.isShared || this.#maps.hasMaps) || this.#codec === jsonCodec) {
-      this.#value = copy.value;
+    if (!(copy.isShared || this.holdsEntries) || checkParts.codec === jsonCodec) {
+      this.maps = new MapCheck(copy.value, checkParts);
       return;
     }
-    // The value contains an object that cannot be copied, or a map that the codec may skip. So encode it now, and keep the parts instead of a copy.
     const parts: Uint8Array[] = [];
     let bytes = 0;
-    for (const part of this.#encode(value)) {
+    for (const part of this.maps.encode()) {
       parts.push(part);
       bytes += part.length;
       if (bytes < stepBytes) continue;
       bytes = 0;
       yield;
     }
-    this.#maps.check(value);
-    this.#encoded = parts;
+    yield* this.#keep(parts, checkParts.codec);
   }
-}
 
-function onlyPart(parts: Iterable<Uint8Array>): Uint8Array | undefined {
-  let only: Uint8Array | undefined;
-  for (const part of parts) {
-    if (only !== undefined) return undefined;
-    only = part;
+  /** Keeps the parts instead of a copy, and begins their trial if they are suspect. */
+  *#keep(parts: readonly Uint8Array[], codec: Codec): Generator<void> {
+    yield* this.maps.search();
+    this.#encoded = parts;
+    if (!this.maps.isSuspect) return;
+    this.trial = this.maps.trial(decodeState(codec, parts)).catch(() => {
+      [this.maps.isDecoding, this.failure] = [false, notFrozen(lostMapsError())];
+    });
   }
-  return only;
 }
 
 function notFrozen(cause: unknown): SnapshotError {
@@ -163,7 +148,7 @@ export async function thawState(
   const sourceErrors: unknown[] = [];
   const all = async function* (): AsyncGenerator<Uint8Array> {
     try {
-      for await (const part of parts) yield unshared(codec, part);
+      yield* parts;
       isComplete = true;
     } catch (error) {
       sourceErrors.push(error);
@@ -171,7 +156,7 @@ export async function thawState(
     }
   };
   try {
-    const frozen = await (codec.decodeParts?.(all()) ?? decodeWhole(codec, all()));
+    const frozen = await decodeState(codec, all());
     // The snapshot is not known to be intact until its last part has been read.
     if (!isComplete) throw new Error('decodeParts() has not read all parts');
     return await Promise.resolve(factory.thaw(frozen));
@@ -180,9 +165,13 @@ export async function thawState(
   }
 }
 
-async function decodeWhole(codec: Codec, parts: AsyncIterable<Uint8Array>): Promise<unknown> {
+async function decodeState(codec: Codec, parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<unknown> {
+  const copies = async function* (): AsyncGenerator<Uint8Array> {
+    for await (const part of parts) yield unshared(codec, part);
+  };
+  if (codec.decodeParts !== undefined) return await codec.decodeParts(copies());
   const all: Uint8Array[] = [];
-  for await (const part of parts) all.push(part);
+  for await (const part of copies()) all.push(part);
   const [whole] = all;
   if (whole === undefined || all.length > 1)
     throw new Error(

@@ -145,7 +145,7 @@ export class RunningNode implements PaxakosNode {
 
   takeSnapshot(): Promise<Snapshot> {
     // Deferred, so that no slice of entries is being applied when the snapshot is taken.
-    return Promise.resolve().then(() => {
+    return Promise.resolve().then((): Promise<Snapshot> => {
       if (this.#core.status === 'stopped') throw new StoppedError('takeSnapshot');
       return this.#core.applier.fault === undefined ? this.#core.snapshots.take() : snapshotBeforeFault(this.#core);
     });

@@ -1,6 +1,6 @@
 import { isBytes } from '../bytes/is-bytes.ts';
 import { InvalidError } from '../contracts/index.ts';
-import { mapReads } from './map-reads.ts';
+import { mapReads, noteKeyRead } from './map-reads.ts';
 import { partsOf } from './parts-of.ts';
 import { RecordBlocks } from './record-blocks.ts';
 import { RecordIndex } from './record-index.ts';
@@ -55,6 +55,7 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
   /** Returns a copy of the value of a key, because the stored bytes are shared with frozen copies of the map. To change a value, call `set`. */
   get(key: string): Uint8Array | undefined {
     const position = this.#positions.get(key);
+    if (mapReads.current !== undefined && position !== undefined) noteKeyRead(mapReads.current, this, key);
     return position === undefined ? undefined : this.#records.valueAt(position).slice();
   }
 
@@ -142,7 +143,7 @@ export class BytesMap implements Iterable<readonly [string, Uint8Array]> {
 
 /** Iterates over a map without copying its values, for code that only reads them. */
 export function viewsOf(map: BytesMap): IterableIterator<readonly [string, Uint8Array]> {
-  mapReads.current?.add(map);
+  mapReads.current?.set(map, 'all');
   return entriesOf(map.freeze());
 }
 

@@ -1,152 +1,86 @@
 import { type Codec, InvalidError, type StateFactory } from '../contracts/index.ts';
-import { BytesMap } from './bytes-map.ts';
-import { jsonCodec } from './json-codec.ts';
-import { mapReads } from './map-reads.ts';
-import { StateMap, withEmptyMutablePages } from './state-map.ts';
+import { findMaps, type Sized } from './find-maps.ts';
+import { jsonCodec, unshared } from './json-codec.ts';
+import { isReadWhole, type MapReads, mapReads } from './map-reads.ts';
 
-type Thawed = { freeze(): unknown };
-
-/** The search ends at this many objects that contain other objects, because a `Set` holds no more. */
-const parentsMax = 2 ** 24;
-/** Getters and `toJSON` can create objects endlessly. So the search begins no further level once nested calls have returned this many values. */
-const nestedValuesMax = 50_000;
-
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
-
-/** Adds the maps that `compute` iterates to `reads`. Ignores an error, which the codec reports if it makes the same call for a snapshot. */
-function resultOf(compute: () => unknown, reads: Set<object>): unknown {
-  try {
-    mapReads.current = reads;
-    return compute();
-  } catch {
-    return undefined;
-  } finally {
-    mapReads.current = undefined;
-  }
+/** What the checks of one node share. `verdict` has the sizes of the skipped maps, and of the encoded state, in the last trial that has passed. */
+export interface CheckParts {
+  readonly codec: Codec;
+  readonly factory?: StateFactory<{ freeze(): unknown }> | undefined;
+  verdict?: { readonly sizes: readonly number[]; readonly bytes: number };
 }
 
 /**
- * Finds out whether one snapshot lacks the content of a `StateMap` or a `BytesMap`, which most libraries encode as `{}`. Call `encode`, and then
- * `check`. No entry may be applied before that: `check` may call `thaw`, which would undo the entry if it sets a variable of the application.
+ * Encodes a frozen state, and finds out whether the result lacks a `StateMap` or a `BytesMap`, which most libraries encode as `{}`. Call `encode`
+ * and `search`. If the codec has skipped a map, the state is suspect. The map may only be an index, so a *trial* decides: it thaws the parts.
  */
 export class MapCheck {
-  /** The result of `check` if `thaw` is asynchronous. */
-  lateResult: Promise<void> | undefined;
-  readonly #codec: Codec;
-  readonly #factory: StateFactory<Thawed> | undefined;
-  #found: (StateMap<unknown> | BytesMap)[] | undefined;
-  readonly #read = new Set<object>();
-  /** The maps that the state itself iterates while it is encoded. Their reads prove nothing about the codec. */
-  readonly #readByState = new Set<object>();
+  /** The size of the encoded state, once `encode` has ended. */
+  bytes: number | undefined;
+  /** The maps of the state, once `search` has ended. The list is empty if nothing is left to check. */
+  found: readonly Sized[] | undefined;
+  /** True while a trial decodes. No entry may be applied meanwhile, because a `thaw` that sets a variable would undo it. Reset it to cancel. */
+  isDecoding = false;
+  readonly #frozen: unknown;
+  readonly #parts: CheckParts;
+  readonly #read: MapReads = new Map();
+  readonly #readByState: MapReads = new Map();
 
-  /** Without `factory`, nothing is checked. */
-  constructor(codec: Codec, factory: StateFactory<Thawed> | undefined) {
-    this.#codec = codec;
-    this.#factory = codec === jsonCodec ? undefined : factory;
-  }
-
-  get hasMaps(): boolean {
-    return (this.#found?.length ?? 0) > 0;
-  }
-
-  /** Returns true if the codec reads both kinds of maps, also deep in a value. */
-  isKnownToCodec(): boolean {
-    if (this.#factory === undefined || !mapReads.hasMaps) return true;
-    const samples = [new StateMap().freeze(), new BytesMap().freeze()];
-    resultOf(() => [...this.encode({ outer: [{ inner: { samples } }] })], this.#read);
-    return samples.every((map) => this.#read.has(map));
+  constructor(frozen: unknown, parts: CheckParts) {
+    [this.#frozen, this.#parts] = [frozen, parts];
+    if (parts.factory === undefined || parts.codec === jsonCodec || !mapReads.hasMaps) this.found = [];
   }
 
   /** Yields the parts of the codec. Reads between two parts come from other code, and do not count. */
-  *encode(frozen: unknown): Generator<Uint8Array> {
+  *encode(): Generator<Uint8Array> {
+    let [{ codec }, bytes] = [this.#parts, 0];
     try {
       mapReads.current = this.#read;
-      for (const part of this.#codec.encodeParts?.(frozen) ?? [this.#codec.encode(frozen)]) {
+      for (const part of codec.encodeParts?.(this.#frozen) ?? [codec.encode(this.#frozen)]) {
         mapReads.current = undefined;
-        yield part;
+        bytes += part.length;
+        yield unshared(codec, part);
         mapReads.current = this.#read;
       }
+      this.bytes = bytes;
     } finally {
       mapReads.current = undefined;
     }
   }
 
-  /** Finds the maps of a frozen state. Each level has what the getters and `toJSON` of the level before return. Yields after every `stepValues` objects. */
-  *search(frozen: unknown, stepValues: number): Generator<void> {
-    const parents = new Set<object>();
-    let open: object[] = this.#factory && mapReads.hasMaps ? [[frozen]] : [];
-    let [count, nestedValues] = [0, 0];
-    this.#found = [];
-    for (let level = 0; open.length > 0 && nestedValues < nestedValuesMax; level += 1) {
-      const computed: unknown[] = [];
-      while (open.length > 0 && parents.size < parentsMax) {
-        if (++count % stepValues === 0) yield;
-        const value = open.pop() as object;
-        // An empty map counts too, because `thaw` may fail for the `{}` in its place.
-        if (value instanceof StateMap || value instanceof BytesMap) this.#found.push(value);
-        if (parents.has(value)) continue;
-        const before = open.length + computed.length;
-        const items = this.#itemsOf(value, computed);
-        // Dates are skipped, because their `toJSON` is slow.
-        for (const item of items) if (isObject(item) && !('toISOString' in item)) open.push(item);
-        // Small leaves are cheaper to visit again than to remember.
-        if (open.length + computed.length > before || items.length > 64) parents.add(value);
-        if (level > 1) nestedValues += 1 + items.length;
-      }
-      open = computed.filter(isObject);
-    }
+  *search(): Generator<void> {
+    this.found ??= yield* findMaps(this.#frozen, this.#readByState);
   }
 
-  /** Returns the values that an object stores. Adds the results of its getters and of its `toJSON` to `computed`. */
-  #itemsOf(value: object, computed: unknown[]): readonly unknown[] {
-    if (Array.isArray(value)) return Object.values(value);
-    if (ArrayBuffer.isView(value)) return [];
-    const items = Object.keys(value).map((key) => {
-      const field = Object.getOwnPropertyDescriptor(value, key) ?? {};
-      if ('get' in field) computed.push(resultOf(() => Reflect.get(value, key), this.#readByState));
-      return field.value;
-    });
-    if (value instanceof Map || value instanceof Set) return [...items, ...value.keys(), ...value.values()];
-    if ('toJSON' in value) {
-      // A `toJSON` that iterates a map encodes it, unless the result still has the map.
-      const reads = new Set<object>();
-      const json = resultOf(() => Object(value).toJSON(), reads);
-      if (reads.size > 0)
-        for (const item of Object.values<object>(Object(json))) if (reads.has(item)) this.#readByState.add(item);
-      computed.push(json);
-    }
-    // A map inside a map counts as a mutable value, so the other pages need no search.
-    if (value instanceof StateMap) withEmptyMutablePages(value, (page) => items.push(page));
-    return items;
+  /** The sizes of the maps that the codec has not read so far. An empty map counts too, because `thaw` may fail without it. */
+  get skipped(): number[] {
+    const maps = this.found?.filter((map) => !isReadWhole(this.#read, map) || isReadWhole(this.#readByState, map));
+    return maps?.map(({ size }) => size) ?? [];
   }
 
-  #entriesOf(frozen: unknown, isSearched = false): number {
-    if (!isSearched) this.search(frozen, Number.POSITIVE_INFINITY).next();
-    return (this.#found ?? []).reduce((sum, { size }) => sum + size, 0);
+  /** A verdict holds for as many skipped maps, unless one has doubled, or has grown while the state has not. A small state is cheap to try again. */
+  get isSuspect(): boolean {
+    const [{ skipped, bytes = 0 }, { sizes = [], bytes: former = 0 }] = [this, { ...this.#parts.verdict }];
+    const isNew = (size: number, at: number): boolean => size > (sizes[at] ?? 0) * (bytes > former ? 2 : 1);
+    return skipped.length > 0 && (bytes <= 4_096 || skipped.length !== sizes.length || skipped.some(isNew));
   }
 
-  /** Throws if the codec has skipped a map, unless that is an index: then `thaw` gives a state with as many entries in its maps. */
-  check(frozen: unknown): void {
-    const entries = this.#entriesOf(frozen, this.#found !== undefined);
-    const isSkipped = (): boolean | undefined =>
-      this.#found?.some((map) => !this.#read.has(map) || this.#readByState.has(map));
-    if (this.#factory === undefined || !isSkipped()) return;
-    const compare = (state: Thawed): void => (this.#entriesOf(state.freeze()) < entries ? refuse() : undefined);
-    try {
-      // Avoids `decodeParts`, which is asynchronous. If `encode` reads the maps that `encodeParts` has skipped, its result proves nothing.
-      const bytes = resultOf(() => this.#codec.encode(frozen), this.#read) as Uint8Array;
-      const state = isSkipped() ? this.#factory.thaw(this.#codec.decode(bytes.slice())) : refuse();
-      if ('freeze' in state) compare(state);
-      else this.lateResult = Promise.resolve(state).then(compare).catch(refuse);
-      this.lateResult?.catch(() => {});
-    } catch {
-      refuse();
-    }
+  /** Rejects unless `thaw` gives a state with as many entries in its maps. After a cancelled trial, the state stays suspect. */
+  async trial(decoding: Promise<unknown>): Promise<void> {
+    this.isDecoding = true;
+    const decoded = await decoding;
+    if (!this.isDecoding) return;
+    const state = this.#parts.factory?.thaw(decoded) as { freeze(): unknown };
+    this.isDecoding = false;
+    const thawed = new MapCheck(('freeze' in state ? state : await state).freeze(), this.#parts);
+    Array.from(thawed.search());
+    if (entriesOf(thawed) < entriesOf(this)) throw new Error('the thawed state has fewer entries in its maps');
+    [this.#parts.verdict, this.found] = [{ sizes: this.skipped, bytes: this.bytes ?? 0 }, []];
   }
 }
 
-function refuse(): never {
-  const remedy =
-    'let freeze() return the entries as an array, such as [...map], or teach the codec these classes; leave a cache out of freeze()';
-  throw new InvalidError('codec', undefined, remedy, 'leaves out the content of a StateMap or a BytesMap');
-}
+const entriesOf = ({ found = [] }: MapCheck): number => found.reduce((sum, { size }) => sum + size, 0);
+const remedy =
+  'let freeze() return the entries as an array, such as [...map], or teach the codec these classes; leave a cache out of freeze()';
+export const lostMapsError = (): InvalidError =>
+  new InvalidError('codec', undefined, remedy, 'leaves out the content of a StateMap or a BytesMap');

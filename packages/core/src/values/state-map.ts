@@ -1,6 +1,6 @@
 import { InvalidError } from '../contracts/index.ts';
 import { isImmutable, isPlain } from './immutable.ts';
-import { mapReads } from './map-reads.ts';
+import { mapReads, noteKeyRead } from './map-reads.ts';
 import { hashOf, pageOf, pagesFor } from './page-of.ts';
 import { partsOf } from './parts-of.ts';
 
@@ -72,6 +72,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
   }
 
   get(key: string): V | undefined {
+    if (mapReads.current !== undefined && this.has(key)) noteKeyRead(mapReads.current, this, key);
     return this.#pages[this.#pageOf(key)]?.entries.get(key);
   }
 
@@ -118,7 +119,7 @@ export class StateMap<V> implements Iterable<readonly [string, V]> {
   }
 
   [Symbol.iterator](): IterableIterator<readonly [string, V]> {
-    mapReads.current?.add(this);
+    mapReads.current?.set(this, 'all');
     return entriesOf(this.freeze().#pages);
   }
 

@@ -37,8 +37,6 @@ export class ValueCopy {
   value: unknown;
   /** True if the copy shares an object that may still change, such as an instance of a class. */
   isShared = false;
-  /** False if the value is known to have no `StateMap` and no `BytesMap`. */
-  mayHaveMaps = false;
   readonly #original: unknown;
   readonly #isForCaller: boolean;
   readonly #open: Filling[] = [];
@@ -92,11 +90,7 @@ export class ValueCopy {
 
   /** Returns the copy of a value. If that is a collection, later steps fill it. */
   #begin(value: unknown, depth: number): unknown {
-    if (!isObject(value)) return value;
-    if (isMarkedImmutable(value)) {
-      this.mayHaveMaps = true;
-      return value;
-    }
+    if (!isObject(value) || isMarkedImmutable(value)) return value;
     if (typeof value === 'function') return this.#share(value);
     const copy = this.#copies?.get(value) ?? this.#emptyCopyOf(value, depth);
     this.#copies?.set(value, copy);
@@ -112,7 +106,8 @@ export class ValueCopy {
       this.#left -= source.byteLength / bytesPerValue;
       return copyOfBytes(source as Uint8Array);
     }
-    this.mayHaveMaps = true;
+    // The copy of a `Map` or a `Set` would lack its properties.
+    this.isShared ||= (source instanceof Map || source instanceof Set) && Object.keys(source).length > 0;
     if (prototype === Map.prototype) return this.#fillMap(source as Map<unknown, unknown>, new Map(), depth);
     if (prototype === Set.prototype) return this.#copyOfSet(source as Set<unknown>);
     if (source instanceof BytesMap && source.isFrozen) return source;

@@ -73,6 +73,7 @@ const containers: [(inner: Shape) => unknown, (outer: Shape) => unknown][] = [
   [(inner) => Object.assign(new Box(), { inner }), ({ inner }) => inner],
   [(inner) => [inner, inner], ([inner]) => inner],
   [(inner) => [...many, inner], (list) => list.at(-1)],
+  [(inner) => [...many, { row: [inner] }], (list) => list.at(-1).row[0]],
   [(inner) => new Map([['a', inner]]), (map) => map.get('a')],
   [(inner) => new Map([[inner, 1]]), ([[inner]]) => inner],
   [(inner) => new Set([inner]), ([inner]) => inner],
@@ -269,7 +270,7 @@ test.serial('H82: entries do not wait for the search for maps in a state that ca
   const rows = Array.from({ length: 100_000 }, (_, index) => ({ index }));
   const state = { apply() {}, freeze: () => ({ rows, map: new StateMap().freeze() }) };
   const stepsWith = (codec: Codec): number => {
-    const frozen = new FrozenState(state, codec, { create: () => state, thaw: () => state });
+    const frozen = new FrozenState(state, { codec, factory: { create: () => state, thaw: () => state } });
     let steps = 1;
     while (!frozen.detach()) steps += 1;
     return steps;

@@ -96,7 +96,11 @@ const codecWith = (replacer?: (key: string, value: unknown) => unknown): Codec =
   decode: (bytes) => JSON.parse(new TextDecoder().decode(bytes)),
 });
 
-function snapshotOf(freeze: () => unknown, thaw: (frozen: never) => unknown, codec = codecWith()): string {
+async function snapshotOf(
+  freeze: () => unknown,
+  thaw: (frozen: never) => unknown,
+  codec = codecWith(),
+): Promise<string> {
   const stateOf = (freezes: () => unknown) => ({ apply: () => {}, freeze: freezes });
   const factory = {
     create: () => stateOf(freeze),
@@ -105,26 +109,28 @@ function snapshotOf(freeze: () => unknown, thaw: (frozen: never) => unknown, cod
       return stateOf(() => thawed);
     },
   };
-  return new TextDecoder().decode([...new FrozenState(stateOf(freeze), codec, factory).parts()][0]);
+  const frozen = new FrozenState(stateOf(freeze), { codec, factory });
+  await frozen.trial;
+  return new TextDecoder().decode([...frozen.parts()][0]);
 }
 
 for (const [kind, mapOf] of [
   ['StateMap', (entries: Iterable<[string, Uint8Array]>) => new StateMap(entries).freeze()],
   ['BytesMap', (entries: Iterable<[string, Uint8Array]>) => new BytesMap(entries).freeze()],
 ] as const)
-  test(`snapshot: is refused if it would lose the content of a ${kind}, and only then`, (t) => {
+  test(`snapshot: is refused if it would lose the content of a ${kind}, and only then`, async (t) => {
     const apples = mapOf([['apple', new Uint8Array(1)]]);
     const freeze = () => ({ shop: [{ items: apples }] });
     const thaws = [({ shop: [{ items }] }: { shop: [{ items: never }] }) => mapOf(items), () => mapOf([])];
     for (const thaw of thaws) {
-      const error = t.throws(() => snapshotOf(freeze, thaw), { code: 'PAXAKOS_SNAPSHOT' });
+      const error = await t.throwsAsync(snapshotOf(freeze, thaw), { code: 'PAXAKOS_SNAPSHOT' });
       t.regex(String(error.cause), /codec leaves out the content.*\[\.\.\.map]/);
     }
     const unneeded = () => t.fail('thaw is called');
     const knowing = codecWith((key, value) => (key === 'items' ? [...(value as Iterable<unknown>)] : value));
-    t.regex(snapshotOf(freeze, unneeded, knowing), /apple/);
+    t.regex(await snapshotOf(freeze, unneeded, knowing), /apple/);
     t.regex(
-      snapshotOf(
+      await snapshotOf(
         () => ({
           get ids() {
             return ['apple'];
@@ -135,7 +141,7 @@ for (const [kind, mapOf] of [
       /apple/,
     );
     t.regex(
-      snapshotOf(
+      await snapshotOf(
         () => ({ rows: ['apple'], index: apples }),
         () => ({ index: apples }),
       ),

@@ -15,6 +15,7 @@ import { realTime } from '../../platform/real-time.ts';
 import { OutcomeSlot } from '../../plugin-kit/index.ts';
 import { Fifo } from '../../protocol/collections/fifo.ts';
 import { NumberMap, type StateReport } from '../../protocol/index.ts';
+import type { CheckParts } from '../../values/check-maps-encoded.ts';
 import { copyForCaller } from '../../values/value-copy.ts';
 import type { Appends } from '../append/appends.ts';
 import { isThenable } from '../base/call-hook.ts';
@@ -72,6 +73,7 @@ export class Applier {
    * is applied until `detach` reports that nothing is shared any more.
    */
   #frozen: FrozenState | undefined;
+  readonly #checkParts: CheckParts;
   /** The time that applying entries has taken so far, in milliseconds. */
   workMs = 0;
   state: AnyState | undefined;
@@ -82,6 +84,7 @@ export class Applier {
 
   constructor(parts: ApplierParts) {
     this.#parts = parts;
+    this.#checkParts = { codec: parts.entryCodec.application, factory: parts.factory };
   }
 
   /** The last round applied. */
@@ -124,7 +127,7 @@ export class Applier {
     // Reuses the last frozen state if it is still being detached: no entry has been applied since, so it is current. Entries wait for each detaching,
     // so with a new frozen state for each caller, frequent calls could delay them for ever.
     if (this.#frozen?.isDetached === false) return this.#frozen.share();
-    const frozen = new FrozenState(state, this.#parts.entryCodec.application, this.#parts.factory);
+    const frozen = new FrozenState(state, this.#checkParts);
     this.#frozen = frozen.isDetached ? undefined : frozen;
     return frozen;
   }
@@ -188,7 +191,11 @@ export class Applier {
 
   /** Applies all waiting entries synchronously. Called while the log is replayed, and before the final snapshot. */
   drain(): void {
-    while (this.state !== undefined && this.#queue.size > 0) this.#apply(sliceEntries);
+    while (this.state !== undefined && this.#queue.size > 0) {
+      // This loop cannot await the trial of a snapshot.
+      if (this.#frozen !== undefined) this.#frozen.maps.isDecoding = false;
+      this.#apply(sliceEntries);
+    }
   }
 
   #slice(): void {
@@ -197,7 +204,8 @@ export class Applier {
     this.#apply(sliceEntries);
     if (this.#queue.size === 0 || this.#due) return;
     this.#due = this.#isBetweenSlices = true;
-    this.#cancelSlice = this.#parts.clock.after(0, () => this.#slice());
+    // The trial of a snapshot advances without this loop, which must not keep the processor busy meanwhile.
+    this.#cancelSlice = this.#parts.clock.after(this.#frozen?.maps.isDecoding ? 1 : 0, () => this.#slice());
   }
 
   #apply(count: number): void {

@@ -1,4 +1,4 @@
-import type { RoundNum, Snapshot, StoredSnapshot } from '../../contracts/index.ts';
+import { type RoundNum, type Snapshot, SnapshotError, type StoredSnapshot } from '../../contracts/index.ts';
 import type { FrozenState } from '../../formats/frozen-state.ts';
 import { encodeSnapshot } from '../../formats/snapshot.ts';
 import { ByteWriter, type WorkPauses, WorkSlices } from '../../plugin-kit/index.ts';
@@ -6,6 +6,8 @@ import type { SnapshotImage } from '../../protocol/index.ts';
 
 /** A snapshot of a node. The state is encoded in slices while the snapshot is being read. */
 export class LiveSnapshot implements Snapshot {
+  /** True if `check` has found a skipped map only after the entries went on. The snapshot must then be taken again, with `holdsEntries`. */
+  needsTrial = false;
   readonly #image: SnapshotImage;
   readonly #state: FrozenState;
   readonly #pauses: WorkPauses;
@@ -36,14 +38,40 @@ export class LiveSnapshot implements Snapshot {
   /** Yields the encoded snapshot. Pauses less often while it is behind schedule, which means that it has yielded less than `dueBytes()`. */
   async *paced(dueBytes: () => number): AsyncGenerator<Uint8Array> {
     let bytes = 0;
-    while (!this.#state.detach()) await this.#pauses.pause(0);
-    await this.#state.checked();
+    await this.#detach(this.#pauses);
     const slices = new WorkSlices(this.#pauses);
     for (const chunk of encodeSnapshot(this.#image, this.#state.parts())) {
       yield chunk;
       bytes += chunk.length;
       await slices.next(chunk.length, bytes < dueBytes());
     }
+    await this.check(this.#pauses);
+    if (this.needsTrial) throw new SnapshotError('the codec has skipped a map, so the snapshot needs a trial');
+  }
+
+  async #detach(pauses: WorkPauses): Promise<void> {
+    while (!this.#state.detach()) await (this.#state.trial ?? pauses.pause(0));
+    await this.#state.trial;
+  }
+
+  /** Rejects with a `SnapshotError` if the snapshot would lose the content of a map. If that is still open, sets `needsTrial`. */
+  async check(pauses: WorkPauses): Promise<void> {
+    const state = this.#state;
+    if (state.maps.found?.length === 0) return;
+    await this.#detach(pauses);
+    if (state.failure !== undefined) throw state.failure;
+    const { maps } = state;
+    for (const _ of maps.search()) await pauses.pause(0);
+    // Nobody has read this snapshot yet, so encode it only to see which maps the codec reads.
+    const slices = new WorkSlices(pauses);
+    if (maps.bytes === undefined && maps.skipped.length > 0)
+      for (const { length } of state.parts()) {
+        if (maps.skipped.length === 0) break;
+        await slices.next(length);
+      }
+    this.needsTrial = maps.isSuspect;
+    // A later verdict of the node must not turn against this snapshot.
+    if (!this.needsTrial) maps.found = [];
   }
 }
 

@@ -61,7 +61,11 @@ export async function snapshotBeforeFault(core: NodeCore): Promise<LiveSnapshot>
       final: false,
     };
     const image = { ...owner, ...votes, round, founding, facts, ...snapshots.factsOf(state, sessions) };
-    return new LiveSnapshot(image, new FrozenState(state, entryCodec.application, options.state), pauses);
+    const frozen = new FrozenState(state, { codec: entryCodec.application, factory: options.state });
+    frozen.holdsEntries = true;
+    const snapshot = new LiveSnapshot(image, frozen, pauses);
+    await snapshot.check(pauses);
+    return snapshot;
   } finally {
     await stored?.close();
   }

@@ -1,8 +1,9 @@
 import { itemsMax } from '../../bytes/byte-writer.ts';
-import type { PaxakosEvent, RoundNum, Snapshot, SnapshotSource, StoredSnapshot } from '../../contracts/index.ts';
+import type { Clock, PaxakosEvent, RoundNum, Snapshot, SnapshotSource, StoredSnapshot } from '../../contracts/index.ts';
 import { DisorientedError, InvalidError, isPaxakosError, SnapshotError, StoppedError } from '../../contracts/index.ts';
 import { type AnyState, checkStateVersion, thawState } from '../../formats/frozen-state.ts';
 import { openSnapshot } from '../../formats/snapshot.ts';
+import { realTimers } from '../../platform/real-time.ts';
 import { WorkPauses, WorkSlices } from '../../plugin-kit/index.ts';
 import { clusterIdOf, type Replica, type SnapshotImage } from '../../protocol/index.ts';
 import { isBinaryPart } from '../../values/binary-part.ts';
@@ -81,12 +82,22 @@ export class Snapshots {
     this.#pauses = new WorkPauses(parts.options.clock);
   }
 
-  /** Takes a snapshot. Throws `SnapshotError` if there is no state, if it cannot be frozen, or if it is behind the log. */
-  take(): Snapshot {
+  /** Takes a snapshot. Rejects with a `SnapshotError` if there is no state, if it cannot be frozen, or if it is behind the log. */
+  take(): Promise<Snapshot> {
+    return this.#checked(this.#takeOrThrow(false, false), false);
+  }
+
+  /** Resolves to a snapshot that keeps the content of its maps: this one, or a later one that has passed a trial. */
+  async #checked(snapshot: LiveSnapshot, final: boolean): Promise<Snapshot> {
+    await snapshot.check(final ? this.#pauses : new WorkPauses(withRealDeadline(this.#parts.options.clock)));
+    return snapshot.needsTrial ? await this.#checked(this.#takeOrThrow(final, true), final) : snapshot;
+  }
+
+  #takeOrThrow(final: boolean, holdsEntries: boolean): LiveSnapshot {
     const { applier, replica } = this.#parts;
     if (applier.state === undefined)
       throw new SnapshotError('there is no state to take a snapshot of: install a snapshot first');
-    const taken = this.#take(applier.state, false);
+    const taken = this.#take(applier.state, final, holdsEntries);
     if (taken !== undefined) return taken;
     const { founding, outdated } = replica.view;
     if (outdated !== undefined) {
@@ -102,9 +113,10 @@ export class Snapshots {
     );
   }
 
-  #take(state: AnyState, final: boolean): LiveSnapshot | undefined {
+  #take(state: AnyState, final: boolean, holdsEntries: boolean): LiveSnapshot | undefined {
     const { applier, driver, replica } = this.#parts;
     const frozen = applier.freeze(state);
+    frozen.holdsEntries ||= holdsEntries;
     const taken = replica.image(applier.round, final);
     if (taken !== undefined && !driver.halted) driver.perform(taken.effects);
     // Takes no snapshot now if it would have to list more accepted or committed entries than its format allows. The state must
@@ -136,17 +148,17 @@ export class Snapshots {
    * Takes a snapshot and stores it, if one can be taken now. The storage may then drop the log up to the snapshot. If the storage
    * fails, the node fails. After a transient error, this call rejects, and the node tries again later. `final` is true if the node makes no promises after this snapshot.
    */
-  async store(final = false): Promise<Snapshot | undefined> {
+  async store(final = false, holdsEntries = false): Promise<LiveSnapshot | undefined> {
     const { applier, driver, replica } = this.#parts;
     driver.bytesWritten = 0;
     this.#endRetry();
     this.#last = { round: applier.round, at: this.#parts.options.clock.now(), workMs: applier.workMs };
     const { state } = applier;
-    const snapshot = state === undefined || replica.isProvisional ? undefined : this.#take(state, final);
+    const snapshot = state === undefined || replica.isProvisional ? undefined : this.#take(state, final, holdsEntries);
     this.#isOverdue = snapshot === undefined;
     if (snapshot === undefined) return undefined;
     // The storage must be called in this turn, because the snapshot replaces all records that were appended before the call.
-    const saving: Saving = { round: snapshot.round, done: this.#save(snapshot, () => this.#saving !== saving) };
+    const saving: Saving = { round: snapshot.round, done: this.#save(snapshot, final, () => this.#saving !== saving) };
     this.#saving = saving;
     try {
       await saving.done;
@@ -180,7 +192,7 @@ export class Snapshots {
   }
 
   /** Stores a snapshot, unless `isReplaced` returns true before it is complete. */
-  async #save(snapshot: LiveSnapshot, isReplaced: () => boolean): Promise<void> {
+  async #save(snapshot: LiveSnapshot, final: boolean, isReplaced: () => boolean): Promise<void> {
     const { beforeSave, driver, onFailure, onRecordsReplaced, options } = this.#parts;
     beforeSave();
     const hasPeers = this.#hasPeers;
@@ -202,6 +214,7 @@ export class Snapshots {
       await saved;
     } catch (error) {
       if (isReplaced()) return;
+      if (snapshot.needsTrial) return void (await this.store(final, true));
       if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT') && !isTransient(error)) onFailure(error);
       throw error;
     }
@@ -298,7 +311,8 @@ export class Snapshots {
   /** Stores the final snapshot of a stopping node. Resolves to `undefined` if none can be taken. */
   async storeFinal(): Promise<Snapshot | undefined> {
     try {
-      return await this.store(true);
+      const snapshot = await this.store(true);
+      return snapshot && (await this.#checked(snapshot, true));
     } catch (error) {
       if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT')) throw error;
       this.#reportFailure(error);
@@ -342,8 +356,8 @@ export class Snapshots {
     if (stored !== undefined && stored.round >= atLeast) return stored;
     await stored?.close();
     if (this.#retry !== undefined) throw this.#retry.error;
-    const snapshot = (await this.store()) ?? this.take();
-    return (await storage.openSnapshot()) ?? (await snapshotInMemory(snapshot));
+    const snapshot = (await this.store()) ?? this.#takeOrThrow(false, false);
+    return (await storage.openSnapshot()) ?? (await snapshotInMemory(await this.#checked(snapshot, false)));
   }
 
   /** Installs a snapshot that is ahead of this node, or any snapshot if the node has no state. Then stores it. */
@@ -412,4 +426,17 @@ export function checkedSource(name: string, given: SnapshotSource): SnapshotSour
     typeof source === 'object' && source !== null && (Symbol.asyncIterator in source || Symbol.iterator in source);
   if (isIterable) return source;
   throw new InvalidError(name, source, 'pass a snapshot from takeSnapshot() or stop(), or a stream of its bytes');
+}
+
+/** Returns a clock whose timers also fire after 20 ms of real time. A test may await `takeSnapshot()` while its virtual clock stands still. */
+function withRealDeadline(clock: Clock): Clock {
+  return {
+    now: () => clock.now(),
+    after(delayMs, callback) {
+      const cancels = [clock.after(delayMs, callback), realTimers.after(20, callback)];
+      return () => {
+        for (const cancel of cancels) cancel();
+      };
+    },
+  };
 }
