@@ -1,4 +1,4 @@
-// Goal: "What runs when" in CONTRIBUTING.md is true, and no test file lacks an occasion. Method: compare the tasks with the repository.
+// Goal: "What runs when" in docs/development.md is true, and no test file lacks an occasion. Method: compare the tasks with the repository.
 import { readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import test from 'ava';

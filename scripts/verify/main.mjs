@@ -1,4 +1,4 @@
-// Proves a release: runs every test with all its cases. CONTRIBUTING.md explains it.
+// Proves a release: runs every test with all its cases. docs/development.md explains it.
 import { environment, root, turboPath } from '../bootstrap.mjs';
 import { interruptionSignal, runForeground } from '../foreground.mjs';
 import { MergedWorkspace } from '../merged-workspace.mjs';

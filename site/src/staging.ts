@@ -1,16 +1,13 @@
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { mustRun } from '@paxakos/scripts/bootstrap.mjs';
 import type { Plugin } from 'vitepress';
 import { isImage, stagedPathOf } from './addresses.ts';
 import { writeApiPages } from './api-pages.ts';
-import { homePageOf } from './home-page.ts';
 import type { Repository } from './repository.ts';
 
 function copyPage({ root }: Repository, page: string, folder: string): void {
-  const staged = join(folder, stagedPathOf(page));
-  cpSync(join(root, page), staged);
-  if (page === 'README.md') writeFileSync(staged, homePageOf(readFileSync(staged, 'utf8')));
+  cpSync(join(root, page), join(folder, stagedPathOf(page)));
 }
 
 /** Fills the folder that VitePress reads: with the pages, the pages of the API, the images, and the built playground. */

@@ -1,4 +1,5 @@
 // Goal: the programs and commands of the README and of the guides do what these pages say. Method: run them in the folder of a user.
+import { readFileSync } from 'node:fs';
 import { isVerifying, livenessMs, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { commandsOf } from '../stock-folder.ts';
@@ -45,6 +46,24 @@ test('client sample: a client keeps its lock while its member stops', async (t) 
   await worker.prints(new RegExp(`token ${token}, through member [^${member}]$`), from);
   await worker.prints(new RegExp(`^step ${from + 3} with token ${token},`), from);
   await pressCtrlC(t, worker);
+});
+
+test('set-ups: a restarted machine waits until a majority answers, and can then read', async (t) => {
+  const folder = await folderWith(t, 'machines');
+  const founders = ['a', 'b', 'c'].map((id) => folder.start('machines', id));
+  for (const machine of founders) await machine.prints(/is ready/);
+  await pressCtrlC(t, ...founders);
+  const guide = readFileSync(new URL('../../../../docs/guides/set-ups.md', import.meta.url), 'utf8');
+  const [, sample = ''] = /### Wait for a majority\n.*?```js\n(.*?)```/s.exec(guide) ?? [];
+  const waiting = sample.replace('await sleep', "console.log('waits'), $&");
+  const read = "console.log('has read', await replica.locks.holdersOf('report'));";
+  folder.edit('machines.js', (text) => text.replace(/^console\.log.*is ready.*/m, () => waiting + read));
+  const a = folder.start('machines', 'a');
+  await a.prints(/^waits$/, 2);
+  t.deepEqual(new Set(a.lines), new Set(['waits']));
+  const b = folder.start('machines', 'b');
+  for (const machine of [a, b]) await machine.prints(/^has read \[]$/);
+  await pressCtrlC(t, a, b);
 });
 
 test('booking sample: three members agree, and keep their state for the next run', async (t) => {

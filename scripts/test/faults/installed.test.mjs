@@ -303,7 +303,7 @@ test.serial('Jest and Vitest: run the samples of the guide without a configurati
   runners.write('for-jest.test.js', forJest);
   runners.write('app.js', app);
   runners.write('for-vitest-nightly.test.js', nightly);
-  const named = ['README.md', 'docs/guides/jobs.md', 'docs/guides/testing.md'].flatMap((page) => [
+  const named = ['docs/guides/jobs.md', 'docs/guides/testing.md'].flatMap((page) => [
     ...readFileSync(join(root, page), 'utf8').matchAll(/(?<=```js\n)\/\/ (\S+\.js)\n.*?(?=```)/gs),
   ]);
   for (const [code, name] of named) runners.write(name.replace(/^.*\.test\./, 'for-vitest-$&'), code);

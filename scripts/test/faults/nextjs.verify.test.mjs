@@ -2,7 +2,16 @@
 // install Next.js and the tarball, write the files of the guide, and ask the real servers.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { freePort } from '@paxakos/servers';
@@ -21,7 +30,10 @@ const env = { ...userEnvironment(scratch, registry), NEXT_TELEMETRY_DISABLED: '1
 const layout = 'export default ({ children }) => <html lang="en"><body>{children}</body></html>;';
 /** The files of the guide, by their paths. Each start of a replica prints a line. */
 const files = Object.fromEntries(
-  [...readFileSync(join(root, guide), 'utf8').matchAll(/^```js\n(\/\/ (\S+)\n.*?)^```/gms)].map(([, text, path]) => [path, text.replace('??= startReplica', "??= console.log('a replica starts') ?? startReplica")]),
+  [...readFileSync(join(root, guide), 'utf8').matchAll(/^```js\n(\/\/ (\S+)\n.*?)^```/gms)].map(([, text, path]) => [
+    path,
+    text.replace('??= startReplica', "??= console.log('a replica starts') ?? startReplica"),
+  ]),
 );
 
 function write(path, text) {
@@ -53,7 +65,8 @@ async function serve(t, line) {
     return stopping;
   };
   t.teardown(stop);
-  const ask = (path, method) => fetch(`http://127.0.0.1:${port}${path}`, { method }).then((answer) => answer.text(), String);
+  const ask = (path, method) =>
+    fetch(`http://127.0.0.1:${port}${path}`, { method }).then((answer) => answer.text(), String);
   const page = async () => /<p>(.*?)<\/p>/.exec(await ask('/', 'GET'))?.[1];
   await until(() => `${output.join('')}\nthe page`, page);
   return { page, stop, visit: () => ask('/visit', 'POST'), output: () => output.join('') };
@@ -68,7 +81,10 @@ test.serial('next dev: a route and a page share one replica, which survives an e
   const server = await serve(t, 'exec node_modules/.bin/next dev --hostname 127.0.0.1');
   t.deepEqual([await server.visit(), await server.page()], ['{"visits":1}', 'Visits: 1']);
   write('lib/replica.js', `${files['lib/replica.js']}export const label = 'Guests';\n`);
-  write('app/page.js', files['app/page.js'].replace('{ getReplica }', '{ getReplica, label }').replace('Visits', '${label}'));
+  write(
+    'app/page.js',
+    files['app/page.js'].replace('{ getReplica }', '{ getReplica, label }').replace('Visits', '${label}'),
+  );
   await until('the edited page', async () => (await server.page()) === 'Guests: 1');
   t.deepEqual([await server.visit(), await server.page()], ['{"visits":2}', 'Guests: 2']);
   assertOneReplica(t, server);

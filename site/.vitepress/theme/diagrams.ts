@@ -5,6 +5,8 @@ declare const mermaid: {
   render(id: string, source: string): Promise<{ readonly svg: string }>;
 };
 
+const scaleMin = 0.7;
+
 let loading: Promise<unknown> | undefined;
 let drawn = 0;
 
@@ -25,11 +27,17 @@ export async function drawDiagrams(isDark: boolean): Promise<void> {
     suppressErrorRendering: true,
     look: 'classic',
     fontFamily: 'Inter, sans-serif',
+    sequence: { width: 90, actorMargin: 30, diagramMarginX: 8, height: 40, mirrorActors: false },
+    flowchart: { nodeSpacing: 24, rankSpacing: 36 },
     theme: isDark ? 'dark' : 'neutral',
   });
   for (const diagram of diagrams) {
     drawn += 1;
     const picture = await mermaid.render(`diagram-${drawn}`, diagram.dataset.source ?? '').catch(console.warn);
-    if (picture) diagram.innerHTML = picture.svg;
+    if (!picture) continue;
+    diagram.innerHTML = picture.svg;
+    // On a phone, a wide diagram scrolls before its text becomes too small.
+    const svg = diagram.querySelector('svg');
+    if (svg !== null) svg.style.minWidth = `${svg.viewBox.baseVal.width * scaleMin}px`;
   }
 }

@@ -139,25 +139,20 @@ test.serial('the search shows the answer to each usual word among its first thre
   t.deepEqual(missed, {});
 });
 
-for (const [screen, viewport] of Object.entries({
-  wide: { width: 1_280, height: 720 },
-  phone: { width: 360, height: 740 },
-})) {
-  test.serial(`a ${screen} screen shows a program without scrolling`, async (t) => {
-    const page = await open(t, base, { viewport });
-    const { height, y } = await page
-      .locator('.language-ts .line', { hasText: /\bstart(Node|Replica)\(/ })
-      .first()
-      .boundingBox();
-    t.true(y + height < viewport.height, `the call is at ${y}`);
-  });
-}
+test.serial('the home page has the blocks of code of the README, in their order', async (t) => {
+  const page = await open(t, base);
+  const blocks = [...readFileSync('../README.md', 'utf8').matchAll(/^```(?!mermaid)\w+\n(.*?)\n```/gms)];
+  t.deepEqual(
+    await page.locator('main pre code').allTextContents(),
+    blocks.map(([, code]) => code),
+  );
+});
 
 test.serial('"Guides" opens a page that links to every guide, and their part of the sidebar', async (t) => {
   const page = await open(t, base);
   await page.locator('.VPNavBarMenu').getByRole('link', { name: 'Guides' }).click();
   await page.locator('main h2#use').waitFor();
-  await page.locator('.VPSidebar').getByRole('link', { name: 'One leader for endless work' }).waitFor();
+  await page.locator('.VPSidebar').getByRole('link', { name: 'Leader election' }).waitFor();
   const linked = await page.locator('main a').evaluateAll((links) => links.map(({ pathname }) => pathname));
   t.deepEqual(
     [...files.keys()].filter((path) => path.startsWith(`${base}docs/guides/`) && !linked.includes(path)),
@@ -165,11 +160,17 @@ test.serial('"Guides" opens a page that links to every guide, and their part of 
   );
 });
 
-test.serial('a diagram is drawn, and its page fits a phone', async (t) => {
-  const [path] = [...files].find(([, html]) => html.includes('class="diagram"'));
-  const page = await open(t, path, { viewport: { width: 360, height: 740 } });
-  await page.locator('.diagram svg').first().waitFor();
-  t.is(await page.evaluate(() => document.documentElement.scrollWidth), 360);
+test.serial('each diagram is drawn, and its page fits a phone. Those for users need no scrolling', async (t) => {
+  const paths = [...files].flatMap(([path, html]) => (html.includes('class="diagram"') ? path : []));
+  t.true(paths.includes(`${base}docs/how-it-works.html`));
+  for (const path of paths) {
+    const page = await open(t, path, { viewport: { width: 360, height: 740 } });
+    await page.waitForFunction(() =>
+      [...document.querySelectorAll('.diagram')].every((each) => each.querySelector('svg')),
+    );
+    t.is(await page.evaluate(() => document.documentElement.scrollWidth), 360, path);
+    if (/\/(guides\/|how-it-works)|^\/project\/index/.test(path)) t.deepEqual(await cutOff(page, '.diagram'), [], path);
+  }
 });
 
 const [laptop, phone] = [1_360, 390].map((width) => ({ viewport: { width, height: 800 } }));
