@@ -83,7 +83,7 @@ test.serial('next dev: a route and a page share one replica, which survives an e
   write('lib/replica.js', `${files['lib/replica.js']}export const label = 'Guests';\n`);
   write(
     'app/page.js',
-    files['app/page.js'].replace('{ getReplica }', '{ getReplica, label }').replace('Visits', '${label}'),
+    files['app/page.js'].replace('{ getReplica }', '{ getReplica, label }').replace('`Visits', 'label + `'),
   );
   await until('the edited page', async () => (await server.page()) === 'Guests: 1');
   t.deepEqual([await server.visit(), await server.page()], ['{"visits":2}', 'Guests: 2']);
