@@ -64,7 +64,7 @@ export const snapshotMutants = [
   ...mutantsOf(
     `${core}/formats/frozen-state.ts`,
     [
-      ['H82 a failed trial does not refuse its snapshot', 'if (!this.maps.isSuspect) return;', 'this.maps.found = [];'],
+      ['H82 a failed trial does not refuse its snapshot', 'if (this.maps.passes()) return;', 'this.maps.found = [];'],
       ['H82 entries are applied while a trial decodes', ' && !this.maps.isDecoding', ''],
       [
         'H82 entries wait for the encoding of each state',
@@ -79,10 +79,10 @@ export const snapshotMutants = [
     [
       [
         'H82 the maps in the copy of a state are not checked',
-        'this.needsTrial = maps.isSuspect',
+        'this.needsTrial = !maps.passes()',
         'this.needsTrial = false',
       ],
-      ['H82 a suspect snapshot replaces the log', 'if (this.needsTrial) throw', 'if (bytes < 0) throw'],
+      ['H82 a suspect snapshot replaces the log', 'if (this.needsTrial) throw', 'if (this.round < 0) throw'],
       [
         'H82 an asynchronous thaw hides a loss',
         '    await this.#state.trial;\n',
@@ -94,17 +94,18 @@ export const snapshotMutants = [
   ...mutantsOf(
     `${core}/values/check-maps-encoded.ts`,
     [
-      ['H82 a getter vouches for a map that the codec skips', ' || isReadWhole(this.#readByState, map)', ''],
-      ['H82 a verdict holds for a map that was empty', ' || skipped.some(isNew)', ''],
+      ['H82 a getter vouches for a map that the codec skips', ' || isWhole(this.#readByState.get(map))', ''],
+      ['H82 a verdict holds for another map', '?? -1)', '?? Infinity)'],
+      ['H82 one key vouches for a whole map', 'keys?.size === size', '(keys?.size ?? 0) > 0'],
       ['H82 a verdict holds for a map that grows alone', '(bytes > former ? 2 : 1)', '(bytes >= former ? 2 : 1)'],
-      ['H82 a small state relies on a verdict', 'bytes <= 4_096 || ', ''],
+      ['H82 a small state relies on a verdict', 'bytes > 4_096 && ', ''],
       ['H82 a cancelled trial thaws an old state', '    if (!this.isDecoding) return;\n', ''],
     ],
     codecs,
   ),
   ...mutantsOf(
-    `${core}/values/map-reads.ts`,
-    [['H82 one key vouches for a whole map', 'keys?.size === map.size', '(keys?.size ?? 0) > 0']],
+    `${core}/node/apply/applier.ts`,
+    [['H82 a verdict holds for another version of the state', 'version !== this.#checkedVersion', 'version === -1']],
     codecs,
   ),
   ...mutantsOf(

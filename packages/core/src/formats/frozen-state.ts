@@ -1,6 +1,6 @@
-import { type ApplyContext, type Codec, SnapshotError, type StateFactory } from '../contracts/index.ts';
+import { type ApplyContext, type Codec, InvalidError, SnapshotError, type StateFactory } from '../contracts/index.ts';
 import { syncResult } from '../plugin-kit/state-results.ts';
-import { type CheckParts, lostMapsError, MapCheck } from '../values/check-maps-encoded.ts';
+import { type CheckParts, MapCheck } from '../values/check-maps-encoded.ts';
 import { jsonCodec, unshared } from '../values/json-codec.ts';
 import { ValueCopy } from '../values/value-copy.ts';
 
@@ -15,6 +15,8 @@ export interface AnyState {
 /** The limits of one step of `detach`: the values that it copies, or the bytes that it encodes. Either takes about 2 ms. */
 const stepValues = 16_384;
 const stepBytes = 131_072;
+const loss = 'leaves out the content of a StateMap or a BytesMap';
+const remedy = 'let freeze() return [...map] instead, or teach the codec these classes; leave a cache out of freeze()';
 
 /**
  * A state as it was at one moment, encoded in parts. A small state is encoded immediately. A large one is first copied, because the result of
@@ -72,8 +74,7 @@ export class FrozenState {
 
   /** Unregisters a reader that will not read the parts. If no reader remains, the copying is cancelled, because entries wait for it. */
   release(): void {
-    this.#readers -= 1;
-    if (this.#readers === 0) this.#steps = undefined;
+    if (--this.#readers === 0) this.#steps = undefined;
   }
 
   /** Yields the encoded state. Equal states are encoded to equal parts. Throws a `SnapshotError` if the codec fails. */
@@ -112,9 +113,9 @@ export class FrozenState {
   *#keep(parts: readonly Uint8Array[], codec: Codec): Generator<void> {
     yield* this.maps.search();
     this.#encoded = parts;
-    if (!this.maps.isSuspect) return;
+    if (this.maps.passes()) return;
     this.trial = this.maps.trial(decodeState(codec, parts)).catch(() => {
-      [this.maps.isDecoding, this.failure] = [false, notFrozen(lostMapsError())];
+      [this.maps.isDecoding, this.failure] = [false, notFrozen(new InvalidError('codec', undefined, remedy, loss))];
     });
   }
 }
@@ -122,9 +123,8 @@ export class FrozenState {
 function notFrozen(cause: unknown): SnapshotError {
   // Engines throw such an error if a string or an array would be too long.
   const isTooLarge = cause instanceof RangeError && /length|allocation/i.test(cause.message);
-  const remedy =
-    'the codec encodes too much of it at once: split up its largest value, or use a codec with encodeParts';
-  return new SnapshotError(`the state could not be frozen${isTooLarge ? `, because ${remedy}` : ''}`, { cause });
+  const why = 'the codec encodes too much of it at once: split up its largest value, or use a codec with encodeParts';
+  return new SnapshotError(`the state could not be frozen${isTooLarge ? `, because ${why}` : ''}`, { cause });
 }
 
 /** Throws a `SnapshotError` if the code of a node would misread the state of a snapshot (H109). */

@@ -1,5 +1,6 @@
-import type { LogRecord, RoundNum, RoundRange, Snapshot, Storage, StoredLog } from '../contracts/index.ts';
+import type { LogRecord, RoundNum, RoundRange, Storage, StoredLog } from '../contracts/index.ts';
 import { InvalidError, StorageError } from '../contracts/index.ts';
+import { type CheckableSnapshot, snapshotCheck } from '../contracts/snapshot-check.ts';
 import { ByteWriter } from '../plugin-kit/index.ts';
 
 /** The options of `volatileStorage`. */
@@ -68,9 +69,12 @@ class VolatileStorage implements Storage {
     }
   }
 
-  async saveSnapshot({ round }: Snapshot): Promise<void> {
+  async saveSnapshot(snapshot: CheckableSnapshot): Promise<void> {
     this.#checkOpen();
-    const droppedTo = round - this.#retain;
+    // If the node could not send its state, a peer that has fallen behind still needs the whole log.
+    const checking = snapshot[snapshotCheck]?.();
+    if (checking !== undefined) await checking;
+    const droppedTo = snapshot.round - this.#retain;
     for (const [bucket, records] of this.#buckets) {
       if (bucket * bucketRounds > droppedTo) continue;
       const kept: StoredRecord[] = [];

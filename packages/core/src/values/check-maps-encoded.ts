@@ -1,24 +1,24 @@
-import { type Codec, InvalidError, type StateFactory } from '../contracts/index.ts';
-import { findMaps, type Sized } from './find-maps.ts';
+import type { Codec, StateFactory } from '../contracts/index.ts';
+import { type FoundMap, findMaps } from './find-maps.ts';
 import { jsonCodec, unshared } from './json-codec.ts';
-import { isReadWhole, type MapReads, mapReads } from './map-reads.ts';
+import { type MapReads, mapReads } from './map-reads.ts';
 
-/** What the checks of one node share. `verdict` has the sizes of the skipped maps, and of the encoded state, in the last trial that has passed. */
+/** What the checks of one node share. `verdict` has the skipped entries by their paths, and the size of the encoded state, in the last trial that has passed. */
 export interface CheckParts {
   readonly codec: Codec;
   readonly factory?: StateFactory<{ freeze(): unknown }> | undefined;
-  verdict?: { readonly sizes: readonly number[]; readonly bytes: number };
+  verdict?: { readonly sizes: ReadonlyMap<string, number>; readonly bytes: number } | undefined;
 }
 
 /**
- * Encodes a frozen state, and finds out whether the result lacks a `StateMap` or a `BytesMap`, which most libraries encode as `{}`. Call `encode`
- * and `search`. If the codec has skipped a map, the state is suspect. The map may only be an index, so a *trial* decides: it thaws the parts.
+ * Encodes a frozen state, and finds out whether the result lacks a `StateMap` or a `BytesMap`, which most libraries encode as `{}`. Call `encode`,
+ * `search` and `passes`. If the codec has skipped a map, the state is suspect. The map may only be an index, so a *trial* decides: it thaws the parts.
  */
 export class MapCheck {
   /** The size of the encoded state, once `encode` has ended. */
   bytes: number | undefined;
   /** The maps of the state, once `search` has ended. The list is empty if nothing is left to check. */
-  found: readonly Sized[] | undefined;
+  found: readonly FoundMap[] | undefined;
   /** True while a trial decodes. No entry may be applied meanwhile, because a `thaw` that sets a variable would undo it. Reset it to cancel. */
   isDecoding = false;
   readonly #frozen: unknown;
@@ -52,17 +52,25 @@ export class MapCheck {
     this.found ??= yield* findMaps(this.#frozen, this.#readByState);
   }
 
-  /** The sizes of the maps that the codec has not read so far. An empty map counts too, because `thaw` may fail without it. */
-  get skipped(): number[] {
-    const maps = this.found?.filter((map) => !isReadWhole(this.#read, map) || isReadWhole(this.#readByState, map));
-    return maps?.map(({ size }) => size) ?? [];
+  /** Returns true if the codec has not read a map so far. An empty map counts too, because `thaw` may fail without it. */
+  isSkipped({ map, size }: FoundMap): boolean {
+    const isWhole = (keys?: Set<string> | 'all'): boolean => keys === 'all' || keys?.size === size;
+    return !isWhole(this.#read.get(map)) || isWhole(this.#readByState.get(map));
   }
 
-  /** A verdict holds for as many skipped maps, unless one has doubled, or has grown while the state has not. A small state is cheap to try again. */
-  get isSuspect(): boolean {
-    const [{ skipped, bytes = 0 }, { sizes = [], bytes: former = 0 }] = [this, { ...this.#parts.verdict }];
-    const isNew = (size: number, at: number): boolean => size > (sizes[at] ?? 0) * (bytes > former ? 2 : 1);
-    return skipped.length > 0 && (bytes <= 4_096 || skipped.length !== sizes.length || skipped.some(isNew));
+  #skippedSizes(): Map<string, number> {
+    const sizes = new Map<string, number>();
+    for (const each of this.found ?? [])
+      if (this.isSkipped(each)) sizes.set(each.path, (sizes.get(each.path) ?? 0) + each.size);
+    return sizes;
+  }
+
+  /** A verdict holds for the same paths, unless a map has doubled, or has grown while the state has not. A small state is cheap to try again. */
+  passes(): boolean {
+    const [{ bytes = 0 }, { sizes, bytes: former = 0 }] = [this, { ...this.#parts.verdict }];
+    const sizeMaxOf = (path: string): number => (sizes?.get(path) ?? -1) * (bytes > former ? 2 : 1);
+    if ([...this.#skippedSizes()].every(([path, size]) => bytes > 4_096 && size <= sizeMaxOf(path))) this.found = [];
+    return this.found?.length === 0;
   }
 
   /** Rejects unless `thaw` gives a state with as many entries in its maps. After a cancelled trial, the state stays suspect. */
@@ -75,12 +83,8 @@ export class MapCheck {
     const thawed = new MapCheck(('freeze' in state ? state : await state).freeze(), this.#parts);
     Array.from(thawed.search());
     if (entriesOf(thawed) < entriesOf(this)) throw new Error('the thawed state has fewer entries in its maps');
-    [this.#parts.verdict, this.found] = [{ sizes: this.skipped, bytes: this.bytes ?? 0 }, []];
+    [this.#parts.verdict, this.found] = [{ sizes: this.#skippedSizes(), bytes: this.bytes ?? 0 }, []];
   }
 }
 
 const entriesOf = ({ found = [] }: MapCheck): number => found.reduce((sum, { size }) => sum + size, 0);
-const remedy =
-  'let freeze() return the entries as an array, such as [...map], or teach the codec these classes; leave a cache out of freeze()';
-export const lostMapsError = (): InvalidError =>
-  new InvalidError('codec', undefined, remedy, 'leaves out the content of a StateMap or a BytesMap');

@@ -6,11 +6,5 @@ export const mapReads: { hasMaps: boolean; current?: MapReads | undefined } = { 
 
 export function noteKeyRead(reads: MapReads, map: object, key: string): void {
   const keys = reads.get(map) ?? new Set();
-  // A `Set` holds no more keys.
   if (keys !== 'all' && keys.size < 2 ** 24) reads.set(map, keys.add(key));
-}
-
-export function isReadWhole(reads: MapReads, map: { readonly size: number }): boolean {
-  const keys = reads.get(map);
-  return keys === 'all' || keys?.size === map.size;
 }

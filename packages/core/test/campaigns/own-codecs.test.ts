@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { deserialize, serialize } from 'node:v8';
 import test from 'ava';
 import { BytesMap, type Codec, createNode, StateMap } from '../../src/index.ts';
-import { memoryNetwork } from '../../src/memory/index.ts';
+import { memoryNetwork, volatileStorage } from '../../src/memory/index.ts';
 import { seeded, TestClock } from '../node/test-clock.ts';
 import { TestDisk } from '../node/test-disk.ts';
 
@@ -117,7 +117,7 @@ async function start({ codec, state }: Shape, disk?: TestDisk, more?: object) {
         node
           .takeSnapshot()
           .then(buffer)
-          .catch(({ cause }: Shape) => cause.code),
+          .catch(({ cause }: Shape) => cause?.code),
       ),
     sizes: () => clock.run(node.read((shop: Shape) => shop.sizes(), { consistency: 'stale' })),
     stop: () => clock.run<Shape>(node.stop()),
@@ -275,4 +275,83 @@ test.serial('H82: no entry is applied while a trial decodes, and a stop cancels 
     t.is(shop.counts.applied, 2);
     t.deepEqual(new Set(missed), new Set([0]), 'each thaw has had all applied entries');
   }
+});
+
+const v8: Codec = { encode: serialize, decode: deserialize };
+const mapOf = (count: number): StateMap<unknown> => new StateMap(keysUpTo(count).map(rowOf)).freeze();
+
+for (const [title, later] of Object.entries<Shape>({
+  'under another name': { frozen: { balances: mapOf(10) } },
+  'under another name, although it is empty': { frozen: { index: mapOf(10), coupons: mapOf(0) } },
+  'in another version of the state': { frozen: { index: mapOf(10) }, version: 2 },
+}))
+  test.serial(`H82: a verdict does not hold for a skipped map ${title}`, async (t) => {
+    let now: Shape = { frozen: { index: mapOf(10) } };
+    const create = (): Shape => ({ apply() {}, freeze: () => ({ padding: new Uint8Array(5_000), ...now.frozen }) });
+    const thaw = (): Shape => (now === later ? undefined : create());
+    const state = { create, thaw, versionOf: () => now.version };
+    const { backUp, stop } = await start({ codec: v8, state }, undefined, { version: 2 });
+    t.true((await backUp()) instanceof Buffer);
+    now = later;
+    t.is(await backUp(), 'PAXAKOS_INVALID');
+    await stop();
+  });
+
+for (const isAsync of [false, true])
+  test.serial(
+    `H82: a live map that grows after its snapshot is ${isAsync ? 'thawed' : 'read with get'} is no loss`,
+    async (t) => {
+      const live = new StateMap([rowOf('a')]);
+      const running: Shape = {};
+      const create = (): Shape => ({
+        apply: ({ added: [key] }: Shape) => void live.set(...rowOf(key)),
+        freeze: () => ({ map: live, keys: [...live.keys()] }),
+      });
+      const thaw = async ({ keys }: Shape): Promise<unknown> => {
+        await running.append(['during the thaw']);
+        return { freeze: () => new StateMap(keys.map(rowOf)) };
+      };
+      const rowsOf = ({ map, keys }: Shape) => (isAsync || !keys ? [] : keys.map((key: string) => map.get(key)));
+      const codec = { ...v8, encode: (value: Shape) => serialize({ ...value, rows: rowsOf(value) }) };
+      const disk = new TestDisk();
+      const { add, append, clock, refusals, stop } = await start({ codec, state: { create, thaw } }, disk, {
+        snapshotEveryBytes: 1_000,
+      });
+      running.append = append;
+      await clock.run(Promise.all([append(['b'.repeat(3_000)]), append(['c']).then(() => append(['d']))]));
+      await add(['e']);
+      await clock.pass(100);
+      t.deepEqual([refusals, disk.snapshot !== undefined], [[], true]);
+      running.append = () => {};
+      await stop();
+    },
+  );
+
+test.serial('H82: a storage that keeps no snapshot keeps its log if the codec loses a map', async (t) => {
+  for (const [rows, isKept] of [
+    ['nothing', true],
+    ['iterator', false],
+  ] as const) {
+    const storage = volatileStorage({ retain: 0 });
+    const shop = shopOf({ rows, isWhole: true });
+    const { append, clock, refusals, stop } = await start(shop, undefined, { storage, snapshotEveryBytes: 1_000 });
+    for (const key of keysUpTo(20)) await clock.run(append([key.repeat(200)]));
+    t.deepEqual([storage.retainedFrom === 1, refusals], [isKept, isKept ? ['PAXAKOS_INVALID'] : []]);
+    await stop();
+  }
+});
+
+test.serial('H82: a trial does not thaw after the node has discarded its state', async (t) => {
+  const shop = shopOf({ hasIndex: true });
+  const later: Shape = {};
+  const decodeParts = async (parts: Shape) => {
+    await Promise.resolve().then(() => later.node.eject());
+    return await shop.codec.decodeParts?.(parts);
+  };
+  const { add, backUp, node, stop } = await start({ ...shop, codec: { ...shop.codec, decodeParts } });
+  later.node = node;
+  await add(['a']);
+  await backUp();
+  t.is(shop.counts.thaws, 0);
+  await stop();
 });

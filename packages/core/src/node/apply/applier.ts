@@ -74,6 +74,7 @@ export class Applier {
    */
   #frozen: FrozenState | undefined;
   readonly #checkParts: CheckParts;
+  #checkedVersion: number | undefined;
   /** The time that applying entries has taken so far, in milliseconds. */
   workMs = 0;
   state: AnyState | undefined;
@@ -116,6 +117,7 @@ export class Applier {
     this.#types = new EntryTypes(state);
     this.state = state;
     this.fault = undefined;
+    this.#cancelTrial();
     this.#frozen = undefined;
     this.#unknownType = undefined;
     this.#round = round;
@@ -127,9 +129,17 @@ export class Applier {
     // Reuses the last frozen state if it is still being detached: no entry has been applied since, so it is current. Entries wait for each detaching,
     // so with a new frozen state for each caller, frequent calls could delay them for ever.
     if (this.#frozen?.isDetached === false) return this.#frozen.share();
+    // Another version of the state has another `thaw`, which no trial has tried.
+    const version = this.#parts.factory?.versionOf?.(state);
+    if (version !== this.#checkedVersion) [this.#checkedVersion, this.#checkParts.verdict] = [version, undefined];
     const frozen = new FrozenState(state, this.#checkParts);
     this.#frozen = frozen.isDetached ? undefined : frozen;
     return frozen;
+  }
+
+  /** Keeps the trial of a snapshot from thawing a state that is no longer the current one. */
+  #cancelTrial(): void {
+    if (this.#frozen !== undefined) this.#frozen.maps.isDecoding = false;
   }
 
   /** Throws an `UnknownEntryError` if the state does not handle entries of this type. */
@@ -145,6 +155,7 @@ export class Applier {
   /** Discards the state. Rejects all awaited outcomes with `error`. */
   drop(error: unknown): void {
     this.state = undefined;
+    this.#cancelTrial();
     this.#frozen = undefined;
     this.sessions.table = new SessionTable();
     this.#unknownType = undefined;
@@ -193,7 +204,7 @@ export class Applier {
   drain(): void {
     while (this.state !== undefined && this.#queue.size > 0) {
       // This loop cannot await the trial of a snapshot.
-      if (this.#frozen !== undefined) this.#frozen.maps.isDecoding = false;
+      this.#cancelTrial();
       this.#apply(sliceEntries);
     }
   }

@@ -45,8 +45,15 @@ export class LiveSnapshot implements Snapshot {
       bytes += chunk.length;
       await slices.next(chunk.length, bytes < dueBytes());
     }
-    await this.check(this.#pauses);
-    if (this.needsTrial) throw new SnapshotError('the codec has skipped a map, so the snapshot needs a trial');
+    await this.ensureComplete();
+  }
+
+  /** Like `check`, but also rejects if the snapshot needs a trial. Returns no promise if there is nothing to check. */
+  ensureComplete(): Promise<void> | undefined {
+    if (this.#state.maps.found?.length === 0) return undefined;
+    return this.check(this.#pauses).then(() => {
+      if (this.needsTrial) throw new SnapshotError('the codec has skipped a map, so the snapshot needs a trial');
+    });
   }
 
   async #detach(pauses: WorkPauses): Promise<void> {
@@ -64,14 +71,14 @@ export class LiveSnapshot implements Snapshot {
     for (const _ of maps.search()) await pauses.pause(0);
     // Nobody has read this snapshot yet, so encode it only to see which maps the codec reads.
     const slices = new WorkSlices(pauses);
-    if (maps.bytes === undefined && maps.skipped.length > 0)
+    const unread = [...(maps.found ?? [])];
+    if (maps.bytes === undefined && unread.length > 0)
       for (const { length } of state.parts()) {
-        if (maps.skipped.length === 0) break;
+        for (let last = unread.at(-1); last !== undefined && !maps.isSkipped(last); last = unread.at(-1)) unread.pop();
+        if (unread.length === 0) break;
         await slices.next(length);
       }
-    this.needsTrial = maps.isSuspect;
-    // A later verdict of the node must not turn against this snapshot.
-    if (!this.needsTrial) maps.found = [];
+    this.needsTrial = !maps.passes();
   }
 }
 

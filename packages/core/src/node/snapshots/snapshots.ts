@@ -1,6 +1,7 @@
 import { itemsMax } from '../../bytes/byte-writer.ts';
 import type { Clock, PaxakosEvent, RoundNum, Snapshot, SnapshotSource, StoredSnapshot } from '../../contracts/index.ts';
 import { DisorientedError, InvalidError, isPaxakosError, SnapshotError, StoppedError } from '../../contracts/index.ts';
+import { type CheckableSnapshot, snapshotCheck } from '../../contracts/snapshot-check.ts';
 import { type AnyState, checkStateVersion, thawState } from '../../formats/frozen-state.ts';
 import { openSnapshot } from '../../formats/snapshot.ts';
 import { realTimers } from '../../platform/real-time.ts';
@@ -206,10 +207,12 @@ export class Snapshots {
       }
     };
     try {
-      const saved = options.storage.saveSnapshot(
-        { round: snapshot.round, [Symbol.asyncIterator]: chunks },
-        { hasPeers },
-      );
+      const given: CheckableSnapshot = {
+        round: snapshot.round,
+        [Symbol.asyncIterator]: chunks,
+        [snapshotCheck]: () => snapshot.ensureComplete(),
+      };
+      const saved = options.storage.saveSnapshot(given, { hasPeers });
       onRecordsReplaced();
       await saved;
     } catch (error) {
