@@ -1,4 +1,4 @@
-// Bugs that let a store delete live values without need, or in silence.
+// Bugs that let a store delete live values without need, or in silence, or keep values that it must delete.
 import { mutantsOf } from './mutants-of.mjs';
 
 const of = (file, changes) => mutantsOf(`packages/stores/src/${file}.ts`, changes, ['stores', 'eviction']);
@@ -11,6 +11,15 @@ export const evictionMutants = [
     ['H24 a scan uses up the timeout of a write', 'this.#onProgress();\n    this.#note(', 'this.#note('],
     ['H24 a write waits for the end of a scan', ' || Date.now() >= deadline', ''],
   ]),
+  ...mutantsOf(
+    'packages/stores/src/empty-prefix.ts',
+    [
+      ['H122 a clear spares a session that is touched meanwhile', 'count >= batchKeys;', 'count < 0;'],
+      ['H122 a clear does not end under a flood of logins', 'passes === passesMax &&', 'passes < 0 &&'],
+      ['H122 a clear succeeds although it may not list the remaining keys', 'return false;', 'return true;'],
+    ],
+    ['stores', 'traffic'],
+  ),
   ...of('eviction', [
     ['H24 nothing shows an eviction', 'if (length > 0) onEvicted(length);', ''],
     [

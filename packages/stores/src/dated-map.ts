@@ -2,10 +2,11 @@
 // frees the space.
 import { createHash } from 'node:crypto';
 import { CallTimer } from './call-timer.ts';
+import { emptyPrefix } from './empty-prefix.ts';
 import { KeyOrder } from './key-order.ts';
 import { MapQuota } from './map-quota.ts';
 import { StoreLog } from './store-log.ts';
-import { codeOf, type Item, isOver, pageKeys, type StoreMap } from './store-map.ts';
+import { codeOf, deleteItem, type Item, isOver, pageKeys, type StoreMap } from './store-map.ts';
 import { checkedMs, invalid, type StoreOptions } from './store-options.ts';
 
 /** A stored value. It counts as expired from `expiresAt` on, in Unix milliseconds. */
@@ -150,11 +151,32 @@ export class DatedMap<Value extends Dated> {
     }
   }
 
+  /** Deletes a key, and resolves to true if it had a live value. Unlike `update`, it ends even if other processes keep writing the key. */
+  async remove(key: string, signal: AbortSignal): Promise<boolean> {
+    const found = this.#live(await this.#map.get(key, { signal }));
+    if (found === undefined) return false;
+    if (await deleteItem(this.#map, found, signal)) return true;
+    // Both deletions share a log entry. The first one changes nothing, but its condition tells whether the second one finds a value.
+    const [wasAbsent] = await Promise.all([
+      deleteItem(this.#map, { key, version: undefined }, signal),
+      this.#map.delete(key, { signal }),
+    ]);
+    return !wasAbsent;
+  }
+
+  /** Works like `entries`, but first waits for the earlier changes of this store. A queued change must not call it. */
+  latestEntries(prefix: string): AsyncGenerator<Found<Value>, void> {
+    return this.entries(prefix, undefined, this.order.afterAll());
+  }
+
   /** Yields the live values, page by page. Each page has its own timeout, and the pages are not one consistent snapshot. */
-  async *entries(prefix: string, expected?: string): AsyncGenerator<Found<Value>, void> {
+  async *entries(prefix: string, expected?: string, earlier?: Promise<unknown>): AsyncGenerator<Found<Value>, void> {
     for (let after: string | undefined = ''; after !== undefined; ) {
       const range: { prefix: string; after: string } = { prefix, after };
-      const items = await this.call((signal) => this.#map.entries({ ...range, limit: pageKeys, signal }), expected);
+      const items = await this.call(async (signal) => {
+        await earlier;
+        return this.#map.entries({ ...range, limit: pageKeys, signal });
+      }, expected);
       for (const item of items) {
         const found = this.#live(item);
         if (found !== undefined) yield found;
@@ -175,15 +197,29 @@ export class DatedMap<Value extends Dated> {
     });
   }
 
-  async clear(prefix: string): Promise<void> {
-    await this.call((signal) => this.order.all(() => this.#deleteAll(prefix, signal)));
+  /** Deletes all keys with a prefix. A key that another process writes meanwhile may stay, because that write counts as later. */
+  clear(prefix: string): Promise<void> {
+    return this.#changeAll(prefix, (signal) => this.#map.delete({ prefix }, { signal }));
+  }
+
+  /** Works like `clear`, but also deletes the keys that are written meanwhile. It is for values that a write only prolongs. */
+  empty(prefix: string): Promise<void> {
+    return this.#changeAll(prefix, (signal) => emptyPrefix(this.#map, prefix, signal));
+  }
+
+  async #changeAll(prefix: string, change: (signal: AbortSignal) => Promise<unknown>): Promise<void> {
+    await this.call((signal) => this.order.all(() => this.#whileAnswering(prefix, signal, change)));
   }
 
   /**
-   * Deletes all keys with a prefix. That can take longer than the timeout, so this method polls the cluster with reads meanwhile,
+   * Runs a change of all keys with a prefix. That can take longer than the timeout, so this method polls the cluster with reads meanwhile,
    * and each answer restarts the timeout.
    */
-  async #deleteAll(prefix: string, signal: AbortSignal): Promise<void> {
+  async #whileAnswering(
+    prefix: string,
+    signal: AbortSignal,
+    change: (signal: AbortSignal) => Promise<unknown>,
+  ): Promise<void> {
     // Poll with `getExpiry`, because a replica may answer `get` from its cache, without asking the cluster. If a member is too old for `getExpiry`,
     // there is no such cache, so `get` works.
     const get = (): Promise<unknown> => this.#map.get(prefix, { signal });
@@ -196,7 +232,7 @@ export class DatedMap<Value extends Dated> {
       );
     const timer = setInterval(ask, Math.ceil(this.#timer.stepMs / 2));
     try {
-      await this.#map.delete({ prefix }, { signal });
+      await change(signal);
     } finally {
       clearInterval(timer);
     }

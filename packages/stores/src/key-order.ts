@@ -22,6 +22,11 @@ export class KeyOrder {
     return this.#last.get(key)?.ended ?? this.#cleared;
   }
 
+  /** Resolves once all changes that are queued so far have ended. */
+  afterAll(): Promise<unknown> {
+    return Promise.all([this.#cleared, ...[...this.#last.values()].map(({ ended }) => ended)]);
+  }
+
   enqueue<Result>(key: string, steps: () => Promise<Result>): Promise<Result> {
     const result = Promise.resolve(this.after(key)).then(steps);
     const change = { result, ended: result.then(ignore, ignore) };
@@ -52,7 +57,7 @@ export class KeyOrder {
 
   /** Queues a change of all keys, such as `clear`. It runs after all earlier changes, and before all later ones. */
   all(steps: () => Promise<unknown>): Promise<unknown> {
-    const result = Promise.all([this.#cleared, ...[...this.#last.values()].map(({ ended }) => ended)]).then(steps);
+    const result = this.afterAll().then(steps);
     this.#last.clear();
     this.#waiting.clear();
     this.#cleared = result.catch(ignore);

@@ -156,7 +156,7 @@ class PaxakosKeyvStore implements KeyvStore {
 
   async #remove(key: string, mapKey: string, signal: AbortSignal): Promise<boolean> {
     const wasLegacy = await this.#legacy.delete(this.#namespace6, key, signal);
-    return (await this.#map.update(mapKey, () => undefined, signal)).former !== undefined || wasLegacy;
+    return (await this.#map.remove(mapKey, signal)) || wasLegacy;
   }
 
   async clear(): Promise<void> {
@@ -168,7 +168,7 @@ class PaxakosKeyvStore implements KeyvStore {
   ): AsyncGenerator<[string, Awaited<Value>], void> {
     const prefix = prefixOf(this.#isVersion6 ? this.namespace : namespace);
     const own = this.#namespace6;
-    for await (const { key, value } of this.#map.entries(prefix)) {
+    for await (const { key, value } of this.#map.latestEntries(prefix)) {
       const whole = value.key ?? `${own ?? namespace}:${key.slice(prefix.length)}`;
       const isPrefixed = own !== undefined && whole.startsWith(`${own}:`);
       yield [isPrefixed ? whole.slice(own.length + 1) : whole, value.value as Awaited<Value>];

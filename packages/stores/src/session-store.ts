@@ -28,6 +28,7 @@ export interface SessionStore {
   /** Passes an object with the sessions by their ids. */
   all(callback: Callback): void;
   length(callback: Callback<number>): void;
+  /** Ends all sessions that exist at the call, even those that are in use meanwhile. */
   clear(callback?: Callback<never>): void;
 }
 
@@ -139,7 +140,7 @@ class Sessions {
 
   async all(): Promise<[id: string, record: SessionRecord][]> {
     const all: [string, SessionRecord][] = [];
-    for await (const { key, value } of this.map.entries(prefix)) all.push([key.slice(prefix.length), value]);
+    for await (const { key, value } of this.map.latestEntries(prefix)) all.push([key.slice(prefix.length), value]);
     return all;
   }
 }
@@ -171,7 +172,7 @@ function callsOf(sessions: Sessions): SessionStore {
         sessions.all().then(({ length }) => length),
         callback,
       ),
-    clear: (callback) => answer(sessions.map.clear(prefix), callback as Callback),
+    clear: (callback) => answer(sessions.map.empty(prefix), callback as Callback),
   };
 }
 

@@ -48,10 +48,10 @@ export function bytesOf({ key, value }: Pick<Item, 'key' | 'value'>): number {
 
 export const codeOf = (error: unknown): unknown => (error as { code?: unknown } | null)?.code;
 
-/** Deletes a key, unless it has changed since it was read. Resolves to true if it has deleted the key. */
+/** Deletes a key, unless it has changed since it was read. Resolves to false if it has changed. An absent key has the version `undefined`. */
 export const deleteItem = (
   map: StoreMap,
-  { key, version }: Omit<Item, 'value'>,
+  { key, version }: { readonly key: string; readonly version: number | undefined },
   signal: AbortSignal,
 ): Promise<boolean> =>
   map.delete(key, { if: version, signal }).then(

@@ -50,3 +50,15 @@ test('rateLimitStore: a hit after a reset opens a new window', async (t) => {
   await store.increment('k');
   t.like(await Promise.all([store.resetKey('k'), store.increment('k')]), [undefined, { totalHits: 1 }]);
 });
+
+test('length and iterator see the earlier changes of their store', async (t) => {
+  const { map, other } = await startMaps(t);
+  const sessions = sessionStore(map, patient);
+  sessions.set('a', {});
+  t.is(await promisify(sessions.length)(), 1);
+  sessions.clear();
+  t.is(await promisify(sessions.length)(), 0);
+  const cache = keyvStore(other, patient);
+  const [, first] = await Promise.all([cache.set('k', 1), cache.iterator().next()]);
+  t.deepEqual(first.value, ['k', 1]);
+});
