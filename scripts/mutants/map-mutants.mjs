@@ -338,4 +338,31 @@ const ofRestores = [
   ),
 ];
 
-export const mapMutants = [...ofChanges, ...ofWatches, ...ofExpiry, ...ofLargeMaps, ...ofRestores];
+const ofBacklogs = [
+  ...mutantsOf(
+    `${maps}/watches/watch-backlogs.ts`,
+    [
+      ['H113 a backlog hides that it has dropped a change', 'backlog.since = oldest.version;', ''],
+      [
+        'H37 a backlog survives a snapshot that skips its change',
+        'fail: () => this.#remove(key, backlog),',
+        'fail() {},',
+      ],
+      ['H113 a full member drops the small backlogs too', '() => each.bytes > bytesMax', '() => true'],
+      ['P14 a backlog stays for ever', 'if (now < at + keepMs) return;', 'return;'],
+    ],
+    watches,
+  ),
+  ...mutantsOf(
+    `${maps}/member/serve-maps.ts`,
+    [['H113 a backlog begins only with the first poll', 'if (isWatch) watches.backlogs.keep(table, selection);', '']],
+    watches,
+  ),
+  ...mutantsOf(
+    `${maps}/watches/waiting-watches.ts`,
+    [['H113 an answer does not prolong a backlog', 'if (answer?.changes) this.backlogs.keep(table, selection);', '']],
+    watches,
+  ),
+];
+
+export const mapMutants = [...ofChanges, ...ofWatches, ...ofBacklogs, ...ofExpiry, ...ofLargeMaps, ...ofRestores];

@@ -49,7 +49,7 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     network.heal();
     for (const value of [2, 3]) t.like(await clock.run(slow.next()), { value: { value } });
     await clock.until(() => quiet.items.length === 1);
-    const forgotten = collect(config.watch({ prefix: 'k/' }, { after: 1 }));
+    const forgotten = collect(config.watch({ prefix: 'k/' }, { after: 0 }));
     t.like(await clock.run(forgotten.end), { code: 'PAXAKOS_MAP_COMPACTED', reason: 'forgotten' });
   });
 
@@ -120,4 +120,109 @@ test('watch: fails if a snapshot skips a selected change that the cluster has fo
   await overflow(cluster);
   await clock.run(cluster.node('c').installSnapshot(await cluster.node('a').takeSnapshot()));
   for (const error of await clock.run(Promise.all(ends), 100)) t.like(error, { code: 'PAXAKOS_MAP_COMPACTED' });
+});
+
+/** Starts a watch on a client of c, and returns the means to pause that client and to write meanwhile. */
+async function busyWatch(keys: string | { prefix: string }) {
+  const cluster = await startedCluster();
+  const { clock } = cluster;
+  const { config } = cluster.node('a').maps;
+  await clock.run(config.set('k', 0));
+  await cluster.level();
+  const client = await cluster.connect('w', 'c');
+  const block = (): void => {
+    cluster.clockOf(client).freeze();
+    cluster.network.pause('w');
+  };
+  const changes = client.maps.config.watch(keys);
+  const setMany = (name: string, length: number): Promise<unknown> =>
+    clock.run(Promise.all(Array.from({ length }, (_, at) => config.set(name.replace('#', `${at}`), at))));
+  const resume = async (): Promise<{ values: unknown[]; end: Promise<unknown> }> => {
+    const { items, end } = collect(changes);
+    cluster.network.resume('w');
+    cluster.clockOf(client).thaw();
+    await clock.pass(1_000);
+    return { values: items.map(({ value }) => value), end };
+  };
+  return { cluster, clock, config, setMany, block, resume };
+}
+
+for (const keys of ['k', { prefix: 'k' }]) {
+  const what = typeof keys === 'string' ? 'key' : 'prefix';
+
+  test(`watch: a busy client gets each change of its ${what}, however many other changes follow`, async (t) => {
+    const { cluster, clock, config, setMany, block, resume } = await busyWatch(keys);
+    await clock.pass(100_000);
+    block();
+    await setMany('before/#', 500);
+    await clock.run(Promise.all([config.set('k', 1), config.set('k', 2), config.delete('k'), config.set('k', 3)]));
+    await overflow(cluster);
+    await clock.pass(25_000);
+    await clock.run(config.set('k', 4));
+    t.deepEqual((await resume()).values, [0, 1, 2, undefined, 3, 4]);
+  });
+
+  test(`watch: a client that is busy before it has read the first value of its ${what} misses no change`, async (t) => {
+    const { cluster, clock, config, block, resume } = await busyWatch(keys);
+    cluster.network.link('c', 'w').set({ delayMs: 50 });
+    await clock.pass(20);
+    block();
+    await clock.run(config.set('k', 1));
+    await overflow(cluster);
+    t.deepEqual((await resume()).values, [0, 1]);
+  });
+}
+
+test('watch: a busy client fails, and skips nothing, if it is behind by more than 4,096 changes of its keys', async (t) => {
+  const { clock, setMany, block, resume } = await busyWatch('k');
+  await clock.pass(10);
+  block();
+  await setMany('before/#', 500);
+  await setMany('k', 4_200);
+  const { values, end } = await resume();
+  t.deepEqual(values, [0]);
+  t.like(await end, { code: 'PAXAKOS_MAP_COMPACTED' });
+});
+
+test('watch: a busy client fails, and skips nothing, if a snapshot takes its member past a change', async (t) => {
+  const { cluster, clock, config, setMany, block, resume } = await busyWatch('k');
+  await clock.pass(10);
+  block();
+  await setMany('before/#', 500);
+  await clock.pass(10);
+  cluster.network.partition(['a', 'b'], ['c', 'w']);
+  await clock.run(config.set('k', 1));
+  await overflow(cluster);
+  await clock.run(cluster.node('c').installSnapshot(await cluster.node('a').takeSnapshot()));
+  cluster.network.heal();
+  const { end } = await resume();
+  t.like(await clock.run(end), { code: 'PAXAKOS_MAP_COMPACTED' });
+});
+
+test('watch: a member forgets the changes for a client that stays busy for minutes', async (t) => {
+  const { cluster, clock, config, setMany, block, resume } = await busyWatch('k');
+  await clock.pass(10);
+  block();
+  await setMany('before/#', 500);
+  await clock.run(config.set('k', 1));
+  await clock.pass(120_000);
+  await overflow(cluster);
+  t.like(await clock.run((await resume()).end), { code: 'PAXAKOS_MAP_COMPACTED' });
+});
+
+test('watch: large changes that other clients watch do not end the watch of a busy client', async (t) => {
+  const { cluster, clock, config, setMany, block, resume } = await busyWatch('k');
+  const key = 'large/0123456789';
+  const { maps } = await cluster.connect('v', 'c');
+  const others = Array.from({ length: 10 }, (_, at) => maps.config.watch({ prefix: key.slice(0, 6 + at) }));
+  await clock.pass(10);
+  block();
+  cluster.network.pause('v');
+  await setMany('before/#', 500);
+  await clock.run(config.set('k', 1));
+  for (let count = 0; count < 4; count += 1) await clock.run(config.set(key, 'x'.repeat(900_000)));
+  await overflow(cluster);
+  t.deepEqual((await resume()).values, [0, 1]);
+  cluster.network.resume('v');
+  t.like(await clock.run(collect(others[0] as AsyncIterable<unknown>).end), { code: 'PAXAKOS_MAP_COMPACTED' });
 });

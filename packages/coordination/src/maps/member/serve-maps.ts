@@ -2,7 +2,7 @@ import { type AnswerScreen, type ClientAccess, type ClientServices, checkRequest
 import { combinedState } from '../../state/combined/coordinated.ts';
 import { bytesOf } from '../../state/entries/change-history.ts';
 import { isAddress } from '../../state/entries/is-transaction.ts';
-import type { KeyAddress } from '../../state/entries/key-selection.ts';
+import type { KeyAddress, KeySelection } from '../../state/entries/key-selection.ts';
 import { type MapItem, mapsVersion } from '../../state/entries/map-entry.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
 import { limitsKey } from '../calls/map-limits.ts';
@@ -46,13 +46,24 @@ export function serveMaps(clients: ClientServices, store: LocalMapStore): void {
     });
   const reading = (request: SelectionRequest): readonly ClientAccess[] => [accessTo(request, request.isWatch)];
   const watching = (request: SelectionRequest): readonly ClientAccess[] => [accessTo(request, true)];
-  serve('maps/page', checkedSelection, reading, (request) => (table) => pageOf(table, request), screenPage);
+  // A client may already be busy when the first values of its watch arrive, so the backlog begins with these values.
+  const beginning = (table: MapTable, selection: KeySelection, isWatch = false): MapTable => {
+    if (isWatch) watches.backlogs.keep(table, selection);
+    return table;
+  };
+  serve(
+    'maps/page',
+    checkedSelection,
+    reading,
+    (request) => (table) => pageOf(beginning(table, request, request.isWatch), request),
+    screenPage,
+  );
   for (const [kind, name] of [rangeServices, sliceServices].flatMap((services) => Object.entries(services)))
     serve(
       name,
       (request) => ({ ...checkedRange(request), isWatch: kind === 'watch' }),
       ({ map, prefix, isWatch }) => [accessTo({ map, key: prefix, isPrefix: true }, isWatch)],
-      (request) => (table) => rangePageOf(table, request),
+      (request) => (table) => rangePageOf(beginning(table, prefixOf(request), request.isWatch), request),
       screenRange,
     );
   serve(
@@ -116,11 +127,13 @@ function checkedRange(request: unknown): RangeRequest {
   return { map, prefix, after, limit, since, ...(typeof before === 'string' && { before }), reverse: reverse === true };
 }
 
+const prefixOf = ({ map, prefix }: RangeRequest): KeySelection => ({ map, key: prefix, isPrefix: true });
+
 function rangePageOf(table: MapTable, request: RangeRequest): RangePage {
   const { version } = table;
-  const { map, prefix, after, before, limit, reverse, since } = request;
+  const { after, before, limit, reverse, since } = request;
   const isEarlier = (key: string): boolean => (reverse ? before !== undefined && key >= before : key <= after);
-  const selection = { map, key: prefix, isPrefix: true };
+  const selection = prefixOf(request);
   if (since > 0 && table.refusalOf(selection, since) !== undefined)
     return { version, items: [], changes: null, isLast: true };
   const changes = since === 0 ? [] : table.changesIn(selection, since).filter(({ key }) => isEarlier(key));

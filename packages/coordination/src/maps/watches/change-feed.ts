@@ -37,7 +37,7 @@ export class ChangeFeed {
    * unsubscribes.
    */
   subscribe(table: MapTable, selection: KeySelection, after: number, receiver: Subscription['receiver']): () => void {
-    this.#advance(table);
+    this.advance(table);
     const subscription = { selection, receiver, after };
     const remove = this.#index.add(selection, subscription);
     this.#all.add(subscription);
@@ -54,14 +54,15 @@ export class ChangeFeed {
   #look(): void {
     if (this.#all.size === 0) return;
     this.#node
-      .read((state) => this.#advance(combinedState(state).maps), { consistency: 'stale' })
+      .read((state) => this.advance(combinedState(state).maps), { consistency: 'stale' })
       .catch((error: unknown) => {
         // The node has no state. Unless it is outdated, the watches wait until a snapshot is installed.
         if (this.#node.status === 'outdated') for (const { receiver } of this.#all) receiver.fail(error);
       });
   }
 
-  #advance(table: MapTable): void {
+  /** Passes the changes up to the version of this table to their receivers, unless that has already happened. */
+  advance(table: MapTable): void {
     const from = this.#version;
     this.#version = table.version;
     if (this.#all.size === 0 || from === table.version) return;

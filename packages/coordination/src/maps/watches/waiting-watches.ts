@@ -5,6 +5,7 @@ import type { KeySelection } from '../../state/entries/key-selection.ts';
 import type { MapChange } from '../../state/entries/map-entry.ts';
 import type { MapTable } from '../../state/table/map-table.ts';
 import type { ChangeFeed } from './change-feed.ts';
+import { WatchBacklogs } from './watch-backlogs.ts';
 
 /** A waiting watch gets an empty answer, which advances its version, after this many changes to other keys, or this many bytes of them. */
 const skippedChangesMax = 128;
@@ -35,6 +36,7 @@ interface Waiting {
  * polls get an empty answer with the current version now and then, at a rate that does not depend on the number of polls.
  */
 export class WaitingWatches {
+  readonly backlogs: WatchBacklogs;
   readonly #feed: ChangeFeed;
   readonly #clock: Clock;
   /** The query that has waited longest comes first. */
@@ -44,6 +46,7 @@ export class WaitingWatches {
   #usedUntil = Number.NEGATIVE_INFINITY;
 
   constructor(feed: ChangeFeed, clock: Clock) {
+    this.backlogs = new WatchBacklogs(feed, clock);
     this.#feed = feed;
     this.#clock = clock;
     feed.onChanges = (changes) => this.#onChanges(changes);
@@ -78,21 +81,36 @@ export class WaitingWatches {
       this.#waiting.delete(waiting);
       unsubscribe?.();
     });
-    return (table) => {
+    const read = (table: MapTable): ChangeBatch | undefined => {
       if (unsubscribe !== undefined)
         return isDue ? (final ?? { version: Math.max(after, this.#feed.version), changes }) : undefined;
-      const refusal = table.refusalOf(selection, after);
-      if (refusal !== undefined)
-        return { version: table.version, changes: null, isUnreached: refusal.reason === 'unreached' };
-      const known = table.changesIn(selection, after);
-      if (known.length > 0) return { version: table.version, changes: known };
+      const missed = this.#missed(table, selection, after);
+      if (missed.changes?.length !== 0) return missed;
       unsubscribe = this.#feed.subscribe(table, selection, Math.max(after, table.version), { add, fail });
       this.#waiting.add(waiting);
       return undefined;
     };
+    return (table) => {
+      // The answer and the backlog must meet at one version, so the feed must not be behind the table.
+      this.#feed.advance(table);
+      const answer = read(table);
+      if (answer?.changes) this.backlogs.keep(table, selection);
+      return answer;
+    };
+  }
+
+  /** Returns the selected changes that have happened since a version. */
+  #missed(table: MapTable, selection: KeySelection, after: number): ChangeBatch {
+    const { version } = table;
+    const refusal = table.refusalOf(selection, after);
+    if (refusal === undefined) return { version, changes: table.changesIn(selection, after) };
+    const isUnreached = refusal.reason === 'unreached';
+    const changes = isUnreached ? undefined : this.backlogs.changesAfter(table, selection, after);
+    return changes === undefined ? { version, changes: null, isUnreached } : { version, changes };
   }
 
   #onChanges(changes: readonly MapChange[]): void {
+    this.backlogs.sweep();
     if (this.#waiting.size === 0) return;
     for (const change of changes) this.#bytes += bytesOf(change);
     const now = this.#clock.now();

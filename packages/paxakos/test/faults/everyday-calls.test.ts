@@ -1,0 +1,123 @@
+// Goal: everyday calls keep their word under traffic and with careless input, at each entrance. Method: one real cluster of two replicas and a
+// node, with a client. The members of the replicas run on threads, so they go on while this thread is blocked.
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { freePort } from '@paxakos/servers';
+import { collect, until } from '@paxakos/testing';
+import test from 'ava';
+import { connect, type Replica, startNode, startReplica } from '../../src/index.ts';
+import { keyvStore, sessionStore } from '../../src/stores.ts';
+
+type Entrance = Pick<
+  Replica<{ sessions: unknown; cache: unknown; config: unknown }>,
+  'maps' | 'locks' | 'schedules' | 'stop'
+>;
+
+const names = ['startReplica', 'startNode', 'connect'] as const;
+const folder = mkdtempSync(join(tmpdir(), 'paxakos-everyday-'));
+const patient = { timeoutMs: 600_000 };
+const maps = { sessions: true, cache: true, config: true } as const;
+/** Each line of the logs, with its fields as pino would write them. */
+const logged: string[] = [];
+const log = (fields: object, line: string): void => void logged.push(`${line} ${JSON.stringify(fields)}`);
+let entrances: Record<(typeof names)[number], Entrance>;
+let other: Entrance;
+let cluster: { readonly members: string[]; readonly transport: string };
+
+test.before(async () => {
+  const members = ['a', 'b', 'c'];
+  const addresses: string[] = [];
+  for (const id of members) addresses.push(`${id}@127.0.0.1:${await freePort()}`);
+  cluster = { members, transport: `tcp://${addresses.join(',')}` };
+  const common = { ...cluster, maps, schedules: true, logger: { warn: log, error: log } } as const;
+  const [a, b, c] = await Promise.all([
+    startReplica({ ...common, id: 'a', storage: join(folder, 'a') }),
+    startReplica({ ...common, id: 'b', storage: join(folder, 'b') }),
+    startNode({ ...common, id: 'c', storage: join(folder, 'c') }),
+  ]);
+  entrances = { startReplica: a, startNode: c, connect: await connect(common) };
+  other = b;
+  await other.maps.config.set('ready', true);
+});
+
+test.after.always(async () => {
+  for (const each of [entrances.connect, entrances.startNode, entrances.startReplica, other]) await each.stop();
+  rmSync(folder, { recursive: true });
+});
+
+/** Calls `step` again and again until `work` has ended. */
+async function during<Result>(work: Promise<Result>, step: (count: number) => Promise<unknown>): Promise<Result> {
+  let isOver = false;
+  const repeat = async (): Promise<void> => {
+    for (let count = 1; !isOver; count += 1) await step(count);
+  };
+  const [result] = await Promise.all([work.finally(() => (isOver = true)), repeat()]);
+  return result;
+}
+
+for (const name of names) {
+  test.serial(`${name}: sessionStore.clear ends the sessions that another process touches meanwhile`, async (t) => {
+    const [store, busy] = [entrances[name], other].map(({ maps }) => sessionStore(maps.sessions, patient)) as [
+      ReturnType<typeof sessionStore>,
+      ReturnType<typeof sessionStore>,
+    ];
+    const [set, touch] = [busy.set, busy.touch].map((call) => promisify<string, object, unknown>(call));
+    const ids = Array.from({ length: 3_100 }, (_, at) => `${1_000 + at}`);
+    const visit = (count: number) => ({ cookie: { maxAge: 3_600_000 + 2_000 * count } });
+    await Promise.all(ids.map((id) => set?.(id, visit(0))));
+    const touchSome = (count: number) => Promise.all(ids.slice(-20).map((id) => touch?.(id, visit(count))));
+    await during(promisify(store.clear)(), touchSome);
+    t.is(await promisify(busy.length)(), 0);
+  });
+
+  test.serial(`${name}: keyvStore.delete ends although another process keeps setting the key`, async (t) => {
+    const { cache } = entrances[name].maps;
+    const busy = keyvStore(other.maps.cache, patient);
+    let overwrites = 0;
+    const get: typeof cache.get = async (...args) => {
+      const item = await cache.get(...args);
+      if (++overwrites <= 20) await busy.set('hot', overwrites);
+      return item;
+    };
+    await busy.set('hot', 0);
+    const overtaken = new Proxy(cache, {
+      get: (_, call) => (call === 'get' ? get : Reflect.get(cache, call).bind(cache)),
+    });
+    t.true(await keyvStore(overtaken, patient).delete('hot'));
+    t.is(overwrites, 1);
+    t.is(await busy.get('hot'), undefined);
+  });
+}
+
+test.serial(
+  'each entrance: a watch of one key survives 5,500 other changes while its process is blocked',
+  async (t) => {
+    const ending = new AbortController();
+    t.teardown(() => ending.abort());
+    await other.maps.config.set('watched', 0);
+    for (const name of names) await entrances[name].maps.config.get('watched');
+    const watches = names.map((name) =>
+      collect(entrances[name].maps.config.watch('watched', { signal: ending.signal })),
+    );
+    await until('the watches have begun', () => watches.every(({ items }) => items.length === 1));
+    const writer = `
+    const { connect } = await import(${JSON.stringify(new URL('../../src/index.js', import.meta.url))});
+    const client = await connect({ ...${JSON.stringify(cluster)}, maps: { config: true }, logger: false });
+    const fill = (name, length) => Promise.all(Array.from({ length }, (_, at) => client.maps.config.set(name + at, at)));
+    await fill('before', 500);
+    await client.maps.config.set('watched', 1);
+    await fill('after', 5_000);
+    await client.stop();`;
+    execFileSync(process.execPath, ['--input-type=module', '--eval', writer]);
+    for (const [at, { items, end }] of watches.entries()) {
+      const ended = await Promise.race([
+        end,
+        until('the change arrives', () => ending.signal.aborted || items.length === 2),
+      ]);
+      t.deepEqual([ended, items.map(({ value }) => value)], [undefined, [0, 1]], names[at]);
+    }
+  },
+);
