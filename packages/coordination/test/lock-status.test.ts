@@ -81,7 +81,7 @@ for (const kind of kinds) {
       'revoke: name': () => locks.revoke(['x'] as never),
       'revoke.token': () => locks.revoke('x', { token: '1' as never }),
       holdMsMax: () => locks.take('x', { holdMsMax: 0 }),
-      'takeLease.label': () => locks.take('x', { label: 'two\nlines' }),
+      'take.label': () => locks.take('x', { label: 'two\nlines' }),
       'locks.label': () => cluster.connecting('v', { members: [{ id: 'a' }], locks: { label: 'x'.repeat(129) } }),
     };
     for (const [option, call] of Object.entries(calls))

@@ -1,5 +1,6 @@
 import { type CommunicatorTrouble, InvalidError, isPaxakosError, type Need } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
+import { checkedLeaseNames } from '@paxakos/leaser';
 import {
   checkedSignal,
   checkReentrant,
@@ -156,7 +157,11 @@ class LockElections implements Elections {
     // grace period of the stop. After that period, the locks refuse the term.
     let outlastsStop = isEnclosed();
     const isOver = (): boolean => (stopping.aborted && !outlastsStop) || signal?.aborted === true;
-    if (!isOver()) this.#checkNesting(name, reentrant);
+    if (!isOver()) {
+      // Check the options here, so that a refusal names `run`, and not the call of the lock.
+      checkedLeaseNames(lock, { ...others, graceMs }, 'run');
+      this.#checkNesting(name, reentrant);
+    }
     while (!isOver()) {
       let result: JobResult | undefined;
       const serve = async (term: Lock): Promise<void> => {

@@ -51,7 +51,7 @@ export class LeaseLocks implements Locks {
     if (typeof fn !== 'function') throw new InvalidError('using', fn, 'pass a function that receives the lock');
     const given = leaseOptions('using', options ?? {});
     const checked = given.graceMs === undefined ? { ...given, graceMs: jobGraceMs } : given;
-    const lock = await this.#take(name, checked, options?.reentrant);
+    const lock = await this.#take('using', name, checked, options?.reentrant);
     try {
       const result = await runEnclosed(this, lock, checked.limit ?? 1, fn);
       if (!isReleased(lock)) lock.check();
@@ -68,7 +68,7 @@ export class LeaseLocks implements Locks {
 
   async take(name: Name, options: TakeLockOptions = {}): Promise<Lock> {
     noteCall('take', name);
-    return this.#take(name, leaseOptions('take', options), options.reentrant);
+    return this.#take('take', name, leaseOptions('take', options), options.reentrant);
   }
 
   async holdersOf(name: string, options: SignalOptions = {}): Promise<readonly LockHolder[]> {
@@ -78,23 +78,23 @@ export class LeaseLocks implements Locks {
 
   #observed<Result>(type: 'take' | 'using', name: Name, work: () => Promise<Result>): Promise<Result> {
     if (!this.#probe.isObserved) return work();
-    const names = [name].flat().filter((each) => typeof each === 'string');
+    const names = [...new Set([name].flat())].filter((each) => typeof each === 'string');
     // Hide the locks of the built-in recipes from observers such as metrics, because a candidate of an election may wait for its lock for months.
     return isReserved(names[0] ?? '') ? work() : this.#probe.observe({ type, names }, work);
   }
 
-  #take(name: Name, options: TakeLeaseOptions, isReentrant = false): Promise<Lock> {
+  #take(call: string, name: Name, options: TakeLeaseOptions, isReentrant = false): Promise<Lock> {
     for (const option of durationOptions) warnOfDate(this.#warn, option, options[option]);
-    return this.#observed('take', name, () => this.#acquire(name, options, isReentrant));
+    return this.#observed('take', name, () => this.#acquire(call, name, options, isReentrant));
   }
 
-  #acquire(name: Name, options: TakeLeaseOptions, isReentrant: boolean): Promise<Lock> {
+  #acquire(call: string, name: Name, options: TakeLeaseOptions, isReentrant: boolean): Promise<Lock> {
     const { leaser } = this.#parts;
     const enclosing = enclosingLocks();
-    const caller = callerIn(enclosing);
+    const caller = callerIn(enclosing, call);
     const around = enclosing.filter(({ owner, lock }) => owner === this && !isReleased(lock));
     if (around.length === 0) return leaser.takeLease(name, options, caller);
-    const names = checkedLeaseNames(name, options);
+    const names = checkedLeaseNames(name, options, call);
     const entered = around.filter(({ lock }) => lock.names.some((each) => names.includes(each)));
     if (entered.length === 0) return leaser.takeLease(names, options, caller);
     if (isReentrant) return this.#reenter(names, entered, options, caller);

@@ -17,7 +17,7 @@ export interface LockHolder {
 export interface Locks {
   /**
    * Takes a lock, calls `fn`, and releases the lock when `fn` has returned or thrown. With several names, takes all these locks at
-   * once. If the lock is lost meanwhile, `lock.signal` is aborted. `fn` may release the lock early.
+   * once, and a repeated name counts once. If the lock is lost meanwhile, `lock.signal` is aborted. `fn` may release the lock early.
    *
    * @returns The result of `fn`.
    * @throws `LeaseLostError` (`PAXAKOS_LEASE_LOST`) if the lock was lost before `fn` ended, and any error from `fn` or `take`.

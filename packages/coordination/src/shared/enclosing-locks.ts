@@ -47,11 +47,10 @@ export const isEnclosed = (): boolean => enclosingLocks().length > 0;
 
 const traced = new WeakSet<Lease>();
 const isTraced = (lock: Lease): boolean => traced.has(lock);
-const outsider: LeaseCaller = { within: [], isTraced };
 
-/** Returns what the leaser must know about a caller: the locks within whose functions the call is made. */
-export function callerIn(enclosing: readonly EnclosingLock[]): LeaseCaller {
-  return enclosing.length === 0 ? outsider : { within: enclosing.map(({ lock }) => lock), isTraced };
+/** Returns what the leaser must know about a caller: its call, and the locks within whose functions that call is made. */
+export function callerIn(enclosing: readonly EnclosingLock[], call: string): LeaseCaller {
+  return { within: enclosing.map(({ lock }) => lock), isTraced, call };
 }
 
 /**

@@ -2,7 +2,7 @@ import { InvalidError, type OfState } from '@paxakos/core/contracts';
 import { checkedMs, checkedMsSetting, checkNames, longMsMax } from '@paxakos/core/plugin-kit';
 import type { Lease } from './lease.ts';
 import { checkedLabel } from './table/claim-notes.ts';
-import { isLimit, isNames, isPublishable } from './table/is-claim-request.ts';
+import { isLimit, isPublishable, isText, namesMax } from './table/is-claim-request.ts';
 import type { LeaseTable } from './table/lease-table.ts';
 import { isKeptWhole } from './table/plain-copy.ts';
 
@@ -145,39 +145,54 @@ const graceMsMax = 60_000;
 /** The maximum value of `graceMs` if the call also passes `onGraceEnd`. */
 export const longGraceMsMax = 3_600_000;
 
-/** Returns the names as a list. Throws an `InvalidError` if an argument of `takeLease` is invalid. */
-export function checkedLeaseNames(name: unknown, options: TakeLeaseOptions): readonly string[] {
-  const names = Array.isArray(name) ? [...name] : [name];
-  if (!isNames(names))
-    throw new InvalidError(
-      'takeLease: name',
-      name,
-      'pass a string of 1 to 1,024 characters, or a list of 1 to 64 different strings',
+/** Returns the names as a list without repetitions. Throws an `InvalidError` that names the mistake. */
+function checkedNames(option: string, name: unknown): readonly string[] {
+  const remedy = 'pass a string of 1 to 1,024 characters';
+  const refusal = (where: string, value: unknown, advice: string): InvalidError =>
+    new InvalidError(
+      where,
+      value,
+      advice,
+      typeof value === 'string' && value !== '' ? `has ${value.length} characters` : undefined,
     );
-  checkNames('takeLease', options, takeLeaseNames);
+  if (isText(name)) return [name];
+  if (!Array.isArray(name)) throw refusal(option, name, `${remedy}, or an array of such strings`);
+  const wrong = name.findIndex((each) => !isText(each));
+  if (wrong >= 0) throw refusal(`${option}[${wrong}]`, name[wrong], remedy);
+  const names = [...new Set<string>(name)];
+  if (names.length === 0) throw new InvalidError(option, name, 'pass at least one name', 'is an empty list');
+  if (names.length <= namesMax) return names;
+  const problem = `has ${names.length} different names`;
+  throw new InvalidError(option, name, `pass at most ${namesMax}, or use a coarser lock`, problem);
+}
+
+/** Returns the names as a list in which each occurs once. If an argument of `takeLease` is invalid, throws an `InvalidError` that names `call`. */
+export function checkedLeaseNames(name: unknown, options: TakeLeaseOptions, call = 'takeLease'): readonly string[] {
+  const names = checkedNames(`${call}: name`, name);
+  checkNames(call, options, takeLeaseNames);
   const { durationMs, waitMs, limit, value, onPlace, graceMs, onGraceEnd, holdMsMax, label } = options;
   if (holdMsMax !== undefined && holdMsMax !== Number.POSITIVE_INFINITY)
-    checkedMs('takeLease.holdMsMax', holdMsMax, 1, longMsMax);
+    checkedMs(`${call}.holdMsMax`, holdMsMax, 1, longMsMax);
   if (options.outlivesProcess !== undefined && typeof options.outlivesProcess !== 'boolean')
-    throw new InvalidError('takeLease.outlivesProcess', options.outlivesProcess, 'pass true or false');
-  if (label !== undefined) checkedLabel('takeLease.label', label);
+    throw new InvalidError(`${call}.outlivesProcess`, options.outlivesProcess, 'pass true or false');
+  if (label !== undefined) checkedLabel(`${call}.label`, label);
   if (onGraceEnd !== undefined && typeof onGraceEnd !== 'function')
-    throw new InvalidError('takeLease.onGraceEnd', onGraceEnd, 'pass a function that receives the lease');
-  if (graceMs !== undefined) checkedMs('takeLease.graceMs', graceMs, 0, onGraceEnd ? longGraceMsMax : graceMsMax);
-  if (durationMs !== undefined) checkedMs('takeLease.durationMs', durationMs);
-  if (waitMs !== undefined && waitMs !== Number.POSITIVE_INFINITY) checkedMs('takeLease.waitMs', waitMs, 0, longMsMax);
+    throw new InvalidError(`${call}.onGraceEnd`, onGraceEnd, 'pass a function that receives the lease');
+  if (graceMs !== undefined) checkedMs(`${call}.graceMs`, graceMs, 0, onGraceEnd ? longGraceMsMax : graceMsMax);
+  if (durationMs !== undefined) checkedMs(`${call}.durationMs`, durationMs);
+  if (waitMs !== undefined && waitMs !== Number.POSITIVE_INFINITY) checkedMs(`${call}.waitMs`, waitMs, 0, longMsMax);
   for (const option of ['signal', 'endSignal'] as const)
     if (options[option] !== undefined && !(options[option] instanceof AbortSignal))
-      throw new InvalidError(`takeLease.${option}`, options[option], 'pass an AbortSignal');
+      throw new InvalidError(`${call}.${option}`, options[option], 'pass an AbortSignal');
   if (limit !== undefined && !isLimit(limit))
-    throw new InvalidError('takeLease.limit', limit, 'pass an integer of 1 or more');
+    throw new InvalidError(`${call}.limit`, limit, 'pass an integer of 1 or more');
   if (value !== undefined && !(isPublishable(value) && isKeptWhole(value)))
     throw new InvalidError(
-      'takeLease.value',
+      `${call}.value`,
       value,
       'pass plain data that has no symbol or __proto__ as a key, is not circular, is nested at most 32 levels deep and serialises to at most 1,024 characters of JSON',
     );
   if (onPlace !== undefined && typeof onPlace !== 'function')
-    throw new InvalidError('takeLease.onPlace', onPlace, 'pass a function');
+    throw new InvalidError(`${call}.onPlace`, onPlace, 'pass a function');
   return names;
 }

@@ -41,7 +41,7 @@ import type { LeaseTable } from './table/lease-table.ts';
 /** The API of this decoration: `node.leaser`. */
 export interface LeaserApi {
   /**
-   * Takes a lease, or several leases at once. If others hold one of them, the call waits in a queue. It gets either all of its leases or none. They
+   * Takes a lease, or several leases at once. A repeated name counts once. If others hold one of them, the call waits in a queue. It gets either all of its leases or none. They
    * are extended automatically until they are released or lost. `caller` is for packages that run functions under leases.
    *
    * @throws `LeaseTimeoutError` (`PAXAKOS_LEASE_TIMEOUT`) if the lease could not be acquired within `waitMs`. Its `reason` says why.
@@ -208,8 +208,8 @@ class Leaser implements LeaserApi {
     sessionFor: (durationMs: number) => SessionKeeper,
     caller?: LeaseCaller,
   ): Promise<Lease> {
-    const names = checkedLeaseNames(name, options);
-    if (!this.#grace.admits(caller) || this.#host.signal.aborted) throw new StoppedError('takeLease');
+    const names = checkedLeaseNames(name, options, caller?.call);
+    if (!this.#grace.admits(caller) || this.#host.signal.aborted) throw new StoppedError(caller?.call ?? 'takeLease');
     // This throws immediately if the `table` option is invalid. If there is no state yet, a `hookError` event reports the error
     // later.
     this.#table();

@@ -510,7 +510,7 @@ test('leaser: throws an error that names the invalid option or argument', async 
   t.regex(await refused(''), /takeLease: name is ""/);
   t.regex(await refused(5), /takeLease: name is 5/);
   t.regex(await refused([]), /takeLease: name is /);
-  t.regex(await refused(['x', 'x']), /pass a string of 1 to 1,024 characters, or a list of 1 to 64 different strings/);
+  t.regex(await refused(['x', 5]), /takeLease: name\[1\] is 5: pass a string of 1 to 1,024 characters/);
   t.regex(await refused('x', { limit: 0 }), /takeLease\.limit is 0/);
   t.regex(await refused('x', { value: 'x'.repeat(1_023) }), /takeLease\.value is .*: pass plain data .* at most 1,024/);
   t.regex(await refused('x', { onPlace: 5 }), /takeLease\.onPlace is 5/);

@@ -13,7 +13,7 @@ import { keyvStore, sessionStore } from '../../src/stores.ts';
 
 type Entrance = Pick<
   Replica<{ sessions: unknown; cache: unknown; config: unknown }>,
-  'maps' | 'locks' | 'schedules' | 'stop'
+  'maps' | 'locks' | 'elections' | 'schedules' | 'stop'
 >;
 
 const names = ['startReplica', 'startNode', 'connect'] as const;
@@ -36,7 +36,7 @@ test.before(async () => {
   const [a, b, c] = await Promise.all([
     startReplica({ ...common, id: 'a', storage: join(folder, 'a') }),
     startReplica({ ...common, id: 'b', storage: join(folder, 'b') }),
-    startNode({ ...common, id: 'c', storage: join(folder, 'c') }),
+    startNode({ ...common, id: 'c', elections: true, storage: join(folder, 'c') }),
   ]);
   entrances = { startReplica: a, startNode: c, connect: await connect(common) };
   other = b;
@@ -121,3 +121,41 @@ test.serial(
     }
   },
 );
+
+for (const name of names) {
+  test.serial(`${name}: a lock that is named twice is taken once`, async (t) => {
+    const { locks } = entrances[name];
+    const holders = await locks.using(['a', 'b', 'a'], async (lock) => {
+      t.deepEqual(lock.names, ['a', 'b']);
+      t.deepEqual(await locks.using(['b', 'c', 'c', 'b'], ({ names }) => names, { reentrant: true }), ['b', 'c']);
+      return other.locks.holdersOf('a');
+    });
+    t.is(holders.length, 1);
+    await using cart = await locks.take(Array.from({ length: 200 }, (_, at) => `item/${at % 64}`));
+    t.is(cart.names.length, 64);
+  });
+
+  test.serial(`${name}: a refusal of a lock names the call and its own cause`, async (t) => {
+    const { locks, elections } = entrances[name];
+    const many = Array.from({ length: 65 }, (_, at) => `${at}`);
+    for (const [given, options, problem] of [
+      [[], {}, ': name is an empty list: pass at least one name'],
+      [[1, 2], {}, ': name[0] is 1: pass a string of 1 to 1,024 characters'],
+      [['a', 'a', ''], {}, ': name[2] is "": pass a string of 1 to 1,024 characters'],
+      [['a', ['b']], {}, ': name[1] is an array: pass a string of 1 to 1,024 characters'],
+      [['x'.repeat(1_025)], {}, ': name[0] has 1025 characters: pass a string of 1 to 1,024 characters'],
+      [many, {}, ': name has 65 different names: pass at most 64, or use a coarser lock'],
+      [undefined, {}, ': name is undefined: pass a string of 1 to 1,024 characters, or an array of such strings'],
+      ['a', { limit: 0 }, '.limit is 0: pass an integer of 1 or more'],
+    ] as const) {
+      const refusal = (call: string) => ({ code: 'PAXAKOS_INVALID', message: call + problem });
+      const calls = async (): Promise<void> => {
+        await t.throwsAsync(locks.take(given as never, options), refusal('take'));
+        await t.throwsAsync(locks.using(given as never, t.fail as never, options), refusal('using'));
+      };
+      await calls();
+      await locks.using('outer', calls);
+    }
+    await t.throwsAsync(elections.run('e', t.fail as never, { durationMs: -1 }), { message: /^run\.durationMs is -1/ });
+  });
+}

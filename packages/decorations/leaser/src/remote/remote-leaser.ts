@@ -66,8 +66,8 @@ export class RemoteLeaser {
     options: TakeLeaseOptions = {},
     caller?: LeaseCaller,
   ): Promise<Lease> {
-    const names = checkedLeaseNames(name, options);
-    if (!this.#grace.admits(caller)) throw new StoppedError('takeLease');
+    const names = checkedLeaseNames(name, options, caller?.call);
+    if (!this.#grace.admits(caller)) throw new StoppedError(caller?.call ?? 'takeLease');
     if (options.signal?.aborted) throw new AbortedError('none', options.signal.reason);
     const { durationMs = this.#durationMs } = options;
     const suffix = options.outlivesProcess ? '' : this.#lifeNote;

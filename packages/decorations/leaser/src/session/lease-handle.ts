@@ -29,6 +29,8 @@ export interface LeaseCaller {
   readonly within: readonly Lease[];
   /** Returns true if the `takeLease` calls of this lease's holder can be recognised, because they list the lease in `within`. */
   isTraced(lease: Lease): boolean;
+  /** The call that the application has made, such as `using`. A refusal names it instead of `takeLease`. */
+  readonly call?: string;
 }
 
 /** A call to `takeLease`. */
