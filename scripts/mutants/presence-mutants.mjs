@@ -4,7 +4,33 @@ import { mutantsOf } from './mutants-of.mjs';
 const of = (file, changes, tests = 'presence') =>
   mutantsOf(`packages/coordination/src/${file}.ts`, changes, ['coordination', tests]);
 
+const ofOutages = (file, changes) =>
+  mutantsOf(`packages/decorations/leaser/src/${file}.ts`, changes, ['paxakos', 'campaigns/outages']);
+
 export const presenceMutants = [
+  ...ofOutages('clearing/session-timer', [
+    ['H26 a clearing is appended during an outage', ' && graceMs === undefined', ''],
+    ['H26 a clearing does not wait for the renewals after an outage', 'renewalMsMax = 1_000', 'renewalMsMax = 0'],
+  ]),
+  ...ofOutages('session/session-keeper', [
+    ['H26 a process removes its entry before it has joined again', 'if (caller?.keepsExpiredClaim)', 'if (false)'],
+  ]),
+  ...mutantsOf(
+    'packages/decorations/leaser/src/session/session-keeper.ts',
+    [
+      [
+        'H90 the expired entry of a process stays after it has left',
+        'if (this.#kept.delete(request.claim))',
+        'if (false)',
+      ],
+      [
+        'H26 the release of an expired lock removes an entry before it is back',
+        'if (this.#kept.size > 0)',
+        'if (false)',
+      ],
+    ],
+    ['coordination', 'presence'],
+  ),
   ...of('presence/kept-entry', [
     ['H26 an entry of presence does not return after an outage', ' || !this.#lock.isHeld) await', ') await'],
     ['H26 an entry of presence returns with its first value', '    this.#published = value;\n', ''],

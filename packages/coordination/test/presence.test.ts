@@ -15,14 +15,14 @@ const listAt = async (cluster: ClientCluster, id = 'b'): Promise<string> =>
 /** Returns the member c, or a client of it. */
 async function userOf(kind: (typeof kinds)[number], cluster: ClientCluster) {
   const client = kind === 'client' ? await cluster.connect('w', 'c') : undefined;
-  const { id, presence } = client ?? cluster.node('c');
+  const { id, presence, locks } = client ?? cluster.node('c');
   const kill = (): void => (client === undefined ? cluster.kill(id) : cluster.clockOf(client).kill());
   /** Resolves to the number of timers that are left. */
   const stop = (): Promise<number> =>
     client === undefined
       ? cluster.stop(id)
       : cluster.clock.run(client.stop()).then(() => cluster.clockOf(client).pending);
-  return { id, presence, kill, stop };
+  return { id, presence, locks, kill, stop };
 }
 
 /** Cuts a process off until its entries are gone. */
@@ -128,6 +128,21 @@ for (const kind of kinds) {
       await clock.pass(durationMs);
       t.deepEqual(await clock.run(presence.list('api')), [{ id: entry.id, node: id, value: ['last'] }]);
     }
+  });
+
+  test(`${kind}: an entry that expires together with a lock stays listed, and is gone once it has left`, async (t) => {
+    const cluster = await startedCluster();
+    const { clock, network } = cluster;
+    const { id, presence, locks } = await userOf(kind, cluster);
+    const [own] = await clock.run(Promise.all([presence.join('api', 1), locks.take('report')]));
+    const { items } = collect(cluster.node('c').presence.watch('api'));
+    network.partition(['a'], ['b']);
+    await clock.pass(durationMs + 2_000);
+    network.heal();
+    await clock.pass(2_000);
+    t.deepEqual([...new Set(items.map(textOf))], [`${id}=1`]);
+    await clock.run(own.leave());
+    t.is(await listAt(cluster), '');
   });
 
   test(`${kind}: entries and watches outlast the loss of the leader without a change`, async (t) => {

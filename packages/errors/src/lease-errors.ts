@@ -72,15 +72,16 @@ export class LeaseLostError extends PaxakosError {
   readonly token: number;
   readonly reason: LeaseLostReason;
 
+  /** `subject` replaces the name of the lease in the message, if a library has taken the lease for the application. */
   constructor(
     name: string | readonly string[],
     token: number,
     why: string,
-    options?: { readonly cause?: unknown },
+    options?: { readonly cause?: unknown; readonly subject?: string | undefined },
     reason: LeaseLostReason = 'lost',
   ) {
     const names = [name].flat();
-    super('PAXAKOS_LEASE_LOST', `${described(names)} is no longer held: ${why}`, options);
+    super('PAXAKOS_LEASE_LOST', `${options?.subject ?? described(names)} is no longer held: ${why}`, options);
     this.lease = names[0] as string;
     this.token = token;
     this.reason = reason;

@@ -10,6 +10,7 @@ import { checkedSignal, jobGraceMs, leaseOptions, type SignalOptions, type TakeL
 import { holdersOf } from './lock-reads.ts';
 import type { Lock, LockHolder, Locks } from './locks-api.ts';
 import { isReleased, ReenteredLock } from './reentered-lock.ts';
+import { reservedUseOf } from './reserved-use.ts';
 
 /** The parts of a member or a client that its locks use. */
 export interface LeaseLocksParts {
@@ -91,7 +92,7 @@ export class LeaseLocks implements Locks {
   #acquire(call: string, name: Name, options: TakeLeaseOptions, isReentrant: boolean): Promise<Lock> {
     const { leaser } = this.#parts;
     const enclosing = enclosingLocks();
-    const caller = callerIn(enclosing, call);
+    const caller = Object.assign(callerIn(enclosing, call), reservedUseOf(name));
     const around = enclosing.filter(({ owner, lock }) => owner === this && !isReleased(lock));
     if (around.length === 0) return leaser.takeLease(name, options, caller);
     const names = checkedLeaseNames(name, options, call);

@@ -2,6 +2,7 @@ import type { NodeId } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { LeaseLostReason } from '@paxakos/errors';
 import { type Lease, LeaseLostError } from '@paxakos/leaser';
+import { reservedUseOf } from './reserved-use.ts';
 
 /** Returns true if the holder has released the lock before it ended in any other way. */
 export function isReleased(lock: Lease): boolean {
@@ -81,7 +82,7 @@ export class ReenteredLock implements Lease {
   }
 
   #error(why: string, reason: LeaseLostReason): LeaseLostError {
-    return new LeaseLostError(this.names, this.token, why, {}, reason);
+    return new LeaseLostError(this.names, this.token, why, { subject: reservedUseOf(this.name)?.purpose }, reason);
   }
 
   #end(error: unknown): void {

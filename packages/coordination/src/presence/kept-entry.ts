@@ -35,7 +35,8 @@ const refusedMs = 2_000;
 
 /**
  * Keeps one entry of this process in its group. The entry is a claim: a shared hold on the group's lock, which carries the value. The class takes
- * the lock again if the claim is lost, or if the value changes.
+ * the lock again if the claim is lost, or if the value changes. It releases the former claim only afterwards, even an expired one, so that the group
+ * lists the entry all the time.
  */
 export class KeptEntry implements OwnPresence {
   readonly id: string;

@@ -27,6 +27,8 @@ test('leaser: while the log stands still, tries to clear one session at a time, 
     await clock.run(cluster.node('a').leaser.takeLease(`x${at}`, { durationMs: 3_000 + at * 200 }));
   await cluster.level();
   cluster.kill('a');
+  // A majority still answers shortly before the first sessions expire.
+  await clock.pass(2_800);
   network.cut('b', 'c');
   let queuedMax = 0;
   for (let step = 0; step < 150; step += 1) {
@@ -37,6 +39,40 @@ test('leaser: while the log stands still, tries to clear one session at a time, 
   t.is(queuedMax, 1);
   network.heal();
   await clock.until(() => cluster.table('b').size === 0, 3_000);
+  await cluster.stopAll();
+});
+
+/** Returns a cluster in which c has taken a lease and died, and a function that measures the time until that lease is cleared. */
+async function withDeadHolder(durationMs: number) {
+  const cluster = await startedCluster();
+  const { clock } = cluster;
+  await clock.run(cluster.node('c').leaser.takeLease('x', { durationMs }));
+  cluster.kill('c');
+  await clock.run(cluster.node('a').leaser.takeLease('own', { durationMs: 600_000 }));
+  const timeToClear = async (): Promise<number> => {
+    let ms = 0;
+    for (; cluster.table('a').holderOf('x') !== undefined && ms < 60_000; ms += 10) await clock.pass(10);
+    return ms;
+  };
+  return { cluster, timeToClear };
+}
+
+for (const durationMs of [300, 1_000, 10_000])
+  test(`leaser: without an outage, the question for a majority does not delay the clearing after ${durationMs} ms`, async (t) => {
+    const { cluster, timeToClear } = await withDeadHolder(durationMs);
+    // The margin is 500 ms, and the beginning and the end may each be noticed one check late.
+    t.true((await timeToClear()) <= durationMs * 1.01 + 500 + 2 * 200);
+    await cluster.stopAll();
+  });
+
+test('leaser: after an outage, the clearing waits for the renewals, for up to a second', async (t) => {
+  const { cluster, timeToClear } = await withDeadHolder(10_000);
+  cluster.network.cut('b');
+  await cluster.clock.pass(15_000);
+  cluster.network.heal();
+  await cluster.clock.run(cluster.node('a').read(() => {}, { consistency: 'linearizable' }));
+  const ms = await timeToClear();
+  t.true(ms >= 800 && ms <= 1_200, `${ms} ms`);
   await cluster.stopAll();
 });
 

@@ -109,7 +109,9 @@ export class JobCall {
   release(): void {
     this.#unwatchLock();
     const { name, token } = this.#lock;
-    const error = releasedErrors.get(this.#lock) ?? new LeaseLostError(name, token, 'its run is over', {}, 'released');
+    const error =
+      releasedErrors.get(this.#lock) ??
+      new LeaseLostError(name, token, 'the run is over', { subject: 'the right to run' }, 'released');
     releasedErrors.set(this.#lock, error);
     this.#abort(error);
   }

@@ -47,6 +47,7 @@ export class SessionClearer {
   /** The number of this clearer's appends that are in progress. */
   #inFlight = 0;
   #hasLastAppendFailed = false;
+  #isAsking = false;
   cleared = 0;
 
   constructor(decoration: 'leaser' | 'releaser', host: DecorationHost<AnyLogEntry>, options: CheckedClearerOptions) {
@@ -96,6 +97,7 @@ export class SessionClearer {
     const isLeading = node.status === 'leading';
     const behindMs = marginMs + (isLeading ? 0 : staggerMs * this.#rank());
     this.#timer.watch(table.expiring());
+    if (this.#timer.needsMajority(marginMs, this.#plannedMs, 2 * this.#host.pace.roundTripMs)) this.#askMajority();
     // If this check is late or the node lags, the node may not have applied the latest renewals yet.
     if (!isInTime || node.status === 'lagging') return;
     // Wait until the earlier `lease/clear` entries have ended. While the log commits nothing, no renewal arrives, so all sessions become overdue.
@@ -103,6 +105,19 @@ export class SessionClearer {
     if (this.#inFlight > 0) return;
     const countMax = this.#hasLastAppendFailed ? 1 : Number.POSITIVE_INFINITY;
     for (const session of this.#timer.takeOverdue(behindMs, staggerMs, countMax)) void this.#clear(session, isLeading);
+  }
+
+  /**
+   * Asks for a majority with a linearizable read, which adds nothing to the log. An entry would not do: a `lease/clear` that is appended during an
+   * outage cannot be withdrawn, and commits before the renewals. After a failure, the next check asks again.
+   */
+  #askMajority(): void {
+    if (this.#isAsking) return;
+    this.#isAsking = true;
+    const onEnd = (): void => {
+      this.#isAsking = false;
+    };
+    this.#host.node.read(() => this.#timer.onMajority(), { consistency: 'linearizable' }).then(onEnd, onEnd);
   }
 
   /** Returns the position of this node among the members, counted from 1. The nodes that do not lead try to clear a session in this order. */

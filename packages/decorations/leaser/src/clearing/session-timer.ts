@@ -6,15 +6,29 @@ import type { LeaseSession } from '../table/lease-entry.ts';
  */
 const lateMs = 50;
 
+/** After an outage, a holder gets up to this many milliseconds to renew its session before that session is cleared. */
+const renewalMsMax = 1_000;
+/**
+ * The time for such a renewal begins no sooner than in this last part of a session's duration. A live holder renews earlier, so its session causes no
+ * question for a majority.
+ */
+const lastPart = 0.4;
+
 interface WatchedSession {
   readonly session: LeaseSession;
   endsAt: number;
+  /** Exists while the session waits for a majority: how long after that majority's answer the session may end at the earliest. */
+  graceMs?: number | undefined;
+  hasAsked?: boolean;
 }
 
 /**
  * Measures how long ago each lease session was last renewed. A step is the time between two checks. If a step takes longer than
  * planned, only the planned time counts, because the node may have been paused, and may have missed renewals. So a session may be
  * cleared late, but never early.
+ *
+ * No holder can renew during an outage. So a session is overdue only if a majority has answered, and its holder has had time for a renewal since.
+ * The question for that majority (`needsMajority`) comes so early that its answer (`onMajority`) delays nothing in a working cluster.
  */
 export class SessionTimer {
   readonly #driftMax: number;
@@ -56,12 +70,37 @@ export class SessionTimer {
   }
 
   /**
+   * Holds back the sessions that will soon be overdue, until `onMajority` is called. Returns true if any session waits for that call. `answerMs` is
+   * the time in which a working cluster answers.
+   */
+  needsMajority(marginMs: number, checkMs: number, answerMs: number): boolean {
+    let isNeeded = false;
+    for (const watched of this.#sessions.values()) {
+      const lastMs = watched.session.durationMs * lastPart + marginMs - 2 * checkMs;
+      const graceMs = Math.max(0, Math.min(renewalMsMax, lastMs)) - marginMs;
+      if (!watched.hasAsked && this.#watchedMs + 2 * checkMs + answerMs + graceMs >= watched.endsAt)
+        Object.assign(watched, { graceMs, hasAsked: true });
+      isNeeded ||= watched.graceMs !== undefined;
+    }
+    return isNeeded;
+  }
+
+  onMajority(): void {
+    for (const watched of this.#sessions.values()) {
+      if (watched.graceMs !== undefined) watched.endsAt = Math.max(watched.endsAt, this.#watchedMs + watched.graceMs);
+      watched.graceMs = undefined;
+    }
+  }
+
+  /**
    * Returns up to `countMax` sessions that ended at least `behindMs` ago. The caller clears them, so none of them is returned again for
    * `holdOffMs`.
    */
   takeOverdue(behindMs: number, holdOffMs: number, countMax: number): LeaseSession[] {
     const endedBy = this.#watchedMs - behindMs;
-    const overdue = [...this.#sessions.values()].filter(({ endsAt }) => endsAt <= endedBy).slice(0, countMax);
+    const overdue = [...this.#sessions.values()]
+      .filter(({ endsAt, graceMs }) => endsAt <= endedBy && graceMs === undefined)
+      .slice(0, countMax);
     for (const watched of overdue) watched.endsAt = endedBy + holdOffMs;
     return overdue.map(({ session }) => session);
   }

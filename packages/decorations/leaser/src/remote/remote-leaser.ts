@@ -113,7 +113,7 @@ export class RemoteLeaser {
   /** Ends all leases, and rejects the waiting calls with `error`, because the table can no longer be used. Later calls begin anew. */
   abandon(error: unknown): void {
     this.#format.allowsBatches = false;
-    const end = { why: 'the client has lost its cluster', remedy: 'Take it again', cause: error };
+    const end = { why: 'the client has lost its cluster', remedy: 'Take it again', isPassing: true, cause: error };
     for (const keeper of this.#keepers) keeper.close({ reason: 'lost', ...end }, error);
   }
 

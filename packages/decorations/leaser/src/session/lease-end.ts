@@ -7,6 +7,8 @@ export interface LeaseEnd {
   readonly why: string;
   /** What the operator can do about a loss. */
   readonly remedy?: string;
+  /** True if the remedy is only to take the lease again. A library that has taken a lease for the application does that by itself. */
+  readonly isPassing?: boolean;
   readonly cause?: unknown;
 }
 
@@ -40,13 +42,23 @@ export const leaseEnds: Readonly<
     why: 'it was cleared',
     remedy: 'Check that the clocks of all processes run at the same rate, and that no other process has this id',
   },
-  revoked: { reason: 'revoked', why: 'it was revoked', remedy: 'Take it again if the work must go on' },
+  revoked: {
+    reason: 'revoked',
+    why: 'it was revoked',
+    remedy: 'Take it again if the work must go on',
+    isPassing: true,
+  },
   overdue: {
     reason: 'overdue',
     why: 'it was held for longer than holdMsMax',
     remedy: 'Find out why the job hangs, or raise holdMsMax',
   },
-  ejected: { reason: 'lost', why: 'the node ejected its state', remedy: 'Take it again once the node has a state' },
+  ejected: {
+    reason: 'lost',
+    why: 'the node ejected its state',
+    remedy: 'Take it again once the node has a state',
+    isPassing: true,
+  },
   removed: {
     reason: 'lost',
     why: 'the node was removed from the cluster',
@@ -55,22 +67,36 @@ export const leaseEnds: Readonly<
   failed: { reason: 'lost', why: 'the node has failed', remedy: 'Remove the cause, and restart the process' },
 };
 
-/** The maximum number of lock names that one message lists. */
+/** What a message needs to know about a lease. */
+interface Named {
+  readonly names: readonly string[];
+  readonly caller: { readonly purpose?: string | undefined } | undefined;
+}
+
+/** One message lists at most this many lock names, and as many purposes. */
 const namedMax = 8;
 
-/** Returns a text such as `locks "a", "b"`. */
-export function lockList(names: readonly string[]): string {
-  const named = names.slice(0, namedMax).map((name) => JSON.stringify(name));
-  const more = names.length > namedMax ? ` and ${names.length - namedMax} more` : '';
-  return `${names.length > 1 ? 'locks' : 'lock'} ${named.join(', ')}${more}`;
+const listOf = (texts: readonly string[]): string =>
+  texts.slice(0, namedMax).join(', ') + (texts.length > namedMax ? ` and ${texts.length - namedMax} more` : '');
+
+/** Returns a text such as `the locks "a", "b"`. A lease that a library has taken for the application appears as its purpose. */
+export function leasesText(leases: readonly Named[]): string {
+  const names = leases.flatMap(({ names, caller }) => (caller?.purpose === undefined ? names : []));
+  const purposes = [...new Set(leases.flatMap(({ caller }) => caller?.purpose ?? []))];
+  const locks = `the ${names.length > 1 ? 'locks' : 'lock'} ${listOf(names.map((name) => JSON.stringify(name)))}`;
+  return [names.length > 0 && locks, listOf(purposes)].filter(Boolean).join(', ');
 }
 
 /** Returns the `trouble` event that tells the operator about leases that were lost together. */
-export function lossTrouble(names: readonly string[], { why, remedy, cause }: LeaseEnd): CommunicatorTrouble {
+export function lossTrouble(
+  leases: readonly Named[],
+  { why, remedy, isPassing, cause }: LeaseEnd,
+): CommunicatorTrouble {
   const detail = cause instanceof Error ? ` (${cause.message})` : '';
+  const isRetaken = isPassing === true && leases.every(({ caller }) => caller?.purpose !== undefined);
   return {
     type: 'lost',
-    count: names.length,
-    reason: `this process has lost the ${lockList(names)}: ${why}${detail}. ${remedy}`,
+    count: leases.reduce((sum, { names }) => sum + names.length, 0),
+    reason: `this process has lost ${leasesText(leases)}: ${why}${detail}. ${isRetaken ? 'It asks for that again by itself' : remedy}`,
   };
 }

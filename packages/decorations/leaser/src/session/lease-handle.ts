@@ -18,6 +18,8 @@ export interface HandleSession {
   cutShort(handle: LeaseHandle, end: LeaseEnd): void;
   /** Called once the holder has given up the lease. Resolves when the claim is removed, or when that has taken too long. */
   onReleased(handle: LeaseHandle): Promise<void>;
+  /** Called instead if the lease had already ended. */
+  onReleasedLate(handle: LeaseHandle): void;
 }
 
 /**
@@ -31,6 +33,13 @@ export interface LeaseCaller {
   isTraced(lease: Lease): boolean;
   /** The call that the application has made, such as `using`. A refusal names it instead of `takeLease`. */
   readonly call?: string;
+  /** If a library takes the lease for the application: what the lease stands for, such as `the term in the election "x"`. Messages name it instead. */
+  readonly purpose?: string | undefined;
+  /**
+   * If true, the claim of an expired lease stays in the table until `release` is called, or until a member clears it. So the holder can take a shared
+   * lease again without a gap.
+   */
+  readonly keepsExpiredClaim?: boolean;
 }
 
 /** A call to `takeLease`. */
@@ -155,7 +164,7 @@ export class LeaseHandle implements Lease {
       this.#session.checkExpiry();
       const wasHeld = this.#phase === 'held';
       this.lose(leaseEnds.released);
-      this.#released = wasHeld ? this.#session.onReleased(this) : Promise.resolve();
+      this.#released = wasHeld ? this.#session.onReleased(this) : Promise.resolve(this.#session.onReleasedLate(this));
       this.reportLoss();
     }
     const signal = options?.signal;
@@ -232,7 +241,8 @@ export class LeaseHandle implements Lease {
 
   #errorOfEnd(): LeaseLostError {
     const { reason, why, cause } = this.#end as LeaseEnd;
-    this.#error ??= new LeaseLostError(this.names, this.token, why, cause === undefined ? {} : { cause }, reason);
+    const options = { ...(cause !== undefined && { cause }), subject: this.caller?.purpose };
+    this.#error ??= new LeaseLostError(this.names, this.token, why, options, reason);
     return this.#error;
   }
 

@@ -8,7 +8,7 @@ import { batchEntry, type LeaseBatchEntry } from '../table/lease-batch.ts';
 import type { ClaimRequest, LeaseEntry } from '../table/lease-entry.ts';
 import { isPermanent, unansweredError } from './claim-failures.ts';
 import { ClaimQueue } from './claim-queue.ts';
-import { type LeaseEnd, leaseEnds, lossTrouble } from './lease-end.ts';
+import { type LeaseEnd, leaseEnds, leasesText, lossTrouble } from './lease-end.ts';
 import { type HandleSession, type LeaseCaller, LeaseHandle } from './lease-handle.ts';
 import type { MajorityWatch } from './majority-watch.ts';
 import type { OwnEntry } from './own-entry.ts';
@@ -71,6 +71,8 @@ export class SessionKeeper implements HandleSession {
   readonly #stall: SessionStall;
   /** The holding and waiting claims, keyed by id, in call order. */
   readonly #handles = new Map<string, LeaseHandle>();
+  /** The ids of the expired claims that stay in the table until their holders release them. See `LeaseCaller.keepsExpiredClaim`. */
+  readonly #kept = new Set<string>();
   readonly #queue = new ClaimQueue();
   readonly #releases: ReleaseQueue;
   /** The id of the in-flight entry that makes claims. */
@@ -208,7 +210,8 @@ export class SessionKeeper implements HandleSession {
       for (const { controller } of this.#renewals) controller?.abort();
       this.#parts.onEnd(this);
     }
-    this.#releases.endSession();
+    if (this.#kept.size > 0) this.#releases.send();
+    else this.#releases.endSession();
   }
 
   #sendClaims(): void {
@@ -263,9 +266,7 @@ export class SessionKeeper implements HandleSession {
     void this.#append(this.#extension(this.#parts.nextId()), this.#onExtensionFailed, () => {
       if (!this.#isOver && this.#stall.isOn && this.clock.now() < dueAt && this.#stall.answered()) this.renew();
     });
-    const trouble = this.#stall.trouble(this.durationMs, () =>
-      [...this.#handles.values()].flatMap(({ names }) => names),
-    );
+    const trouble = this.#stall.trouble(this.durationMs, () => leasesText([...this.#handles.values()]));
     if (trouble !== undefined) this.#parts.reportTrouble(trouble);
   }
 
@@ -405,7 +406,7 @@ export class SessionKeeper implements HandleSession {
   cutShort(handle: LeaseHandle, end: LeaseEnd): void {
     if (!handle.isHeld) return;
     void handle.windDown(end);
-    this.#parts.reportTrouble(lossTrouble(handle.names, end));
+    this.#parts.reportTrouble(lossTrouble([handle], end));
   }
 
   /** Compares all claims with the table, for example after entries were skipped. */
@@ -448,8 +449,10 @@ export class SessionKeeper implements HandleSession {
     this.#isValid = false;
     const expired = this.holding;
     const end = isPaxakosError(this.#lastError, 'PAXAKOS_EXILED') ? leaseEnds.removed : leaseEnds.expired;
+    for (const { caller, request } of expired) if (caller?.keepsExpiredClaim) this.#kept.add(request.claim);
+    const unused = expired.map(({ request }) => request.claim).filter((claim) => !this.#kept.has(claim));
     this.#lose(expired, { ...end, cause: this.#lastError });
-    if (expired.length > 0) void this.#release(expired.map(({ request }) => request.claim));
+    if (unused.length > 0) void this.#release(unused);
   }
 
   /** Checks the clock when the session is due to expire, unless the session is renewed first. */
@@ -468,7 +471,7 @@ export class SessionKeeper implements HandleSession {
   /** Ends leases that are lost together. Their signals are aborted only after all of them have ended. */
   #lose(handles: readonly LeaseHandle[], end: LeaseEnd): void {
     // Do not report leases that are already in their grace period: their holders know that they have ended.
-    const lost = end.reason === 'lost' ? handles.flatMap(({ hasEnded, names }) => (hasEnded ? [] : names)) : [];
+    const lost = end.reason === 'lost' ? handles.filter(({ hasEnded }) => !hasEnded) : [];
     for (const handle of handles) handle.lose(end);
     for (const handle of handles) this.#forget(handle);
     for (const handle of handles) handle.reportLoss();
@@ -498,6 +501,10 @@ export class SessionKeeper implements HandleSession {
     return this.#release([handle.request.claim]);
   }
 
+  onReleasedLate({ request }: LeaseHandle): void {
+    if (this.#kept.delete(request.claim)) void this.#release([request.claim]);
+  }
+
   #forget(handle: LeaseHandle): void {
     this.#queue.delete(handle);
     if (this.#handles.delete(handle.request.claim) && this.#handles.size === 0) this.#flushSoon();
@@ -508,7 +515,8 @@ export class SessionKeeper implements HandleSession {
     this.#sweptAt = this.clock.now();
     const claims = this.#parts.table()?.claimsOf(this.session) ?? new Set();
     if (claims.size <= this.#handles.size - this.#queue.size) return;
-    void this.#release([...claims].filter((claim) => !this.#handles.has(claim)));
+    const unused = [...claims].filter((claim) => !this.#handles.has(claim) && !this.#kept.has(claim));
+    if (unused.length > 0) void this.#release(unused);
   }
 
   /** Removes claims from the table. Stops trying after the duration of the session. Never rejects. */

@@ -1,5 +1,4 @@
 import type { Clock, CommunicatorTrouble } from '@paxakos/core/contracts';
-import { lockList } from './lease-end.ts';
 
 /**
  * The state of a stall, a period in which this process gets the answers to its lease entries too late (see `SessionStall`). All sessions of a process
@@ -74,11 +73,11 @@ export class SessionStall {
   }
 
   /** Returns a warning once per stall, after the stall has lasted for `durationMs`. */
-  trouble(durationMs: number, names: () => readonly string[]): CommunicatorTrouble | undefined {
+  trouble(durationMs: number, awaited: () => string): CommunicatorTrouble | undefined {
     const ms = Math.round(this.#clock.now() - (this.#since ?? Number.POSITIVE_INFINITY));
     if (ms < durationMs || this.#lag.isReported) return undefined;
     this.#lag.isReported = true;
-    const what = `this process waits for the ${lockList(names())}, but has had no answer in time for ${ms} ms`;
+    const what = `this process waits for ${awaited()}, but has had no answer in time for ${ms} ms`;
     const why = 'It would not learn of a grant, so it gives up its place in line, and asks again once it gets answers';
     const remedy = 'Check that it reaches a majority and has caught up, or raise durationMs';
     return { type: 'warning', reason: `${what}. ${why}. ${remedy}` };
