@@ -5,6 +5,18 @@ const retries = ['schedules', 'campaigns/job-retries'];
 
 export const jobRetryMutants = [
   ...mutantsOf(
+    'packages/schedules/src/runs/run-arguments.ts',
+    [
+      [
+        'H111 jitter repeats a run that must not be retried',
+        "policy.failed !== 'retry'))",
+        'false))',
+        'whether a retry follows',
+      ],
+    ],
+    ['schedules', 'campaigns/job-errors'],
+  ),
+  ...mutantsOf(
     'packages/schedules/src/jobs/run-now.ts',
     [
       ['H120 steering: runNow revives a cancelled job', '{ if: job.version, ...options }', 'options', 'revives'],

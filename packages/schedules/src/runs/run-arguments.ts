@@ -143,7 +143,8 @@ export function ownWaitMsOf(
   namedMs: number | undefined,
   random: Random,
 ): number | undefined {
-  if (policy.jitter === 0) return namedMs;
+  // A wait of its own causes a retry, so a plain error gets none unless the policy retries it.
+  if (policy.jitter === 0 || (namedMs === undefined && policy.failed !== 'retry')) return namedMs;
   const share = policy.jitter * random();
   return Math.ceil(namedMs === undefined ? backoffMsOf(policy, attempt) * (1 - share) : namedMs * (1 + share));
 }
