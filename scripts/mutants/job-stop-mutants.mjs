@@ -144,7 +144,20 @@ export const jobStopMutants = [
     'attemptsMax',
   ]),
   ...mutantsOf(
-    'packages/decorations/logging/src/logger.ts',
+    'packages/core/src/plugin-kit/thrown-fields.ts',
+    [
+      ['H111 a thrown object shows a field that is named like a secret', 'secretName.test(name) || ', ''],
+      ['H111 a thrown object shows a value that looks like a secret', '!secretValue.test(value)', 'true'],
+    ],
+    ['core', 'plugin-kit/causes'],
+  ),
+  ...mutantsOf(
+    'packages/decorations/logging/src/problem-log.ts',
+    [['H111 a logger gets a thrown object with its credentials', 'thrownFields(err) ?? err', 'err', 'a failed job']],
+    ['paxakos', 'faults/everyday-calls'],
+  ),
+  ...mutantsOf(
+    'packages/decorations/logging/src/problem-log.ts',
     [
       [
         'H111 the default log cuts the error of a job',

@@ -12,12 +12,10 @@ export const presenceMutants = [
     ['H26 a clearing is appended during an outage', ' && graceMs === undefined', ''],
     ['H26 a clearing does not wait for the renewals after an outage', 'renewalMsMax = 1_000', 'renewalMsMax = 0'],
   ]),
-  ...ofOutages('session/session-keeper', [
-    ['H26 a process removes its entry before it has joined again', 'if (caller?.keepsExpiredClaim)', 'if (false)'],
-  ]),
   ...mutantsOf(
     'packages/decorations/leaser/src/session/session-keeper.ts',
     [
+      ['H26 a process removes its entry before it has joined again', 'if (caller?.keepsExpiredClaim)', 'if (false)'],
       [
         'H90 the expired entry of a process stays after it has left',
         'if (this.#kept.delete(request.claim))',

@@ -1,3 +1,5 @@
+import { thrownText } from '@paxakos/core/plugin-kit';
+
 /** The exit codes of the program. The README documents them. */
 export const exitCodes = {
   failed: 1,
@@ -82,7 +84,7 @@ export function commandErrorOf(cause: unknown): CommandError {
   if (cause instanceof CommandError) return cause;
   const { code, message = '', path, syscall } = Object(cause) as Partial<NodeJS.ErrnoException>;
   if (typeof code !== 'string' || (!code.startsWith('PAXAKOS_') && syscall === undefined))
-    return new CommandError(String(cause), { cause, code: 'INTERNAL' });
+    return new CommandError(thrownText(cause), { cause, code: 'INTERNAL' });
   const problem = pathProblems[code];
   const text = path === undefined || problem === undefined ? message : `${path} ${problem}`;
   return new CommandError(text, { cause, code, exitCode: exitCodesByCode.get(code) ?? exitCodes.failed });

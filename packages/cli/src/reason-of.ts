@@ -1,4 +1,6 @@
-/** Returns an error's message. Any other value is formatted as JSON. */
+import { thrownText } from '@paxakos/core/plugin-kit';
+
+/** Returns an error's message. Any other value is described without its nested fields. */
 export function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : JSON.stringify(error);
+  return error instanceof Error ? error.message : thrownText(error);
 }

@@ -1,5 +1,3 @@
-import { codeOf } from './store-map.ts';
-
 /** A store warns of at most this many failures with the same code per minute. Further ones are only counted until the minute is over. */
 const warningsPerMinuteMax = 5;
 /** A store warns of evictions at most once in this many milliseconds. */
@@ -45,7 +43,7 @@ export class StoreLog {
   failure(error: unknown, what = 'a call has failed'): void {
     if (this.#logged.has(Object(error))) return;
     this.#logged.add(Object(error));
-    const given = codeOf(error);
+    const given = fieldOf(error, 'code');
     const code = typeof given === 'string' ? given : '';
     // Count failures by their code only for `PAXAKOS_` codes. The application's callbacks may throw any number of codes,
     // which would grow `#kinds` without bound.
@@ -55,10 +53,35 @@ export class StoreLog {
     this.#kinds.set(kind, minute);
     if (++minute.count > warningsPerMinuteMax) return;
     const omitted = minute === former ? 0 : (former?.count ?? 0) - warningsPerMinuteMax;
-    const text = `${this.#store}: ${what}: ${error instanceof Error ? error.message : String(error)}`;
+    const text = `${this.#store}: ${what}: ${textOf(error)}`;
     const warning = new Error(omitted > 0 ? `${text} (${omitted} earlier ones were not logged)` : text, {
       cause: error,
     });
     process.emitWarning(Object.assign(warning, { name: 'Warning' }, code !== '' && { code }));
   }
+}
+
+/** Returns a property of a thrown value, or `undefined` if its getter throws. */
+function fieldOf(error: unknown, name: string): unknown {
+  try {
+    return Object(error)[name];
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Returns the text of a thrown value. Of an object without a message, it shows only the fields that explain a failure, because the others may have
+ * credentials. Core's `thrownText` does more, but this package cannot import it.
+ */
+function textOf(error: unknown): string {
+  if (Object(error) !== error) return String(error);
+  const message = fieldOf(error, 'message');
+  if (typeof message === 'string') return message;
+  const fields = ['status', 'statusCode', 'statusText', 'code', 'error', 'reason'].flatMap((name) => {
+    const value = fieldOf(error, name);
+    if (typeof value === 'string') return `${name}: ${JSON.stringify(value.slice(0, 200))}`;
+    return typeof value === 'number' ? `${name}: ${value}` : [];
+  });
+  return fields.length > 0 ? `{ ${fields.join(', ')} }` : 'a value without a text';
 }

@@ -55,9 +55,9 @@ test('length and iterator see the earlier changes of their store', async (t) => 
   const { map, other } = await startMaps(t);
   const sessions = sessionStore(map, patient);
   sessions.set('a', {});
-  t.is(await promisify(sessions.length)(), 1);
+  t.is(await promisify(sessions.length.bind(sessions))(), 1);
   sessions.clear();
-  t.is(await promisify(sessions.length)(), 0);
+  t.is(await promisify(sessions.length.bind(sessions))(), 0);
   const cache = keyvStore(other, patient);
   const [, first] = await Promise.all([cache.set('k', 1), cache.iterator().next()]);
   t.deepEqual(first.value, ['k', 1]);

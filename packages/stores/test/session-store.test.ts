@@ -177,6 +177,17 @@ test.serial('fastify: a handler that answers twice does not end the server, and 
   t.is(await browser.get('/read'), '200 ada');
 });
 
+test.serial('sessionStore: the log describes a value that a callback throws, without its nested fields', async (t) => {
+  const [{ map }, warnings] = [await startMaps(t), warningsOf(t)];
+  const store = sessionStore(map, patient);
+  const response = Object.assign(Object.create(null), { status: 402, error: 'declined', headers: { token: 'x' } });
+  store.get('a', () => {
+    throw response;
+  });
+  await until('the warning', () => warnings.length > 0);
+  t.deepEqual(warnings, ['sessionStore: a callback has thrown: { status: 402, error: "declined" }']);
+});
+
 test.serial('sessionStore: the calls for tools work, and the stored form stays', async (t) => {
   const [{ map }, clock] = [await startMaps(t), wallClock(t)];
   const store = sessionStore(map, { session, idleMs: 1_000, ...patient });

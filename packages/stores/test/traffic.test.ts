@@ -8,6 +8,12 @@ import { patient, replacing, startMaps } from './store-cluster.ts';
 const idsOf = (name: string, length: number): string[] => Array.from({ length }, (_, at) => `${name}${1_000 + at}`);
 const forbidden = Object.assign(new Error('not allowed'), { code: 'PAXAKOS_FORBIDDEN' });
 
+/** Makes a call of a new session store. */
+function called(map: StoreMap, call: 'clear' | 'length'): Promise<unknown> {
+  const store = sessionStore(map, patient);
+  return promisify((callback: (error: unknown, result?: unknown) => void) => store[call](callback))();
+}
+
 /** Returns a map that starts `traffic` right behind the first batch of each deletion of a prefix. */
 function withTraffic(map: StoreMap, traffic: () => Promise<unknown>, calls: object = {}): StoreMap {
   const remove = async (keys: never, options: never): Promise<unknown> =>
@@ -19,7 +25,10 @@ function withTraffic(map: StoreMap, traffic: () => Promise<unknown>, calls: obje
 async function oldSessions(t: ExecutionContext, count: number) {
   const { map } = await startMaps(t);
   const store = sessionStore(map, patient);
-  const [set, touch] = [promisify<string, object, unknown>(store.set), promisify<string, object, unknown>(store.touch)];
+  const [set, touch] = [
+    promisify<string, object, unknown>(store.set.bind(store)),
+    promisify<string, object, unknown>(store.touch.bind(store)),
+  ];
   const old = idsOf('old', count);
   await Promise.all(old.map((id) => set(id, {})));
   let steps = 0;
@@ -38,23 +47,19 @@ async function oldSessions(t: ExecutionContext, count: number) {
 test('sessionStore: clear ends a session that is touched meanwhile, and needs no right to read', async (t) => {
   const { map, traffic, left } = await oldSessions(t, 2_100);
   const entries = (): never => t.fail('it has listed the keys');
-  await promisify(
-    sessionStore(
-      withTraffic(map, () => traffic(1), { entries }),
-      patient,
-    ).clear,
-  )();
+  await called(
+    withTraffic(map, () => traffic(1), { entries }),
+    'clear',
+  );
   t.deepEqual(await left(), []);
 });
 
 test('sessionStore: clear ends although users log in faster than it deletes', async (t) => {
   const { map, traffic, left, steps } = await oldSessions(t, 2_100);
-  await promisify(
-    sessionStore(
-      withTraffic(map, () => traffic(steps() < 6 ? 2_100 : 0)),
-      patient,
-    ).clear,
-  )();
+  await called(
+    withTraffic(map, () => traffic(steps() < 6 ? 2_100 : 0)),
+    'clear',
+  );
   t.deepEqual([await left(), steps()], [[], 3]);
 });
 
@@ -62,7 +67,7 @@ test('sessionStore: clear waits for the end of a flood of logins if it may not l
   const { map, traffic, left, steps } = await oldSessions(t, 2_100);
   const entries = (): Promise<never> => Promise.reject(forbidden);
   const flooded = withTraffic(map, () => traffic(steps() < 3 ? 2_100 : 0), { entries });
-  await promisify(sessionStore(flooded, patient).clear)();
+  await called(flooded, 'clear');
   t.deepEqual([await left(), steps()], [[], 5]);
 });
 
@@ -70,13 +75,13 @@ test('sessionStore: a clear that fails after its first pass admits that it had a
   const { map, traffic, steps } = await oldSessions(t, 1_100);
   const refusal = Object.assign(new Error('refused'), { code: 'PAXAKOS_OVERLOADED', effect: 'none' });
   const failing = withTraffic(map, () => (steps() === 0 ? traffic(0) : Promise.reject(refusal)));
-  t.like(await t.throwsAsync(promisify(sessionStore(failing, patient).clear)()), { effect: 'unknown' });
+  t.like(await t.throwsAsync(called(failing, 'clear')), { effect: 'unknown' });
 });
 
 test('sessionStore: length counts each session once, although sessions are touched between its pages', async (t) => {
   const { map, traffic } = await oldSessions(t, 600);
   const entries: StoreMap['entries'] = (options) => traffic(0).then(() => map.entries(options));
-  t.is(await promisify(sessionStore(replacing(map, { entries }), patient).length)(), 600);
+  t.is(await called(replacing(map, { entries }), 'length'), 600);
 });
 
 test('rateLimitStore: resetAll forgets the hits of a visitor who goes on meanwhile', async (t) => {

@@ -1,4 +1,4 @@
-import { issuesText, validateWith } from '@paxakos/core/plugin-kit';
+import { issuesText, thrownText, validateWith } from '@paxakos/core/plugin-kit';
 import { showText } from '@paxakos/settings';
 import type { ClusterMap, KeyValue } from 'paxakos';
 
@@ -52,6 +52,6 @@ async function refusalOf(schema: Schema, value: unknown): Promise<string | undef
     if (issues === undefined) return undefined;
     return issuesText(issues.slice(0, 1)) || 'refused';
   } catch (error) {
-    return String(error);
+    return thrownText(error);
   }
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { thrownText } from '@paxakos/core/plugin-kit';
 import { inspectDirectory } from '@paxakos/storage-fs/inspect';
 import { holderOf } from '@paxakos/storage-fs/shared';
 import { type Codec, loadMember } from 'paxakos';
@@ -82,6 +83,6 @@ async function runTrial(trial: Trial, code: Code, hasOutcomes: boolean): Promise
 }
 
 function withCauses(error: unknown, causesMax = 3): string {
-  const { message = String(error), cause } = Object(error) as Partial<Error>;
+  const { message = thrownText(error), cause } = Object(error) as Partial<Error>;
   return cause === undefined || causesMax === 0 ? message : `${message} (${withCauses(cause, causesMax - 1)})`;
 }

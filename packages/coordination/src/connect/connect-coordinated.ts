@@ -1,5 +1,5 @@
 import { type AnyLogEntry, DecorationError, InvalidError } from '@paxakos/core/contracts';
-import { endWithin, spelledFlags } from '@paxakos/core/plugin-kit';
+import { endWithin, spelledFlags, thrownText } from '@paxakos/core/plugin-kit';
 import {
   type ClientFeatures,
   type ClusterLink,
@@ -106,7 +106,7 @@ async function runEnding(link: ClusterLink, fn: () => Promise<void>, msMax: numb
   const report = (error: unknown): void =>
     link.reportTrouble?.({
       type: 'warning',
-      reason: `a recipe has failed while the client stops (${String(error)})`,
+      reason: `a recipe has failed while the client stops (${thrownText(error)})`,
       error,
     });
   await endWithin(link.clock, msMax, Promise.resolve().then(fn).catch(report));

@@ -1,5 +1,5 @@
 import { type CommunicatorTrouble, InvalidError, isPaxakosError, type Need } from '@paxakos/core/contracts';
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { thrownText, whenAborted } from '@paxakos/core/plugin-kit';
 import { checkedLeaseNames } from '@paxakos/leaser';
 import {
   checkedSignal,
@@ -271,12 +271,7 @@ function isOutage(error: unknown): boolean {
 }
 
 function jobTrouble(name: string, error: unknown): CommunicatorTrouble {
-  const text =
-    error instanceof Error
-      ? `${error.name}: ${error.message}`
-      : typeof error === 'string'
-        ? error
-        : 'it threw a value that is no Error';
+  const text = error instanceof Error ? `${error.name}: ${error.message}` : thrownText(error);
   const problem = `the job of the election ${JSON.stringify(name)} has failed at the end of its term (${text})`;
   return {
     type: 'warning',

@@ -1,5 +1,5 @@
 import type { Codec } from '@paxakos/core/contracts';
-import { encodeWithin } from '@paxakos/core/plugin-kit';
+import { encodeWithin, thrownFields, thrownText } from '@paxakos/core/plugin-kit';
 import type { QueryFailure } from '@paxakos/errors';
 import type { OwnState } from '../state/combined/combined-state.ts';
 import { isSameBytes } from '../state/combined/same-bytes.ts';
@@ -89,9 +89,13 @@ function failure(reason: QueryFailure, problem: string): Extract<QueryAnswer, { 
 }
 
 function causeOf(thrown: unknown): { readonly name: string; readonly message: string; readonly code?: string } {
-  const { name, message = thrown, code } = Object(thrown) as Readonly<Record<string, unknown>>;
+  const { name, message, code } = (thrownFields(thrown) ?? Object(thrown)) as Readonly<Record<string, unknown>>;
   const text = (value: unknown): string | undefined =>
     typeof value === 'string' ? value.slice(0, textLengthMax) : undefined;
   const known = text(code);
-  return { name: text(name) ?? 'Error', message: text(message) ?? 'no error', ...(known && { code: known }) };
+  return {
+    name: text(name) ?? 'Error',
+    message: text(message) ?? thrownText(thrown).slice(0, textLengthMax),
+    ...(known && { code: known }),
+  };
 }

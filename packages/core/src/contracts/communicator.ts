@@ -37,6 +37,8 @@ export interface CommunicatorTrouble extends Omit<TransportTrouble, 'type'> {
   readonly error?: unknown;
   /** True if a job has thrown `error`. A logger should then print the error's stack. */
   readonly isThrown?: boolean;
+  /** A text that similar troubles share, such as the failures of many jobs with one error. A logger may treat them as repeats. */
+  readonly topic?: string;
 }
 
 /**

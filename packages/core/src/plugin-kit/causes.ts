@@ -1,19 +1,53 @@
-import { escapeText, isPaxakosError } from '../contracts/index.ts';
+import { escapeText, isPaxakosError, showText } from '../contracts/index.ts';
+import { fieldNamesOf, fieldOf, thrownFields } from './thrown-fields.ts';
 
 /** A log line names at most this many causes, each with at most this many characters. The limit also ends a cycle of causes. */
 const causesMax = 4;
 const causeLengthMax = 300;
 
-/** Returns a readable text for any thrown value. Not for plugins. */
+const noText = 'a value without a text';
+/** An object that has no field to show is described by the names of this many of its fields. */
+const namesMax = 6;
+
+/** Returns a readable text for any thrown value. Of an object that is no `Error`, it shows only the `thrownFields`. Not for plugins. */
 export function thrownText(error: unknown): string {
   try {
     if (isPaxakosError(error)) return error.message;
-    const { message, code } = Object(error) as { readonly message?: unknown; readonly code?: unknown };
-    const text = error instanceof Error || typeof message !== 'string' ? String(error) : message;
-    return typeof code === 'string' && !text.includes(code) ? `${text} (${code})` : text;
+    const fields = thrownFields(error);
+    const [message, code] = [fieldOf(error, 'message'), fieldOf(error, 'code')];
+    const hasMessage = typeof message === 'string' && !(error instanceof Error);
+    const text = hasMessage ? message : fields === undefined ? String(error) : ownTextOf(error);
+    if (text === '') return (fields && fieldsText(error as object, fields)) || noText;
+    const summary = typeof code === 'string' && !text.includes(code) ? `${text} (${code})` : text;
+    const others = Object.entries(fields ?? {}).filter(
+      ([name, value]) => name !== 'name' && name !== 'message' && !(name === 'code' && typeof value === 'string'),
+    );
+    return hasMessage && others.length > 0 ? `${summary} { ${others.map(fieldText).join(', ')} }` : summary;
   } catch {
-    return 'a value without a text';
+    return noText;
   }
+}
+
+/** Returns the text that an object gives itself, or `''`. The text of an array, a buffer or a function would be its whole content. */
+function ownTextOf(value: unknown): string {
+  if (Array.isArray(value) || ArrayBuffer.isView(value) || typeof value === 'function') return '';
+  try {
+    return String(value).replace(/^\[object .*\]$/s, '');
+  } catch {
+    return '';
+  }
+}
+
+const fieldText = ([name, value]: readonly [string, unknown]): string =>
+  `${escapeText(name, 40)}: ${typeof value === 'string' ? showText(value) : String(value)}`;
+
+/** Returns a text such as `{ status: 402, … }`, in which `…` stands for what is left out. Returns `''` for an object without fields. */
+function fieldsText(value: object, fields: object): string {
+  const hidden = fieldNamesOf(value).filter((name) => !Object.hasOwn(fields, name));
+  const shown = Object.entries(fields).map(fieldText);
+  if (shown.length > 0) return `{ ${shown.join(', ')}${hidden.length > 0 ? ', …' : ''} }`;
+  const names = hidden.slice(0, namesMax).map((name) => `${escapeText(name, 40)}: …`);
+  return names.length > 0 ? `{ ${names.join(', ')} }` : '';
 }
 
 /**

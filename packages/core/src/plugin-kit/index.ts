@@ -63,6 +63,7 @@ export {
 export { spelledFlags } from './spelled-flags.ts';
 export { isUrl, malformedAddress, splitAddress } from './split-address.ts';
 export { afterThaw, isThenable, syncResult } from './state-results.ts';
+export { thrownFields } from './thrown-fields.ts';
 export { TicketIssuer } from './ticket-issuer.ts';
 export { TicketQueue, ticketLimits } from './ticket-queue.ts';
 export { TimeLimit } from './time-limit.ts';

@@ -1,5 +1,4 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import { detailsOf } from './error-details.ts';
 
 /** Logs one line. `fields` contains `node` and `code`, and sometimes `peer` or `err`. */
 export type LogMethod = (fields: object, message: string) => void;
@@ -16,7 +15,7 @@ export interface Logger {
 export type LoggerOption = Logger | boolean | undefined;
 
 type Level = keyof Logger;
-type Fields = { readonly node: string; readonly err?: unknown; readonly isThrown?: boolean };
+type Fields = { readonly node: string; readonly err?: unknown; readonly details?: () => string };
 type Console = Readonly<Record<Level, (format: string, line: string) => void>>;
 type Winston = Partial<Record<Level, (info: object) => unknown>>;
 type Nest = Partial<Record<Level | 'log', (line: string) => unknown>>;
@@ -47,8 +46,7 @@ function over(levels: readonly Level[], write: (level: Level, fields: Fields, me
 /**
  * Formats a line for a logger that takes no fields. If a job has thrown `err`, the text includes its stack and causes, which would otherwise be lost.
  */
-const plainTextOf = ({ node, err, isThrown }: Fields, message: string): string =>
-  `[${node}] ${message}${isThrown ? detailsOf(err) : ''}`;
+const plainTextOf = ({ node, details }: Fields, message: string): string => `[${node}] ${message}${details?.() ?? ''}`;
 
 /** Adapts a console to `Logger`. Each line is passed as the argument of `%s`, because a console would interpret a % in its first argument. */
 const overConsole = (consoleOf: () => Console, levels: readonly Level[]): Logger =>

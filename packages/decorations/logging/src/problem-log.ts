@@ -1,12 +1,15 @@
 import { type Clock, type CommunicatorTrouble, isPaxakosError } from '@paxakos/core/contracts';
-import { causesText, thrownText } from '@paxakos/core/plugin-kit';
+import { causesText, thrownFields, thrownText } from '@paxakos/core/plugin-kit';
 import { escapeText } from '@paxakos/settings';
+import { detailsOf } from './error-details.ts';
 import { type Logger, type LoggerOption, loggerOf } from './logger.ts';
 
 /** The same line is logged at most once in this many milliseconds. Lines that differ only in their numbers count as the same. */
 const repeatMs = 60_000;
 /** The maximum number of lines of one level within `repeatMs`. Anyone on the bus can cause distinct lines by inventing ids. */
 const linesMax = 60;
+/** Beyond `linesMax`, this many lines of one level within `repeatMs` may have the topic of an earlier line. So a flood on one topic hides no other. */
+const variantsMax = 20;
 /**
  * The maximum number of lines about operators' actions, for each level, within `repeatMs`. They do not count towards `linesMax`, so that neither kind
  * of line can suppress the other.
@@ -24,12 +27,16 @@ export interface LogDetails {
   readonly err?: unknown;
   /** True if a job has thrown `err`. A logger that takes only text, such as `console`, then gets the stack and the causes after the message. */
   readonly isThrown?: boolean | undefined;
+  /** A text that similar lines share. Only a few of them are logged. By default, each line is a topic of its own. */
+  readonly topic?: string | undefined;
 }
 
 interface Period {
   readonly endsAt: number;
-  /** The lines that were logged in this period. Their numbers are masked, so that lines that differ only in numbers count as repeats. */
-  readonly logged: Set<string | symbol>;
+  /** The lines that were logged in this period, by topic. Their numbers are masked, so that lines that differ only in numbers count as repeats. */
+  readonly logged: Map<string | symbol, Set<string | symbol>>;
+  /** The number of logged lines that were not the first of their topic. */
+  variants: number;
   /** The number of lines that were left out since the last one. */
   omitted: number;
 }
@@ -53,8 +60,8 @@ export class ProblemLog {
   /** Logs a message, unless it repeats a recent one. Returns true if it was logged. */
   limited(level: LogLevel, message: string, details: LogDetails): boolean {
     if (this.#logger[level] === undefined) return false;
-    const key = `${details.peer} ${shapeOf(lineOf(message, details.err))}`;
-    const suffix = this.#admit(level, linesMax, key);
+    const keyOf = (text: string): string => `${details.peer} ${shapeOf(lineOf(text, details.err))}`;
+    const suffix = this.#admit(level, linesMax, keyOf(message), details.topic && keyOf(details.topic));
     if (suffix !== undefined) this.always(level, message + suffix, details);
     return suffix !== undefined;
   }
@@ -69,17 +76,21 @@ export class ProblemLog {
    * Applies the rate limit to a line. Returns `undefined` if the line must be left out. Otherwise, returns a suffix for it, which counts the lines
    * that were left out before, or is empty.
    */
-  #admit(lane: string, max: number, key: string | symbol): string | undefined {
+  #admit(lane: string, max: number, key: string | symbol, topic = key): string | undefined {
     const now = this.#clock.now();
     const last = this.#periods.get(lane);
     const period: Period =
-      last && now < last.endsAt ? last : { endsAt: now + repeatMs, logged: new Set(), omitted: last?.omitted ?? 0 };
+      last && now < last.endsAt
+        ? last
+        : { endsAt: now + repeatMs, logged: new Map(), variants: 0, omitted: last?.omitted ?? 0 };
     this.#periods.set(lane, period);
-    if (period.logged.has(key) || period.logged.size >= max) {
+    const similar = period.logged.get(topic);
+    if (similar === undefined ? period.logged.size >= max : similar.has(key) || period.variants >= variantsMax) {
       period.omitted += 1;
       return undefined;
     }
-    period.logged.add(key);
+    if (similar !== undefined) period.variants += 1;
+    period.logged.set(topic, (similar ?? new Set()).add(key));
     const { omitted } = period;
     period.omitted = 0;
     return omitted === 0 ? '' : ` (repeated lines left out before this one: ${omitted})`;
@@ -87,11 +98,13 @@ export class ProblemLog {
 
   /** Logs a message without a rate limit. The caller must limit the rate. */
   always(level: LogLevel, message: string, { code, peer, err, isThrown }: LogDetails): void {
-    const fields = { node: this.#node, code, ...(peer !== undefined && { peer }), ...(err !== undefined && { err }) };
+    // A logger such as pino writes all of `err`, and a thrown response has the credentials of its request.
+    const shown = err !== undefined && { err: thrownFields(err) ?? err };
+    const fields = { node: this.#node, code, ...(peer !== undefined && { peer }), ...shown };
     const line = lineOf(message, err);
     // An unknown logger may treat its first argument as the message, so the fields convert to the text of the line.
     Object.defineProperty(fields, 'toString', { value: () => `[${this.#node}] ${line}` });
-    Object.defineProperty(fields, 'isThrown', { value: isThrown });
+    Object.defineProperty(fields, 'details', { value: () => (isThrown ? detailsOf(err) : '') });
     try {
       Promise.resolve(this.#logger[level]?.(fields, line)).catch(() => {});
     } catch {
@@ -113,8 +126,8 @@ export class ProblemLog {
 
   /** Logs a `trouble` event. Routine trouble, as during the restart of a peer, is logged below the level `warn`. */
   trouble(trouble: CommunicatorTrouble): void {
-    const { type, peer, reason, isHarmless, isRefusal, isUnprotected, error, isThrown } = trouble;
-    const details = { code: type, peer, err: error, isThrown };
+    const { type, peer, reason, isHarmless, isRefusal, isUnprotected, error, isThrown, topic } = trouble;
+    const details = { code: type, peer, err: error, isThrown, topic };
     const subject = peer === undefined ? 'the bus' : `peer "${peer}"`;
     const cause = reason === undefined ? '' : `: ${reason}`;
     if (type === 'reconnected') {

@@ -142,3 +142,15 @@ test.serial(
     );
   },
 );
+
+test('logger: a flood on one topic gets 21 lines a minute, and hides no other topic', (t) => {
+  const lines: string[] = [];
+  const write = (_fields: object, line: string): void => void lines.push(line);
+  const log = new ProblemLog({ warn: write, error: write }, new TestClock().view(), 'a');
+  for (let key = 0; key < 200; key += 1)
+    log.trouble({ type: 'warning', reason: `the job "k${key >> 1}" has failed`, topic: 'a job has failed' });
+  t.is(lines.length, 21);
+  t.regex(lines.at(-1) ?? '', /"k20"/);
+  log.trouble({ type: 'lost', reason: 'a lock is lost' });
+  t.regex(lines.at(-1) ?? '', /^a lock is lost/);
+});

@@ -1,5 +1,5 @@
 import { type AnyLogEntry, InvalidError } from '@paxakos/core/contracts';
-import { issuesText, validateWith } from '@paxakos/core/plugin-kit';
+import { issuesText, thrownText, validateWith } from '@paxakos/core/plugin-kit';
 import { escapeText, showText } from '@paxakos/settings';
 
 /** The result of a validation: the fields to append, or the problems. */
@@ -58,7 +58,7 @@ export function validated(
     entry.id = id;
     return entry;
   };
-  const onThrow = (error: unknown): never => refuse(`the schema has thrown ${String(error)}`);
+  const onThrow = (error: unknown): never => refuse(`the schema has thrown ${thrownText(error)}`);
   let result: FieldsResult<object> | Promise<FieldsResult<object>>;
   try {
     result = validateWith(schema, fields);

@@ -1,5 +1,6 @@
 import type { ClientEvent } from '@paxakos/client';
 import { isPaxakosError } from '@paxakos/core';
+import { thrownText } from '@paxakos/core/plugin-kit';
 import type { ProblemLog } from '@paxakos/logging';
 
 /** Logs an event of a client, if an operator should know about it. */
@@ -36,5 +37,5 @@ export function logClientEvent(log: ProblemLog, event: ClientEvent): void {
 }
 
 function textOf(error: unknown): string {
-  return error instanceof Error ? error.message : 'a value that is not an error';
+  return error instanceof Error ? error.message : thrownText(error);
 }

@@ -2,7 +2,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { InvalidError } from '@paxakos/core';
-import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
+import { realTimers, TimeLimit, thrownText } from '@paxakos/core/plugin-kit';
 import { type DefinedMember, isDefined, type MemberOption } from './member-definition.ts';
 import { currentProcessContext, moduleLoads } from './process-context.ts';
 
@@ -62,7 +62,8 @@ function fileOf(option: unknown): string {
 
 const existing = (path: string): string | undefined => (existsSync(path) ? realpathSync(path) : undefined);
 
-const reasonOf = (error: unknown): string => String(Object(error).message ?? error).split('\n')[0] ?? '';
+const reasonOf = (error: unknown): string =>
+  (error instanceof Error ? error.message : thrownText(error)).split('\n')[0] ?? '';
 
 function remedyFor(error: unknown): string {
   const { code } = Object(error) as NodeJS.ErrnoException;

@@ -38,7 +38,7 @@ test.before(async () => {
     startReplica({ ...common, id: 'b', storage: join(folder, 'b') }),
     startNode({ ...common, id: 'c', elections: true, storage: join(folder, 'c') }),
   ]);
-  entrances = { startReplica: a, startNode: c, connect: await connect(common) };
+  entrances = { startReplica: a, startNode: c as never, connect: await connect(common) };
   other = b;
   await other.maps.config.set('ready', true);
 });
@@ -60,17 +60,18 @@ async function during<Result>(work: Promise<Result>, step: (count: number) => Pr
 
 for (const name of names) {
   test.serial(`${name}: sessionStore.clear ends the sessions that another process touches meanwhile`, async (t) => {
-    const [store, busy] = [entrances[name], other].map(({ maps }) => sessionStore(maps.sessions, patient)) as [
-      ReturnType<typeof sessionStore>,
-      ReturnType<typeof sessionStore>,
+    const [store, busy] = [
+      sessionStore(entrances[name].maps.sessions, patient),
+      sessionStore(other.maps.sessions, patient),
     ];
-    const [set, touch] = [busy.set, busy.touch].map((call) => promisify<string, object, unknown>(call));
+    const set = promisify<string, object, unknown>(busy.set.bind(busy));
+    const touch = promisify<string, object, unknown>(busy.touch.bind(busy));
     const ids = Array.from({ length: 3_100 }, (_, at) => `${1_000 + at}`);
     const visit = (count: number) => ({ cookie: { maxAge: 3_600_000 + 2_000 * count } });
-    await Promise.all(ids.map((id) => set?.(id, visit(0))));
-    const touchSome = (count: number) => Promise.all(ids.slice(-20).map((id) => touch?.(id, visit(count))));
-    await during(promisify(store.clear)(), touchSome);
-    t.is(await promisify(busy.length)(), 0);
+    await Promise.all(ids.map((id) => set(id, visit(0))));
+    const touchSome = (count: number) => Promise.all(ids.slice(-20).map((id) => touch(id, visit(count))));
+    await during(promisify(store.clear.bind(store))(), touchSome);
+    t.is(await promisify(busy.length.bind(busy))(), 0);
   });
 
   test.serial(`${name}: keyvStore.delete ends although another process keeps setting the key`, async (t) => {
@@ -159,3 +160,39 @@ for (const name of names) {
     await t.throwsAsync(elections.run('e', t.fail as never, { durationMs: -1 }), { message: /^run\.durationMs is -1/ });
   });
 }
+
+for (const name of names)
+  test.serial(
+    `${name}: a failed job shows the status and the error of a response, its key, and no token`,
+    async (t) => {
+      const { schedules } = entrances[name];
+      const ending = new AbortController();
+      const headers = { authorization: 'Bearer hunter2' };
+      const response = {
+        status: 402,
+        error: 'card declined',
+        accessToken: 'hunter2',
+        config: { headers },
+        data: 'hunter2',
+      };
+      const options = { failed: 'retry', attemptsMax: 2, backoffMs: 1, signal: ending.signal } as const;
+      const handling = schedules.handle(name, () => Promise.reject(response), options);
+      const linesOf = (): string[] => logged.filter((line) => line.startsWith(`the handler of the jobs "${name}"`));
+      await Promise.all(['ada', 'bob'].map((key) => schedules.plan(name, key)));
+      await until('both jobs are given up', () => linesOf().filter((line) => line.includes('gives up')).length === 2);
+      ending.abort();
+      await handling;
+      const text = '{ status: 402, error: "card declined", … }';
+      t.like(await schedules.jobs(name), [{ error: text }, { error: text }]);
+      for (const key of ['ada', 'bob'])
+        for (const sequel of ['is retried, with attempt 2 of 2', 'is not retried, because attempt 2 was its last one'])
+          t.true(
+            linesOf().some(
+              (line) => line.includes(`has thrown (${text}`) && line.includes(`The job "${key}" ${sequel}`),
+            ),
+            linesOf().join('\n'),
+          );
+      t.regex(linesOf().join('\n'), /"err":\{"status":402,"error":"card declined"\}/);
+      t.notRegex(logged.join('\n'), /hunter2|\[object/);
+    },
+  );

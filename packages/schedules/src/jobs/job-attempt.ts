@@ -103,6 +103,7 @@ export class JobAttempt {
     this.seen = plan;
     this.#waiting?.abort(null);
     if (plan === 0 && this.#own?.state === 'planned') this.#own.state = 'cancelled';
+    if (this.call !== undefined) this.call.isReplaced = true;
     if (by === this.#own?.token || (plan !== 0 && this.#owner.handling.replaced === 'finish')) return;
     this.#isReplaced = true;
     this.call?.interrupt(Object.assign(new Error('the job was moved or cancelled'), { name: 'AbortError' }));
@@ -292,6 +293,6 @@ export class JobAttempt {
     if (end === unreported) this.#parts.countRun(handling.name, end.outcome);
     if (ended.error !== undefined)
       this.#parts.reports.givenUp(handling, this.#offer.key, run, end, end.error ?? ended.error);
-    else if (end.outcome === 'interrupted') this.#parts.reports.repeated(handling, run);
+    else if (end.outcome === 'interrupted') this.#parts.reports.repeated(handling, this.#offer.key, run);
   }
 }

@@ -17,6 +17,21 @@ const secondsOf = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
 export const nameOfRun = ({ key }: Task, { scheduledAt }: ClaimedRun): string =>
   key === undefined ? `the tick ${isoOf(scheduledAt)}` : `the job ${showText(key)}`;
 
+/** What follows a failed attempt. `'exhausted'`: it was the last one. `'givenUp'`: its result was recorded before it ended. */
+export type Sequel = 'retry' | 'none' | 'exhausted' | 'replaced' | 'givenUp';
+
+/** Returns a text such as `job "a" is not retried`. It omits the time of a tick, so that the logger can suppress repeated warnings. */
+function sequelText({ key, attemptsMax }: Task, { attempt }: ClaimedRun, sequel: Sequel): string {
+  const texts: Record<Sequel, string> = {
+    retry: `is retried, with attempt ${attempt + 1} of ${attemptsMax}`,
+    none: 'is not retried',
+    exhausted: `is not retried, because attempt ${attempt} was its last one`,
+    replaced: 'is not retried, because it was cancelled or planned anew',
+    givenUp: `gets no retry for this error, because attempt ${attempt} had already been given up`,
+  };
+  return `${key === undefined ? 'tick' : `job ${showText(key)}`} ${texts[sequel]}`;
+}
+
 /** Reports the problems of one process's schedules and jobs as `trouble` events. */
 export class ScheduleReports {
   readonly warnOnce: WarnOnce;
@@ -91,9 +106,10 @@ export class ScheduleReports {
     this.#warn(schedule, `${problem}, ${sequel}${hint}`, isAgain || hasSucceeded);
   }
 
-  /** Reports an interrupted job that runs again. The text omits the key, so that the logger can suppress repeated warnings. */
-  repeated(policy: RunPolicy, { node }: ClaimedRun): void {
-    this.#warn(policy, `was interrupted on ${JSON.stringify(node)}, and repeats that job`, true);
+  /** Reports an interrupted job that runs again. */
+  repeated(policy: RunPolicy, key: string, { node }: ClaimedRun): void {
+    const problem = `was interrupted on ${JSON.stringify(node)}`;
+    this.#warn(policy, `${problem}, and repeats the job ${showText(key)}`, true, undefined, problem);
   }
 
   /** Reports a job that is suspected of crashing workers, and has to wait for another such job. */
@@ -163,9 +179,10 @@ export class ScheduleReports {
     this.#warn(policy, `${problem}, and later ticks may be lost. Set timeoutMs. To give up this run, ${remedy}`);
   }
 
-  timedOut(policy: RunPolicy, error: Error): void {
-    const problem = `aborts a run that has taken longer than timeoutMs (${policy.timeoutMs} ms)`;
-    this.#warn(policy, `${problem}. Find out why the job hangs, or raise timeoutMs`, false, { error });
+  timedOut(task: Task, run: ClaimedRun, error: Error, sequel: Sequel): void {
+    const problem = `aborts a run that has taken longer than timeoutMs (${task.timeoutMs} ms)`;
+    const next = `Unless the run still succeeds, the ${sequelText(task, run, sequel)}`;
+    this.#warn(task, `${problem}. ${next}. Find out why the job hangs, or raise timeoutMs`, false, { error }, problem);
   }
 
   /**
@@ -193,18 +210,13 @@ export class ScheduleReports {
     this.#warn(task, `notes that the abandoned attempt ${run.attempt} of ${nameOfRun(task, run)} ${end}. ${warning}`);
   }
 
-  jobFailed(policy: RunPolicy, error: unknown): void {
+  jobFailed(task: Task, run: ClaimedRun, error: unknown, sequel: Sequel): void {
     // The stack of a job such as `() => fetch(url)` has no frame of the application, so fall back to the call of `run` or `handle`.
-    const frame = frameOf(error) ?? frameOf(policy.origin)?.replace(/^at/, 'scheduled at');
+    const frame = frameOf(error) ?? frameOf(task.origin)?.replace(/^at/, 'scheduled at');
     const text = [textOf(error, briefBytes), frame].filter(Boolean).join(', ');
-    const isRetried = policy.failed === 'retry' || isPaxakosError(error, 'PAXAKOS_RETRY_AFTER');
-    const sequel = isRetried ? 'is retried, unless that was its last attempt' : 'is not retried';
-    const problem =
-      policy.call === 'run'
-        ? `continues, although its job has failed (${text})`
-        : `has thrown (${text}). The job ${sequel}`;
-    // The text omits the tick and the key, so that the logger can suppress repeated warnings.
-    this.#warn(policy, problem, false, { error, isThrown: true });
+    const problem = task.call === 'run' ? `continues, although its job has failed (${text})` : `has thrown (${text})`;
+    const details = { error, isThrown: true };
+    this.#warn(task, `${problem}. The ${sequelText(task, run, sequel)}`, false, details, problem);
   }
 
   /** Reports an error of the cluster, after which the loop tries again. A lost majority is skipped, because the process reports it elsewhere. */
@@ -213,16 +225,19 @@ export class ScheduleReports {
       this.#warn(policy, `is delayed (${textOf(error, quoteBytes)})`, false, { error });
   }
 
+  /** `topic` is the part of the text that many jobs share, so that the logger can suppress a flood of such warnings. */
   #warn(
     { call, name }: RunPolicy,
     text: string,
     isHarmless = false,
     cause?: Pick<CommunicatorTrouble, 'error' | 'isThrown'>,
+    topic?: string,
   ): void {
-    const reason = `${call === 'run' ? 'the schedule' : 'the handler of the jobs'} ${JSON.stringify(name)} ${text}`;
+    const subject = `${call === 'run' ? 'the schedule' : 'the handler of the jobs'} ${JSON.stringify(name)}`;
     this.#reportTrouble({
       type: 'warning',
-      reason,
+      reason: `${subject} ${text}`,
+      ...(topic !== undefined && { topic: `${subject} ${topic}` }),
       ...(isHarmless && { isHarmless }),
       ...(cause?.error !== undefined && cause),
     });

@@ -1,3 +1,5 @@
+import { causesOf, thrownFields, thrownText } from '@paxakos/core/plugin-kit';
+
 /**
  * The maximum size of a stored error, and also of its stack, in bytes of JSON. A job may grow by only 8 KiB while the quota is full, and the error
  * and the stack together must fit into that.
@@ -32,13 +34,19 @@ export function shortened(text: string, bytesMax: number): string {
   return [...head.slice(0, countWithin(head, half)), gap, ...end].join('');
 }
 
+function messageOf(error: unknown): string {
+  const fields = thrownFields(error);
+  const { name = 'Error', message } = fields ?? (Object(error) as Partial<Error>);
+  if (typeof message !== 'string') return thrownText(error);
+  return `${name}: ${fields === undefined ? message : thrownText(error)}`;
+}
+
 function messagesOf(error: unknown): readonly string[] {
   const chain = new Map<unknown, string>();
   for (let each = error; chain.size === 0 || (each !== undefined && !chain.has(each) && chain.size < depthMax); ) {
-    const { name, message, cause, errors } = Object(each) as Partial<AggregateError>;
-    chain.set(each, typeof message === 'string' ? `${name ?? 'Error'}: ${message}` : String(each));
+    chain.set(each, messageOf(each));
     // Without a cause, use the first of `errors`. If no address of a host answers, Node.js throws an `AggregateError` that has no message of its own.
-    each = cause ?? (Array.isArray(errors) ? errors[0] : undefined);
+    each = causesOf(each).find((cause) => cause !== null);
   }
   const texts = [...chain.values()];
   return texts.length > textsMax ? texts.toSpliced(2, texts.length - textsMax + 1, '…') : texts;

@@ -1,10 +1,11 @@
 import type { Lock, Probe, RecipeContext } from '@paxakos/coordination';
 import { LeaseLostError, runPlannedJob } from '@paxakos/coordination/jobs';
 import { type Clock, isPaxakosError, type Random } from '@paxakos/core/contracts';
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { thrownText, whenAborted } from '@paxakos/core/plugin-kit';
+import { nextAttemptOf } from '../record/run-transitions.ts';
 import type { ClaimedRun, RunEnd } from '../record/schedule-record.ts';
 import type { AbandonedRuns } from '../reports/abandoned-runs.ts';
-import type { ScheduleReports } from '../reports/schedule-reports.ts';
+import type { ScheduleReports, Sequel } from '../reports/schedule-reports.ts';
 import type { ClusterClock } from './cluster-clock.ts';
 import { errorBytesMax, stackOf, textOf } from './error-text.ts';
 import { ownWaitMsOf, type Task } from './run-arguments.ts';
@@ -40,6 +41,8 @@ export class JobCall {
   readonly outcome: Promise<RunEnd>;
   /** Resolves when the job has ended, which may be never. */
   readonly end: Promise<RunEnd>;
+  /** True once the job is cancelled, or another job has its key. No retry follows then. */
+  isReplaced = false;
   readonly #parts: CallParts;
   readonly #task: Task;
   readonly #run: ClaimedRun;
@@ -149,19 +152,35 @@ export class JobCall {
       if (isAborted(signal) && (wasUsed(signal) || this.#hasCheckThrown) && !this.#isObsolete)
         reports.returnedAfterAbort(this.#task, this.#run, signal.reason);
       return this.#conclude('succeeded', { error: null });
-    } catch (error) {
+    } catch (thrown) {
+      const error = readable(thrown);
       const { isHeld } = this.#lock;
       const isExpected = signal.aborted && (error === signal.reason || isInterruption(error));
-      if (!isExpected) reports.jobFailed(this.#task, error);
-      const thrown = { error: textOf(error), stack: isExpected ? undefined : stackOf(error) };
-      if (isPaxakosError(error, 'PAXAKOS_UNRECOVERABLE'))
-        return this.#conclude('failed', { ...thrown, isUnrecoverable: true });
-      if (isPaxakosError(error, 'PAXAKOS_RETRY_AFTER')) return this.#conclude('failed', thrown, error.delayMs);
-      if (this.#timeout !== undefined) return this.#conclude('failed', { error: textOf(this.#timeout) });
-      if (!this.#isStopped) return this.#conclude(isHeld && !signal.aborted ? 'failed' : 'interrupted', thrown);
-      const text = `a stop has interrupted the job, which threw within graceMs: ${textOf(error, errorBytesMax - 100)}`;
-      return this.#conclude('interrupted', { ...thrown, error: text, isStopped: true });
+      const isGivenUp = this.#settle === undefined;
+      const end = this.#concludeWith(error, isHeld, isExpected ? undefined : stackOf(error));
+      if (!isExpected) reports.jobFailed(this.#task, this.#run, error, isGivenUp ? 'givenUp' : this.#sequelOf(end));
+      return end;
     }
+  }
+
+  #concludeWith(error: unknown, isHeld: boolean, stack: string | undefined): RunEnd {
+    const thrown = { error: textOf(error), stack };
+    if (isPaxakosError(error, 'PAXAKOS_UNRECOVERABLE'))
+      return this.#conclude('failed', { ...thrown, isUnrecoverable: true });
+    if (isPaxakosError(error, 'PAXAKOS_RETRY_AFTER')) return this.#conclude('failed', thrown, error.delayMs);
+    if (this.#timeout !== undefined) return this.#conclude('failed', { error: textOf(this.#timeout) });
+    if (!this.#isStopped)
+      return this.#conclude(isHeld && !this.#aborting.signal.aborted ? 'failed' : 'interrupted', thrown);
+    const text = `a stop has interrupted the job, which threw within graceMs: ${textOf(error, errorBytesMax - 100)}`;
+    return this.#conclude('interrupted', { ...thrown, error: text, isStopped: true });
+  }
+
+  /** Returns what follows a run with this end, by the rule that also changes the stored record. */
+  #sequelOf(end: RunEnd): Sequel {
+    const { run } = this.#task;
+    if (this.isReplaced || run?.hasReplanned || (run?.state ?? 'planned') !== 'planned') return 'replaced';
+    if (nextAttemptOf(this.#run, this.#task, end) !== undefined) return 'retry';
+    return nextAttemptOf({ ...this.#run, attempt: 0 }, this.#task, end) === undefined ? 'none' : 'exhausted';
   }
 
   #conclude(outcome: RunEnd['outcome'], details: Omit<RunEnd, 'outcome' | 'durationMs'>, namedMs?: number): RunEnd {
@@ -213,7 +232,8 @@ export class JobCall {
     if (this.#timeout !== undefined || this.#settle === undefined) return;
     const message = `the run has taken longer than timeoutMs (${this.#task.timeoutMs} ms)`;
     this.#timeout = Object.assign(new Error(message), { name: 'TimeoutError' });
-    this.#parts.reports.timedOut(this.#task, this.#timeout);
+    const sequel = this.#sequelOf({ outcome: 'failed', durationMs: 0, error: message });
+    this.#parts.reports.timedOut(this.#task, this.#run, this.#timeout, sequel);
     this.#giveUpAfterGrace();
     this.#abort(this.#timeout);
   }
@@ -268,6 +288,16 @@ export class JobCall {
 
 const reasonOf = (error: unknown): string | undefined =>
   isPaxakosError(error, 'PAXAKOS_LEASE_LOST') ? (error as { readonly reason?: string }).reason : undefined;
+
+/** Returns a thrown value, or its text if a look at that value throws, as with a getter or a proxy. */
+function readable(thrown: unknown): unknown {
+  try {
+    isInterruption(thrown);
+    return thrown;
+  } catch {
+    return thrownText(thrown);
+  }
+}
 
 /** Returns true for the errors with which an aborted signal or a stop ends a job. */
 function isInterruption(error: unknown): boolean {

@@ -1,8 +1,9 @@
 // Goal: a failed job says why it has failed, within a stated size. Method: a cluster on a virtual clock, and hostile errors.
 import test from 'ava';
+import { RetryAfterError, UnrecoverableError } from '../../src/index.ts';
 import { fittedEnd, historyBytesOf } from '../../src/record/schedule-history.ts';
 import { errorBytesMax, stackOf, textOf } from '../../src/runs/error-text.ts';
-import { jobCluster } from './job-cluster.ts';
+import { jobCluster, type Run } from './job-cluster.ts';
 
 function queryDatabase(): never {
   const cause = new Error('duplicate key value violates unique constraint "orders_pkey"');
@@ -65,4 +66,66 @@ test('H111: attemptsMax without failed warns once at the first failure, and the 
     for (const key of 'ab') await cluster.clock.run(cluster.api.plan(kind, key));
   await cluster.passTo(6.5);
   t.deepEqual([advice(), cluster.runs.length], [['report,4', 'mail,5'], 6]);
+});
+
+test('a job and a schedule store the text of any thrown value, and their workers go on', async (t) => {
+  const cluster = await jobCluster('clients');
+  const refuse = (): never => queryDatabase();
+  const response = { status: 402, headers: { authorization: 'Bearer x' } };
+  const hostile = Object.fromEntries(['name', 'message', 'stack', 'cause'].map((name) => [name, { get: refuse }]));
+  const values: Record<string, readonly [unknown, string]> = {
+    a: [Object.assign(Object.create(null), response), '{ status: 402, … }'],
+    b: [Object.defineProperties({ status: 402 }, hostile), '{ status: 402 }'],
+    c: [new Proxy({}, { has: refuse, get: refuse }), 'a value without a text'],
+    d: [new Error('declined', { cause: response }), 'Error: declined, caused by { status: 402, … }'],
+    e: [{ message: 'declined', status: 402, cause: 'no funds' }, 'Error: declined { status: 402 }, caused by no funds'],
+    f: [undefined, 'undefined'],
+  };
+  void cluster.handle('x', { job: ({ key }) => Promise.reject(values[key]?.[0]) });
+  void cluster.join('x', { job: () => Promise.reject(response) });
+  for (const key of Object.keys(values)) await cluster.plan(key);
+  await cluster.passTo(3.5);
+  t.deepEqual(
+    Object.fromEntries((await cluster.jobs()).map(({ key, error }) => [key, error])),
+    Object.fromEntries(Object.entries(values).map(([key, [, text]]) => [key, text])),
+  );
+  t.like(await cluster.list(), [{ last: { error: '{ status: 402, … }' } }]);
+  t.regex(cluster.warnings.join('\n'), /its job has failed \(\{ status: 402, … \}.*\. The tick is not retried$/m);
+});
+
+test('the warning about a failed attempt names the key, and says whether a retry follows', async (t) => {
+  const cluster = await jobCluster('clients');
+  const retry = { failed: 'retry', attemptsMax: 2, backoffMs: 10 } as const;
+  const fail = (error: Error) => () => Promise.reject(error);
+  const obey = ({ signal }: Run) =>
+    new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)));
+  const cancel = ({ kind, key }: Run) =>
+    cluster.api
+      .cancel(kind, key)
+      .then(() => cluster.api.jobs(kind))
+      .then(queryDatabase);
+  const twice = ['is retried, with attempt 2 of 2', 'is not retried, because attempt 2 was its last one'];
+  const kinds = {
+    plain: [{ job: queryDatabase }, ['is not retried']],
+    jittered: [{ jitter: 0.5, job: queryDatabase }, ['is not retried']],
+    retried: [{ ...retry, job: queryDatabase }, twice],
+    asking: [{ attemptsMax: 2, job: fail(new RetryAfterError(10)) }, twice],
+    hopeless: [{ ...retry, job: fail(new UnrecoverableError('no')) }, ['is not retried']],
+    slow: [{ ...retry, timeoutMs: 100, job: obey }, twice],
+    cancelled: [{ ...retry, job: cancel }, ['is not retried, because it was cancelled or planned anew']],
+  } as const;
+  for (const [kind, [work]] of Object.entries(kinds)) {
+    void cluster.handle('x', { kind, ...work });
+    await cluster.clock.run(cluster.api.plan(kind, 'ada'));
+  }
+  await cluster.passTo(5);
+  for (const [kind, [, sequels]] of Object.entries(kinds)) {
+    const told = cluster.warnings.filter((text) => text.includes(`"${kind}"`));
+    t.deepEqual(
+      told.flatMap((text) => /he job "ada" (is [^.]*)/.exec(text)?.[1] ?? []),
+      [...sequels],
+      kind,
+    );
+    t.is(cluster.runs.filter((run) => run.kind === kind).length, sequels.length, kind);
+  }
 });

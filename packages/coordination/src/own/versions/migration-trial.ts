@@ -1,4 +1,5 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
+import { thrownText } from '@paxakos/core/plugin-kit';
 import { type MigrationDigests, migrationDigestsOf } from '../../state/combined/migration.ts';
 import type { VersionedState } from '../../state/combined/versioned-state.ts';
 import { WorkTimes } from '../work-times.ts';
@@ -45,7 +46,7 @@ export class MigrationTrial {
       this.#last = { from, digests: migrationDigestsOf(state.successor(1)) };
       return true;
     } catch (error) {
-      const failure = String(Object(error).message ?? error);
+      const failure = thrownText(error);
       if (failure !== this.#last?.failure)
         this.#host.reportError(
           `migrate to version ${state.pending[0]?.version} (version ${from} stays in force)`,

@@ -1,4 +1,5 @@
 import { type AppendEffect, DisorientedError, escapeText, type RoundNum, showText } from '../../contracts/index.ts';
+import { thrownText } from '../../plugin-kit/index.ts';
 
 export const faultRemedy =
   'correct the handler, so that it returns an outcome for this entry, and reload or restart the processes. The log has all data';
@@ -30,7 +31,7 @@ export class HandlerFault {
 function textOf(thrown: unknown): string {
   try {
     const frames = String(Object(thrown).stack).match(/(?<=\n {4})at .+/g) ?? [];
-    const text = thrown?.toString === Object.prototype.toString ? JSON.stringify(thrown) : String(thrown);
+    const text = thrown instanceof Error ? String(thrown) : thrownText(thrown);
     return escapeText(text, textMax) + escapeText(['', ...frames.slice(0, 5)].join(', '), stackMax);
   } catch {
     return 'a value without a text was thrown';

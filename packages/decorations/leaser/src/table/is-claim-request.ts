@@ -14,7 +14,7 @@ export function isText(value: unknown): value is string {
 }
 
 /** Returns true for a list of 1 to 64 distinct names. */
-export function isNames(value: unknown): value is readonly string[] {
+function isNames(value: unknown): value is readonly string[] {
   return (
     Array.isArray(value) &&
     value.length > 0 &&

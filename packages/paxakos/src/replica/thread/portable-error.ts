@@ -1,4 +1,5 @@
 // Serialises errors for `postMessage`, which would lose their class and their fields.
+
 import {
   DecorationError,
   IdentityError,
@@ -9,6 +10,7 @@ import {
   StorageError,
   TransportError,
 } from '@paxakos/core';
+import { thrownText } from '@paxakos/core/plugin-kit';
 import { StateEditedError } from '@paxakos/errors';
 
 export interface PortableError {
@@ -23,7 +25,7 @@ export interface PortableError {
 const causesMax = 4;
 
 export function portableOf(thrown: unknown, depth = 0): PortableError {
-  const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+  const error = thrown instanceof Error ? thrown : new Error(thrownText(thrown));
   const { name, message, stack, cause } = error;
   const plain = Object.entries(error).filter(([, value]) => ['string', 'number', 'boolean'].includes(typeof value));
   return {

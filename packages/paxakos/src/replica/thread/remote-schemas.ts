@@ -4,7 +4,7 @@
 
 import type { MessagePort } from 'node:worker_threads';
 import type { SchemaResult, ValueSchema } from '@paxakos/coordination';
-import { issuesText, validateWith } from '@paxakos/core/plugin-kit';
+import { issuesText, thrownText, validateWith } from '@paxakos/core/plugin-kit';
 
 type MapSchemas = Readonly<Record<string, true | ValueSchema>>;
 
@@ -27,7 +27,7 @@ export function answerForSchemas(port: MessagePort, maps: object): void {
       const result = await validateWith(Reflect.get(maps, map) as ValueSchema, value);
       post(result.issues ? { issues: [{ message: issuesText(result.issues) }] } : { value: result.value });
     } catch (error) {
-      post({ issues: [{ message: `the schema has thrown ${String(error)}` }] });
+      post({ issues: [{ message: `the schema has thrown ${thrownText(error)}` }] });
     }
   };
   port.on('message', (question: Question) => void answer(question)).unref();
