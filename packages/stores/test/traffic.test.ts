@@ -118,7 +118,8 @@ test('keyvStore: of several deletions that a write overtakes, exactly one resolv
   let overwritten: Promise<unknown> | undefined;
   const get: StoreMap['get'] = async (key, options) => {
     const item = await map.get(key, options);
-    await (overwritten ??= busy.set('k', 2));
+    overwritten ??= busy.set('k', 2);
+    await overwritten;
     return item;
   };
   const results = await Promise.all([1, 2, 3].map(() => keyvStore(replacing(map, { get }), patient).delete('k')));

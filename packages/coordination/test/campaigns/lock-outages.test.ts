@@ -143,7 +143,10 @@ for (const kind of kinds) {
     loseMajority(cluster);
     await clock.pass(durationMs);
     t.like(troubles, [{ type: 'lost', count: 2 }]);
-    t.regex(troubles[0]?.reason ?? '', /the lock "report\\n", the term in the election "job 0": it could not be extended in time.*majority/);
+    t.regex(
+      troubles[0]?.reason ?? '',
+      /the lock "report\\n", the term in the election "job 0": it could not be extended in time.*majority/,
+    );
     cluster.network.heal();
     await clock.pass(durationMs);
     await clock.run(locks.take('other'));
