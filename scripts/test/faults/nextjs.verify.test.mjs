@@ -48,8 +48,8 @@ test.before(async (t) => {
   const packages = `"${await vendorFolder()}"/paxakos-0.*.tgz next@16.5.3 react@19.3.1 react-dom@19.3.1`;
   await shell(t, `npm install --prefix=. --ignore-scripts --no-audit ${packages}`);
 });
-test.after.always('clean up', async () => {
-  await registry.close();
+test.after.always('clean up', () => {
+  registry.close();
   rmSync(scratch, { recursive: true, force: true });
 });
 
@@ -61,7 +61,7 @@ async function serve(t, line) {
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => output.push(chunk));
   let stopping;
   const stop = () => {
-    stopping ??= process.kill(-child.pid, 'SIGTERM') && closed;
+    stopping ??= process.kill(-Number(child.pid), 'SIGTERM') && closed;
     return stopping;
   };
   t.teardown(stop);

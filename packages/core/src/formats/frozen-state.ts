@@ -31,8 +31,7 @@ export class FrozenState {
   /** Resolves when the trial of a suspect state has ended, and has set `failure` if need be. */
   trial: Promise<void> | undefined;
   failure: SnapshotError | undefined;
-  /** The remaining steps of `detach`. */
-  #steps: Iterator<void> | undefined;
+  #detachSteps: Iterator<void> | undefined;
   #encoded: readonly Uint8Array[] | undefined;
   #readers = 1;
 
@@ -43,7 +42,7 @@ export class FrozenState {
       this.maps = new MapCheck(value, parts);
       const [first, second] = this.maps.encode();
       const isWhole = first !== undefined && second === undefined;
-      this.#steps = isWhole ? this.#keep([first], parts.codec) : this.#detach(value, parts);
+      this.#detachSteps = isWhole ? this.#keep([first], parts.codec) : this.#detach(value, parts);
       if (isWhole) this.detach();
     } catch (cause) {
       throw notFrozen(cause);
@@ -52,17 +51,17 @@ export class FrozenState {
 
   /** True once the live state may change again. */
   get isDetached(): boolean {
-    return this.#steps === undefined && !this.maps.isDecoding;
+    return this.#detachSteps === undefined && !this.maps.isDecoding;
   }
 
   /** Does a short step of copying the state, so that this object no longer depends on it. Returns `isDetached`. Never throws. */
   detach(): boolean {
     try {
-      if (this.#steps?.next().done === false) return false;
+      if (this.#detachSteps?.next().done === false) return false;
     } catch (cause) {
       this.failure = notFrozen(cause);
     }
-    this.#steps = undefined;
+    this.#detachSteps = undefined;
     return this.isDetached;
   }
 
@@ -74,12 +73,12 @@ export class FrozenState {
 
   /** Unregisters a reader that will not read the parts. If no reader remains, the copying is cancelled, because entries wait for it. */
   release(): void {
-    if (--this.#readers === 0) this.#steps = undefined;
+    if (--this.#readers === 0) this.#detachSteps = undefined;
   }
 
   /** Yields the encoded state. Equal states are encoded to equal parts. Throws a `SnapshotError` if the codec fails. */
   *parts(): Generator<Uint8Array> {
-    while (this.#steps !== undefined) this.detach();
+    while (this.#detachSteps !== undefined) this.detach();
     if (this.failure !== undefined) throw this.failure;
     try {
       yield* this.#encoded ?? this.maps.encode();

@@ -3,10 +3,11 @@ import { type FoundMap, findMaps } from './find-maps.ts';
 import { jsonCodec, unshared } from './json-codec.ts';
 import { type MapReads, mapReads } from './map-reads.ts';
 
+type Thawed = { freeze(): unknown };
 /** What the checks of one node share. `verdict` has the skipped entries by their paths, and the size of the encoded state, in the last trial that has passed. */
 export interface CheckParts {
   readonly codec: Codec;
-  readonly factory?: StateFactory<{ freeze(): unknown }> | undefined;
+  readonly factory?: StateFactory<Thawed> | undefined;
   verdict?: { readonly sizes: ReadonlyMap<string, number>; readonly bytes: number } | undefined;
 }
 
@@ -78,7 +79,7 @@ export class MapCheck {
     this.isDecoding = true;
     const decoded = await decoding;
     if (!this.isDecoding) return;
-    const state = this.#parts.factory?.thaw(decoded) as { freeze(): unknown };
+    const state = this.#parts.factory?.thaw(decoded) as Thawed | Promise<Thawed>;
     this.isDecoding = false;
     const thawed = new MapCheck(('freeze' in state ? state : await state).freeze(), this.#parts);
     Array.from(thawed.search());

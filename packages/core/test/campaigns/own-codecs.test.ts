@@ -355,3 +355,16 @@ test.serial('H82: a trial does not thaw after the node has discarded its state',
   t.is(shop.counts.thaws, 0);
   await stop();
 });
+
+test.serial('H82: a storage that begins to read during an asynchronous thaw gets no lossy snapshot', async (t) => {
+  const [shop, disk] = [shopOf({ rows: 'nothing', isWhole: true }), new TestDisk()];
+  const after = (ms: number) => new Promise<void>((resolve) => running.clock.view().after(ms, resolve));
+  const thaw = (frozen: Shape) => after(50).then(() => shop.state.thaw(frozen));
+  const storage: Shape = disk.storage();
+  const save = storage.saveSnapshot.bind(storage);
+  storage.saveSnapshot = (...args: unknown[]) => after(5).then(() => save(...args));
+  const running = await start({ ...shop, state: { ...shop.state, thaw } }, undefined, { storage });
+  await running.add(['a']);
+  await running.stop();
+  t.deepEqual([running.refusals, disk.snapshot, shop.counts.thaws], [['PAXAKOS_INVALID'], undefined, 1]);
+});
