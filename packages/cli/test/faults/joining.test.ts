@@ -100,6 +100,7 @@ for (const entrance of isVerifying ? ['--url', '--data'] : ['--url'])
       );
       const { out } = await shows('status', /1 job has failed.*\n/);
       t.is(out.match(/1 job has failed/g)?.length, 1);
+      t.regex(out, /see "paxakos jobs list mail --state failed"/);
       await shows('members add a', /^1 member may fail now\n$/m);
 
       await b.stop();

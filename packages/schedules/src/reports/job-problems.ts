@@ -12,8 +12,6 @@ const replacedMs = 60_000;
 /** The maximum number of keys for which a member counts aborted runs. */
 const countedMax = 10_000;
 
-const failedRemedy = 'see "paxakos jobs list KIND --state failed", and retry or cancel them';
-const pausedRemedy = 'when the jobs may run again, call schedules.resumeKind(), or run "paxakos jobs resume KIND"';
 const replacedRemedy = "plan less often, or pass replaced: 'finish' to handle()";
 
 interface Replaced {
@@ -102,6 +100,13 @@ export class JobProblems {
     return hidesNames(this.#context.host);
   }
 
+  /** Returns a command of `paxakos jobs` for a remedy. It names the kind if there is only one, which clients may see, and which needs no quotes. */
+  #commandFor(verb: string, [kind = '', other]: Iterable<string>, flags = ''): string {
+    return !this.#isRestricted && other === undefined && /^\w[\w.:/@-]*$/.test(kind)
+      ? `"paxakos jobs ${verb} ${kind}${flags}"`
+      : `"paxakos jobs ${verb}${flags}" with a kind that "paxakos jobs list" shows`;
+  }
+
   #failedProblem(): DecorationProblem | undefined {
     const count = this.#failedCount;
     if (count === 0) return undefined;
@@ -118,7 +123,7 @@ export class JobProblems {
     return {
       code: 'jobsFailed',
       message: blocked === 0 ? message : `${message}, and ${waiting}`,
-      remedy: failedRemedy,
+      remedy: `see ${this.#commandFor('list', failed.keys(), ' --state failed')}, and retry or cancel them`,
       isTolerated: true,
     };
   }
@@ -128,7 +133,8 @@ export class JobProblems {
     if (kinds.length === 0) return undefined;
     const names = this.#isRestricted ? '' : ` (${listOf(kinds.map((kind) => showText(kind)))})`;
     const message = `${kinds.length} ${kinds.length === 1 ? 'kind of job is' : 'kinds of jobs are'} paused${names}`;
-    return { code: 'jobsPaused', message, remedy: pausedRemedy, isTolerated: true };
+    const remedy = `when the jobs may run again, call schedules.resumeKind(), or run ${this.#commandFor('resume', kinds)}`;
+    return { code: 'jobsPaused', message, remedy, isTolerated: true };
   }
 
   #replacedProblem(): DecorationProblem | undefined {
