@@ -19,7 +19,7 @@ const startGrowing = (id, more) =>
 
 const growingKeys = Array.from({ length: 400 }, (_, at) => `key ${at}`);
 
-/** Resolves to the running nodes x, y and z. z has an early vote, and has not caught up, because it fetches no snapshot. */
+/** Resolves to the running nodes x, y and z. z has an advance vote, and has not caught up, because it fetches no snapshot. */
 export async function writeEarlyVoter() {
   const startFounders = () => Promise.all(['x', 'y'].map((id) => startGrowing(id)));
   const founders = await startFounders();
@@ -30,7 +30,7 @@ export async function writeEarlyVoter() {
   await x.members.add({ id: 'z' });
   const z = await startGrowing('z', { features: { catchUp: false } });
   while (!(await z.health()).details.some(({ code }) => code === 'stranded')) await sleep(10);
-  // A call for a member that runs waits for its early vote, and then until the new voters govern.
+  // A call for a member that runs waits for its advance vote, and then until the new voters govern.
   await x.members.add({ id: 'z' });
   await y.maps.goods.set('last', true);
   await x.maps.goods.get('last', linearizable);
