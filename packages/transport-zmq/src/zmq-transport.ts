@@ -11,6 +11,7 @@ import { TroubleReporter } from '@paxakos/core/plugin-kit';
 import { isLoopback, readHost, showText } from '@paxakos/settings';
 import type { Pull, SocketOptions } from 'zeromq';
 import { batchBytesMax, batchFramesMax } from './batch.ts';
+import { checkDescriptors } from './check-descriptors.ts';
 import { keyOf } from './curve-key-pair.ts';
 import { checkedEndpoint, cleanEndpoint } from './endpoint.ts';
 import { writeHello } from './hello.ts';
@@ -168,6 +169,7 @@ class Zmq implements ZmqTransport {
       throw new InvalidError('bind', given, `set it, or the address of node ${showText(self.id)}`);
     const bind = cleanEndpoint(given);
     await checkIpcFree(bind);
+    checkDescriptors();
     const options: SocketOptions<Pull> = {
       ...this.#common(),
       ipv6: bind.includes('['),
