@@ -24,6 +24,13 @@ export async function listenAt(server: Server, endpoint: Endpoint): Promise<Endp
   return { host: address, port };
 }
 
+const remedies: Readonly<Record<string, string>> = {
+  EACCES: 'choose a port from 1024 up, or a directory that this user can write to',
+  EMFILE: 'raise the limit on open files (ulimit -n)',
+  ENFILE: 'raise the limit on open files of the system',
+  ENOMEM: 'free some memory',
+};
+
 /** Explains why `listenAt` has failed. */
 export async function cannotListen(endpoint: Endpoint, cause: unknown): Promise<TransportError> {
   const start = `this node cannot listen at ${showAddress(endpointText(endpoint))}`;
@@ -36,10 +43,7 @@ export async function cannotListen(endpoint: Endpoint, cause: unknown): Promise<
       isRefusal: true,
     });
   const { code = String(cause) } = cause as NodeJS.ErrnoException;
-  const remedy =
-    code === 'EACCES'
-      ? 'choose a port from 1024 up, or a directory that this user can write to'
-      : 'use an address of this machine at which no other process listens';
+  const remedy = remedies[code] ?? 'use an address of this machine at which no other process listens';
   // These errors are temporary (the name server is down, or the process is out of resources), so they do not mean that a setting is wrong.
   const isRefusal = !['EAI_AGAIN', 'EMFILE', 'ENFILE', 'ENOMEM'].includes(code);
   return new TransportError(`${start} (${code}): ${remedy}`, { cause, isRefusal });
