@@ -6,7 +6,7 @@ import { SimulatedDisk } from './simulated-disk.ts';
 
 let seed = 0;
 
-function diskFixture(): StorageFixture {
+function diskFixture(code = 'EIO'): StorageFixture {
   seed += 1;
   const random = randomOf(seed);
   let disk = new SimulatedDisk();
@@ -17,7 +17,7 @@ function diskFixture(): StorageFixture {
     },
     failWrites(isFailing) {
       disk.onCall = () => {
-        if (isFailing) throw Object.assign(new Error('EIO'), { code: 'EIO' });
+        if (isFailing) throw Object.assign(new Error(code), { code });
       };
     },
     async [Symbol.asyncDispose]() {},
@@ -26,7 +26,11 @@ function diskFixture(): StorageFixture {
 
 const heavy = /16 MiB|20,000 records|retainedFrom|a reader gets all/; // too slow on a simulated disk
 
-for (const each of storageCases(diskFixture, ['durable', 'exclusive', 'crash', 'failsWrites'])) {
+for (const each of storageCases(() => diskFixture(), ['durable', 'exclusive', 'crash', 'failsWrites'])) {
   if (heavy.test(each.title)) continue;
   test.serial(`simulated disk: ${each.title}`, (t) => t.notThrowsAsync(each.run()));
 }
+
+for (const each of storageCases(() => diskFixture('ENOSPC'), ['durable', 'failsWrites']))
+  if (each.requires.includes('failsWrites'))
+    test.serial(`full disk: ${each.title}`, (t) => t.notThrowsAsync(each.run()));

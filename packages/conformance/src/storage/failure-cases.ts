@@ -1,4 +1,4 @@
-import { isPaxakosError, type Storage } from '@paxakos/core/contracts';
+import { isPaxakosError, type Storage, type StorageError } from '@paxakos/core/contracts';
 import { bytesOf, ends, expect } from '../transport/expect.ts';
 import {
   count,
@@ -9,7 +9,7 @@ import {
   snapshotOf,
 } from './storage-harness.ts';
 
-async function expectRefusal(what: string, write: () => Promise<void>): Promise<void> {
+async function expectRefusal(what: string, write: () => Promise<void>): Promise<StorageError> {
   const written = (async () => await write())().then(
     () => undefined,
     (error: unknown) => ({ error }),
@@ -21,6 +21,7 @@ async function expectRefusal(what: string, write: () => Promise<void>): Promise<
     isPaxakosError(error) && error.code.startsWith('PAXAKOS_STORAGE_'),
     `${what}: rejects with a StorageError, not with ${String(error)}`,
   );
+  return error as StorageError;
 }
 
 /** Opens a storage with three durable records, and makes its further writes fail. */
@@ -33,14 +34,22 @@ async function failing(harness: StorageHarness): Promise<Storage> {
 
 async function failedAppends(harness: StorageHarness): Promise<void> {
   const storage = await failing(harness);
-  const append = (seed: number): Promise<void> =>
+  const append = (seed: number): Promise<StorageError> =>
     expectRefusal('an append whose write fails', () => storage.append([recordOf(seed)]));
   await Promise.all(count(4, 8).map(append));
 }
 
 async function failedSave(harness: StorageHarness): Promise<void> {
   const storage = await failing(harness);
-  await expectRefusal('a snapshot whose write fails', () => storage.saveSnapshot(snapshotOf(1, bytesOf(1_000, 1))));
+  const save = (): Promise<void> => storage.saveSnapshot(snapshotOf(1, bytesOf(1_000, 1)));
+  if ((await expectRefusal('a snapshot whose write fails', save)).isTransient !== true) return;
+  // The node goes on after a transient error, so the storage must have kept its records, and must work again.
+  await harness.failWrites(false);
+  await ends('an append after a transient error', storage.append([recordOf(4)]));
+  await storage.close();
+  const { records } = await harness.open();
+  // The rejected snapshot may have been stored nevertheless.
+  expectSeeds(records, count(records.length === 1 ? 4 : 1, 4), 'the records after a transient error');
 }
 
 async function poisoned(harness: StorageHarness): Promise<void> {
