@@ -7,6 +7,34 @@ const shortage = ['storage-fs', 'faults/shortage'];
 
 export const storageMutants = [
   ...mutantsOf(
+    `${src}/directory/directory-setting.ts`,
+    [['H126 a directory that could not be listed passes for one with data', 'if (isShortage(error)) throw error;', '']],
+    ['storage-fs', 'faults/shortage-on-disk'],
+  ),
+  ...mutantsOf(
+    `${src}/lock/held-lock.ts`,
+    [['H126 a check that lacks memory passes for a lost directory', 'if (isShortage(error)) throw error;', '']],
+    ['storage-fs', 'faults/shortage-on-disk'],
+  ),
+  ...mutantsOf(
+    `${src}/files/file-threads.ts`,
+    [['H126 a shortage keeps the storage in the pool for good', 'if (mayStartLater)', 'if (false)']],
+    ['storage-fs', 'threads'],
+  ),
+  ...mutantsOf(
+    'packages/paxakos/src/edits/journal.ts',
+    [['H126 a shortage lets edited code start unchecked', 'if (isShortage(error)) throw error;', '', 'H126']],
+    ['paxakos', 'faults/edits'],
+  ),
+  ...mutantsOf(
+    'packages/paxakos/src/replica/folder/process-watch.ts',
+    [
+      ['H126 a shortage hides a standby from the census', 'throw result.reason;', ';', 'H126'],
+      ['H126 a shortage hides the change of a card', 'this.#changed.add(socket);', '', 'H126'],
+    ],
+    ['paxakos', 'faults/census'],
+  ),
+  ...mutantsOf(
     `${src}/stable-storage.ts`,
     [
       ['H126 a shortage during a snapshot poisons the storage', ' && !isShortageOrFull(error);', ';'],

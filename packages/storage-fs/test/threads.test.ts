@@ -203,3 +203,23 @@ test.serial('H101 in a worker, an open file outlasts the threads for files', asy
   t.teardown(() => worker.terminate());
   t.deepEqual(await once(worker, 'message'), [[true, true]]);
 });
+
+test.serial(
+  'H126 FileThreads: returns to its threads some time after a shortage has kept the first one from starting',
+  async (t) => {
+    let isShort = true;
+    changeThreads(t, (program) => (isShort ? 'throw Object.assign(new Error(), { code: "EMFILE" })' : program));
+    const original = { ...realTime };
+    t.teardown(() => void Object.assign(realTime, original));
+    let later = (): void => {};
+    realTime.setTimeout = (callback, delayMs) => {
+      if (delayMs === 10_000) later = callback;
+      return original.setTimeout(callback, delayMs);
+    };
+    const own = new FileThreads();
+    t.is(await own.run(list, inPool), 'pool');
+    isShort = false;
+    later();
+    t.deepEqual(await own.run(list, inPool), readdirSync('/'));
+  },
+);

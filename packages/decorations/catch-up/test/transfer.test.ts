@@ -1,4 +1,5 @@
 // Goal: snapshots arrive in chunks, even over a bad network, and overload neither side. Method: clusters on a virtual clock.
+import { StorageError } from '@paxakos/core';
 import { bytesOf, flushMicrotasks, TestDisk } from '@paxakos/testing';
 import test from 'ava';
 import type { SnapshotName } from '../src/catch-up-message.ts';
@@ -376,5 +377,25 @@ test('catchUp: continues a transfer after the only peer that it can reach has re
     after.length > 1 && after.every((progress) => progress.bytesReceived >= bytesReceived && progress.peer === peer),
   );
   t.is(cluster.events('c', 'install').length, 1);
+  await cluster.stopAll();
+});
+
+test('H126 catchUp: a node that cannot store a fetched snapshot yet follows the log, and stores it later', async (t) => {
+  const cluster = await leftBehind({ catchUp: chunks });
+  const disk = new TestDisk();
+  const storage = disk.storage();
+  const save = storage.saveSnapshot.bind(storage);
+  storage.saveSnapshot = () =>
+    Promise.reject(new StorageError('PAXAKOS_STORAGE_FULL', 'ENOSPC', { isTransient: true }));
+  cluster.kill('c');
+  cluster.network.heal();
+  await cluster.start('c', { storage, starting: { as: 'recover' } });
+  await cluster.level();
+  await cluster.appendMany('a', 3);
+  await cluster.level();
+  t.is(cluster.events('c', 'install').length, 1);
+  storage.saveSnapshot = save;
+  await cluster.clock.until(() => disk.snapshot !== undefined);
+  t.deepEqual([...cluster.events('c', 'hookError'), ...cluster.events('c', 'failure')], []);
   await cluster.stopAll();
 });

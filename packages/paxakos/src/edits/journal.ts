@@ -1,7 +1,7 @@
 import { closeSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RoundNum } from '@paxakos/core';
-import { shareFile } from '@paxakos/storage-fs/shared';
+import { isShortage, shareFile } from '@paxakos/storage-fs/shared';
 import {
   type JournalHead,
   journalName,
@@ -24,6 +24,16 @@ const samplesMax = 64;
 const sampleBytesMax = 512 * 1024;
 
 const resolved: Promise<void> = Promise.resolve();
+
+/** Reads a file that may be missing or unreadable. Throws for a shortage, because the guard would otherwise let edited code start unchecked. */
+function textOf(path: string): string | undefined {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch (error) {
+    if (isShortage(error)) throw error;
+    return undefined;
+  }
+}
 
 export const bytesOf = ({ before, payload, after }: Sample): number => before.length + payload.length + after.length;
 
@@ -57,7 +67,8 @@ export class Journal {
     this.#path = join(directory, journalName);
     this.#head = head;
     this.#onError = onError;
-    const found = attempt(() => parseJournal(readFileSync(this.#path, 'utf8')));
+    const text = textOf(this.#path);
+    const found = text === undefined ? undefined : attempt(() => parseJournal(text));
     this.former = found?.head;
     // Ignore a journal that is ahead of the stored snapshot. That happens if the process died before it stored a snapshot that it had installed.
     if (found === undefined || found.head.after > head.after) return;

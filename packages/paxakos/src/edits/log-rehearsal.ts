@@ -1,7 +1,7 @@
 // Replays the log on a copy of the state before the node starts. Checking the node's own replay at startup would not be enough. The record that an
 // entry is committed is stored up to 50 ms late, so that replay can miss the last acknowledged entries. The node applies those entries only after it
 // has written to its log, when it is too late to refuse the start.
-import type { AnyState, RoundNum, Storage, StoredSnapshot } from '@paxakos/core';
+import type { AnyState, RoundNum, Storage, StorageError, StoredSnapshot } from '@paxakos/core';
 import type { Entry } from '@paxakos/core/contracts';
 import { decodeRecord, openSnapshot, payloadOf, thawState, typeOf } from '@paxakos/core/formats';
 import type { Journal } from './journal.ts';
@@ -28,7 +28,9 @@ export async function rehearseLog(
   };
   try {
     return await rehearse(copies, origin, await stepsOf(journal, entriesOf(storage, snapshot)));
-  } catch {
+  } catch (error) {
+    // After a shortage, the node's own read may succeed, and the edit would go unchecked.
+    if ((error as StorageError | undefined)?.isTransient === true) throw error;
     // Report no difference if a file is damaged or the state cannot be thawed. The node reports these errors itself when it starts.
     return undefined;
   } finally {

@@ -3,7 +3,7 @@ import { AbortedError, InvalidError, isPaxakosError, systemClock, TransportError
 import { realTime, whenAborted } from '@paxakos/core/plugin-kit';
 import { ClusterReplacedError } from '@paxakos/errors';
 import { ProblemLog } from '@paxakos/logging';
-import { type LifeSocket, openLifeSocket } from '@paxakos/storage-fs/shared';
+import { isShortage, type LifeSocket, openLifeSocket } from '@paxakos/storage-fs/shared';
 import { tcpTransport } from '@paxakos/transport-tcp';
 import { connect } from '../client/connect.ts';
 import { FeedClient } from './cache/feed-client.ts';
@@ -139,7 +139,8 @@ export class ReplicaRun implements Candidate {
     const { directory } = this.#parts;
     for (let waitedMs = 0; waitedMs < firstHostMs; waitedMs += pollMs) {
       this.#ending.signal.throwIfAborted();
-      const notice = await noticeIn(directory).catch(() => {
+      const notice = await noticeIn(directory).catch((error: unknown) => {
+        if (isShortage(error)) throw error;
         throw new InvalidError('storage', directory, 'another user hosts its member; run this program as that user');
       });
       if (notice !== undefined) return notice;

@@ -4,9 +4,12 @@ import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeStatus } from '@paxakos/admin';
 import { memoryNetwork } from '@paxakos/core/memory';
+import { files } from '@paxakos/storage-fs/shared';
 import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { type ReplicaOptions, startNode, startReplica } from '../../src/index.ts';
+import { Census } from '../../src/replica/census/census.ts';
+import { OwnCard } from '../../src/replica/folder/own-card.ts';
 import { fee, member, newer, pay } from '../bank.ts';
 import { SteeredReplica } from './steered-replica.ts';
 
@@ -111,4 +114,48 @@ test('H115: an older process that was only assumed, long ago, does not keep the 
   writeFileSync(join(storage, 'replicas/census.note'), JSON.stringify({ unfit: {}, cardless }));
   await start(t, storage);
   t.regex(readdirSync(storage).join(), /snapshot-\d+\.state/);
+});
+
+test.serial('H126: a census misses neither a process nor a change of its card for a lack of descriptors', async (t) => {
+  const directory = dataFolder(t);
+  let role = 'reserve';
+  const content = () => ({
+    pid: 1,
+    hostname: 'h',
+    release: '0.9.0',
+    role,
+    hasPlace: false,
+    formats: {},
+    hasOwnState: false,
+  });
+  const card = new OwnCard(directory, content, () => {});
+  const census = new Census(directory);
+  const { readText, writeFile } = files;
+  const restore = (): unknown => Object.assign(files, { readText, writeFile });
+  t.teardown(() => [restore(), census.end(), card.close()].at(-1) as Promise<void>);
+  // A real limit cannot refuse just these calls.
+  const refuse = () => Promise.reject(Object.assign(new Error('no descriptor'), { code: 'EMFILE' }));
+  let refusedReads = 0;
+  const readNoCard: typeof readText = (path) => (path.includes('card-') && ++refusedReads ? refuse() : readText(path));
+  const hasRole = async (): Promise<boolean> => census.scan().then(() => census.cards[0]?.role === role);
+
+  await card.refresh();
+  Object.assign(files, { readText: readNoCard });
+  await t.throwsAsync(census.begin(), { code: 'EMFILE' });
+  restore();
+  await until('the card', hasRole);
+
+  role = 'heir';
+  Object.assign(files, { writeFile: refuse });
+  await card.refresh();
+  restore();
+  await until('the card is written again', hasRole);
+
+  role = 'loading';
+  await card.refresh();
+  Object.assign(files, { readText: readNoCard });
+  const before = refusedReads;
+  await until('a failed read', () => census.scan().then(() => refusedReads > before));
+  restore();
+  await until('the card is read again', hasRole);
 });

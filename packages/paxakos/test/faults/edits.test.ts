@@ -1,7 +1,8 @@
 // Edits the code of a state between the lives of real nodes. A crash is a copy of the directory in the turn of the last acknowledgement.
 // The tests of the command line repeat the main cases with SIGKILL, at each entrance.
 
-import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import fs, { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { until } from '@paxakos/testing';
 import ava, { type ExecutionContext } from 'ava';
@@ -445,4 +446,23 @@ test('H108 the digests are those that directories have stored', (t) => {
     [digestOf([true, undefined, 1.5, 'seat', { free: [1, null] }, Uint8Array.of(1)]), idDigestOf('order-17')],
     [-1913946347, -1053351191],
   );
+});
+
+test('H126 an edit does not start unchecked if the process lacks a descriptor to read the outcomes', async (t) => {
+  const shop = await new EditedShop(t).run({}, 60, 'crash');
+  const original = fs.readFileSync;
+  const replace = (readFileSync: unknown): void => {
+    Object.assign(fs, { readFileSync });
+    syncBuiltinESMExports();
+  };
+  // A real limit cannot refuse just one call.
+  replace((path: string, options: never) => {
+    if (String(path).endsWith('outcomes')) throw Object.assign(new Error('no descriptor'), { code: 'EMFILE' });
+    return original(path, options);
+  });
+  await t.throwsAsync(
+    shop.start(limited).finally(() => replace(original)),
+    { code: 'EMFILE' },
+  );
+  await t.throwsAsync(shop.start(limited), refused);
 });

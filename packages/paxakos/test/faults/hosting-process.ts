@@ -29,7 +29,7 @@ const calls = {
   async startLogged(entrance: 'startNode' | 'startReplica', options: ReplicaOptions): Promise<void> {
     const log = (_: unknown, line: string): void => void logged.push(line);
     const all = { ...options, maps: { m: true }, logger: { error: log, warn: log, info: log, debug() {} } };
-    replica = (await { startNode, startReplica }[entrance](all as never)) as never;
+    replica = (await (entrance === 'startNode' ? startNode(all as never) : startReplica(all as never))) as never;
     replica.on('failure', ({ error }) => (failure = String(error)));
   },
   logged: (): string => logged.join('\n'),
@@ -56,7 +56,7 @@ const calls = {
       const map = replica.maps.m as Replica<{ m: unknown }>['maps']['m'];
       while (hoarded.length > 0) await map.set('large', 'x'.repeat(200_000));
     };
-    write().catch((error: unknown) => logged.push(`the write has failed: ${error}`));
+    write().catch((error: unknown) => logged.push(`the write has failed: ${String(error)}`));
   },
   stop: (): Promise<string> =>
     replica.stop().then(

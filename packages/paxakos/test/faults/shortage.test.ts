@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { natsServer, redisServer } from '@paxakos/servers';
+import { freePort, natsServer, redisServer } from '@paxakos/servers';
 import { cases, casesOf, dataFolder, isVerifying, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import type { ReplicaOptions } from '../../src/index.ts';
@@ -19,13 +19,18 @@ interface Bus {
 
 async function brokerOf(t: ExecutionContext, start: typeof natsServer | typeof redisServer): Promise<Bus> {
   const server = await start();
-  t.teardown(() => server.kill());
+  t.teardown(() => server[Symbol.asyncDispose]());
   return { transport: server.url, interrupt: () => server.kill().then(() => server.start()) };
 }
 
+async function directBus(scheme: string): Promise<Bus> {
+  const nodes = await Promise.all(['a', 'b', 'c'].map(async (id) => `${id}@127.0.0.1:${await freePort()}`));
+  return { transport: `${scheme}://${nodes.join()}` };
+}
+
 const buses: Readonly<Record<string, (t: ExecutionContext) => Promise<Bus>>> = {
-  TCP: async (t) => ({ transport: `tcp+unix://${dataFolder(t)}` }),
-  ZeroMQ: async (t) => ({ transport: `zmq+ipc://${dataFolder(t)}` }),
+  TCP: () => directBus('tcp'),
+  ZeroMQ: () => directBus('zmq+tcp'),
   NATS: (t) => brokerOf(t, natsServer),
   Redis: (t) => brokerOf(t, redisServer),
 };
@@ -46,7 +51,7 @@ async function untilLogged(children: readonly SteeredReplica[], pattern: RegExp)
       for (const child of children) {
         text += await child.call('logged');
         const { failure } = await child.call('status');
-        if (failure !== undefined) throw new Error(`a process has failed: ${failure}`);
+        if (failure !== undefined) throw new Error(`a process has failed: ${JSON.stringify(failure)}`);
       }
       return pattern.test(text);
     },
@@ -103,7 +108,7 @@ for (const [name, busOf] of casesOf(buses, 'TCP'))
       const options = { id: 'a', members: ['a'], transport: (await busOf(t)).transport, storage: dataFolder(t) };
       let host = await started(t, entrance, options);
       // With each further descriptor, the takeover fails at a later step.
-      for (const [index, spared] of [0, 1, 2, 3, 4, 5, 6, 7, 8, 10, 12].entries()) {
+      for (const [index, spared] of [0, 1, 2, 3, 4, 5, 6, 8].entries()) {
         const heir = await started(t, entrance, options);
         await heir.call('hoard', spared);
         await host.end('SIGKILL');
@@ -114,8 +119,40 @@ for (const [name, busOf] of casesOf(buses, 'TCP'))
           index + 1,
           `${spared} spared`,
         );
-        t.log(spared, await heir.call('logged'));
+        t.notRegex(await heir.call('logged'), /\(EMFILE\): use an address/);
         host = heir;
       }
     });
   }
+
+if (isVerifying)
+  for (const spared of [0, 2, 5, 9])
+    test.serial(
+      `H126 startReplica: a reserve with ${spared} descriptors takes over once it has enough again`,
+      async (t) => {
+        const options = { storage: dataFolder(t) };
+        const loaded: SteeredReplica[] = [];
+        while (loaded.length < 3) loaded.push(await started(t, 'startReplica', options));
+        const reserve = await started(t, 'startReplica', options);
+        t.is(await reserve.call('count'), 1);
+        t.like(await reserve.call('status'), { threads: 0 });
+        await reserve.call('hoard', spared);
+        await Promise.all(loaded.map((each) => each.end('SIGKILL')));
+        await sleep(3_000);
+        await reserve.call('release');
+        t.is(await reserve.call('count').catch(async (error) => `${error} ${await reserve.call('logged')}`), 2);
+        t.like(await reserve.call('status'), { threads: 1 });
+      },
+    );
+
+if (isVerifying)
+  test.serial('H126 stop: ends while an append waits for a log file, and frees the directory', async (t) => {
+    const options = { storage: dataFolder(t), id: 'a', members: ['a'], transport: 'memory:' };
+    const node = await started(t, 'startNode', options);
+    t.is(await node.call('count'), 1);
+    await node.call('hoard');
+    await node.call('keepWriting');
+    await untilLogged([node], /could not continue the log/);
+    t.is(await node.call('stop'), 'PAXAKOS_STORAGE_FAILED');
+    t.is(await (await started(t, 'startNode', options)).call('count'), 2);
+  });

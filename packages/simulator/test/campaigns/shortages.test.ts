@@ -6,6 +6,7 @@ import type { World } from '../../src/cluster/world.ts';
 import { SeededRandom } from '../../src/engine/seeded-random.ts';
 import type { Fault } from '../../src/faults/fault.ts';
 import { Nemesis } from '../../src/faults/nemesis.ts';
+import { checkedSimulation } from '../../src/options/simulation-options.ts';
 import { ConvergencePhase } from '../../src/run/convergence-phase.ts';
 import { worldOf } from './faulty-world.ts';
 
@@ -62,17 +63,18 @@ async function problemsOf(seed: number, hit: Set<string>): Promise<readonly stri
     pages: 0,
   };
   const { world } = worldOf([], founders.length, settings, seed);
-  const nemesis = new Nemesis(world, world.checked.changes);
+  const nemesis = new Nemesis(world, checkedSimulation({ seed }).changes);
   nemesis.plan(faultsOf(random, founders));
   addShortages(world, random, hit);
   const failures: string[] = [];
   const observe = world.observe.bind(world);
-  world.observe = (observation) => {
+  const noting: World['observe'] = (observation) => {
     const event = observation.type === 'event' ? observation.event : undefined;
     if (event?.type === 'failure' || event?.type === 'hookError') failures.push(String(event.error));
     if (event?.type === 'trouble' && event.trouble.type === 'damaged') failures.push(String(event.trouble.reason));
     observe(observation);
   };
+  Object.assign(world, { observe: noting });
   for (const id of founders) world.host(id).start();
   world.clients.begin();
   await world.scheduler.runUntil(loadMs);

@@ -40,9 +40,12 @@ async function isEarly(files: FileSystem, directory: string): Promise<boolean> {
   const newest = snapshotsAmong(await files.list(directory)).findLast(({ number }) => number !== backupNumber);
   const path = newest ? snapshotPath(directory, newest.number, newest.version) : segmentPath(directory, 1);
   const file = await files.open(path, 'read');
-  const head = await readFully(file, 0, headBytes)
-    .catch(unlessShortage(new Uint8Array(snapshotHeaderBytes)))
-    .finally(() => file.close());
+  let head: Uint8Array;
+  try {
+    head = await readFully(file, 0, headBytes).catch(unlessShortage(new Uint8Array(snapshotHeaderBytes)));
+  } finally {
+    await file.close();
+  }
   if (viewOf(head).getUint32(versionOffset, true) !== formatVersion) return false;
   if (newest === undefined) return beginsWithEarlyIdentity(head);
   return decodeSnapshotHeader(head) === undefined && startsWith(head.subarray(snapshotHeaderBytes), earlySnapshotStart);

@@ -1,7 +1,7 @@
 import { type LogUsage, usedBy } from '@paxakos/coordination';
 import type { PaxakosNode, Standby, Standbys } from '@paxakos/core';
 import { realTime } from '@paxakos/core/plugin-kit';
-import { files, processExists } from '@paxakos/storage-fs/shared';
+import { files, processExists, unlessShortage } from '@paxakos/storage-fs/shared';
 import { coalesced } from '../coalesced.ts';
 import { type Card, type Cardless, type CensusResult, censusName, readCensus } from '../folder/census-files.ts';
 import { hasNote, writeNote } from '../folder/folder-notes.ts';
@@ -69,11 +69,14 @@ export class Census implements Standbys {
     return () => void this.#listeners.delete(listener);
   }
 
-  /** Loads the census of the previous host. It must resolve before the member sends any message to its peers. */
+  /**
+   * Loads the census of the previous host. It must resolve before the member sends any message to its peers. Rejects for a shortage of descriptors
+   * or memory, because a process that the census has missed would hold no format back.
+   */
   async begin(lock: { readonly olderWaiters: number } = this.#lock): Promise<void> {
     this.#lock = lock;
     const reads = Promise.all([noticeIn(this.#directory), readCensus(this.#directory)]);
-    const [notice, former] = await reads.catch(() => []);
+    const [notice, former] = await reads.catch(unlessShortage([]));
     // A notice without `release` comes from a host of release 0.4 or older, which wrote no census. Nothing is then known about the processes that
     // wait for the directory, so assume the oldest release, 0.3.
     const isAfterCardless = notice !== undefined && notice.release === undefined;
@@ -85,7 +88,7 @@ export class Census implements Standbys {
       this.#oldest = new OldestRelease(oldest);
       this.#result = { unfit: {}, cardless: { pids: this.#inherited, oldest, assumedSince } };
     }
-    await this.scan();
+    await this.#scan().catch(unlessShortage(undefined));
   }
 
   /** Called once the member has started. From then on, each scan checks which processes can read this member's log. */

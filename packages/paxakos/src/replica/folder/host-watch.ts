@@ -1,5 +1,5 @@
 import type { ClientProblem } from '@paxakos/client';
-import { holderOf } from '@paxakos/storage-fs/shared';
+import { holderOf, unlessShortage } from '@paxakos/storage-fs/shared';
 import { coalesced } from '../coalesced.ts';
 import type { StandbyState } from '../hosting/standby-terms.ts';
 import { type Notice, noticeIn, noticeNow, starterIn } from './replicas-folder.ts';
@@ -18,8 +18,8 @@ export class HostWatch {
   isConnected = false;
   /** The error of this process's last takeover attempt. It is kept until a member answers, because each retry looks like an ordinary start. */
   lastError: Error | undefined;
-  /** Reads from the directory again which process holds it, and what that process has published. */
-  readonly refresh: () => Promise<void> = coalesced(() => this.#read());
+  /** Reads from the directory again which process holds it, and what that process has published. A shortage changes nothing. */
+  readonly refresh: () => Promise<void> = coalesced(() => this.#read().catch(() => {}));
   readonly #directory: string;
   /** Returns the role of this process in hosting the member, or `undefined` if the replica has `canHost: false`. */
   readonly #state: () => StandbyState | undefined;
@@ -46,7 +46,7 @@ export class HostWatch {
   }
 
   async #read(): Promise<void> {
-    const nothing = (): undefined => undefined;
+    const nothing = unlessShortage(undefined);
     const directory = this.#directory;
     const [holder, notice, starter] = await Promise.all([
       holderOf(directory).catch(nothing),

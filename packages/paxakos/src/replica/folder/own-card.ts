@@ -1,10 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
-import { files, listenIn, type SocketServer, stateOf } from '@paxakos/storage-fs/shared';
+import { realTime } from '@paxakos/core/plugin-kit';
+import { files, isShortage, listenIn, type SocketServer, stateOf } from '@paxakos/storage-fs/shared';
 import { coalesced } from '../coalesced.ts';
 import { type Card, deleteCard, olderCardsAmong, readCensus } from './census-files.ts';
 import { writeNote } from './folder-notes.ts';
 import { folderOf, makeFolder } from './replicas-folder.ts';
+
+/** The pause before a card is written again after a shortage of descriptors or memory, in milliseconds. */
+const retryMs = 1_000;
 
 /**
  * Publishes the card of this process: a file that lists what the process can read, and a socket that proves that it is alive. Any byte on
@@ -22,18 +26,25 @@ export class OwnCard {
   readonly #onUnfit: (lack: string) => void;
   #server: SocketServer | undefined;
   #isClosed = false;
+  #retry: NodeJS.Timeout | undefined;
 
   constructor(directory: string, content: () => Card, onUnfit: (lack: string) => void) {
     this.#directory = directory;
     this.#content = content;
     this.#onUnfit = onUnfit;
-    // Ignore errors, because the storage reports an unusable directory. Without a card, the host cannot warn this process that it cannot read the
+    const retryAfterShortage = (error: unknown): void => {
+      realTime.clearTimeout(this.#retry);
+      if (isShortage(error) && !this.#isClosed)
+        this.#retry = realTime.setTimeout(() => void this.refresh(), retryMs).unref();
+    };
+    // Ignore other errors, because the storage reports an unusable directory. Without a card, the host cannot warn this process that it cannot read the
     // log. The process then finds that out itself when it takes over.
-    this.refresh = coalesced(() => (this.#isClosed ? this.#withdraw() : this.#show()).catch(() => {}));
+    this.refresh = coalesced(() => (this.#isClosed ? this.#withdraw() : this.#show()).catch(retryAfterShortage));
   }
 
   close(): Promise<void> {
     this.#isClosed = true;
+    realTime.clearTimeout(this.#retry);
     return this.refresh();
   }
 

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { realTime } from '@paxakos/core/plugin-kit';
-import { watchSocket } from '@paxakos/storage-fs/shared';
+import { isShortage, watchSocket } from '@paxakos/storage-fs/shared';
 import { type Card, cardNameOf, deleteCard, olderCardsAmong, readCard } from './census-files.ts';
 import { formerFileOf, noteFileOf } from './folder-notes.ts';
 import { isHeirSocket } from './heir-sockets.ts';
@@ -34,7 +34,7 @@ export class ProcessWatch {
     this.#signal = signal;
   }
 
-  /** Updates `cards` from the listing of the folder, and deletes the card files of dead processes. */
+  /** Updates `cards` from the listing of the folder, and deletes the card files of dead processes. Rejects only for a shortage. */
   async scan(files: readonly string[]): Promise<void> {
     const names = new Set([
       ...this.cards.keys(),
@@ -42,7 +42,8 @@ export class ProcessWatch {
       ...files.flatMap((file) => cardNameOf(file) ?? []),
     ]);
     const present = new Set(files);
-    await Promise.allSettled(Array.from(names, (name) => this.#scanCard(name, present)));
+    const results = await Promise.allSettled(Array.from(names, (name) => this.#scanCard(name, present)));
+    for (const result of results) if (result.status === 'rejected' && isShortage(result.reason)) throw result.reason;
     this.hasOlder = olderCardsAmong(files).some((name) => this.cards.has(name));
     // A host of release 0.5 reads only the `.json` copy of a card, so each process must have that copy exactly while a 0.5 process is alive. Ask
     // each process whose copy is missing or superfluous to write its card again.
@@ -75,7 +76,10 @@ export class ProcessWatch {
     }
     if (!isWhole) this.prompt(name);
     if (!this.#changed.delete(socket) && this.cards.has(name)) return;
-    const card = await readCard(this.#directory, name);
+    const card = await readCard(this.#directory, name).catch((error: unknown) => {
+      this.#changed.add(socket);
+      throw error;
+    });
     if (card !== undefined) this.cards.set(name, card);
   }
 

@@ -1,5 +1,6 @@
 // How a process reacts to each error of its member, and all timeouts and limits of a takeover. All times are in milliseconds.
 import { isPaxakosError } from '@paxakos/core';
+import { isShortage } from '@paxakos/storage-fs/shared';
 import type { Card } from '../folder/census-files.ts';
 
 export const never: number = Number.POSITIVE_INFINITY;
@@ -64,8 +65,7 @@ interface Rule extends Readonly<Record<Phase, FailureAction>> {
 
 const codeOf = (error: unknown): string => String((error as NodeJS.ErrnoException | undefined)?.code);
 
-const isShortage = (error: Error): boolean =>
-  [error, Object(error).cause].some((each) => ['EMFILE', 'ENFILE', 'ENOMEM'].includes(codeOf(each)));
+export const isOfShortage = (error: unknown): boolean => isShortage(error) || isShortage(Object(error).cause);
 
 /** True for a refused port or login. If that persists, a setting must change, unlike with an outage of a broker or of DNS. */
 export const isRefusal = (error: Error): boolean =>
@@ -101,12 +101,12 @@ export function mustMakeWay(cards: readonly Pick<Card, 'role' | 'startingSince'>
   return cards.some(({ role, startingSince = 0 }) => (role === 'heir' || role === 'reserve') && startingSince > since);
 }
 
-const isOfDirectory = (error: Error): boolean => codeOf(error).startsWith('PAXAKOS_STORAGE_');
+export const isOfDirectory = (error: Error): boolean => codeOf(error).startsWith('PAXAKOS_STORAGE_');
 
 /** What a process does after each kind of error, in each phase. The first rule that matches decides. */
 const rules: readonly Rule[] = [
   // These errors may be temporary, and must not end all processes of the machine.
-  { is: isShortage, load: 'retry', takeover: 'retry', otherwise: 'fail' },
+  { is: isOfShortage, load: 'retry', takeover: 'retry', otherwise: 'fail' },
   { is: isRefusal, load: 'retry', takeover: 'retry', otherwise: 'fail' },
   { is: isOutage, load: 'retry', takeover: 'retry', otherwise: 'fail' },
   // These errors come from the code or the options of this process, so it leaves hosting to another process, which may succeed.

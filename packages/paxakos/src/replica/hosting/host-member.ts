@@ -25,7 +25,7 @@ import { announceStart, type OlderReaders, publish } from '../folder/replicas-fo
 import { withLocalProof } from '../local-proof.ts';
 import { MachineBus, type OperatorApi } from '../machine-bus.ts';
 import type { MemberOptions } from '../replica-options.ts';
-import { isOfModule, mustMakeWay } from './failure-policy.ts';
+import { isOfDirectory, isOfModule, isOfShortage, mustMakeWay } from './failure-policy.ts';
 import type { TakeoverInput } from './takeover.ts';
 import { type Attempt, driveTakeover, type TakeoverContext } from './takeover-driver.ts';
 import { busNotice, tryPorts } from './try-ports.ts';
@@ -63,7 +63,13 @@ export async function hostMember(given: HostTask, context: HostContext): Promise
 
 function attemptOf(task: HostTask, newCensus: () => Census, context: HostContext): Attempt {
   let spare = task.member.transport;
-  return async (onStep) => {
+  /** True once an attempt has reached the storage, so that all modules of the member are loaded. */
+  let isLoaded = false;
+  return async (onAnyStep) => {
+    const onStep: typeof onAnyStep = (input) => {
+      isLoaded = true;
+      onAnyStep(input);
+    };
     const transport = spare;
     // A transport object can be opened only once, so get a fresh copy for the next attempt.
     if (transport !== undefined && !isAddress(transport)) spare = transport.unopened?.();
@@ -71,8 +77,10 @@ function attemptOf(task: HostTask, newCensus: () => Census, context: HostContext
     const started = await start(task, transport, census, context, onStep).catch((error: Error) => ({ error }));
     if ('error' in started) {
       census.end();
-      const canRepeat = spare !== undefined || transport === undefined;
-      if (!context.signal.aborted) onStep({ type: 'failed', error: withRemedy(started.error), canRepeat });
+      // Node.js remembers an import that has failed, even for a shortage. Only a new load, on a new thread, can then succeed.
+      isLoaded ||= isOfDirectory(started.error);
+      const canRepeat = (spare !== undefined || transport === undefined) && (isLoaded || !isOfShortage(started.error));
+      if (!context.signal.aborted) onAnyStep({ type: 'failed', error: withRemedy(started.error), canRepeat });
       return;
     }
     onStep({ type: 'started' });

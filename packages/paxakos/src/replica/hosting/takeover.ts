@@ -14,7 +14,7 @@ export type TakeoverState =
 export type TakeoverInput =
   | { readonly type: 'time' | 'connected' | 'locked' | 'started' }
   | { readonly type: 'refused'; readonly doubt: string | undefined }
-  /** The member has failed. `canRepeat` is false if it had already started, or if its transport can be opened only once. */
+  /** The member has failed. `canRepeat` is false if it had already started, if its transport can be opened only once, or if its modules did not load. */
   | { readonly type: 'failed'; readonly error: Error; readonly canRepeat: boolean };
 
 /**

@@ -5,6 +5,7 @@ import { hasAddressRoom } from '@paxakos/storage-fs/shared';
 import { loadMsMax } from '../../member/load-member.ts';
 import { currentProcessContext } from '../../member/process-context.ts';
 import { ownFile } from '../../packages/own-file.ts';
+import { isOfShortage } from '../hosting/failure-policy.ts';
 import type { HostContext } from '../hosting/host-member.ts';
 import type { TakeoverState } from '../hosting/takeover.ts';
 import { errorOf } from './portable-error.ts';
@@ -89,6 +90,12 @@ export async function hostOnThread(task: ThreadTask, maps: object, context: Host
   if (!isLoaded && crash === undefined && task.moduleUrl !== undefined)
     return `the thread has never finished loading the member module ${task.moduleUrl}: ${topLevelRemedy}`;
   crash ??= new Error('it has exited');
+  // A running application loads the member again later. The main thread lacks descriptors too, and would remember its failed imports for good.
+  const loadsLater = connected.aborted && (isOfShortage(crash) || codeOf(crash) === 'ERR_WORKER_INIT_FAILED');
+  if (!isLoaded && loadsLater) {
+    report({ type: 'ended', error: new Error(notLoaded(crash), { cause: crash }) });
+    return undefined;
+  }
   if (!isLoaded) return notLoaded(crash, task.moduleUrl !== undefined);
   if (end?.error !== undefined) throw end.error;
   if (end === undefined) report({ type: 'ended', error: threadEnded(crash) });
@@ -165,7 +172,7 @@ function notLoaded(error: unknown, hasModule = false): string {
   if (codeOf(error) === 'UNLIKE_PROCESS') return reasonOf(error);
   const problem = `its thread cannot be loaded (${reasonOf(error)})`;
   if (codeOf(error) === 'ERR_ACCESS_DENIED') return problem;
-  if (['ERR_WORKER_INIT_FAILED', 'EAGAIN', 'EMFILE', 'ENFILE'].includes(codeOf(error)))
+  if (['ERR_WORKER_INIT_FAILED', 'EAGAIN'].includes(codeOf(error)) || isOfShortage(error))
     return `${problem}. Raise the limits on threads and open files (ulimit -u and -n)`;
   if (hasModule && codeOf(error) === 'ERR_WORKER_UNSUPPORTED_OPERATION')
     return `the thread cannot load the member module (${reasonOf(error)}). Move that call into the program`;
