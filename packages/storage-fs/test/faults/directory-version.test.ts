@@ -50,8 +50,11 @@ async function worked(): Promise<[SimulatedDisk, StableStorage]> {
   return [disk, storage];
 }
 
-test('H115 a power cut during an upgrade does not bring back a deleted snapshot for an older release', async (t) => {
-  const [disk, storage] = await worked();
+test('H115 a power cut during a conversion shows an older release neither a deleted snapshot nor a missing one', async (t) => {
+  // The first segment still has its records, so that no stub is made, whose creation would sync the directory.
+  const disk = new SimulatedDisk();
+  const storage = storageOver(disk);
+  await storage.open();
   await storage.useFormat(7);
   await storage.saveSnapshot(snapshotOf(900, bytesOf(900, 50)));
   await storage.saveSnapshot(snapshotOf(901, bytesOf(901, 50)));
@@ -62,7 +65,7 @@ test('H115 a power cut during an upgrade does not bring back a deleted snapshot 
       cuts.push(disk.copy(() => random(2) === 0));
     }
   };
-  await storage.useFormat(8);
+  for (const version of [8, 7]) await storage.useFormat(version);
   for (const left of cuts) t.not(await verdictOfOlder(left), 'misreads');
 });
 
