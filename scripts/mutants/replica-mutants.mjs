@@ -67,8 +67,8 @@ export const replicaMutants = [
     ],
     [
       'H100 a takeover fails for a lack of descriptors',
-      "isShortage, load: 'retry', takeover: 'retry'",
-      "isShortage, load: 'retry', takeover: 'fail'",
+      "isOfShortage, load: 'retry', takeover: 'retry'",
+      "isOfShortage, load: 'retry', takeover: 'fail'",
     ],
     ['H100 a reserve that cannot load fails', "= { load: 'retry'", "= { load: 'fail'"],
     ['H100 an older process fails although a newer one can host', "'PAXAKOS_STORAGE_VERSION'", "'PAXAKOS_OUTDATED'"],
