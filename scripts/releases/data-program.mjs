@@ -15,7 +15,7 @@ import { promisify } from 'node:util';
 import { defineRecipe } from '@paxakos/coordination';
 import { applyWith, BytesMap, fsStorage, RetryAfterError, StateMap, startNode, startReplica } from 'paxakos';
 import { keyvStore, rateLimitStore, sessionStore } from 'paxakos/stores';
-import { checkEarlyVoter, writeEarlyVoter } from './data-early-voter.mjs';
+import { checkAdvanceVoter, writeAdvanceVoter } from './data-advance-voter.mjs';
 
 const [, , mode] = process.argv;
 const isWriting = ['stop', 'kill'].includes(mode);
@@ -594,7 +594,7 @@ async function check(nodes, [replica, shop, hall]) {
   for (const [part, recorded] of parts.entries()) await checkPart(nodes[part], part, recorded);
   if (replica !== undefined) await checkReplica(replica, facts.machine);
   if (shop !== undefined) await checkShops(shop, hall, facts);
-  if (mode === 'open') await Promise.all([checkNewcomer(nodes, last + 2), checkEarlyVoter()]);
+  if (mode === 'open') await Promise.all([checkNewcomer(nodes, last + 2), checkAdvanceVoter()]);
   console.log('all data is there');
 }
 
@@ -616,6 +616,6 @@ async function startReplicas() {
 const nodes = await Promise.all(ids.map(start));
 // The backup belongs to the three nodes.
 const replicas = mode === 'restore' ? [] : await startReplicas();
-const growing = isWriting ? await writeEarlyVoter() : [];
+const growing = isWriting ? await writeAdvanceVoter() : [];
 await (isWriting ? write : check)(nodes, replicas);
 await Promise.all([...nodes, ...replicas, ...growing].map(async (each) => await each.stop()));

@@ -20,7 +20,7 @@ const startGrowing = (id, more) =>
 const growingKeys = Array.from({ length: 400 }, (_, at) => `key ${at}`);
 
 /** Resolves to the running nodes x, y and z. z has an advance vote, and has not caught up, because it fetches no snapshot. */
-export async function writeEarlyVoter() {
+export async function writeAdvanceVoter() {
   const startFounders = () => Promise.all(['x', 'y'].map((id) => startGrowing(id)));
   const founders = await startFounders();
   for (const key of growingKeys) await founders[0].maps.goods.set(key, key.padEnd(200, 'é'));
@@ -39,7 +39,7 @@ export async function writeEarlyVoter() {
 }
 
 /** Without y, nothing commits unless z already has its vote, and x could not grant that vote alone. */
-export async function checkEarlyVoter() {
+export async function checkAdvanceVoter() {
   const [x, z] = await Promise.all(['x', 'z'].map((id) => startGrowing(id)));
   while (z.participation.type !== 'active') await sleep(10);
   await z.maps.goods.set('after', true);
