@@ -171,11 +171,9 @@ for (const way of ['command', 'script'])
         /^importer 1 has held job\/import for \d+ ms, and 0 calls wait$/,
       );
     else {
-      t.regex(
-        await folder.shell((await linesOf('stuck-locks', 'See who holds a lock')).join()),
-        /job\/import.*importer 1/,
-      );
-      await folder.shell((await linesOf('stuck-locks', 'Revoke a lock')).join());
+      const [list = '', revoke = ''] = await linesOf('safe-lock', 'Find and end a stuck lock');
+      t.regex(await folder.shell(list), /job\/import.*importer 1/);
+      await folder.shell(revoke);
     }
     t.is(await job.end(), 0);
     t.deepEqual(job.lines.slice(1), ['the job has lost its lock: revoked', '0 locks are held']);

@@ -1,4 +1,4 @@
-// Goal: each example of the reference and of the guide to jobs runs, and has the result that it shows. Method: the examples of a page form one program, in the folder
+// Goal: each example of the reference and of some guides runs, and has the result that it shows. Method: the examples of a page form one program, in the folder
 // of a user. A comment behind a statement, or directly below it, is its result.
 import { readdirSync, readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
@@ -30,8 +30,9 @@ function checked(code: string): string {
 let results = 0;
 
 const pagesWithoutCode = ['limits.md', 'map-files.md'];
+const guides = ['jobs', 'safe-lock'].map((name) => `../guides/${name}.md`);
 
-for (const page of [...readdirSync(pages).filter((name) => !pagesWithoutCode.includes(name)), '../guides/jobs.md'])
+for (const page of [...readdirSync(pages).filter((name) => !pagesWithoutCode.includes(name)), ...guides])
   test(`reference: the examples of ${page} have the results that they show`, async (t) => {
     const folder = new UserFolder(t);
     const blocks = [...readFileSync(new URL(page, pages), 'utf8').matchAll(/^```js\n(.*?)^```/gms)].map(
