@@ -32,7 +32,7 @@ import { scanSkipped } from './log/skip-covered.ts';
 import { readPlacedBackup } from './snapshots/placed-backup.ts';
 import { writeSnapshot } from './snapshots/snapshot-file.ts';
 import { type SnapshotErrors, SnapshotStore } from './snapshots/snapshot-store.ts';
-import { isShortageOrFull, storageErrors } from './storage-errors.ts';
+import { isShortageOrFull, lackOf, remedyOf, storageErrors } from './storage-errors.ts';
 
 /** The options of a `StableStorage`. `checkedOptions` has checked them, and filled in the defaults. */
 export interface StableStorageOptions {
@@ -131,6 +131,11 @@ export class StableStorage implements Storage {
 
   get poolWaitMs(): number {
     return this.#options.pool?.waitMs ?? 0;
+  }
+
+  get shortage(): Storage['shortage'] {
+    const cause = this.#log?.writer.shortage;
+    return cause === undefined ? undefined : { lack: lackOf(cause), remedy: remedyOf(cause) };
   }
 
   /** The version of the open directory. */

@@ -75,6 +75,10 @@ export function isShortage(error: unknown): boolean {
   return ['EMFILE', 'ENFILE', 'ENOMEM'].includes(codeOf(error) ?? '');
 }
 
+/** Names what is short. `error` must be a shortage. */
+export const lackOf = (error: unknown): string =>
+  `${codeOf(error) === 'ENOMEM' ? 'memory' : 'file descriptors'} (${codeOf(error)})`;
+
 export const isShortageOrFull = (error: unknown): boolean => isShortage(error) || isFull(error);
 
 /** Returns a handler that replaces an error by `fallback`, but rethrows a shortage. A file that was not looked at must not count as missing. */

@@ -99,6 +99,11 @@ export interface Storage {
    */
   readonly poolWaitMs?: number;
   /**
+   * Set while appends wait for the end of a shortage. The node then reports this instead of a slow disk. `lack` completes the words "a lack of".
+   * Clients may see both texts.
+   */
+  readonly shortage?: { readonly lack: string; readonly remedy: string } | undefined;
+  /**
    * Called before `open` by a caller that may still refuse the content. The storage then postpones all repairs until the first call of `append`,
    * `saveSnapshot` or `useFormat`. If it is closed before such a call, it leaves everything as it found it. The content is not known to be durable
    * until the first such call resolves, so the caller must await at least `append([])` before it acts on the content.

@@ -3,6 +3,7 @@ import type { DiskReport, ReplicaEvent } from '../protocol/index.ts';
 import { voteData } from './append/append-errors.ts';
 import type { CheckedOptions } from './base/node-options.ts';
 import type { HealthCheck } from './operate/health-check.ts';
+import { shortageOf } from './operate/slowness.ts';
 
 interface TroubleParts {
   readonly options: CheckedOptions;
@@ -49,8 +50,9 @@ function diskTrouble({ isSlow, bytes, ms }: DiskReport, parts: TroubleParts): Co
     return { type: 'recovered', reason: `${end} for ${time}` };
   }
   const cause = isBlocked ? 'the blocked event loop of this node delays its writes' : `${storage} cannot keep up`;
-  const reason = `${cause}: ${bytes} bytes are waiting to be written, the first of them for ${time}`;
-  return { type: 'slow', reason: `${reason}: ${remedy}` };
+  const found = shortageOf(parts) ?? { message: cause, remedy };
+  const reason = `${found.message}: ${bytes} bytes are waiting to be written, the first of them for ${time}`;
+  return { type: 'slow', reason: `${reason}: ${found.remedy}` };
 }
 
 function textOf(value: unknown): string {

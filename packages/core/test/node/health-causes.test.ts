@@ -120,6 +120,44 @@ test('health: names a disk that hangs, although a block was the cause at first',
   await cluster.stopAll();
 });
 
+test('H126 health, trouble and overload errors name the shortage for which the writes wait, and blame no disk', async (t) => {
+  const { cluster, disk } = await timedCluster({ tuning: { openBytesMax: 1_000, queuedBytesMax: 2_000 } });
+  await cluster.append('a', add());
+  Object.assign(disk, { writeMs: 20_000, shortage: { lack: 'file descriptors (EMFILE)', remedy: 'raise the limit' } });
+  const errors: string[] = [];
+  const append = () =>
+    cluster
+      .node('a')
+      .append(add(), { retry: never })
+      .catch((error: unknown) => errors.push(String(error)));
+  for (let count = 0; count < 20; count += 1) void append();
+  await cluster.clock.pass(15_000);
+  errors.length = 0;
+  for (let count = 0; count < 200; count += 1) void append();
+  const message = 'the writes of this node are late, for a lack of file descriptors (EMFILE)';
+  const { details } = await healthOf(cluster, 'a');
+  t.deepEqual(details[0], { code: 'slowStorage', message, remedy: 'raise the limit' });
+  const troubles = JSON.stringify(cluster.events('a', 'trouble'));
+  for (const text of [troubles, String(errors.at(-1))]) t.regex(text, /lack of file descriptors.*raise the limit/);
+  const said: unknown[] = [details, troubles];
+  disk.writeMs = 1;
+  await cluster.clock.pass(4_000);
+  Object.assign(disk, { shortage: undefined });
+  await cluster.clock.pass(1_000);
+  for (let count = 0; count < 10; count += 1) {
+    await cluster.clock.pass(1_000);
+    said.push((await healthOf(cluster, 'a')).details);
+  }
+  t.notRegex(JSON.stringify(said), /faster disk/);
+  disk.writeMs = 20_000;
+  void append();
+  await cluster.clock.pass(15_000);
+  t.is((await healthOf(cluster, 'a')).problems[0], 'the storage of this node is slow');
+  disk.writeMs = 1;
+  await cluster.clock.pass(30_000);
+  await cluster.stopAll();
+});
+
 test('health: names a voter that is too far behind, if the majority needs it', async (t) => {
   const cluster = await startedCluster({ disks: true, retain: 0, tuning: { acceptAheadMax: 16 } });
   await cluster.append('a', add());

@@ -87,6 +87,11 @@ export class LogWriter {
     return this.#failure;
   }
 
+  /** The system's error, while the groups wait for the end of a shortage. */
+  get shortage(): unknown {
+    return this.#shortage;
+  }
+
   get #active(): Segment {
     return this.segments.at(-1) as Segment;
   }

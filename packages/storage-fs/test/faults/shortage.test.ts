@@ -152,6 +152,10 @@ async function waiting(): Promise<{ readonly run: ShortRun; readonly appended: P
 
 test('H126 while the log waits for a segment, a snapshot rejects at once, and close ends the wait', async (t) => {
   const { run, appended } = await waiting();
+  t.deepEqual(run.storage.shortage, {
+    lack: 'file descriptors (EMFILE)',
+    remedy: 'raise the limit on open files (ulimit -n)',
+  });
   t.like(await t.throwsAsync(run.storage.saveSnapshot(snapshotOf(1, bytesOf(1, 10)))), {
     code: 'PAXAKOS_STORAGE_FAILED',
     isTransient: true,
@@ -180,6 +184,7 @@ test('H126 close completes the work that has waited, if the shortage has just en
   await t.throwsAsync(run.storage.writeNote('note', Uint8Array.of(7)));
   run.codeFor = () => undefined;
   await Promise.all([appended, run.storage.close()]);
+  t.is(run.storage.shortage, undefined);
   const again = storageOver(run.disk);
   t.is(await countOf((await again.open()).records), 2);
   t.deepEqual(await again.readNote('note'), Uint8Array.of(7));

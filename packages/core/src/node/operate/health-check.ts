@@ -24,7 +24,14 @@ import type { Contacts } from './contacts.ts';
 import { loopProblem, problem, remedies, removedProblem, seconds, tolerated } from './health-problem.ts';
 import type { MissingDecorations } from './missing-decorations.ts';
 import type { Newcomers } from './newcomers.ts';
-import { adviceOnWrites, type SlownessParts, slownessOf, type WriteDelay, writeDelayOf } from './slowness.ts';
+import {
+  adviceOnWrites,
+  type SlownessParts,
+  shortageOf,
+  slownessOf,
+  type WriteDelay,
+  writeDelayOf,
+} from './slowness.ts';
 
 /** The parts of a node that a health check reads. */
 export interface HealthCheckParts extends SlownessParts {
@@ -66,6 +73,9 @@ export class HealthCheck {
     | undefined;
   /** What the writes were waiting for when the storage was last found slow. */
   writeDelay: WriteDelay = 'slowDisk';
+  /** The shortage for which that write was waiting, and the time at which that write began. */
+  #shortage: ReturnType<typeof shortageOf>;
+  #slowWriteAt = 0;
 
   constructor(core: HealthCheckParts) {
     this.#core = core;
@@ -340,7 +350,7 @@ export class HealthCheck {
       this.writeDelay === 'blockedLoop'
         ? 'the writes of this node are late, because its event loop is blocked'
         : 'the storage of this node is slow';
-    return { ...problem('slowStorage', message), remedy: remedies[this.writeDelay] };
+    return { ...problem('slowStorage', message), remedy: remedies[this.writeDelay], ...this.#shortage };
   }
 
   /** A phrase that says that this node was removed; `undefined` if it is a member or never was one. */
@@ -353,6 +363,9 @@ export class HealthCheck {
 
   /** Determines and records why the writes are slow, and returns the remedy. The cause is recorded now, because later writes no longer show it. */
   noteSlowStorage(): string {
+    const { from } = this.#core.pace.latestWrite;
+    this.#shortage = shortageOf(this.#core) ?? (from === this.#slowWriteAt ? this.#shortage : undefined);
+    this.#slowWriteAt = from;
     this.writeDelay = writeDelayOf(this.#core);
     return remedies[this.writeDelay];
   }

@@ -36,8 +36,18 @@ export function writeDelayOf({ loop, options, pace }: SlownessParts): WriteDelay
   return (options.storage.poolWaitMs ?? 0) * 12 > to - from ? 'busyPool' : 'slowDisk';
 }
 
+/** Returns the shortage for which the writes wait, if there is one. It explains late writes better than any measurement. */
+export function shortageOf({ options }: Pick<SlownessParts, 'options'>): Omit<HealthProblem, 'code'> | undefined {
+  const { shortage } = options.storage;
+  return (
+    shortage && { message: `the writes of this node are late, for a lack of ${shortage.lack}`, remedy: shortage.remedy }
+  );
+}
+
 /** Returns the cause of late writes and its remedy; `undefined` if the disk is the cause. */
 export function adviceOnWrites(parts: SlownessParts): string | undefined {
+  const shortage = shortageOf(parts);
+  if (shortage !== undefined) return `${shortage.message}: ${shortage.remedy}`;
   const code = writeDelayOf(parts);
   if (code === 'slowDisk') return undefined;
   const cause = code === 'busyPool' ? "libuv's thread pool is busy" : 'its event loop is blocked';
@@ -66,8 +76,9 @@ function writeProblem(parts: SlownessParts): HealthProblem | undefined {
   const { usualMs } = parts.pace.latestWrite;
   const code = usualMs < slowWriteMs ? undefined : writeDelayOf(parts);
   if (code === undefined || code === 'blockedLoop') return undefined;
-  const cause = code === 'busyPool' ? "libuv's thread pool is busy" : 'the disk of this node is slow';
-  return problem(code, `${cause}: a write takes ${seconds(usualMs)}`);
+  const usual = code === 'busyPool' ? "libuv's thread pool is busy" : 'the disk of this node is slow';
+  const { message: cause, remedy } = shortageOf(parts) ?? { message: usual, remedy: remedies[code] };
+  return { ...problem(code, `${cause}: a write takes ${seconds(usualMs)}`), remedy };
 }
 
 function networkProblem({ loop, pace: { roundTripMs } }: SlownessParts, now: number): HealthProblem | undefined {
