@@ -1,7 +1,9 @@
 // Goal: the programs and commands of the README and of the guides do what these pages say. Method: run them in the folder of a user.
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { isVerifying, livenessMs, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
+import { startReplica } from 'paxakos';
 import { commandsOf } from '../stock-folder.ts';
 import { fewAtOnce } from './few-at-once.ts';
 import { type Terminal, UserFolder } from './user-folder.ts';
@@ -152,6 +154,49 @@ test('invoices sample: lists the next tick, and runs the triggered job once', as
   await until('the run', () => sent() !== '');
   await Promise.all(terminals.map((each) => each.end('SIGINT')));
   t.regex(sent(), /^sends the invoices for \S+, attempt 1$/);
+});
+
+test('user-schedules sample: two processes follow added, changed, invalid and removed users', async (t) => {
+  const folder = await folderWith(t, 'user-schedules');
+  folder.edit('user-schedules.js', (text) =>
+    text.replace(/\(\) => (.*digest of .*)`\)/, '(run) => $1`, +run.scheduledAt)'),
+  );
+  // The test hosts the member, so that a stop of a sample causes no takeover.
+  const storage = join(folder.path, 'digest-data');
+  const replica = await startReplica({ storage, maps: { digests: true }, schedules: true, logger: false });
+  t.teardown(() => replica.stop());
+  const { digests } = replica.maps;
+  const [yearly, eachSecond] = ['0 0 29 2 *', '* * * * * *'];
+  const lists = (text: string): Promise<unknown> =>
+    until(`the schedules ${text}`, async () => {
+      const all = await replica.schedules.list();
+      return all.map(({ name, expression }) => `${name} ${expression}`).join() === text;
+    });
+
+  await Promise.all([digests.set('ada', yearly), digests.set('bob', 'at noon')]);
+  const [one, other] = [folder.start('user-schedules'), folder.start('user-schedules')];
+  const refuse = (user: string): Promise<unknown> =>
+    until(`the errors of ${user}`, () => [one, other].every(({ errors }) => errors.includes(`${user} gets no digest`)));
+  const sent = (): string[] => [...one.lines, ...other.lines];
+  const sends = (user: string): Promise<unknown> =>
+    until(`three digests of ${user}`, () => sent().filter((line) => line.includes(user)).length >= 3);
+  await refuse('bob');
+  await lists(`digest/ada ${yearly}`);
+
+  await Promise.all([digests.set('ada', eachSecond), digests.set('eve', eachSecond)]);
+  await Promise.all([sends('ada'), sends('eve')]);
+  t.false(`${one.errors}${other.errors}`.includes('ada gets no digest'));
+
+  await Promise.all([digests.set('ada', 'never'), digests.delete('eve'), digests.set('bob', eachSecond)]);
+  await Promise.all([refuse('ada'), sends('bob')]);
+  await lists(`digest/bob ${eachSecond}`);
+
+  await pressCtrlC(t, one);
+  await other.prints(/bob/, other.lines.length);
+  await pressCtrlC(t, other);
+  await lists(`digest/bob ${eachSecond}`);
+  t.regex(sent().join(), /^sends the digest of \w+ \d+000,/);
+  t.deepEqual([...new Set(sent())], sent(), 'no tick has run twice');
 });
 
 test('blocking-job sample: runs a tick in a worker thread', async (t) => {

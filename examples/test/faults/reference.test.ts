@@ -30,7 +30,7 @@ function checked(code: string): string {
 let results = 0;
 
 const pagesWithoutCode = ['limits.md', 'map-files.md'];
-const guides = ['jobs', 'safe-lock'].map((name) => `../guides/${name}.md`);
+const guides = ['jobs', 'safe-lock', 'transactions'].map((name) => `../guides/${name}.md`);
 
 for (const page of [...readdirSync(pages).filter((name) => !pagesWithoutCode.includes(name)), ...guides])
   test(`reference: the examples of ${page} have the results that they show`, async (t) => {
@@ -55,9 +55,9 @@ for (const page of [...readdirSync(pages).filter((name) => !pagesWithoutCode.inc
     t.is((await folder.run('page')).at(-1), `${count} results are as shown`);
   });
 
-test('reference: the handler in the guide to jobs uses the backoff, unless Retry-After names a delay above 0', (t) => {
-  const guide = readFileSync(new URL('../guides/jobs.md', pages), 'utf8');
-  const code = [/^const delayMsOf.*/m, /^function push.*?^}/ms].map((part) => part.exec(guide)?.[0]).join('\n');
+test('reference: the handler for Retry-After uses the backoff, unless the header names a delay above 0', (t) => {
+  const page = readFileSync(new URL('jobs.md', pages), 'utf8');
+  const code = [/^const delayMsOf.*/m, /^function push.*?^}/ms].map((part) => part.exec(page)?.[0]).join('\n');
   const now = Date.UTC(2030, 0);
   const dateIn = (ms: number): string => new Date(now + ms).toUTCString();
   const delayOf = (header: string | undefined): unknown => {
