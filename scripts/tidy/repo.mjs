@@ -92,18 +92,23 @@ const unfinished = new RegExp(
 );
 const muted = /\b(?:test|it|describe)(?:\.\w+)*\.(?:skip|only|todo|failing)\b|\bt\.pass\([^)]/;
 
-/** Returns the samples of a README as `{ path, code }`. `path` comes from the comment before the code. */
+/** Returns the samples of a README as `{ kind, path, code }`. `kind` and `path` come from the comment before the code. */
 function samplesOf(text) {
-  const block = /(?:<!-- sample: (\S+) -->\n)?```ts\n([\s\S]*?)```/g;
-  return [...text.matchAll(block)].map(([, path, code]) => ({ path, code }));
+  const block = /(?:<!-- (sample|excerpt): (\S+) -->\n)?```ts\n([\s\S]*?)```/g;
+  return [...text.matchAll(block)].map(([, kind, path, code]) => ({ kind, path, code }));
 }
+
+/** Returns the lines without their indentation, and with a line feed before the first one, so that an excerpt matches only whole lines. */
+const flush = (code) => `\n${code.replace(/^ +/gm, '')}`;
 
 function sampleProblems(files) {
   return [...files].flatMap(([readme, text]) => {
     if (!/(^|\/)README\.md$|^docs\/(guides\/.*|tutorial)\.md$/.test(readme)) return [];
-    return samplesOf(text).flatMap(({ path, code }) => {
+    return samplesOf(text).flatMap(({ kind, path, code }) => {
       if (path === undefined) return [`${readme}: a sample has no comment with the path of its file`];
       if (!/^examples\/(src|test)\//.test(path)) return [`${readme}: ${path} is not one of the examples`];
+      if (kind === 'excerpt')
+        return flush(files.get(path) ?? '').includes(flush(code)) ? [] : [`${readme}: an excerpt is not in ${path}`];
       return files.get(path) === code ? [] : [`${readme}: the sample is not the same as ${path}`];
     });
   });
@@ -111,7 +116,7 @@ function sampleProblems(files) {
 
 export const repoRules = [
   {
-    title: 'each TypeScript sample in a README or guide is identical to a file of the examples',
+    title: 'each TypeScript sample in a README or guide is a file of the examples, or an excerpt of one',
     check: sampleProblems,
     bad: [
       [['README.md', '```ts\na();\n```\n']],
@@ -123,8 +128,16 @@ export const repoRules = [
         ['packages/a/README.md', '<!-- sample: packages/a/src/a.ts -->\n```ts\na();\n```\n'],
         ['packages/a/src/a.ts', 'a();\n'],
       ],
+      [
+        ['README.md', '<!-- excerpt: examples/src/a.ts -->\n```ts\na();\n```\n'],
+        ['examples/src/a.ts', 'await a();\n'],
+      ],
     ],
     good: [
+      [
+        ['README.md', '<!-- excerpt: examples/src/a.ts -->\n```ts\na();\n```\n'],
+        ['examples/src/a.ts', '{\n  a();\n}\n'],
+      ],
       [
         ['README.md', '<!-- sample: examples/src/a.ts -->\n```ts\na();\n```\n'],
         ['examples/src/a.ts', 'a();\n'],
