@@ -33,7 +33,9 @@ test('stock sample: runs on three nodes, survives a kill, and accepts a fourth v
 test('stock sample: the backup of a node that is behind fails or is current, and restores the cluster', async (t) => {
   const folder = await StockFolder.create(t);
   const section = ['docs/guides/create-node.md', 'Back up and restore'] as const;
-  const backup = await commandsOf(...section);
+  // The helper waits for a result after each line, so it gets the function and its call as one line.
+  const lines = (await commandsOf(...section)).map(({ line }) => line);
+  const backup = [{ kind: 'js', line: lines.join(' ') }] as const;
   const start = (id: string): Promise<StockNode> => folder.start(`node stock.ts ${id} ${7101 + 'abc'.indexOf(id)}`);
   const [a, b, c] = await Promise.all([start('a'), start('b'), start('c')]);
   await c.putApples(1);
