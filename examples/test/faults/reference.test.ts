@@ -29,8 +29,8 @@ function checked(code: string): string {
 }
 let results = 0;
 
-const pagesWithoutCode = ['limits.md', 'map-files.md'];
-const guides = ['jobs', 'safe-lock', 'transactions'].map((name) => `../guides/${name}.md`);
+const pagesWithoutCode = ['fake-timers.md', 'limits.md', 'map-files.md'];
+const guides = ['jobs', 'safe-lock', 'transactions', 'maps', 'lists'].map((name) => `../guides/${name}.md`);
 
 for (const page of [...readdirSync(pages).filter((name) => !pagesWithoutCode.includes(name)), ...guides])
   test(`reference: the examples of ${page} have the results that they show`, async (t) => {
