@@ -349,6 +349,7 @@ const ofBacklogs = [
         'fail() {},',
       ],
       ['H113 a full member drops the small backlogs too', '() => each.bytes > bytesMax', '() => true'],
+      ['P14 backlogs do not count the memory of small changes', 'changeOverheadBytes = 320', 'changeOverheadBytes = 0'],
       ['P14 a backlog stays for ever', 'if (now < at + keepMs) return;', 'return;'],
     ],
     watches,

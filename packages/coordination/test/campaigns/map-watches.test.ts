@@ -226,3 +226,21 @@ test('watch: large changes that other clients watch do not end the watch of a bu
   cluster.network.resume('v');
   t.like(await clock.run(collect(others[0] as AsyncIterable<unknown>).end), { code: 'PAXAKOS_MAP_COMPACTED' });
 });
+
+test('watch: a member counts the memory of small changes too, and drops them from the largest backlogs', async (t) => {
+  const { cluster, clock, config, setMany, block, resume } = await busyWatch('k');
+  const key = 'small/'.padEnd(32, 'x');
+  const { maps } = await cluster.connect('v', 'c');
+  // 26 backlogs with 4,000 changes each have only 8 MB of keys and values, but need about 40 MB of memory.
+  const others = Array.from({ length: 26 }, (_, at) => maps.config.watch({ prefix: key.slice(0, 6 + at) }));
+  await clock.pass(10);
+  block();
+  cluster.network.pause('v');
+  await setMany('before/#', 500);
+  await clock.run(config.set('k', 1));
+  await setMany(key, 4_000);
+  await overflow(cluster);
+  t.deepEqual((await resume()).values, [0, 1]);
+  cluster.network.resume('v');
+  t.like(await clock.run(collect(others[0] as AsyncIterable<unknown>).end), { code: 'PAXAKOS_MAP_COMPACTED' });
+});

@@ -8,11 +8,13 @@ import type { ChangeFeed } from './change-feed.ts';
 
 /** A backlog and each of its changes are kept for at least this many milliseconds. A member waits just as long for a silent client. */
 const keepMs = 30_000;
-/** The changes of all backlogs together have at most this many bytes. Beyond that, the largest backlogs lose their oldest changes. */
+/** The changes of all backlogs together need at most this many bytes of memory. Beyond that, the largest backlogs lose their oldest changes. */
 const allChangesBytesMax = 32 * 1024 * 1024;
-/** The backlogs themselves have at most this many bytes, and each counts as its key plus `overheadBytes`. Further watches get no backlog. */
+/** The memory of the objects that hold one change, in bytes. For a small change, it is many times the size of the key and the value. */
+const changeOverheadBytes = 320;
+/** The backlogs themselves have at most this many bytes, and each counts as its key plus `backlogOverheadBytes`. Further watches get no backlog. */
 const allKeysBytesMax = 32 * 1024 * 1024;
-const overheadBytes = 480;
+const backlogOverheadBytes = 480;
 
 interface Backlog {
   /** `changes` has all selected changes after this version. */
@@ -61,7 +63,7 @@ export class WatchBacklogs {
     });
     const backlog = { since: table.version, changes: new Fifo<MapChange>(), bytes: 0, answeredAt, unsubscribe };
     this.#backlogs.set(key, backlog);
-    this.#keysBytes += key.length + overheadBytes;
+    this.#keysBytes += key.length + backlogOverheadBytes;
   }
 
   /** Returns the selected changes from a version up to the table's version, or `undefined` if some may be missing. The feed must be at that version. */
@@ -85,7 +87,7 @@ export class WatchBacklogs {
   #add(backlog: Backlog, change: MapChange): void {
     backlog.changes.push(detached(change));
     backlog.bytes += bytesOf(change);
-    this.#changesBytes += bytesOf(change);
+    this.#changesBytes += bytesOf(change) + changeOverheadBytes;
     this.#dropWhile(backlog, () => backlog.changes.size > changesMax || backlog.bytes > changeBytesMax);
     if (this.#changesBytes <= allChangesBytesMax) return;
     // Free half of the space, so that this loop over all backlogs is rare.
@@ -99,15 +101,15 @@ export class WatchBacklogs {
       changes.shift();
       backlog.since = oldest.version;
       backlog.bytes -= bytesOf(oldest);
-      this.#changesBytes -= bytesOf(oldest);
+      this.#changesBytes -= bytesOf(oldest) + changeOverheadBytes;
     }
   }
 
   #remove(key: string, backlog: Backlog): void {
     backlog.unsubscribe();
     this.#backlogs.delete(key);
-    this.#changesBytes -= backlog.bytes;
-    this.#keysBytes -= key.length + overheadBytes;
+    this.#changesBytes -= backlog.bytes + backlog.changes.size * changeOverheadBytes;
+    this.#keysBytes -= key.length + backlogOverheadBytes;
   }
 }
 
