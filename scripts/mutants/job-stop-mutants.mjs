@@ -148,12 +148,13 @@ export const jobStopMutants = [
     [
       ['H111 a thrown object shows a field that is named like a secret', 'secretName.test(name) || ', ''],
       ['H111 a thrown object shows a value that looks like a secret', '!secretValue.test(value)', 'true'],
+      ['H111 a thrown object shows the secrets in a field with JSON', '|[{=@]', ''],
     ],
     ['core', 'plugin-kit/causes'],
   ),
   ...mutantsOf(
     'packages/decorations/logging/src/problem-log.ts',
-    [['H111 a logger gets a thrown object with its credentials', 'thrownFields(err) ?? err', 'err', 'a failed job']],
+    [['H111 a logger gets a thrown object with its credentials', 'loggedError(err)', 'err', 'a failed job']],
     ['paxakos', 'faults/everyday-calls'],
   ),
   ...mutantsOf(

@@ -9,7 +9,7 @@ import {
   SnapshotError,
   StorageError,
 } from '@paxakos/core/contracts';
-import { ByteReader } from '@paxakos/core/plugin-kit';
+import { ByteReader, thrownText } from '@paxakos/core/plugin-kit';
 import { checkStopped } from './early-holder.ts';
 import { decodeEarlyJson } from './early-json.ts';
 import { EarlyNode, type Epoch } from './early-node.ts';
@@ -144,7 +144,7 @@ async function encoded(state: ReplayedState, codec: Codec): Promise<readonly Uin
 }
 
 function stateError(what: string, cause: unknown): SnapshotError {
-  const reason = cause instanceof Error ? cause.message : String(cause);
+  const reason = cause instanceof Error ? cause.message : thrownText(cause);
   return new SnapshotError(`the state could not ${what} (${reason}): pass the state and the codec of the old program`, {
     cause,
   });

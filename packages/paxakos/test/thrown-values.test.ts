@@ -1,4 +1,5 @@
 // Goal: if a function of the application throws a response, the errors and the log show its status, and none of its credentials.
+import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
 import { defineMember } from '../src/index.ts';
 import { MemberCluster } from './member-cluster.ts';
@@ -21,4 +22,14 @@ test('a query and a handler of the state that throw a response show its status',
   t.regex(String(await clock.failure(node.query('balance'))), /could not be applied \(\{ status: 402, … \}\)/);
   t.notRegex(warnings.join('\n'), /hunter2|\[object/);
   await cluster.stop('a');
+});
+
+test('health shows the status of a response with which a storage has failed', async (t) => {
+  const storage = new TestDisk().storage();
+  const cluster = await new MemberCluster(['a']).startAll(undefined, { storage });
+  const { clock } = cluster;
+  const node = cluster.node('a');
+  storage.append = () => Promise.reject(response);
+  await clock.failure(node.locks.take('report'));
+  t.deepEqual((await clock.run(node.health())).problems, ['this node has failed: { status: 402, … }']);
 });

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { ConnectionOptions } from 'node:tls';
 import { InvalidError, TransportError } from '@paxakos/core/contracts';
+import { thrownText } from '@paxakos/core/plugin-kit';
 import { cleanSetting, escapeText, secretSpellings } from '@paxakos/settings';
 import type { RedisOptions } from 'ioredis';
 import type { Address } from './address.ts';
@@ -92,6 +93,6 @@ async function currentValue<Value>(option: string, given: Renewable<Value>): Pro
   try {
     return await (given as () => Value | Promise<Value>)();
   } catch (cause) {
-    throw new TransportError(`the function in ${option} failed: ${escapeText(String(cause))}`, { cause });
+    throw new TransportError(`the function in ${option} failed: ${escapeText(thrownText(cause))}`, { cause });
   }
 }

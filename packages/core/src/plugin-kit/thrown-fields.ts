@@ -21,8 +21,11 @@ const explanatory: readonly string[] = [
 /** The names of credentials and of payment data, and the names under which HTTP clients keep a whole body. */
 const secretName =
   /token|secret|pass|pwd|auth|cookie|credential|session|signature|private|jwt|bearer|key$|card|cv[cv]|iban|header|^(sid|pin|otp|ssn|data|body|text|payload|raw.*)$/i;
-/** Credentials in a header or a URL, an assignment of one, or a long word that may be a token. */
-const secretValue = /\b(bearer|basic) |:\/\/\S*[@?]|(token|secret|password|key)\s*[=:]|[\w+=-]{24}/i;
+/**
+ * Texts that may contain a secret: a header with credentials, a long word such as a token, and anything that has fields of its own, such as JSON, the
+ * query of a URL, or the address of a database.
+ */
+const secretValue = /\b(bearer|basic) |[\w+-]{24}|[{=@]|\?\S|(token|secret|password|key)\W*:/i;
 const fieldsMax = 12;
 const valueLengthMax = 1_000;
 

@@ -33,6 +33,18 @@ const texts: Readonly<Record<string, readonly [thrown: unknown, text: string]>> 
     { status: 401, a: 'Bearer x', b: 'redis://u:p@host', c: 'https://host/?sig=1', d: `sk_${'a1'.repeat(16)}` },
     '{ status: 401, … }',
   ],
+  'secrets inside of JSON, a query and the address of a database': [
+    {
+      status: 401,
+      response: '{"id":"hunter2"}',
+      url: '/callback?code=hunter2',
+      connection: 'Server=db;Uid=sa;Pwd=hunter2',
+      dsn: 'root:hunter2@tcp(db)/shop',
+      sent: "'token': hunter2",
+      host: 'db:5432',
+    },
+    '{ status: 401, host: "db:5432", … }',
+  ],
   'an object without a prototype': [Object.assign(Object.create(null), { status: 402 }), '{ status: 402 }'],
   'getters that throw': [
     Object.defineProperties(

@@ -1,7 +1,7 @@
 import { type Clock, type CommunicatorTrouble, isPaxakosError } from '@paxakos/core/contracts';
-import { causesText, thrownFields, thrownText } from '@paxakos/core/plugin-kit';
+import { causesText, thrownText } from '@paxakos/core/plugin-kit';
 import { escapeText } from '@paxakos/settings';
-import { detailsOf } from './error-details.ts';
+import { detailsOf, loggedError } from './error-details.ts';
 import { type Logger, type LoggerOption, loggerOf } from './logger.ts';
 
 /** The same line is logged at most once in this many milliseconds. Lines that differ only in their numbers count as the same. */
@@ -98,8 +98,7 @@ export class ProblemLog {
 
   /** Logs a message without a rate limit. The caller must limit the rate. */
   always(level: LogLevel, message: string, { code, peer, err, isThrown }: LogDetails): void {
-    // A logger such as pino writes all of `err`, and a thrown response has the credentials of its request.
-    const shown = err !== undefined && { err: thrownFields(err) ?? err };
+    const shown = err !== undefined && { err: loggedError(err) };
     const fields = { node: this.#node, code, ...(peer !== undefined && { peer }), ...shown };
     const line = lineOf(message, err);
     // An unknown logger may treat its first argument as the message, so the fields convert to the text of the line.

@@ -75,6 +75,15 @@ test('logger: gets the error of a trouble event itself', (t) => {
   t.is(errors[0], err);
 });
 
+test('logger: gets the stack of a thrown object that is no Error, but not its nested fields', (t) => {
+  const errors: unknown[] = [];
+  const write = (fields: { readonly err?: unknown }) => void errors.push(fields.err);
+  const log = new ProblemLog({ warn: write, error: write }, new TestClock().view(), 'a');
+  const shown = { message: err.message, stack: err.stack };
+  log.trouble({ type: 'warning', reason: 'a job has failed', error: { ...shown, config: { token: 'hunter2' } } });
+  t.deepEqual(errors, [shown]);
+});
+
 test('logger: each kind of logger gets the causes of an error in its message', async (t) => {
   const lines: string[] = [];
   const write = (...parts: unknown[]): void => void lines.push(String(parts.at(-1)));

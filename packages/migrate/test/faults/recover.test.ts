@@ -140,12 +140,16 @@ test('migrate: refuses a state or a codec that is not the old one', async (t) =>
     ...options.state,
     create: () => Object.assign(options.state.create(), fields),
   });
+  const decline = (): never => {
+    throw { status: 402 };
+  };
   const refusals: readonly (readonly [object, RegExp])[] = [
     [{ state: stateWith({ ids: ['a', 'b'] }) }, /the founders were \["a","b","c"\]/],
     [{ state: stateWith({ cluster: undefined }) }, /names no valid members/],
     [{ state: stateWith({ freeze: () => ({}) }) }, /round \d+ \(the state shows no lease table/],
     [{ state: { ...options.state, thaw: options.state.create } }, /would lose leases or tokens/],
     [{ codec: (await unpack(t, 'killed-codec')).options.codec }, /could not apply the entry of round 1/],
+    [{ state: { ...options.state, create: decline } }, /could not be created \(\{ status: 402 \}\)/],
     [{ from: [] }, /^from is/],
     [{ state: {} }, /^state is/],
     [{ into: 'a' }, /does not exist/],

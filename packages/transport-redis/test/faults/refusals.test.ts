@@ -85,6 +85,10 @@ test('open: rejects immediately if a password or a key cannot be read or used, a
     await told({ password: () => Promise.reject(new Error('no token')) }),
     /function in password failed.*no token/,
   );
+  t.is(
+    await told({ password: () => Promise.reject({ status: 403, headers: { authorization: 'Bearer x' } }) }),
+    'the function in password failed: { status: 403, … }',
+  );
   t.regex(await told({ password: () => undefined as never }), /function in password did not return a string/);
   t.regex(await told({ tls: { cert: certs.certificate, key: () => 's3cret' } }), /check tls\.cert and tls\.key/);
 });

@@ -11,7 +11,7 @@ import type {
   Status,
 } from '../../contracts/index.ts';
 import { escapeText, NoQuorumError } from '../../contracts/index.ts';
-import { checkedMs, checkNames, TimeLimit } from '../../plugin-kit/index.ts';
+import { checkedMs, checkNames, TimeLimit, thrownText } from '../../plugin-kit/index.ts';
 import { type AttemptFailure, type Epoch, type Replica, spareVotes } from '../../protocol/index.ts';
 import { appendErrorOf } from '../append/append-errors.ts';
 import type { Appends } from '../append/appends.ts';
@@ -326,7 +326,7 @@ export class HealthCheck {
   #nodeProblem(): HealthProblem | undefined {
     const { applier, failure, options, pace, replica, status } = this.#core;
     const { isMember, writes } = replica.view;
-    if (status === 'failed') return problem(status, `this node has failed: ${String(failure)}`);
+    if (status === 'failed') return problem(status, `this node has failed: ${thrownText(failure)}`);
     if (status === 'stopped') return problem(status, 'this node has stopped');
     if (status === 'disoriented' && applier.fault !== undefined)
       return {
