@@ -130,9 +130,10 @@ export class ScheduleReports {
    * `failed: 'retry'`, so that no retry follows.
    */
   adviseRetries(policy: RunPolicy): void {
-    if (!policy.expectsRetries || this.#advised.has(policy.origin)) return;
+    const { retryOption } = policy;
+    if (retryOption === undefined || this.#advised.has(policy.origin)) return;
     this.#advised.add(policy.origin);
-    const problem = `does not repeat a failed run, although it has attemptsMax: ${policy.attemptsMax}`;
+    const problem = `does not repeat a failed run, although it has ${retryOption}: ${policy[retryOption]}`;
     const remedy = `Pass failed: 'retry' to ${policy.call}(), or failed: 'skip' if only interrupted runs should repeat`;
     this.#warn(policy, `${problem}. ${remedy}`);
   }

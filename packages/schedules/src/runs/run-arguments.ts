@@ -15,8 +15,8 @@ export interface RunPolicy
   readonly name: string;
   readonly signal: AbortSignal | undefined;
   readonly durationMs: number | undefined;
-  /** True if the call sets `attemptsMax` above 1 without `failed`. The caller then probably expects failed runs to be retried, but they are not. */
-  readonly expectsRetries: boolean;
+  /** The option that tunes retries, if the call sets one but omits `failed`. The caller then probably expects failed runs to be retried, but they are not. */
+  readonly retryOption: 'attemptsMax' | 'jitter' | undefined;
   /** An error whose stack shows where the application has called `run` or `handle`. */
   readonly origin: Error;
 }
@@ -95,7 +95,7 @@ export function checkedPolicy(
     call,
     name,
     signal,
-    expectsRetries: (options.attemptsMax ?? 1) > 1 && options.failed === undefined,
+    retryOption: options.failed === undefined ? retryOptionOf(options) : undefined,
     origin: new Error(call),
     interrupted,
     failed,
@@ -107,6 +107,11 @@ export function checkedPolicy(
     attemptsMax: checkedInteger(`${call}.attemptsMax`, attemptsMax, 1, 1_000),
     graceMs: checkedMs(`${call}.graceMs`, graceMs, 0, 3_600_000),
   };
+}
+
+function retryOptionOf({ attemptsMax, jitter }: ScheduleOptions): RunPolicy['retryOption'] {
+  if (attemptsMax !== undefined) return attemptsMax > 1 ? 'attemptsMax' : undefined;
+  return jitter ? 'jitter' : undefined;
 }
 
 interface OptionChecks {
@@ -143,7 +148,7 @@ export function ownWaitMsOf(
   namedMs: number | undefined,
   random: Random,
 ): number | undefined {
-  // A wait of its own causes a retry, so a plain error gets none unless the policy retries it.
+  // Any result becomes `retryAt`, which causes a retry. So a plain error must get no result unless the policy retries it.
   if (policy.jitter === 0 || (namedMs === undefined && policy.failed !== 'retry')) return namedMs;
   const share = policy.jitter * random();
   return Math.ceil(namedMs === undefined ? backoffMsOf(policy, attempt) * (1 - share) : namedMs * (1 + share));

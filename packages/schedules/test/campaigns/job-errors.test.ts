@@ -68,6 +68,18 @@ test('H111: attemptsMax without failed warns once at the first failure, and the 
   t.deepEqual([advice(), cluster.runs.length], [['report,4', 'mail,5'], 6]);
 });
 
+test('H111: jitter without failed warns once at the first failure that is not retried', async (t) => {
+  const cluster = await jobCluster('clients');
+  void cluster.handle('x', { job: queryDatabase, jitter: 0.5 });
+  void cluster.handle('x', { job: queryDatabase, kind: 'meant', jitter: 0.5, failed: 'skip' });
+  void cluster.handle('x', { job: () => Promise.reject(new RetryAfterError(60_000)), kind: 'later', jitter: 0.5 });
+  for (const kind of ['mail', 'meant', 'later'])
+    for (const key of 'ab') await cluster.clock.run(cluster.api.plan(kind, key));
+  await cluster.passTo(6.5);
+  const advised = cluster.warnings.flatMap((text) => /"(\w+)".*jitter: 0.5.*failed: 'retry'/.exec(text)?.[1] ?? []);
+  t.deepEqual([advised, cluster.runs.length], [['mail'], 6]);
+});
+
 test('a job and a schedule store the text of any thrown value, and their workers go on', async (t) => {
   const cluster = await jobCluster('clients');
   const refuse = (): never => queryDatabase();
