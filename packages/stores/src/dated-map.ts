@@ -156,7 +156,8 @@ export class DatedMap<Value extends Dated> {
     const found = this.#live(await this.#map.get(key, { signal }));
     if (found === undefined) return false;
     if (await deleteItem(this.#map, found, signal)) return true;
-    // Both deletions share a log entry. The first one changes nothing, but its condition tells whether the second one finds a value.
+    // Another process has changed the key, so delete it without a condition. A deletion does not tell whether it has found a value. So a deletion
+    // that succeeds only for an absent key comes first, in the same log entry.
     const [wasAbsent] = await Promise.all([
       deleteItem(this.#map, { key, version: undefined }, signal),
       this.#map.delete(key, { signal }),
@@ -202,7 +203,7 @@ export class DatedMap<Value extends Dated> {
     return this.#changeAll(prefix, (signal) => this.#map.delete({ prefix }, { signal }));
   }
 
-  /** Works like `clear`, but also deletes the keys that are written meanwhile. It is for values that a write only prolongs. */
+  /** Works like `clear`, but also deletes the keys that are written meanwhile. Sessions need that, because a touch must not save a session. */
   empty(prefix: string): Promise<void> {
     return this.#changeAll(prefix, (signal) => emptyPrefix(this.#map, prefix, signal));
   }

@@ -9,16 +9,20 @@ const lateMs = 50;
 /** After an outage, a holder gets up to this many milliseconds to renew its session before that session is cleared. */
 const renewalMsMax = 1_000;
 /**
- * The time for such a renewal begins no sooner than in this last part of a session's duration. A live holder renews earlier, so its session causes no
- * question for a majority.
+ * The read that confirms a majority should begin only in this last share of a session's duration. A live holder renews earlier, so its session causes
+ * no such read. For a short session, this limit also shortens the time for a renewal.
  */
-const lastPart = 0.4;
+const lastShare = 0.4;
 
 interface WatchedSession {
   readonly session: LeaseSession;
   endsAt: number;
-  /** Exists while the session waits for a majority: how long after that majority's answer the session may end at the earliest. */
+  /**
+   * Exists while the session waits for a majority. The session ends no sooner than this long after the majority has answered. The clearer adds its
+   * `marginMs` to the end, so this time is the time for a renewal minus that margin, and may be negative.
+   */
   graceMs?: number | undefined;
+  /** True once the session has begun to wait for a majority. It waits only once for each renewal. */
   hasAsked?: boolean;
 }
 
@@ -28,7 +32,8 @@ interface WatchedSession {
  * cleared late, but never early.
  *
  * No holder can renew during an outage. So a session is overdue only if a majority has answered, and its holder has had time for a renewal since.
- * The question for that majority (`needsMajority`) comes so early that its answer (`onMajority`) delays nothing in a working cluster.
+ * At each check, call `step`, `watch`, `needsMajority` and `takeOverdue`. If `needsMajority` returns true, start a linearizable read, and call
+ * `onMajority` when it succeeds. In a working cluster, that read begins early enough to delay no clearing.
  */
 export class SessionTimer {
   readonly #driftMax: number;
@@ -74,12 +79,15 @@ export class SessionTimer {
    * the time in which a working cluster answers.
    */
   needsMajority(marginMs: number, checkMs: number, answerMs: number): boolean {
+    // The read may begin one check late, and its answer may count one check late.
+    const slackMs = 2 * checkMs;
     let isNeeded = false;
     for (const watched of this.#sessions.values()) {
-      const lastMs = watched.session.durationMs * lastPart + marginMs - 2 * checkMs;
-      const graceMs = Math.max(0, Math.min(renewalMsMax, lastMs)) - marginMs;
-      if (!watched.hasAsked && this.#watchedMs + 2 * checkMs + answerMs + graceMs >= watched.endsAt)
-        Object.assign(watched, { graceMs, hasAsked: true });
+      const availableMs = watched.session.durationMs * lastShare + marginMs - slackMs;
+      const renewalMs = Math.max(0, Math.min(renewalMsMax, availableMs));
+      const graceMs = renewalMs - marginMs;
+      const askAt = watched.endsAt - graceMs - answerMs - slackMs;
+      if (!watched.hasAsked && this.#watchedMs >= askAt) Object.assign(watched, { graceMs, hasAsked: true });
       isNeeded ||= watched.graceMs !== undefined;
     }
     return isNeeded;
