@@ -5,6 +5,7 @@ export { missingServer } from './missing-server.ts';
 export { type NatsServer, type NatsServerOptions, natsCluster, natsServer } from './nats-server.ts';
 export { type PrometheusServer, prometheusServer } from './prometheus-server.ts';
 export { redisCluster } from './redis-cluster.ts';
+export { type RedisSentinel, redisSentinel } from './redis-sentinel.ts';
 export { type RedisServer, type RedisServerOptions, redisServer } from './redis-server.ts';
 export { ServerProcess, type ServerProgram } from './server-process.ts';
 export { TcpProxy } from './tcp-proxy.ts';

@@ -1,12 +1,9 @@
 // Goal: if the client that the application passes uses sentinels, the transport uses them too, and its errors name the server at fault.
 // Method: real sentinels, and a real failover.
 import { once } from 'node:events';
-import { writeFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { freePort, redisServer, ServerProcess, TcpProxy } from '@paxakos/servers';
-import { dataFolder } from '@paxakos/testing';
+import { freePort, redisSentinel, redisServer, TcpProxy } from '@paxakos/servers';
 import test, { type ExecutionContext } from 'ava';
 import { Redis, type RedisOptions } from 'ioredis';
 import { RedisConnection } from '../../src/redis-connection.ts';
@@ -20,15 +17,9 @@ async function serve(t: ExecutionContext, ...args: string[]) {
 
 /** Starts a sentinel that watches the primary `main` at a port. Resolves to its own port. */
 async function sentinelOf(t: ExecutionContext, primaryPort: number, ...settings: string[]): Promise<number> {
-  const folder = dataFolder(t);
-  const port = await freePort();
-  const file = join(folder, 'sentinel.conf');
-  const own = [`port ${port}`, 'bind 127.0.0.1', `dir ${folder}`, `sentinel monitor main 127.0.0.1 ${primaryPort} 1`];
-  await writeFile(file, `${[...own, ...settings].join('\n')}\n`);
-  const sentinel = new ServerProcess({ command: 'redis-server', args: [file, '--sentinel'], ready: /monitor master/ });
-  await sentinel.start();
+  const sentinel = await redisSentinel(primaryPort, ...settings);
   t.teardown(() => sentinel[Symbol.asyncDispose]());
-  return port;
+  return sentinel.port;
 }
 
 function clientOf(t: ExecutionContext, ports: number[], options: Omit<RedisOptions, 'replyMapping'> = {}): Redis {
