@@ -326,6 +326,9 @@ importers:
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
+      ioredis:
+        specifier: 6.2.0
+        version: 6.2.0(supports-color@8.1.1)
       pm2:
         specifier: 7.0.4
         version: 7.0.4(supports-color@8.1.1)

@@ -29,7 +29,16 @@ function checked(code: string): string {
 }
 let results = 0;
 
-const pagesWithoutCode = ['fake-timers.md', 'limits.md', 'map-files.md'];
+const pagesWithoutCode = [
+  'backups.md',
+  'fake-timers.md',
+  'health.md',
+  'limits.md',
+  'map-files.md',
+  'members.md',
+  'snapshots.md',
+  'versions.md',
+];
 const guides = ['jobs', 'safe-lock', 'transactions', 'maps', 'lists'].map((name) => `../guides/${name}.md`);
 
 for (const page of [...readdirSync(pages).filter((name) => !pagesWithoutCode.includes(name)), ...guides])

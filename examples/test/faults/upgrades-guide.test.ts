@@ -1,9 +1,12 @@
-// Goal: the change of the program in the guide to upgrades does what the guide says. Method: restart real processes one at a time with the
+// Goal: the change of the program in the reference of versions does what that page says. Method: restart real processes one at a time with the
 // changed program, and append entries after each restart.
+import { readFileSync } from 'node:fs';
 import test from 'ava';
-import { changedProgram, commandsOf, type PageCommand, StockFolder, type StockNode } from '../stock-folder.ts';
+import { changedProgram, type PageCommand, StockFolder, type StockNode } from '../stock-folder.ts';
 
-const guide = 'docs/guides/upgrades.md';
+const page = 'docs/reference/versions.md';
+const [, append = ''] =
+  /`(await node\.append\(.*?\))`/.exec(readFileSync(new URL(`../../../../${page}`, import.meta.url), 'utf8')) ?? [];
 
 /** Three nodes that are restarted one at a time. */
 class StockCluster {
@@ -42,19 +45,17 @@ test('upgrades guide: nodes restart one at a time, and refuse a new type of entr
     return node;
   };
 
-  const program = await changedProgram(t, guide, 'Add a type of entry');
+  const program = await changedProgram(t, page, 'Add a type of entry');
   await folder.edit(() => program);
-  const commands = await commandsOf(guide, 'Add a type of entry');
-  const [append] = commands.filter(({ kind }) => kind === 'js');
   const restarts = founders.toReversed().map((line): PageCommand => ({ kind: 'sh', line }));
   for (const [index, command] of restarts.entries()) {
     const node = await upgrade(command);
     if (index === restarts.length - 1) break;
-    await t.throwsAsync(node.type(append?.line ?? ''), { message: /PAXAKOS_UPGRADE/ });
+    await t.throwsAsync(node.type(append), { message: /PAXAKOS_UPGRADE/ });
     t.regex(await node.type('node.versions.lowest'), /^1$/m);
   }
   for (const node of cluster.nodes.values()) {
-    await node.type(append?.line ?? '');
+    await node.type(append);
     t.regex(await node.type('node.versions.lowest'), /^2$/m);
   }
   t.is(await cluster.nodes.get('a')?.putApples(1), 1, 'the apples were cleared');

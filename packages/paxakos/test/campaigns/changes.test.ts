@@ -20,7 +20,7 @@ function lineOf(label: string, { call, commits, listed, problems, running, stall
   return line(label, [call, `${running} of ${listed}`, commits, commits === 'yes' ? stallMs.toFixed(0) : '-'], codes);
 }
 
-/** Returns true for the cases that "If a voter dies during a change" in docs/guides/members.md lists. They may need the remedy of `health()`. */
+/** Returns true for the cases that "A voter dies during a change" in docs/reference/members.md lists. They may need the remedy of `health()`. */
 function needsOperator({ founders, isStranded, newcomers, startsFirst, title }: Story, failure?: Failure): boolean {
   if (failure?.kind !== 'dies' || failure.phase === 'later') return false;
   const startsTooLate = !startsFirst && ['called', 'listed', 'resolved'].includes(failure.phase);
