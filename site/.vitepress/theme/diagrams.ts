@@ -5,7 +5,7 @@ declare const mermaid: {
   render(id: string, source: string): Promise<{ readonly svg: string }>;
 };
 
-const scaleMin = 0.7;
+const [scaleMin, scrolledPxMax] = [0.65, 560];
 
 let loading: Promise<unknown> | undefined;
 let drawn = 0;
@@ -28,7 +28,8 @@ export async function drawDiagrams(isDark: boolean): Promise<void> {
     look: 'classic',
     fontFamily: 'Inter, sans-serif',
     sequence: { width: 90, actorMargin: 30, diagramMarginX: 8, height: 40, mirrorActors: false },
-    flowchart: { nodeSpacing: 24, rankSpacing: 36 },
+    flowchart: { nodeSpacing: 24, rankSpacing: 36, wrappingWidth: 220 },
+    themeVariables: { noteTextColor: '#fff' },
     theme: isDark ? 'dark' : 'neutral',
   });
   for (const diagram of diagrams) {
@@ -38,6 +39,6 @@ export async function drawDiagrams(isDark: boolean): Promise<void> {
     diagram.innerHTML = picture.svg;
     // On a phone, a wide diagram scrolls before its text becomes too small.
     const svg = diagram.querySelector('svg');
-    if (svg !== null) svg.style.minWidth = `${svg.viewBox.baseVal.width * scaleMin}px`;
+    if (svg !== null) svg.style.minWidth = `${Math.min(svg.viewBox.baseVal.width * scaleMin, scrolledPxMax)}px`;
   }
 }
