@@ -50,7 +50,7 @@ for (const [name, codeOf] of [
   ...releasesWith('packages.tar.br').map(({ name, path }) => [`release ${name}`, () => codeOfRelease(path)]),
   ['the working tree', codeOfWorkingTree],
 ])
-  test(`${name}: each page that its code names still resolves`, (t) => {
+  test(`${String(name)}: each page that its code names still resolves`, (t) => {
     const code = codeOf();
     t.not(linksIn(code).paths.length, 0);
     t.deepEqual(brokenLinksIn(code), []);
