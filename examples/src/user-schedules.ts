@@ -18,7 +18,7 @@ async function update(user: string, cron?: string): Promise<void> {
     console.error(`${user} gets no digest: ${error.message}`);
     if (!stop.signal.aborted) active.delete(user);
   });
-  // This rejects while another process still runs the schedule. The last process succeeds.
+  // The user was deleted, so remove the schedule. Only the last process that leaves it succeeds: ignore the error.
   if (!active.has(user)) await replica.schedules.remove(name).catch(() => {});
 }
 

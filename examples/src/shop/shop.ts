@@ -32,7 +32,7 @@ export async function startShop(folder: string, reportAt: string, stopOnSignals:
     });
 
   // Each tick runs in one process. `run` resolves only when the replica stops, so do not await it.
-  // The grace lets a report finish under its lock if the process is told to stop.
+  // If the process is told to stop, a report that has begun gets `graceMs` to finish.
   replica.schedules.run('report', reportAt, writeReport, { graceMs: 10_000 }).catch(console.error);
 
   return { replica, book, writeReport };

@@ -68,6 +68,22 @@ test('set-ups: a restarted machine waits until a majority answers, and can then 
   await pressCtrlC(t, a, b);
 });
 
+test('production checklist: the sample answers its probes, and ends on SIGTERM', async (t) => {
+  const folder = await folderWith(t, 'production');
+  const [PORT, ADMIN_PORT] = (await folder.withFreePorts('127.0.0.1:7301 127.0.0.1:7302')).match(/(?<=:)\d+/g) ?? [];
+  const env = { PORT, ADMIN_PORT, PAXAKOS_DATA: 'data', PAXAKOS_TOKEN: 'a'.repeat(32) };
+  folder.edit('production.js', (text) => `Object.assign(process.env, ${JSON.stringify(env)});\n${text}`);
+  const service = folder.start('production');
+  for (const url of [`${PORT}/`, `${ADMIN_PORT}/livez`, `${ADMIN_PORT}/readyz`])
+    await until(url, () =>
+      fetch(`http://127.0.0.1:${url}`).then(
+        ({ ok }) => ok,
+        () => false,
+      ),
+    );
+  t.is(await service.end('SIGTERM'), 0);
+});
+
 test('booking sample: three members agree, and keep their state for the next run', async (t) => {
   const folder = await folderWith(t, 'booking');
   t.deepEqual(await folder.run('booking'), ['booked on a: true, free on b: 40']);
