@@ -1,5 +1,5 @@
 import { cleanSetting, type ForcibleChangeOptions, type Member, type Members, showText } from '@paxakos/core/contracts';
-import { whenAborted } from '@paxakos/core/plugin-kit';
+import { unlessAborted, whenAborted } from '@paxakos/core/plugin-kit';
 import type { CanStopAnswer, MembersAnswer, Problem, TransferAnswer } from '../answers.ts';
 import { answerMs, longAnswerMs, noMajority } from '../cluster/admin-node.ts';
 import { heldChange } from '../cluster/held-changes.ts';
@@ -86,10 +86,14 @@ function changeRoute(
       const unwatch = whenAborted(signal, () => {
         held = hasBegun ? heldChange(node.host) : undefined;
       });
-      try {
+      const check = async (): Promise<void> => {
         // Even a forced change is an entry, which a majority must commit.
         await node.demandMajority(signal);
         if (!force && obstacleOf !== undefined) await demandSafety(call, obstacleOf, name === 'remove');
+      };
+      try {
+        // The checks can wait seconds for a silent member. A client that got no answer in time could not know that the change has no effect.
+        await unlessAborted(check(), signal, (reason) => reason as Error);
         const { members } = node.host.node;
         hasBegun = true;
         await change(members, call, { force, signal });

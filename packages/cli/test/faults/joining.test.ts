@@ -105,6 +105,8 @@ for (const entrance of isVerifying ? ['--url', '--data'] : ['--url'])
 
       await b.stop();
       await shows('status', /b: no answer from b .*or replace it\n/);
+      // The check of this removal waits for b for longer than the command does.
+      t.like(await shows('members remove c --yes --timeout 1s', /and has no effect/), { code: 3 });
       t.like(await cli('members replace b n --force --yes'), { code: 0 });
       const n = await start('n', olderMember);
       await shows('status', /n does not vote yet.*already counts/);
