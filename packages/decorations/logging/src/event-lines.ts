@@ -31,7 +31,7 @@ export function logEvents({ node, onEvent }: DecorationHost, log: ProblemLog, ha
   });
   onEvent('outdated', ({ entryType, round }) => {
     const problem = `this node is outdated: its code does not handle the entry of type "${entryType}" in round ${round}`;
-    const remedy = 'It votes, but applies nothing until you restart it with newer code';
+    const remedy = 'It keeps its vote if it has one, but applies nothing until you restart it with newer code';
     log.limited('error', `${problem}. ${remedy}`, { code: 'outdated' });
   });
   onEvent('stranded', ({ round }) => {

@@ -21,7 +21,7 @@ export const remedies: Readonly<Record<OwnCode, string>> = {
   memberJoining: 'stop no other member until each new one votes',
   gapOpen: 'append further entries, or add the autofill decoration',
   handlerThrew: faultRemedy,
-  outdated: 'until then, the node votes but applies nothing',
+  outdated: 'until then, the node applies nothing, but keeps its vote if it has one',
   notMember: 'call members.add on a member, because the members option only creates a new cluster',
   slowStorage: 'append more slowly, or use a faster disk',
   noStorage: 'set the storage option, or pass storage: false if that is intended',
