@@ -42,13 +42,35 @@ export const newcomerMutants = [
     advance,
   ),
   ...mutantsOf(
-    `${core}/protocol/follow/fetcher.ts`,
+    `${core}/protocol/state/shared-state.ts`,
     [
       [
         'P10 a new member counts as caught up by the rounds that it has fetched',
-        'isPassive ? Math.min(',
-        'isUrgent && isPassive ? Math.min(',
+        'Math.min(learner.committed, window.applied)',
+        'Math.max(learner.committed, window.applied)',
       ],
+      [
+        'P10 a new member reports the rounds that it has fetched in founded',
+        'founding, reportedRound: committed }',
+        'founding, learner: { committed } }',
+      ],
+    ],
+    joins,
+  ),
+  ...mutantsOf(
+    `${core}/protocol/state/shared-state.ts`,
+    [
+      [
+        'P10 a returning member counts as caught up by its former vote',
+        'window.epochEnd(epoch.from) > learner.committed',
+        'learner.committed >= 0',
+      ],
+    ],
+    ['core', 'node/outdated'],
+  ),
+  ...mutantsOf(
+    `${core}/protocol/follow/fetcher.ts`,
+    [
       [
         'P10 health hides that a new member cannot apply the log',
         'peer.isOutdated = partial === true',

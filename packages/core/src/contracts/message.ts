@@ -276,7 +276,7 @@ export interface MemberFact {
 
 /**
  * Reports that the cluster already exists. `receiver` is the log's record of the receiver; `undefined` if the receiver is not a
- * member.
+ * member. `committed` is the same round that the sender reports in `progress`.
  */
 export interface FoundedMessage {
   readonly type: 'founded';

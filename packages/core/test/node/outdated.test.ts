@@ -261,3 +261,31 @@ test('a membership change fails if the node becomes outdated while the change wa
   ]);
   await cluster.stopAll();
 });
+
+test('P10: a removal waits for a returning member that is outdated in the last rounds of its former vote', async (t) => {
+  const cluster = await startedCluster({ disks: true, window: 8 });
+  cluster.network.setAll({ delayMs: 1 });
+  await cluster.append('a', add());
+  await cluster.level();
+  cluster.kill('b');
+  const a = cluster.node('a');
+  const leaving = a.members.remove('b');
+  // The removal is proposed by then, and not committed yet.
+  await cluster.clock.pass(3);
+  await cluster.clock.run(Promise.all([a.append(bytes()), leaving]));
+  await cluster.clock.run(a.members.add('b'));
+  const b = await cluster.start('b', former);
+  await cluster.clock.pass(10_000);
+  t.like(b, { status: 'outdated', participation: { type: 'active' } });
+  const removal = a.members.remove('c');
+  await cluster.clock.pass(10_000);
+  t.is(a.members.all.length, 3);
+  await cluster.append('a', add());
+  t.regex(
+    (await cluster.clock.run(a.health())).problems.join(),
+    /b does not vote yet, because it cannot apply the log/,
+  );
+  await cluster.restart('b');
+  await cluster.clock.run(removal);
+  await cluster.stopAll();
+});

@@ -216,6 +216,8 @@ for (const moment of ['while it fetches', 'after it has fetched', 'after a resta
     const removal = cluster.node('a').members.remove('c');
     await cluster.clock.pass(10_000);
     t.is(cluster.node('n').status, 'outdated');
+    const own = [textOf(await healthOf(cluster, 'n')), ...cluster.warnings].join('\n');
+    t.notRegex(own, /outdated.* votes,? but/);
     await t.notThrowsAsync(cluster.clock.run(cluster.put('a', 'meanwhile')));
     t.regex(cluster.warnings.join('\n'), /a change of the members waits for .*n does not vote.*cannot apply the log/);
     for (const id of 'ac')
@@ -332,3 +334,26 @@ for (const [ids, vote] of [
     t.regex(String(error), /waited for .*\bn\b.*to go on without "n", remove it first/);
     t.deepEqual(members.all, before);
   });
+
+test('P10: a removal waits for a new member whose applied log ends before the caller got its vote', async (t) => {
+  const cluster = new ChangingCluster(['a', 'b', 'c']);
+  cluster.options = wholeLog;
+  cluster.outdated.add('n');
+  await cluster.found(0);
+  const { members } = cluster.node('a');
+  await cluster.clock.run(members.replace('b', 'm'));
+  cluster.kill('b');
+  // n stops at this entry. So it takes m for a new member, and answers each `progress` of m with `founded`.
+  await cluster.clock.run(cluster.put('a', 'first'));
+  await cluster.boot('m');
+  await cluster.clock.until(() => cluster.votes('m'));
+  await cluster.clock.run(members.replace('c', 'n'));
+  cluster.kill('c');
+  await cluster.boot('n');
+  await cluster.clock.pass(10_000);
+  const removal = cluster.node('m').members.remove('a');
+  await cluster.clock.pass(10_000);
+  await t.notThrowsAsync(cluster.clock.run(cluster.put('m', 'meanwhile')));
+  await upgradeN(cluster);
+  await cluster.clock.run(removal);
+});

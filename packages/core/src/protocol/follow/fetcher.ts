@@ -346,15 +346,10 @@ export class Fetcher {
   /**
    * Sends this node's progress. If `reply` is true, the message is a request, and the receivers answer with their own progress. If `reply` is
    * false, the message waits until the reported entries are on this node's disk, unless `isUrgent` is true.
-   *
-   * A node that does not vote reports only the rounds that it has applied. It begins to vote when it applies the entry that gives it the vote, so
-   * the members must not take it for a voter when it has only fetched that entry.
    */
   sendProgress(to: readonly NodeInfo[], reply: boolean, isUrgent = false): void {
-    const { effects, learner, outdated, participation, peers, window } = this.#shared;
-    const isPassive = participation.type === 'passive';
-    const committed = isPassive ? Math.min(learner.committed, window.applied) : learner.committed;
-    const isPartial = reply ? isPassive && outdated !== undefined : isUrgent || !this.#shared.isStorageWhole();
+    const { effects, hasVote, outdated, peers, reportedRound: committed } = this.#shared;
+    const isPartial = reply ? !hasVote && outdated !== undefined : isUrgent || !this.#shared.isStorageWhole();
     const partial = isPartial && ({ partial: true } as const);
     const progress = { type: 'progress', committed, retained: this.retained, reply, ...partial } as const;
     // If there is only one receiver, reminds it of its last vote, in case its storage has been rolled back to before that vote.

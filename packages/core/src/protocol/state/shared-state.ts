@@ -218,9 +218,23 @@ export class SharedState {
 
   /** Tells a node that the cluster exists, and what the log records about that node. */
   sendFounded(node: NodeInfo, receiver: MemberFact | undefined): void {
-    const { founding, learner } = this;
-    if (founding !== undefined)
-      this.effects.send([node], { type: 'founded', founding, receiver, committed: learner.committed });
+    const { founding, reportedRound: committed } = this;
+    if (founding !== undefined) this.effects.send([node], { type: 'founded', founding, receiver, committed });
+  }
+
+  /** True if the applied log gives this node a vote in a round that is not committed yet. */
+  get hasVote(): boolean {
+    const { learner, window } = this;
+    return window.epochs.some((epoch) => this.isVoterIn(epoch) && window.epochEnd(epoch.from) > learner.committed);
+  }
+
+  /**
+   * The round that this node reports as its progress. A node without a vote reports only what it has applied. It begins to vote when it applies the
+   * entry that gives it the vote, so the members must not take it for a voter when it has only fetched that entry.
+   */
+  get reportedRound(): RoundNum {
+    const { learner, window } = this;
+    return this.hasVote ? learner.committed : Math.min(learner.committed, window.applied);
   }
 
   /** Reports a peer whose message was dropped (H80). Reports about the same peer are at least `reportMs` apart. */
