@@ -22,6 +22,23 @@ export const storageMutants = [
     ['storage-fs', 'threads'],
   ),
   ...mutantsOf(
+    'packages/transport-zmq/src/read-events.ts',
+    [['H126 failed accepts block the event loop', 'await delay(pauseMs);', ';']],
+    ['transport-zmq', 'read-events'],
+  ),
+  ...mutantsOf(
+    'packages/transport-zmq/src/peer-connection.ts',
+    [
+      [
+        'H126 a connection runs out of descriptors halfway',
+        'if (lack !== undefined) {',
+        'if (false) {',
+        'H126 connect',
+      ],
+    ],
+    ['transport-zmq', 'faults/shortage'],
+  ),
+  ...mutantsOf(
     'packages/paxakos/src/edits/journal.ts',
     [['H126 a shortage lets edited code start unchecked', 'if (isShortage(error)) throw error;', '', 'H126']],
     ['paxakos', 'faults/edits'],

@@ -4,6 +4,7 @@ import { escapeText } from '@paxakos/settings';
 import { type Event, Push, type SocketOptions } from 'zeromq';
 import { pack } from './batch.ts';
 import { cleanEndpoint } from './endpoint.ts';
+import { descriptorsToConnect, lackOfDescriptors } from './lack-of-descriptors.ts';
 import { NamedEndpoint } from './named-endpoint.ts';
 import type { PeerReports } from './peer-reports.ts';
 import { readEvents } from './read-events.ts';
@@ -120,6 +121,11 @@ export class PeerConnection {
   }
 
   #connect(): void {
+    const lack = lackOfDescriptors(descriptorsToConnect);
+    if (lack !== undefined) {
+      this.#connectLater(`cannot connect to ${this.#endpoint}: ${lack.message}`, false);
+      return;
+    }
     try {
       const { socket: options, proof } = this.#parts.optionsOf(this.#peer);
       const socket = new Push({ ...options, sendHighWaterMark, immediate: true });
@@ -238,7 +244,11 @@ export class PeerConnection {
    * the key.
    */
   #onRefused(reason: string): void {
-    this.#onDown(reason, true);
+    this.#connectLater(reason, true);
+  }
+
+  #connectLater(reason: string, isRefusal: boolean): void {
+    this.#onDown(reason, isRefusal);
     this.#isBusy = true;
     this.#disconnect();
     this.#retry = setTimeout(() => this.#connect(), refusedRetryMs).unref();

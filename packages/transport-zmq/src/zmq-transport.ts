@@ -11,10 +11,10 @@ import { TroubleReporter } from '@paxakos/core/plugin-kit';
 import { isLoopback, readHost, showText } from '@paxakos/settings';
 import type { Pull, SocketOptions } from 'zeromq';
 import { batchBytesMax, batchFramesMax } from './batch.ts';
-import { checkDescriptors } from './check-descriptors.ts';
 import { keyOf } from './curve-key-pair.ts';
 import { checkedEndpoint, cleanEndpoint } from './endpoint.ts';
 import { writeHello } from './hello.ts';
+import { descriptorsToOpen, lackOfDescriptors } from './lack-of-descriptors.ts';
 import { checkIpcFree, type Deliver, ListeningSocket } from './listening-socket.ts';
 import { PeerConnection, type PeerConnectionOptions, type PeerConnectionParts } from './peer-connection.ts';
 import { PeerReports } from './peer-reports.ts';
@@ -169,7 +169,8 @@ class Zmq implements ZmqTransport {
       throw new InvalidError('bind', given, `set it, or the address of node ${showText(self.id)}`);
     const bind = cleanEndpoint(given);
     await checkIpcFree(bind);
-    checkDescriptors();
+    const lack = lackOfDescriptors(descriptorsToOpen);
+    if (lack !== undefined) throw lack;
     const options: SocketOptions<Pull> = {
       ...this.#common(),
       ipv6: bind.includes('['),
