@@ -1,8 +1,9 @@
 // Goal: a node keeps running while its storage rejects with transient errors, and makes up for the failed work afterwards (H126). Method: a
 // disk that refuses snapshots and reads for a while, on a virtual clock.
 import test from 'ava';
+import type { Snapshot } from '../../src/index.ts';
 import { startedCluster, type TestCluster } from './test-cluster.ts';
-import type { TestDisk } from './test-disk.ts';
+import { TestDisk } from './test-disk.ts';
 import { add } from './test-state.ts';
 
 const diskOf = (cluster: TestCluster, id: string): TestDisk => cluster.disks.get(id) as TestDisk;
@@ -70,6 +71,18 @@ test('H126: stop: rejects if the storage has neither a snapshot nor the whole lo
   t.is(cluster.pending('c'), 0);
   cluster.kill('c');
   await cluster.stopAll();
+});
+
+test('H126: a start that cannot store its given snapshot rejects, and leaves no timer', async (t) => {
+  const cluster = await startedCluster({ ids: ['a'], disks: true });
+  await append(cluster, 1);
+  const snapshot = await cluster.clock.run(cluster.node('a').stop());
+  cluster.kill('a');
+  const disk = Object.assign(new TestDisk(), { mode: 'isShort' });
+  const clock = cluster.clock.view();
+  const starting = { as: 'resume', snapshot: snapshot as Snapshot } as const;
+  t.like(await t.throwsAsync(cluster.start('a', { clock, storage: disk.storage(), starting })), { isTransient: true });
+  t.is(clock.pending, 0);
 });
 
 test('H126: entries that cannot be read for a while do not count as damaged, and the peer gets them afterwards', async (t) => {

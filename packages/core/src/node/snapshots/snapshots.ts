@@ -177,12 +177,13 @@ export class Snapshots {
 
   #retryLater(error: unknown): void {
     const { driver, isStopping, options } = this.#parts;
-    if (driver.halted) return;
+    // If the start fails, nothing would cancel the timer. If it goes on, `storeIfMissed` marks the snapshot as overdue.
+    if (driver.halted || !driver.hasBegun) return;
     const tookMs = options.clock.now() - this.#last.at;
     const cancel = options.clock.after(Math.max(retryMsMin, retryFactor * tookMs), () => {
       this.#retry = undefined;
       this.#isOverdue = true;
-      if (driver.hasBegun && !driver.halted && !isStopping()) this.storeIfDue();
+      if (!driver.halted && !isStopping()) this.storeIfDue();
     });
     this.#retry = { error, cancel };
   }
