@@ -21,7 +21,7 @@ export { listenIn, type SocketServer, stateOf, watchSocket } from './lock/socket
 export { withShortPath } from './lock/with-short-path.ts';
 export { type PlacedFile, placedBackup, placedFence } from './snapshots/placed-backup.ts';
 export { openStopped, type StoppedDirectory } from './stopped-directory.ts';
-export { isShortage, unlessShortage } from './storage-errors.ts';
+export { isShortage, lackOf, remedyOf, unlessShortage } from './storage-errors.ts';
 
 /**
  * The folder through which the replicas of a directory find each other, and the files in it that the command line uses. All releases must agree

@@ -64,6 +64,7 @@ const calls = {
       (error: { code: string }) => error.code,
     ),
   status: (): { threads: number; isHost: boolean; failure: unknown } => ({ threads, isHost: replica.isHost, failure }),
+  problems: async (): Promise<string> => JSON.stringify((await replica.health()).details),
   count: (): Promise<number> => replica.maps.m.increment('count'),
   take: async (name: string, options: object = {}): Promise<number> => (await replica.locks.take(name, options)).token,
   isHeld: async (name: string): Promise<boolean> => (await replica.locks.holdersOf(name)).length > 0,

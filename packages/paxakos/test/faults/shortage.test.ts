@@ -125,6 +125,19 @@ for (const [name, busOf] of casesOf(buses, 'TCP'))
     });
   }
 
+test.serial('H126 startReplica: health names the shortage while the member completes no call', async (t) => {
+  const host = await started(t, 'startReplica', { storage: dataFolder(t) });
+  t.is(await host.call('count'), 1);
+  await host.call('hoard');
+  await host.call('keepWriting');
+  await untilLogged([host], /could not continue the log/);
+  await until('a problem', async () => (await host.call('problems')) !== '[]');
+  t.regex(await host.call('problems'), /lacks file descriptors \(EMFILE\).*ulimit -n/);
+  await host.call('release');
+  t.is(await host.call('count'), 2);
+  t.notRegex(await host.call('problems'), /EMFILE/);
+});
+
 if (isVerifying)
   for (const spared of [0, 2, 5, 9])
     test.serial(

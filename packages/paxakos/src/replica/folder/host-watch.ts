@@ -1,5 +1,7 @@
+import { closeSync, openSync } from 'node:fs';
+import { devNull } from 'node:os';
 import type { ClientProblem } from '@paxakos/client';
-import { holderOf, unlessShortage } from '@paxakos/storage-fs/shared';
+import { holderOf, isShortage, lackOf, remedyOf, unlessShortage } from '@paxakos/storage-fs/shared';
 import { coalesced } from '../coalesced.ts';
 import type { StandbyState } from '../hosting/standby-terms.ts';
 import { type Notice, noticeIn, noticeNow, starterIn } from './replicas-folder.ts';
@@ -8,6 +10,16 @@ import { type Notice, noticeIn, noticeNow, starterIn } from './replicas-folder.t
 export interface ReplicaHost {
   readonly pid: number;
   readonly hostname: string;
+}
+
+/** Returns the system's error if this process cannot open a file now, for a lack of file descriptors or memory. */
+function shortageNow(): unknown {
+  try {
+    closeSync(openSync(devNull, 'r'));
+    return undefined;
+  } catch (error) {
+    return isShortage(error) ? error : undefined;
+  }
 }
 
 /** Knows which process hosts the member of a directory. If that member does not answer, this class finds the likely reason for the error message. */
@@ -58,6 +70,12 @@ export class HostWatch {
   }
 
   explain(problem: ClientProblem): ClientProblem {
+    // During a shortage, the host cannot write its notice, and this process cannot read it.
+    const shortage = problem.code === 'noMajority' || problem.code === 'noAnswer' ? shortageNow() : undefined;
+    if (shortage !== undefined) {
+      const message = `the member in ${this.#directory} completes no call, and this process lacks ${lackOf(shortage)}`;
+      return { ...problem, message, remedy: remedyOf(shortage) };
+    }
     const notice = this.host === undefined || this.isStarting ? undefined : noticeNow(this.#directory);
     const reported = notice?.pid === this.host?.pid ? notice?.problem : undefined;
     if (reported !== undefined && (problem.code === 'noMajority' || problem.code === 'noAnswer'))
