@@ -41,7 +41,9 @@ function addShortages(world: World, random: SeededRandom, hit: Set<string>): voi
       failingFiles({ ...filesOf(life), after: life.after.bind(life) }, ({ name, path, writesLog }) => {
         const { now } = world.scheduler;
         const { code, share = 0 } = shortages.find(({ from, to }) => now >= from && now < to) ?? {};
-        const mayFail = code === 'ENOSPC' ? /snapshot-.*\.tmp$/.test(path) : !writesLog;
+        // Only a call that opens something needs a descriptor. A failed check of the lock would end the work before it reaches its file.
+        const needsIt = code === 'ENOMEM' ? !writesLog : ['open', 'list', 'syncDirectory', 'lock'].includes(name);
+        const mayFail = code === 'ENOSPC' ? /snapshot-.*\.tmp$/.test(path) : needsIt;
         if (code === undefined || !mayFail || !random.chance(share)) return undefined;
         // This lets a start or a stop reject, as with a disk that hangs. `failures` shows whether a running node has failed.
         world.observe({ type: 'harmed', life, by: code === 'ENOSPC' ? code : 'hang' });
