@@ -29,7 +29,7 @@ function resultOf<A, B, Result>(reads: MapReads, compute: (a: A, b: B) => Result
   }
 }
 
-/** Returns the maps of a frozen state, and yields after every 32,768 values. Adds the reads of the state's own getters to `readByState`. */
+/** Returns the maps of a frozen state, and yields after every 65,536 values. Adds the reads of the state's own getters to `readByState`. */
 export function* findMaps(frozen: unknown, readByState: MapReads): Generator<void, FoundMap[]> {
   const [found, seen, computed] = [[] as FoundMap[], new Set<object>(), [] as [object, string][]];
   const open: [object, string][] = [[[frozen], '']];
@@ -46,7 +46,7 @@ export function* findMaps(frozen: unknown, readByState: MapReads): Generator<voi
     if (value instanceof Map || value instanceof Set) open.push([[...value.keys()], path], [[...value.values()], path]);
     const [items, keys] = Array.isArray(value) ? [Object.values(value), undefined] : [[], Object.keys(value)];
     for (let [at, { length }] = [0, keys ?? items]; at < length; at += 1) {
-      if (++count % 32_768 === 0) yield;
+      if (++count % 65_536 === 0) yield;
       const key = keys?.[at];
       const item = key === undefined ? items[at] : resultOf(readByState, Reflect.get, value, key);
       if (!isObject(item) || (length > 16 && (resultOf(readByState, countDown, item, 64) ?? -1) >= 0)) continue;
