@@ -128,6 +128,14 @@ const quietOnly: ReadonlyMap<string, string> = new Map([
     'heartbeats: the node hears from the leader meanwhile',
   ],
   ["append: refuses a new entry type until the node knows every member's version", lands],
+  [
+    'H126 health, trouble and overload errors name the shortage for which the writes wait, and blame no disk',
+    'another node takes over the leadership, and the appends meet the full queue of that node',
+  ],
+  [
+    'H126: entries that cannot be read for a while do not count as damaged, and the peer gets them afterwards',
+    'the test expects an exact round, but the decorations append two more entries while the peer catches up',
+  ],
 ]);
 
 interface Ran {
