@@ -74,7 +74,11 @@ export class SnapshotExchange {
       void this.#startIfNeeded();
     });
     host.onEvent('install', () => this.#provider.dropAll());
-    this.#snapshotNeed.onChange(() => void this.#startIfNeeded());
+    this.#snapshotNeed.onChange(() => {
+      // A transfer that waits for a silent peer would otherwise notice only at its next timeout that the node has caught up.
+      if (this.#snapshotNeed.neededRound === undefined) this.#mailbox.wake();
+      else void this.#startIfNeeded();
+    });
     host.poll(() => this.#check());
   }
 

@@ -26,7 +26,7 @@ export class SnapshotNeed {
     host.onEvent('statusChange', () => this.#listener());
   }
 
-  /** Calls `listener` whenever the node may have started to need a snapshot. */
+  /** Calls `listener` whenever the node may have started or ceased to need a snapshot. */
   onChange(listener: () => void): void {
     this.#listener = listener;
   }

@@ -109,6 +109,21 @@ test('catchUp: ends a transfer if the node has caught up without it', async (t) 
   await cluster.stopAll();
 });
 
+test('catchUp: ends a transfer as soon as the node has caught up, although it still waits for a chunk', async (t) => {
+  const cluster = await leftBehind({ catchUp: { ...chunks, answerMs: 60_000 } });
+  cluster.network.heal();
+  await cluster.clock.until(() => (cluster.progress('c').at(-1)?.bytesReceived ?? 0) > 50_000);
+  cluster.network.cut('c');
+  await cluster.clock.pass(100);
+  cluster.network.heal();
+  const node = cluster.node('c');
+  await cluster.clock.run(node.installSnapshot(await cluster.clock.run(cluster.node('b').takeSnapshot())));
+  await cluster.clock.until(() => node.status === 'following');
+  await cluster.clock.pass(1);
+  t.deepEqual([node.catchUp.isCatchingUp, node.catchUp.progress], [false, undefined]);
+  await cluster.stopAll();
+});
+
 test('catchUp: asks for each chunk once, with at most chunksInFlightMax in flight', async (t) => {
   const peer = new FakePeer();
   const cluster = new TestCluster({ catchUp: { ...chunks, chunksInFlightMax: 6 } });
