@@ -31,10 +31,12 @@ export async function keepConnected(process: ClientContext, onConnect: (client: 
     const ending = new AbortController();
     process.signal.addEventListener('abort', () => ending.abort());
     const context = { ...process, signal: ending.signal };
-    const participant = { apis: client as never, node: undefined, client, context };
+    let isStopping = false;
+    const participant = { apis: client as never, node: undefined, client, context, isStopping: async () => isStopping };
     onConnect(participant);
     await pass(participant, random.between(0, 20_000));
     if (isHealed()) return;
+    isStopping = true;
     await client.stop();
     ending.abort();
   }

@@ -1,3 +1,4 @@
+import { isPaxakosError } from '@paxakos/core';
 import type { ClientContext, WorkloadRandom } from '@paxakos/simulator';
 import { someWorkloads } from './all-workloads.ts';
 import { keepConnected } from './connect-client.ts';
@@ -66,7 +67,13 @@ export class DecoratedRun {
     this.#watchedNodes.add(watched);
     signal.addEventListener('abort', () => this.#watchedNodes.delete(watched));
     for (const watch of this.#watches) watch.begin?.(watched);
-    const member: Participant = { apis: node as never, node, client: undefined, context };
+    // A stopping node refuses a lease before it looks at the signal, and an aborted call appends nothing.
+    const isStopping = (): Promise<boolean> =>
+      node.leaser.takeLease('stopping', { signal: AbortSignal.abort() }).then(
+        () => false,
+        (error: unknown) => isPaxakosError(error, 'PAXAKOS_STOPPED'),
+      );
+    const member: Participant = { apis: node as never, node, client: undefined, context, isStopping };
     this.#join(member);
     const look = (): void => {
       if (signal.aborted) return;

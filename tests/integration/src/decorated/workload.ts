@@ -19,6 +19,8 @@ export interface Participant<Apis extends object = object> {
   readonly client: ConnectedClient | undefined;
   /** The virtual clock, the seeded random numbers, `reportViolation`, and a `signal` for the end of the participant. */
   readonly context: DriveContext;
+  /** Resolves to true if the stop of the participant had begun at the time of the call. `context.signal` tells only that the stop has ended. */
+  isStopping(this: void): Promise<boolean>;
 }
 
 /** The use of a feature in one run, and its checker. In each method, `all` contains the running participants. */

@@ -13,13 +13,19 @@ class Graces implements WorkloadRun {
 
   run(participant: Participant): Promise<void> {
     const { apis, context } = participant;
-    const job = async ({ signal }: Lease): Promise<boolean> => {
+    const job = async ({ signal }: Lease, hasGrace: boolean): Promise<boolean> => {
       const aborted = new Promise((resolve) => signal.addEventListener('abort', resolve));
       await Promise.race([aborted, pass(participant, context.isHealed() ? 0 : context.random.between(0, 3_000))]);
-      return this.#takeInner(participant, signal.reason?.reason === 'ended');
+      return this.#takeInner(participant, hasGrace && signal.reason?.reason === 'ended');
     };
     return repeat(participant, 100, async () => {
-      const outcome = await outcomeOf(apis.locks.using('grace', job, { graceMs, shared: true }));
+      // A call may get a lock during the grace of an election. That lock ends with the stop, and has no grace of its own.
+      let hasGrace = true;
+      void participant.isStopping().then((isStopping) => {
+        hasGrace = !isStopping;
+      });
+      const held = apis.locks.using('grace', (lock) => job(lock, hasGrace), { graceMs, shared: true });
+      const outcome = await outcomeOf(held);
       return 'value' in outcome && outcome.value;
     });
   }
