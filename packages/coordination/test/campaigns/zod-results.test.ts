@@ -97,6 +97,8 @@ for (const [version, z] of zodVersions) {
           // Zod's two methods differ in details, such as the order of the issues. Only `safeParseAsync` is right for a value that has met a promise.
           const awaits = result instanceof Promise || promises > before;
           const expected = await outcomeOf(() => theirs[awaits ? 'safeParseAsync' : 'safeParse'](theirValue()));
+          // If the variants of a union share a recursive schema, Zod 4.5 may resolve to an object that it is still filling. Ours has had more time.
+          if (!isDeepStrictEqual(actual, expected)) await nextTurn();
           if (!isDeepStrictEqual(actual, expected)) t.deepEqual(actual, expected, `seed ${seed}`);
           if ('value' in expected) accepted += 1;
         }
