@@ -68,7 +68,7 @@ export class PlaygroundPage {
   async readManual() {
     await this.page.getByRole('link', { name: 'Manual' }).click();
     await this.page.getByRole('heading', { name: 'The manual' }).waitFor();
-    await this.page.getByRole('link', { name: 'tutorial', exact: true }).click();
+    await this.page.getByRole('link', { name: 'Tutorial', exact: true }).click();
     await this.page.waitForURL(/tutorial\.html$/);
     await this.page.locator('h2#install').waitFor();
   }
