@@ -92,6 +92,14 @@ export const transactionMutants = [
     ],
     ['coordination', 'unchanged-schemas', 'rejecting-checks', 'zod-internals'],
   ),
+  ...mutantsOf(
+    'packages/core/src/plugin-kit/zod-false-cycles.ts',
+    [
+      ['H118 Zod takes an unfinished visit for a cycle', "visits.get(input)?.['issues'] ?", 'visits.has(input) ?'],
+      ['H118 Zod misses a true cycle', 'JSON.stringify(value, asJson);', ''],
+    ],
+    ['coordination', 'zod-internals'],
+  ),
   ...simulated('state/table/call-chain', [
     'H110 a follower ignores the conflict of the earlier call',
     "!== 'committed') return false;",

@@ -1,5 +1,6 @@
 // Goal: no result depends on a private part of Zod. Method: each test removes or changes one part that paxakos reads, in a way that Zod itself
 // survives, and compares the results.
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { validateWith, zodPartsOf } from '@paxakos/core/plugin-kit';
 import test from 'ava';
 import { z } from 'zod';
@@ -169,3 +170,29 @@ test('H118: a subclass whose private fields take no part in parsing can have asy
     await t.throwsAsync(async () => await validateWith(schema, { id: '{' }), { instanceOf: SyntaxError });
   }
 });
+
+for (const [version, zod] of zodVersions) {
+  const isKnown = async (name: string) => (await nextTurn(name)) !== 'unknown';
+  const name = zod.string().refine?.(isKnown) ?? zod.string().check(zod.refine(isKnown));
+  const tree: Zod = zod.lazy(() => zod.object({ name, next: zod.optional(tree) }));
+  const [long, short] = [zod.object({ tree, note: zod.string() }), zod.object({ tree })];
+  const schemas = { union: zod.union([long, short]), intersection: zod.intersection(short, zod.object({ tree })) };
+
+  for (const [kind, schema] of Object.entries(schemas))
+    test(`H118: the parts of each ${kind} of ${version} may share a recursive schema with an asynchronous check`, async (t) => {
+      for (let write = 0; write < 3; write += 1) {
+        const value = { tree: { name: 'a', next: { name: 'b' } } };
+        t.deepEqual(structuredClone(await validateWith(schema, value)), { value });
+        const { issues } = await validateWith<Zod>(schema, { tree: { name: 'a', next: { name: 'unknown' } } });
+        t.true(issues?.length > 0);
+      }
+    });
+
+  if (/^zod(-4\.[56])?$/.test(version))
+    test(`H118: an asynchronous schema of ${version} still accepts a circular value`, async (t) => {
+      const ring: Zod = { name: 'a' };
+      ring.next = ring;
+      const { value } = await validateWith<Zod>(tree, ring);
+      t.is(value.next, value);
+    });
+}
