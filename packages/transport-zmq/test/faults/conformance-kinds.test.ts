@@ -6,6 +6,10 @@ import { zmqCapabilities, zmqFixture } from '../zmq-fixture.ts';
 const kinds = {
   ipc: { options: { kind: 'ipc' }, capabilities: [...zmqCapabilities, 'remote' as const] },
   curve: { options: { curve: true }, capabilities: [...zmqCapabilities, 'provesSenders' as const] },
+  'ipc and curve': {
+    options: { kind: 'ipc', curve: true },
+    capabilities: [...zmqCapabilities, 'provesSenders' as const],
+  },
 } as const;
 
 for (const [name, { options, capabilities }] of Object.entries(kinds)) {

@@ -1,0 +1,58 @@
+import { once } from 'node:events';
+import { unlink } from 'node:fs/promises';
+import { connect, createServer, type Server, type Socket } from 'node:net';
+
+const pathBytesMax = process.platform === 'linux' ? 107 : 103;
+const ignore = (): void => {};
+
+/**
+ * Accepts the connections of an IPC endpoint in place of ZeroMQ. libzmq 4.3.5 aborts the process if a peer connects over IPC while no file descriptor
+ * is free (H126). Node.js closes such a connection instead, and the peer tries again.
+ */
+export class IpcServer {
+  onConnection: (connection: Socket) => void = (connection) => connection.destroy();
+  readonly #server: Server;
+  readonly #connections = new Set<Socket>();
+
+  /**
+   * Listens at the path of an IPC endpoint, and replaces any file there. Resolves to `undefined` for any other endpoint, and if Node.js cannot listen
+   * there. ZeroMQ then listens itself, or names the cause.
+   */
+  static async listen(endpoint: string): Promise<IpcServer | undefined> {
+    // Node.js has other sockets than ZeroMQ for a wildcard, for an abstract name, and on Windows. It would also cut a long path short.
+    const path = /^ipc:\/\/([^*@].*)$/s.exec(endpoint)?.[1];
+    if (path === undefined || process.platform === 'win32' || Buffer.byteLength(path) > pathBytesMax) return undefined;
+    const ipc = new IpcServer();
+    try {
+      await unlink(path).catch(ignore);
+      // Without `exclusive`, the primary process would listen in place of a worker of `node:cluster`.
+      await once(ipc.#server.listen({ path, exclusive: true }), 'listening');
+      return ipc;
+    } catch {
+      return undefined;
+    }
+  }
+
+  private constructor() {
+    this.#server = createServer((connection) => {
+      this.#connections.add(connection);
+      connection.on('error', ignore).on('close', () => this.#connections.delete(connection));
+      this.onConnection(connection);
+    }).on('error', ignore);
+  }
+
+  /** Passes the bytes of each connection to and from a port on loopback. */
+  relayTo(port: number): void {
+    this.onConnection = (outer) => {
+      const inner = connect({ host: '127.0.0.1', port, noDelay: true }).on('error', () => outer.destroy());
+      outer.on('close', () => inner.destroySoon());
+      outer.pipe(inner).pipe(outer);
+    };
+  }
+
+  /** Closes all connections, and removes the socket file. */
+  close(): void {
+    this.#server.close();
+    for (const connection of this.#connections) connection.destroy();
+  }
+}
