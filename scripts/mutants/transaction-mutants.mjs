@@ -95,8 +95,8 @@ export const transactionMutants = [
   ...mutantsOf(
     'packages/core/src/plugin-kit/zod-false-cycles.ts',
     [
-      ['H118 Zod takes an unfinished visit for a cycle', "visits.get(input)?.['issues'] ?", 'visits.has(input) ?'],
-      ['H118 Zod misses a true cycle', 'JSON.stringify(value, asJson);', ''],
+      ['H118 Zod takes an unfinished visit for a cycle', 'issues === null &&', 'false &&'],
+      ['H118 a true cycle waits for itself', ' && !isCircular(value)', ''],
     ],
     ['coordination', 'zod-internals'],
   ),

@@ -1,7 +1,7 @@
 // Goal: no result depends on a private part of Zod. Method: each test removes or changes one part that paxakos reads, in a way that Zod itself
 // survives, and compares the results.
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { validateWith, zodPartsOf } from '@paxakos/core/plugin-kit';
+import { runSchema, validateWith, zodPartsOf } from '@paxakos/core/plugin-kit';
 import test from 'ava';
 import { z } from 'zod';
 import { z as z3 } from 'zod/v3';
@@ -188,11 +188,30 @@ for (const [version, zod] of zodVersions) {
       }
     });
 
-  if (/^zod(-4\.[56])?$/.test(version))
-    test(`H118: an asynchronous schema of ${version} still accepts a circular value`, async (t) => {
-      const ring: Zod = { name: 'a' };
-      ring.next = ring;
-      const { value } = await validateWith<Zod>(tree, ring);
-      t.is(value.next, value);
+  if (!/^zod(-4\.[56])?$/.test(version)) continue;
+  test(`H118: the variants of a union of ${version} check a shared part once, and each may be the one that fits`, async (t) => {
+    let checks = 0;
+    const leaf = zod.object({ id: zod.string().refine(async () => ++checks) });
+    const arg: Zod = zod.lazy(() => term);
+    const term = zod.union([...['+', '-', '*'].map((op) => zod.object({ op: zod.literal(op), arg })), leaf]);
+    const value = [...'+-*+-*+-'].reduce<object>((inner, op) => ({ op, arg: inner }), { id: 'x' });
+    t.deepEqual(structuredClone(await runSchema(term, value, true)), { value });
+    t.true(checks <= 3, `${checks} checks`);
+  });
+
+  test(`H118: an asynchronous schema of ${version} still accepts a circular value`, async (t) => {
+    const later: Zod = zod.object({
+      name,
+      next: zod.preprocess(
+        (next: Zod) => nextTurn(next),
+        zod.lazy(() => later),
+      ),
     });
+    const ring: Zod = { name: 'a' };
+    ring.next = ring;
+    for (const schema of [tree, later]) {
+      const { value } = await validateWith<Zod>(schema, ring);
+      t.is(value.next, value);
+    }
+  });
 }

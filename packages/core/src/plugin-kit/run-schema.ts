@@ -1,6 +1,5 @@
 // Runs schemas without unhandled rejections. Zod's `validate` first tries a synchronous run, and drops the promise of an asynchronous check. If
 // that promise rejects, the process ends. Each result comes from Zod's `safeParse` or `safeParseAsync`.
-import { withoutFalseCycles } from './zod-false-cycles.ts';
 import { withHandledPromises, zodPromiseCount } from './zod-promises.ts';
 
 /** The result of a Standard Schema. Not for plugins. */
@@ -63,7 +62,7 @@ export function runSchema(
   const original = zodOf(schema);
   if (original === undefined) return schema['~standard'].validate(value);
   const zod = withHandledPromises(original);
-  if (isAsync) return zod.safeParseAsync(value, { ...params, ...withoutFalseCycles(zod, value) }).then(resultOf);
+  if (isAsync) return zod.safeParseAsync(value, params).then(resultOf);
   const promises = zodPromiseCount();
   try {
     const parsed = zod.safeParse(value, params);

@@ -2,6 +2,7 @@
 // or after another one has rejected, the rejection is unhandled, and Node.js ends the process. Zod offers no access to these promises, so paxakos
 // copies the parts that contain a function of the application, each at its first run, and wraps their inner parts. All other parts run as they are.
 // The application's schema is not changed: it may be frozen, and `zod/compile` replaces its functions too.
+import { parseWithoutFalseCycles } from './zod-false-cycles.ts';
 import { type Part, zodPartsOf } from './zod-parts.ts';
 
 type Step = (payload: object, context?: object) => unknown;
@@ -144,7 +145,7 @@ function copyOfZod4(part: Part): Part {
   // Bypasses the code from `zod/compile`, which calls the application's functions directly, and drops their promises.
   const run = internals.run?.__originalRun ?? internals.run;
   // A synchronous `run` drops the promise of `parse`. Zod may replace `parse` in the first run, and the replacement needs the wrapper too.
-  const current = { parse: rejecting(internals.parse) };
+  const current = { parse: rejecting(parseWithoutFalseCycles(copy)) };
   const parse = { get: () => current.parse, set: (next: Step) => Reflect.set(current, 'parse', rejecting(next)) };
   Object.defineProperties(internals, { parse, run: run === internals.parse ? parse : { value: rejecting(run) } });
   return copy;
