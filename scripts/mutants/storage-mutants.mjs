@@ -47,6 +47,12 @@ export const storageMutants = [
     'packages/transport-zmq/src/zmtp-reader.ts',
     [
       ['H96 a part over IPC may have any size', 'size > this.#options.partBytesMax', 'false', 'above the limit'],
+      [
+        'H126 an early pong discards the last messages',
+        'setImmediate(() => {',
+        '((run) => run())(() => {',
+        'last messages',
+      ],
       ['H96 any socket may send over IPC', "return this.#refuse('the peer is no PUSH socket');", ';', 'no PUSH'],
     ],
     ['transport-zmq', 'faults/ipc'],

@@ -1,6 +1,8 @@
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { unlink } from 'node:fs/promises';
+import { renameSync } from 'node:fs';
 import { connect, createServer, type Server, type Socket } from 'node:net';
+import { dirname } from 'node:path';
 
 const pathBytesMax = process.platform === 'linux' ? 107 : 103;
 const ignore = (): void => {};
@@ -21,14 +23,18 @@ export class IpcServer {
   static async listen(endpoint: string): Promise<IpcServer | undefined> {
     // Node.js has other sockets than ZeroMQ for a wildcard, for an abstract name, and on Windows. It would also cut a long path short.
     const path = /^ipc:\/\/([^*@].*)$/s.exec(endpoint)?.[1];
-    if (path === undefined || process.platform === 'win32' || Buffer.byteLength(path) > pathBytesMax) return undefined;
+    if (path === undefined || process.platform === 'win32') return undefined;
+    // When a server closes, Node.js removes the name at which it has listened. By then, the path may belong to a successor.
+    const draft = `${dirname(path)}/.${randomBytes(4).toString('base64url').slice(0, 5)}`;
+    if ([path, draft].some((each) => Buffer.byteLength(each) > pathBytesMax)) return undefined;
     const ipc = new IpcServer();
     try {
-      await unlink(path).catch(ignore);
       // Without `exclusive`, the primary process would listen in place of a worker of `node:cluster`.
-      await once(ipc.#server.listen({ path, exclusive: true }), 'listening');
+      await once(ipc.#server.listen({ path: draft, exclusive: true }), 'listening');
+      renameSync(draft, path);
       return ipc;
     } catch {
+      ipc.close();
       return undefined;
     }
   }
@@ -50,7 +56,7 @@ export class IpcServer {
     };
   }
 
-  /** Closes all connections, and removes the socket file. */
+  /** Closes all connections. The socket file stays, as with ZeroMQ. */
   close(): void {
     this.#server.close();
     for (const connection of this.#connections) connection.destroy();

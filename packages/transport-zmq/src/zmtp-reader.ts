@@ -37,6 +37,8 @@ export class ZmtpReader {
   #chunks: Buffer[] = [];
   #bytes = 0;
   #answeredAt = 0;
+  /** What the pong that is due repeats. */
+  #pongContext: string | undefined;
 
   constructor(socket: Socket, options: ZmtpReaderOptions) {
     this.#socket = socket;
@@ -49,7 +51,7 @@ export class ZmtpReader {
 
   #read(chunk: Buffer): void {
     if (this.#step.done) return;
-    if (this.#state === 'ready' && performance.now() > this.#answeredAt + signOfLifeMs) this.#pong('');
+    if (this.#state === 'ready' && performance.now() > this.#answeredAt + signOfLifeMs) this.#pong();
     this.#chunks.push(chunk);
     this.#bytes += chunk.length;
     if (this.#bytes < this.#step.value) return;
@@ -96,9 +98,17 @@ export class ZmtpReader {
     }
   }
 
-  #pong(context: string): void {
+  /** Answers after the waiting bytes have been read. If the peer has closed the connection meanwhile, the failed write would discard them. */
+  #pong(context?: string): void {
     this.#answeredAt = performance.now();
-    if (!this.#socket.writableNeedDrain) this.#socket.write(command(`\x04PONG${context}`));
+    const isDue = this.#pongContext !== undefined;
+    this.#pongContext = context ?? this.#pongContext ?? '';
+    if (isDue) return;
+    setImmediate(() => {
+      const socket = this.#socket;
+      if (socket.writable && !socket.writableNeedDrain) socket.write(command(`\x04PONG${this.#pongContext}`));
+      this.#pongContext = undefined;
+    });
   }
 
   #refuse(reason: string): void {

@@ -1,9 +1,9 @@
 // Goal: over IPC, where Node.js accepts the connections, a node treats its peers as ZeroMQ would. Method: real sockets of ZeroMQ, and plain sockets
 // that send the bytes of ZMTP 3.1 (ZeroMQ RFC 37).
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { readdirSync, unlinkSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { Push } from 'zeromq';
 import { curveKeyPair, type ZmqTransportOptions, zmqTransport } from '../../src/index.ts';
@@ -112,7 +112,30 @@ test('IPC: close ends the connections, and frees the path, also during open', as
   const again = zmqTransport({ bind: node.info.address });
   const opening = t.throwsAsync(again.open({ id: 'a' }, () => {}, 'main'));
   await Promise.all([again.close(), opening]);
-  t.false(existsSync(pathOf(node)));
+  t.deepEqual(readdirSync(dirname(pathOf(node))), ['a']);
+  await reach(await openIpc(t, 'b'), await openNode(t, 'a', { bind: node.info.address }), 'again');
+});
+
+test('IPC: close spares the socket file of a successor', async (t) => {
+  const first = await openIpc(t, 'a');
+  unlinkSync(pathOf(first));
+  const second = await openNode(t, 'a', { bind: first.info.address });
+  await first.transport.close();
+  await reach(await openIpc(t, 'b'), second, 'hello');
+  t.deepEqual(first.frames, []);
+});
+
+test('IPC: the last messages of a peer arrive, although it has closed before the node reads them', async (t) => {
+  const node = await openIpc(t, 'a');
+  const { socket, heard } = plainSocket(t, node, greeting + ready);
+  await until(() => heard().includes('READY'));
+  await pause(60);
+  // More than one read takes, and no more than the kernel holds.
+  const count = process.platform === 'linux' ? 400 : 20;
+  socket.write(`\x04\x07\x04PING\0\0${`\0\xff${'x'.repeat(255)}`.repeat(count)}`, 'latin1');
+  socket.destroy();
+  await until(() => node.frames.length === count);
+  t.is(new Set(node.frames).size, 1);
 });
 
 test('IPC: a node can listen at a wildcard', async (t) => {
