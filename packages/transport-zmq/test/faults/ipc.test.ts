@@ -19,7 +19,7 @@ const pathOf = ({ info }: OpenNode): string => info.address.slice('ipc://'.lengt
 const hasSaid = ({ troubles }: OpenNode, pattern: RegExp): boolean =>
   troubles.some(({ reason = '' }) => pattern.test(reason));
 
-function plainSocket(t: ExecutionContext, node: OpenNode, text: string): { socket: Socket; heard(): string } {
+function plainSocket(t: ExecutionContext, node: OpenNode, text: string): { socket: Socket; heard: () => string } {
   let heard = '';
   const socket = connect(pathOf(node)).on('error', () => {});
   t.teardown(() => socket.destroy());
