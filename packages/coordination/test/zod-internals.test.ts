@@ -194,7 +194,7 @@ for (const [version, zod] of zodVersions) {
     const leaf = zod.object({ id: zod.string().refine(async () => ++checks) });
     const arg: Zod = zod.lazy(() => term);
     const term = zod.union([...['+', '-', '*'].map((op) => zod.object({ op: zod.literal(op), arg })), leaf]);
-    const value = [...'+-*+-*+-'].reduce<object>((inner, op) => ({ op, arg: inner }), { id: 'x' });
+    const value = '+-*+-*+-'.split('').reduce<object>((inner, op) => ({ op, arg: inner }), { id: 'x' });
     t.deepEqual(structuredClone(await runSchema(term, value, true)), { value });
     t.true(checks <= 3, `${checks} checks`);
   });
