@@ -3,10 +3,10 @@
 // each takeover. The checker of the simulator judges all calls.
 import { execFileSync, fork } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { cases, dataFolder, execute, inTime, isVerifying, until } from '@paxakos/testing';
+import { cases, dataFolder, execute, inTime, isVerifying, livenessMs, until } from '@paxakos/testing';
 import test from 'ava';
 import { startReplica } from 'paxakos';
 import { root } from '../../bootstrap.mjs';
@@ -136,7 +136,14 @@ if (isVerifying)
     await execute(process.execPath, [command, 'backup', `${storage}.backup`, '--data', storage]);
     await replica.maps.m.set('k', 'lost');
     for (let read = 0; read < 2; read += 1) t.is((await replica.maps.m.get('k')).value, 'lost');
+    const claim = readdirSync(storage).find((name) => /^claim-\d+$/.test(name));
+    const held = readFileSync(join(storage, claim));
     renameSync(storage, `${storage}.old`);
     run('restore', `${storage}.backup`, '--yes');
+    // The old member answers reads until it notices the loss of its directory, which can take a second. Then it releases its claim.
+    for (const end = Date.now() + livenessMs; held.equals(readFileSync(join(`${storage}.old`, claim))); ) {
+      if (Date.now() > end) throw new Error('the old member keeps its claim');
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
+    }
     t.not((await replica.maps.m.get('k').catch(() => undefined))?.value, 'lost');
   });
