@@ -122,9 +122,12 @@ for (const [library, shapes] of Object.entries(libraries))
     });
 
 test('H118: an error in a variant of a union reaches the caller, although a later variant accepts the value', async (t) => {
-  const schema = z.union([z.string().refine(slow), z.string().refine(fails), z.string()]);
-  await t.throwsAsync(schema.safeParseAsync('x'), { message: /is down/ });
-  await t.throwsAsync(async () => validateWith(schema, 'x'), { message: /is down/ });
+  // Before Zod 4.7, a union returns a later variant without awaiting the earlier ones.
+  for (const zod of [z, oldest4 as unknown as typeof z]) {
+    const schema = zod.union([zod.string().refine(slow), zod.string().refine(fails), zod.string()]);
+    await t.throwsAsync(schema.safeParseAsync('x'), { message: /is down/ });
+    await t.throwsAsync(async () => validateWith(schema, 'x'), { message: /is down/ });
+  }
 });
 
 test('H118: an asynchronous preprocess of Zod 3 is awaited', async (t) => {
