@@ -96,7 +96,8 @@ export const transactionMutants = [
     'packages/core/src/plugin-kit/zod-false-cycles.ts',
     [
       ['H118 Zod takes an unfinished visit for a cycle', 'issues === null &&', 'false &&'],
-      ['H118 a true cycle waits for itself', ' && !isCircular(value)', ''],
+      ['H118 two visits wait for each other', 'earlier.waiters.push(parent);', ''],
+      ['H118 a true cycle waits for itself', ' && !isAwaitedBy(parent, earlier)', ''],
     ],
     ['coordination', 'zod-internals'],
   ),

@@ -214,4 +214,27 @@ for (const [version, zod] of zodVersions) {
       t.is(value.next, value);
     }
   });
+
+  test(`H118: a schema of ${version} ends if an asynchronous step closes the cycle`, async (t) => {
+    const nodes: Zod = {
+      a: { name: 'a', links: ['b', 'c'] },
+      b: { name: 'b', links: ['c', 'a'] },
+      c: { name: 'c', links: ['b'] },
+    };
+    const link = zod.preprocess(
+      async (id: string) => nodes[id],
+      zod.lazy(() => node),
+    );
+    const node: Zod = zod.object({ name, links: zod.array(link) });
+    const { value } = await validateWith<Zod>(node, nodes.a);
+    const [b, c] = value.links;
+    t.true(b.links[0] === c && b.links[1] === value && c.links[0] === b);
+  });
+
+  test(`H118: a variant of ${version} that reaches the shared part later refuses an invalid value too`, async (t) => {
+    const late = zod.preprocess(async (value: Zod) => value, short);
+    const schema = zod.union([long, late]);
+    const { issues } = await validateWith<Zod>(schema, { tree: { name: 'a', next: { name: 'unknown' } } });
+    t.true(issues?.length > 0);
+  });
 }

@@ -3,29 +3,34 @@
 import type { Part } from './zod-parts.ts';
 
 type Parse = (payload: Part, context?: Part) => unknown;
+type Visit = { readonly waiters: (Visit | undefined)[]; done?: Promise<unknown> };
 
-function isCircular(value: unknown, isOpen = new Map<object, boolean>()): boolean {
-  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return false;
-  if (isOpen.has(value)) return isOpen.get(value) === true;
-  isOpen.set(value, true);
-  const inner: unknown[] = value instanceof Map || value instanceof Set ? [...value] : Object.values(value);
-  if (inner.some((each) => isCircular(each, isOpen))) return true;
-  isOpen.set(value, false);
-  return false;
+/** Returns true if `other` cannot end before `visit`. The cycle is then a true one, and a wait for `other` would never end. */
+function isAwaitedBy(visit: Visit | undefined, other: Visit): boolean {
+  const found = new Set([visit]);
+  for (const each of found) for (const waiter of each?.waiters ?? []) found.add(waiter);
+  return found.has(other);
 }
 
-/** Returns the function with which a part parses. A circular value does not wait, because its earlier visit may be waiting for this one. */
+/** Returns the function with which a part parses. The context tells the inner parts to which visit they belong. */
 export function parseWithoutFalseCycles(part: Part): Parse {
   const { def, parse, version } = part['_zod'];
   const isAffected = version?.major === 4 && [5, 6].includes(version.minor);
   if (!isAffected || !['object', 'array', 'tuple', 'record', 'map', 'set'].includes(def.type)) return parse;
   return (payload, context) => {
-    const { value } = payload;
-    const visit = (): Part => context?.['~memo']?.buckets.get(part)?.get(value) ?? {};
-    const { issues, done } = visit();
-    if (issues === null && done !== undefined && !isCircular(value)) return done.then(() => parse(payload, context));
-    const result = parse(payload, context);
-    if (result instanceof Promise) visit()['done'] = result;
+    if (context?.['async'] !== true) return parse(payload, context);
+    const [{ value }, parent] = [payload, context['visit']];
+    const entry = (): Part => context['~memo']?.buckets.get(part)?.get(value) ?? {};
+    const { issues, visit: earlier } = entry();
+    if (issues === null && earlier !== undefined && !isAwaitedBy(parent, earlier)) {
+      earlier.waiters.push(parent);
+      return earlier.done.then(() => parse(payload, context));
+    }
+    const visit: Visit = { waiters: [parent] };
+    const inner: Part = { ...context, visit };
+    const result = parse(payload, inner);
+    context['~memo'] ??= inner['~memo'];
+    if (result instanceof Promise) entry()['visit'] = Object.assign(visit, { done: result });
     return result;
   };
 }
