@@ -44,15 +44,17 @@ export const storageMutants = [
     ['transport-zmq', 'faults/shortage'],
   ),
   ...mutantsOf(
+    'packages/transport-zmq/src/ipc-server.ts',
+    [
+      ['H126 a failed pong discards the last messages', 'ignoreFailedWrites(connection);', '', 'last messages'],
+      ['H126 the relay keeps an ended connection', "inner.on('close', () => outer.destroySoon());", '', 'has ended'],
+    ],
+    ['transport-zmq', 'faults/ipc'],
+  ),
+  ...mutantsOf(
     'packages/transport-zmq/src/zmtp-reader.ts',
     [
       ['H96 a part over IPC may have any size', 'size > this.#options.partBytesMax', 'false', 'above the limit'],
-      [
-        'H126 an early pong discards the last messages',
-        'setImmediate(() => {',
-        '((run) => run())(() => {',
-        'last messages',
-      ],
       ['H96 any socket may send over IPC', "return this.#refuse('the peer is no PUSH socket');", ';', 'no PUSH'],
     ],
     ['transport-zmq', 'faults/ipc'],

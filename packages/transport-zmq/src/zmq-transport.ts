@@ -186,7 +186,8 @@ class Zmq implements ZmqTransport {
       const { secretKey: curveSecretKey } = curve;
       Object.assign(options, { curveServer: true, curveSecretKey, zapDomain: this.#domain, zapEnforceDomain: true });
     }
-    const ipc = await IpcServer.listen(bind);
+    // To listen would take the path from another transport that is opening.
+    const ipc = this.#closing === undefined ? await IpcServer.listen(bind) : undefined;
     let listeningSocket: ListeningSocket;
     try {
       if (this.#closing !== undefined) throw new TransportError('the transport was closed while it was opening');

@@ -37,8 +37,6 @@ export class ZmtpReader {
   #chunks: Buffer[] = [];
   #bytes = 0;
   #answeredAt = 0;
-  /** What the pong that is due repeats. */
-  #pongContext: string | undefined;
 
   constructor(socket: Socket, options: ZmtpReaderOptions) {
     this.#socket = socket;
@@ -98,17 +96,9 @@ export class ZmtpReader {
     }
   }
 
-  /** Answers after the waiting bytes have been read. If the peer has closed the connection meanwhile, the failed write would discard them. */
-  #pong(context?: string): void {
+  #pong(context = ''): void {
     this.#answeredAt = performance.now();
-    const isDue = this.#pongContext !== undefined;
-    this.#pongContext = context ?? this.#pongContext ?? '';
-    if (isDue) return;
-    setImmediate(() => {
-      const socket = this.#socket;
-      if (socket.writable && !socket.writableNeedDrain) socket.write(command(`\x04PONG${this.#pongContext}`));
-      this.#pongContext = undefined;
-    });
+    if (this.#socket.writable && !this.#socket.writableNeedDrain) this.#socket.write(command(`\x04PONG${context}`));
   }
 
   #refuse(reason: string): void {

@@ -138,6 +138,49 @@ test('IPC: the last messages of a peer arrive, although it has closed before the
   t.is(new Set(node.frames).size, 1);
 });
 
+test('IPC: the last messages of a peer arrive, although it has closed while the node was handling an earlier one', async (t) => {
+  const path = join(await temporaryFolder(), 'a');
+  const transport = zmqTransport({ bind: `ipc://${path}` });
+  t.teardown(() => transport.close());
+  const frames: string[] = [];
+  const receive = (frame: Uint8Array): void => {
+    if (frames.push(Buffer.from(frame).toString()) > 1) return;
+    socket.write('\0\x04last');
+    socket.destroy();
+  };
+  await transport.open({ id: 'a' }, receive, 'main');
+  const socket = connect(path);
+  socket.write(greeting + ready, 'latin1');
+  await once(socket, 'data');
+  socket.write('\x04\x07\x04PING\0\0\0\x05first');
+  await until(() => frames.length === 2);
+  t.deepEqual(frames, ['first', 'last']);
+});
+
+test('IPC: with CURVE, the node closes a connection that ZeroMQ has ended, although the peer goes on sending', async (t) => {
+  const keys = curveKeyPair();
+  const node = await openIpc(t, 'a', { curve: { ...keys, peers: { a: keys.publicKey } } });
+  const socket = connect({ path: pathOf(node), allowHalfOpen: true }).on('error', () => {});
+  t.teardown(() => socket.destroy());
+  socket.resume().write(greeting, 'latin1');
+  await until(
+    () => socket.destroyed,
+    () => socket.readableEnded && socket.write('x'),
+  );
+  t.deepEqual(node.frames, []);
+});
+
+test('IPC: a transport that is closed while it opens leaves the path to one that opens with it', async (t) => {
+  const bind = `ipc://${join(await temporaryFolder(), 'a')}`;
+  const closed = zmqTransport({ bind });
+  const [node] = await Promise.all([
+    openNode(t, 'a', { bind }),
+    t.throwsAsync(closed.open({ id: 'a' }, () => {}, 'main')),
+    closed.close(),
+  ]);
+  await reach(await openIpc(t, 'b'), node, 'hello');
+});
+
 test('IPC: a node can listen at a wildcard', async (t) => {
   const node = await openNode(t, 'a', { bind: 'ipc://*' });
   await reach(await openIpc(t, 'b'), node, 'hello');

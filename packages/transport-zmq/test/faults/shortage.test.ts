@@ -2,6 +2,7 @@
 // process under `ulimit -n` for each step and each number of free descriptors.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cases } from '@paxakos/testing';
@@ -12,6 +13,7 @@ import { livenessMs, temporaryFolder } from '../zmq-fixture.ts';
 
 const script = fileURLToPath(new URL('../short-process.js', import.meta.url));
 const listenerScript = fileURLToPath(new URL('../short-listener.js', import.meta.url));
+const pathBytesMax = process.platform === 'linux' ? 107 : 103;
 
 /** With `last` free descriptors, only the last socket of the step cannot be created on Linux. That socket reads the events. */
 for (const [step, last] of [
@@ -29,18 +31,23 @@ for (const [step, last] of [
 }
 
 /** With CURVE, a connection over IPC needs three descriptors: its own, and both ends of the relay. */
-for (const [isCurve, free] of [
-  [false, 0],
-  [true, 0],
-  [true, 1],
-  [true, 2],
+for (const [isCurve, free, length] of [
+  [false, 0, 'a short'],
+  [false, 0, 'the longest'],
+  [true, 0, 'a short'],
+  [true, 1, 'a short'],
+  [true, 2, 'a short'],
 ] as const)
   test.serial(
-    `H126 a peer connects over IPC ${isCurve ? 'with' : 'without'} CURVE to a node with ${free} free descriptors`,
+    `H126 a peer connects over IPC ${isCurve ? 'with' : 'without'} CURVE to a node with ${free} free descriptors, at ${length} path`,
     async (t) => {
       const [a, b] = [curveKeyPair(), curveKeyPair()];
       const peers = { a: a.publicKey, b: b.publicKey };
-      const address = `ipc://${join(await temporaryFolder(), 'b')}`;
+      const folderBytes = length === 'a short' ? 0 : pathBytesMax - '/b'.length;
+      const folder = (await temporaryFolder()).padEnd(folderBytes, 'x');
+      await mkdir(folder, { recursive: true });
+      await writeFile(join(folder, 'b'), 'left behind');
+      const address = `ipc://${join(folder, 'b')}`;
       const options = JSON.stringify({ bind: address, ...(isCurve && { curve: { ...b, peers } }) });
       const command = [
         '-c',
