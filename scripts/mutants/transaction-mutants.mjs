@@ -95,9 +95,16 @@ export const transactionMutants = [
   ...mutantsOf(
     'packages/core/src/plugin-kit/zod-false-cycles.ts',
     [
-      ['H118 Zod takes an unfinished visit for a cycle', 'issues === null &&', 'false &&'],
-      ['H118 two visits wait for each other', 'earlier.waiters.push(parent);', ''],
-      ['H118 a true cycle waits for itself', ' && !isAwaitedBy(parent, earlier)', ''],
+      ['H118 Zod takes an unfinished visit for a cycle', 'earlier.issues !== null ||', 'true ||'],
+      ['H118 two visits wait for each other', 'earlier.waiters.add(parent);', ''],
+      ['H118 a true cycle waits for itself', ' || isAwaitedBy(parent, earlier.waiters)', ''],
+      ['H118 a newer Zod trusts an older memoizer', 'String(shared?.alloc)', "''"],
+      ['H118 a visit that is over stays unfinished', "void entries?.['delete'](input)", ''],
+      [
+        'H118 Zod finishes the entry of a waiting visit',
+        '{ ...unfinished, waiters, result }',
+        'Object.assign(unfinished, { waiters, result })',
+      ],
     ],
     ['coordination', 'zod-internals'],
   ),

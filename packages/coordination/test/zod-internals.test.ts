@@ -231,6 +231,48 @@ for (const [version, zod] of zodVersions) {
     t.true(b.links[0] === c && b.links[1] === value && c.links[0] === b);
   });
 
+  test(`H118: a check of ${version} may validate with another recursive schema`, async (t) => {
+    const isValid = async (name: string) => !(await tree['~standard'].validate({ name })).issues;
+    const node: Zod = zod.object({ name: zod.string().refine(isValid), next: zod.lazy(() => node).optional() });
+    const short = zod.object({ node });
+    for (const second of [
+      short,
+      zod.preprocess((value: Zod) => nextTurn(value).then(nextTurn).then(nextTurn), short),
+    ]) {
+      const schema = zod.union([zod.object({ node, note: zod.string() }), second]);
+      const value = { node: { name: 'a' } };
+      t.deepEqual(structuredClone(await runSchema(schema, value, true)), { value });
+      t.truthy((await runSchema(schema, { node: { name: 'unknown' } }, true)).issues);
+    }
+  });
+
+  test(`H118: a synchronous check of ${version} may catch the error of another recursive schema`, async (t) => {
+    const other: Zod = zod.object({ json: zod.string().refine(JSON.parse), next: zod.lazy(() => other).optional() });
+    const isJson = (json: string): boolean => {
+      try {
+        return other.safeParse({ json }).success;
+      } catch {
+        return false;
+      }
+    };
+    const node: Zod = zod.object({ json: zod.string().refine(isJson), next: zod.lazy(() => node).optional() });
+    const schema = zod.object({ draft: node.catch(undefined), final: node });
+    const shared = { json: '{' };
+    for (const isAsync of [false, true]) {
+      t.truthy((await runSchema(schema, { draft: shared, final: shared }, isAsync)).issues);
+    }
+  });
+
+  test(`H118: ${version} checks an object again if its check has thrown in a variant that a union has dropped`, async (t) => {
+    const node: Zod = zod.object({ json: zod.string().refine(JSON.parse), next: zod.lazy(() => node).optional() });
+    const [early, late] = [async (value: Zod) => value, (value: Zod) => nextTurn(value)];
+    const draft = zod.union([zod.preprocess(early, node), zod.unknown()]);
+    const schema = zod.object({ draft, final: zod.preprocess(late, node) });
+    const shared = { json: '{' };
+    const run = async () => await runSchema(schema, { draft: shared, final: shared }, true);
+    await t.throwsAsync(run, { instanceOf: SyntaxError });
+  });
+
   test(`H118: a variant of ${version} that reaches the shared part later refuses an invalid value too`, async (t) => {
     const late = zod.preprocess(async (value: Zod) => value, short);
     const schema = zod.union([long, late]);
@@ -238,3 +280,37 @@ for (const [version, zod] of zodVersions) {
     t.true(issues?.length > 0);
   });
 }
+
+test('H118: the newest Zod refuses an invalid value if a dependency has installed the memoizer of Zod 4.6', async (t) => {
+  const versions = Object.fromEntries(zodVersions);
+  const [zod, old]: Zod[] = [versions['zod'], versions['zod-4.6']];
+  const [config, former] = [zod.config(), Reflect.get(globalThis, '__zod_globalConfig')];
+  const { memoizer } = config;
+  Reflect.set(globalThis, '__zod_globalConfig', zod.config({ memoizer: old.core.memoizer() }));
+  const name = zod.string().refine(async (text: string) => text !== 'unknown');
+  const tree: Zod = zod.object({ name, next: zod.lazy(() => tree).optional() });
+  const schema = zod.union([zod.object({ tree, note: zod.string() }), zod.object({ tree })]);
+  const result = runSchema(schema, { tree: { name: 'unknown' } }, true);
+  zod.config({ memoizer });
+  Reflect.set(globalThis, '__zod_globalConfig', former);
+  t.truthy((await result).issues);
+});
+
+test('H118: a nested value takes no more calls on the stack with Zod 4.6 than with the newest Zod', (t) => {
+  const callsOf = (zod: Zod): number => {
+    let calls = 0;
+    const count = (): number => {
+      const { stackTraceLimit } = Error;
+      Error.stackTraceLimit = Infinity;
+      calls = Math.max(calls, String(new Error('here').stack).split('\n').length);
+      Error.stackTraceLimit = stackTraceLimit;
+      return calls;
+    };
+    const list: Zod = zod.object({ next: zod.lazy(() => list).optional() }).refine(count);
+    const value = Array.from({ length: 50 }).reduce((next) => ({ next }), {});
+    t.true('value' in runSchema(list, value, false));
+    return calls;
+  };
+  const versions = Object.fromEntries(zodVersions);
+  t.true(callsOf(versions['zod-4.6']) <= callsOf(versions['zod']));
+});
