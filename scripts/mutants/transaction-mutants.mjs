@@ -88,7 +88,7 @@ export const transactionMutants = [
         '({ validation, lastThrow } = outer)',
         '({ validation } = outer)',
       ],
-      ['H118 a throwing property leaves a rejection unhandled', 'validation ??= context', 'validation = context'],
+      ['H118 a throwing property leaves a rejection unhandled', 'outer ?? context', 'context'],
     ],
     ['coordination', 'unchanged-schemas', 'rejecting-checks', 'zod-internals'],
   ),
