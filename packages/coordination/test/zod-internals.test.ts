@@ -273,6 +273,21 @@ for (const [version, zod] of zodVersions) {
     await t.throwsAsync(run, { instanceOf: SyntaxError });
   });
 
+  test(`H118: the variants of a union of ${version} do not repeat a check that has thrown, or has caught a throw`, async (t) => {
+    const other: Zod = zod.object({ json: zod.string().refine(JSON.parse), next: zod.lazy(() => other).optional() });
+    const catching = (): boolean => t.throws(() => other.parse({ json: '{' })) !== undefined;
+    // Zod throws if the first, synchronous run meets an asynchronous check.
+    for (const check of [async () => true, catching]) {
+      let checks = 0;
+      const leaf = zod.object({ id: zod.string().refine(() => ++checks && check()) });
+      const arg: Zod = zod.lazy(() => term);
+      const term = zod.union([...['+', '-'].map((op) => zod.object({ op: zod.literal(op), arg })), leaf]);
+      const value = Array.from({ length: 10 }).reduce<object>((inner) => ({ op: '-', arg: inner }), { id: 'x' });
+      t.deepEqual(structuredClone(await validateWith(term, value)), { value });
+      t.true(checks <= 4, `${checks} checks`);
+    }
+  });
+
   test(`H118: a variant of ${version} that reaches the shared part later refuses an invalid value too`, async (t) => {
     const late = zod.preprocess(async (value: Zod) => value, short);
     const schema = zod.union([long, late]);

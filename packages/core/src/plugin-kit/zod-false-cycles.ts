@@ -10,7 +10,7 @@ type Waiters = Set<Waiters | undefined>;
 export interface Visit {
   readonly wait?: Promise<unknown>;
   readonly context?: Part;
-  end?(result?: unknown): void;
+  end?(result: unknown): void;
 }
 
 /** Begins a visit. It does not wrap the part's function, because each further call would lower the depth that a value may have. */
@@ -31,16 +31,18 @@ function isAffected({ def, version }: Part): boolean {
   return (version?.major === 4 && [5, 6].includes(version.minor)) || /issues:\s*null/.test(String(shared?.alloc));
 }
 
-/** Replaces an unfinished entry, or removes it if its visit is over. After any throw, even in another validation, Zod finishes the wrong entries. */
+/** Replaces an unfinished entry, or removes it if its visit has thrown. After any throw, even in another validation, Zod finishes the wrong entries. */
 function takeOver(entries: Part | undefined, input: unknown, waiters: Waiters, result: unknown): void {
   const unfinished = entries?.['get'](input);
   if (unfinished?.issues !== null) return;
-  if (!(result instanceof Promise)) return void entries?.['delete'](input);
+  if (result === undefined) return void entries?.['delete'](input);
   const entry = { ...unfinished, waiters, result };
   entries?.['set'](input, entry);
   // The enclosing parts extend the paths in place.
   const copyOf = (issue: Part): Part => ({ ...issue, ...(issue['path'] && { path: [...issue['path']] }) });
-  result.then(({ issues }) => (entry.issues = issues.map(copyOf))).catch(() => {});
+  const finish = ({ issues }: Part): unknown => (entry.issues = issues.map(copyOf));
+  if (result instanceof Promise) result.then(finish).catch(() => {});
+  else finish(result as Part);
 }
 
 /** Returns `undefined` if the part needs no protection. The context tells the inner parts to which visit they belong. */
@@ -58,7 +60,7 @@ export function visitsOf(part: Part): BeginVisit | undefined {
     }
     const waiters: Waiters = new Set([parent]);
     const context: Part = outer['async'] === true ? { ...outer, waiters } : outer;
-    const end = (result?: unknown): void => {
+    const end = (result: unknown): void => {
       outer['~memo'] ??= context['~memo'];
       takeOver(entries(), value, waiters, result);
     };

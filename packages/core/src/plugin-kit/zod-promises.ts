@@ -60,10 +60,11 @@ function rejecting(step: Step, beginVisit?: BeginVisit): Step {
       validation = outer;
     } catch (error) {
       validation = outer;
-      visit?.end?.();
-      if (!withPromise.has(own)) throw error;
-      lastThrow = handled(Promise.reject(error as Error));
-      return lastThrow;
+      result = withPromise.has(own) ? handled(Promise.reject(error as Error)) : undefined;
+      visit?.end?.(result);
+      if (result === undefined) throw error;
+      lastThrow = result;
+      return result;
     }
     if (handled(result) instanceof Promise) withPromise.add(own);
     visit?.end?.(result);
