@@ -1,0 +1,1 @@
+export { member } from '../shop/seats.ts';
