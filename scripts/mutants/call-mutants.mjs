@@ -14,7 +14,7 @@ export const callMutants = [
     ['H114 a huge value is encoded before it is refused', "'writesJson' in", "'nothing' in"],
   ),
   ...at(
-    'coordination/src/own/batches/serve-batches',
+    'coordination/src/application-state/batches/serve-batches',
     shared,
     ['H114 a batch runs a query that authorize refuses', "decisions[at] === 'allowed'", "decisions[at] !== 'late'"],
     [
@@ -25,17 +25,17 @@ export const callMutants = [
     ['H114 a batch of slow queries blocks its member', 'const answerMs = 4;', 'const answerMs = 1e9;'],
     ['H114 the answer to a batch has any size', 'resultBytesMax / 2', 'resultBytesMax * 99'],
   ),
-  ...at('coordination/src/own/batches/serve-batches', huge, [
+  ...at('coordination/src/application-state/batches/serve-batches', huge, [
     'H114 a query gets the refusal of another argument',
     'refused.query.argument,',
     'query.argument,',
   ]),
   ...at(
-    'coordination/src/own/type-gate',
+    'coordination/src/application-state/type-gate',
     ['paxakos', 'new-entry-types'],
     ['H114 an entry skips the gate while an earlier one waits', ' && queue.isIdle', ''],
   ),
-  ...at('coordination/src/own/version-layers', shared, [
+  ...at('coordination/src/application-state/version-layers', shared, [
     'H114 an append inherits the description of another',
     'void appends?.descriptions.set(signal, description)',
     'void (description && appends?.descriptions.set(signal, description))',

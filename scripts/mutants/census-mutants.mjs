@@ -59,7 +59,7 @@ export const censusMutants = [
     ['paxakos', 'campaigns/order-readers'],
   ),
   ...mutantsOf(
-    'packages/coordination/src/own/peer-types.ts',
+    'packages/coordination/src/application-state/peer-types.ts',
     [['H106 the peers do not learn of an older standby', 'this.#question(this.#host.node.members.all);', '']],
     ['paxakos', 'new-entry-types'],
   ),

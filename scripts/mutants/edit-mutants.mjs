@@ -80,12 +80,12 @@ export const editMutants = [
     'guard.length >= 3',
     'true',
   ]),
-  ...at('coordination/src/own/mutation-trial', ofCopies, [
+  ...at('coordination/src/application-state/mutation-trial', ofCopies, [
     'H108 the change of a query stays',
     '&& !this.#mayCopy',
     '&& false',
   ]),
-  ...at('coordination/src/own/own-query', ofCopies, [
+  ...at('coordination/src/application-state/own-query', ofCopies, [
     'H108 the answer of a copy is discarded',
     'this.#onForgotten();',
     '',

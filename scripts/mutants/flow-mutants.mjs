@@ -56,7 +56,7 @@ export const flowMutants = [
   ...of('coordination/src/maps/remote/change-requests', [
     ['H113 a shared watch repeats a change', '=> version > after', '=> version > 0', 'repeats none'],
   ]),
-  ...of('coordination/src/own/watch-sweeper', [
+  ...of('coordination/src/application-state/watch-sweeper', [
     [
       'H113 newcomers displace the watch of a query',
       'isBack ? 2 * groupsMax',

@@ -39,7 +39,7 @@ export const handlerJobMutants = [
     ['an invalid job leaves no record', 'this.#operations.push(failedPlan(', 'void (failedPlan('],
     ['a late plan is lost', '      this.#isApplying = false;', ''],
   ]),
-  ...of('coordination/own/handler-job-watch', handlers, [
+  ...of('coordination/application-state/handler-job-watch', handlers, [
     ['an older member lacks a job in silence', 'isRetryable === false', 'isRetryable === true'],
     ['no snapshot follows the first job', 'raisesFormat !== true', 'raisesFormat !== false'],
   ]),

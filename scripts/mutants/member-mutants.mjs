@@ -1,7 +1,8 @@
 // Bugs that break a guarantee of queries, or let a new type of entry reach older code. Each group names the tests that must find them.
 import { mutantsOf } from './mutants-of.mjs';
 
-const of = (file, tests, changes) => mutantsOf(`packages/coordination/src/own/${file}.ts`, changes, ['paxakos', tests]);
+const of = (file, tests, changes) =>
+  mutantsOf(`packages/coordination/src/application-state/${file}.ts`, changes, ['paxakos', tests]);
 const ofReplica = (file, changes) =>
   mutantsOf(`packages/paxakos/src/replica/${file}.ts`, changes, ['paxakos', 'faults/replica-member']);
 

@@ -11,7 +11,7 @@ const of = (file, tests, changes) =>
   );
 
 export const versionMutants = [
-  ...of('coordination/own/versions/version-switch', versions, [
+  ...of('coordination/application-state/versions/version-switch', versions, [
     ['a switch ignores an older standby', 'memberVersion', 'coordination'],
     [
       'a switch does not keep the log still',
@@ -31,22 +31,22 @@ export const versionMutants = [
     ['the first call does not wait for the switch', '#isSettled = false', '#isSettled = true'],
   ]),
   ...of(
-    'coordination/own/versions/version-switch',
+    'coordination/application-state/versions/version-switch',
     ['paxakos', 'switch-round'],
     [['a switch may get a later round than its trial', 'to: node.round + 1 }', 'to: node.round + 99 }']],
   ),
-  ...of('coordination/own/versions/version-status', versions, [
+  ...of('coordination/application-state/versions/version-status', versions, [
     ['a switch ignores a member that is down', "return 'does not answer'", 'return undefined'],
     ['the members migrate differently', 'if (migratesDifferently(report, own))', 'if (migratesDifferently(own, own))'],
     ['a switch ignores a failed trial of a follower', 'return report.hasFailed', 'return own.hasFailed'],
   ]),
-  ...of('coordination/own/versions/switch-route', versions, [
+  ...of('coordination/application-state/versions/switch-route', versions, [
     ['an overtaken entry uses its ticket up', '!append.isInDoubt', 'append.isInDoubt'],
   ]),
-  ...of('coordination/own/versions/version-records', versions, [
+  ...of('coordination/application-state/versions/version-records', versions, [
     ['a type of a former version is needed for ever', 'await usedTypes.delete(type)', 'void usedTypes'],
   ]),
-  ...of('coordination/own/versions/newest-reads', versions, [
+  ...of('coordination/application-state/versions/newest-reads', versions, [
     ['a read gets the state of a former version', 'fn(newest(state),', 'fn(state ?? newest(state),'],
   ]),
   ...of('coordination/state/combined/versioned-state', versions, [
@@ -80,17 +80,17 @@ export const versionMutants = [
   ...of('paxakos/member/with-member', versions, [
     ['authorize does not follow the switch', 'version === inForce', 'version <= (inForce ?? 0)'],
   ]),
-  ...of('coordination/own/checked-appends', versions, [
+  ...of('coordination/application-state/checked-appends', versions, [
     ['a skipped entry is acknowledged', 'if (!isSkipped(outcome))', 'if (!isSkipped([outcome]))'],
     ['the former schema drops a field of the next version', '?? byNewest()', '?? dropped'],
   ]),
-  ...of('coordination/own/checked-appends', fields, [
+  ...of('coordination/application-state/checked-appends', fields, [
     ['an old host drops a field of its client', 'description.version < inForce', 'description.version <= inForce'],
   ]),
-  ...of('coordination/own/fields/dropped-fields', fields, [
+  ...of('coordination/application-state/fields/dropped-fields', fields, [
     ['a nested field is dropped', 'depthMax = 32', 'depthMax = 0'],
   ]),
-  ...of('coordination/own/fields/peer-fields', fields, [
+  ...of('coordination/application-state/fields/peer-fields', fields, [
     ['a new field reaches an old member', 'all.length === 1', 'all.length >= 1'],
     [
       'a new field passes while an old member is down',

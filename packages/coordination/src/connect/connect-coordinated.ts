@@ -8,13 +8,13 @@ import {
   type LinkOptions,
   type LocalMember,
 } from '@paxakos/link';
+import { queryCalls } from '../application-state/query-calls.ts';
 import { clientLocks } from '../locks/client-locks.ts';
 import type { LocksOptions } from '../locks/locks.ts';
 import type { ManagedLocks } from '../locks/locks-api.ts';
 import { ReadCache } from '../maps/cache/read-cache.ts';
 import { type ClusterMaps, checkedSchemas, type MapInputs, type MapsOptions, mapsOver } from '../maps/maps.ts';
 import { RemoteMapStore } from '../maps/remote/remote-map-store.ts';
-import { queryCalls } from '../own/query-calls.ts';
 import { defineRecipe } from '../recipe/define-recipe.ts';
 import type { ClientRecipe, RecipeApis, RecipeBase, RecipeDefinition } from '../recipe/recipe.ts';
 import { RecordSender } from '../recipe/record-sender.ts';

@@ -10,9 +10,9 @@ import {
   decodeQueries,
   encodeQueries,
   writeAnswer,
-} from '../../src/own/batches/batch-messages.ts';
-import { decodeTypesMessage, encodeTypesMessage, type TypesMessage } from '../../src/own/peer-types.ts';
-import { type QueryAnswer, type QueryMessage, queryService } from '../../src/own/query-messages.ts';
+} from '../../src/application-state/batches/batch-messages.ts';
+import { decodeTypesMessage, encodeTypesMessage, type TypesMessage } from '../../src/application-state/peer-types.ts';
+import { type QueryAnswer, type QueryMessage, queryService } from '../../src/application-state/query-messages.ts';
 import { digestOf } from '../../src/state/combined/bytes-digest.ts';
 
 const text = (value: QueryMessage | QueryAnswer): string => new TextDecoder().decode(jsonCodec.encode(value));

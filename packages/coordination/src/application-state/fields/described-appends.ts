@@ -1,11 +1,11 @@
 import { type AnyLogEntry, type AppendOptions, type Commit, showText } from '@paxakos/core/contracts';
-import { encodeWithin, wireErrorOf } from '@paxakos/core/plugin-kit';
+import { encodeWithin } from '@paxakos/core/plugin-kit';
 import { type ClientAppendOptions, type ClusterLink, checkAppendOptions, type EntryDescription } from '@paxakos/link';
 import { CheckQueue } from '@paxakos/requests';
 import { andThen } from '../../shared/and-then.ts';
 import { warnInTransaction } from '../../shared/running-transaction.ts';
 import type { MemberVersion } from '../member-version.ts';
-import { droppedBy, tooNewFor } from './dropped-fields.ts';
+import { droppedBy } from './dropped-fields.ts';
 
 /** `copyOf` copies only entries of up to this many bytes. A larger entry needs no copy, because the client refuses to send it anyway. */
 const entryBytesMax = 16 * 1024 * 1024;
