@@ -7,7 +7,7 @@ export const recipeMutants = [
   ...mutantsOf(
     'packages/link/src/member/query-runner.ts',
     [['H26 a watch of a member shows a former holder after an ejection', 'isPatient && round < seenRound', 'false']],
-    ['link', 'member-link'],
+    ['link', 'local-link'],
   ),
   ...of(
     'link/src/member/query-runner',
@@ -15,7 +15,7 @@ export const recipeMutants = [
 
     ['H26 a watch of a member fails after an ejection', '!isPatient || ', 'true || '],
   ),
-  ...of('link/src/member/member-link', 'member-reads', [
+  ...of('link/src/member/local-link', 'member-reads', [
     'H26 a caller can change the value of a lock in the state',
     'copyOf(value) as Value',
     'value',

@@ -23,21 +23,14 @@ import {
   Sum,
 } from '@paxakos/testing';
 import { trackLeadership } from '@paxakos/track-leadership';
-import {
-  type Clients,
-  type ClientsOptions,
-  type ConnectedClient,
-  type ConnectOptions,
-  clients,
-  connect,
-} from '../src/index.ts';
+import { type Client, type Clients, type ClientsOptions, type ConnectOptions, clients, connect } from '../src/index.ts';
 
 export { addAmount as add, collect } from '@paxakos/testing';
 export type { AddEntry };
 
 type State = CoordinatedState<Sum>;
 type Values = { readonly config: unknown; readonly stock: number };
-export type TestClient = ConnectedClient<Values, AddEntry>;
+export type TestClient = Client<Values, AddEntry>;
 
 interface Apis {
   readonly clients: Clients;

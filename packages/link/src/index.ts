@@ -1,5 +1,5 @@
 export { type ClientAppendOptions, checkAppendOptions } from './connection/append-options.ts';
-export { type ClientCalls, type ClientFeatures, connectLink, type LinkedClient } from './connection/client.ts';
+export { type ClientFeatures, connectLink, type LinkedClient } from './connection/client.ts';
 export type { ClientEvent, ClientStatus } from './connection/client-events.ts';
 export type { ClientHealth } from './connection/cluster-monitor.ts';
 export {
@@ -15,5 +15,5 @@ export * from './contracts/installed-recipe.ts';
 export * from './contracts/probe.ts';
 export type { Authorize, ClientRequest } from './member/client-policy.ts';
 export { type Clients, type ClientsDecoration, type ClientsOptions, clients } from './member/clients-decoration.ts';
-export { MemberLink } from './member/member-link.ts';
+export { LocalLink } from './member/local-link.ts';
 export { untilReady } from './member/until-ready.ts';

@@ -19,7 +19,7 @@ test.after.always('clean up', () => rmSync(project, { recursive: true, force: tr
 
 test('paxakos: exports the type of each value that a program can reach', (t) => {
   const types = reachableTypes(project);
-  for (const name of ['Lease', 'Health', 'Commit', 'Session', 'Term', 'KeyChange', 'ConnectedClient', 'MasterLeases'])
+  for (const name of ['Lease', 'Health', 'Commit', 'Session', 'Term', 'KeyChange', 'Client', 'MasterLeases'])
     t.true(
       types.some((type) => type.name === name),
       `the search reaches ${name}`,

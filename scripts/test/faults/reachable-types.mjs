@@ -10,7 +10,7 @@ export declare const all: [
   typeof paxakos,
   ReturnType<typeof paxakos.startNode>,
   paxakos.StartedNode<{ state: paxakos.AnyState; elections: true; maps: { a: number }; features: paxakos.Features }>,
-  paxakos.ConnectedClient<{ a: number }>,
+  paxakos.Client<{ a: number }>,
   paxakos.ErrorsByCode[keyof paxakos.ErrorsByCode],
 ];`;
 

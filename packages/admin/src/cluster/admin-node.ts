@@ -15,7 +15,7 @@ import { answerOf, Refusal } from '../http/refusal.ts';
 import { CatchUpCheck } from './catch-up-check.ts';
 import { heldChange } from './held-changes.ts';
 import { lackingAddress } from './member-conflicts.ts';
-import { MemberLink } from './member-link.ts';
+import { PeerRequests } from './peer-requests.ts';
 import { RecentProblems } from './recent-problems.ts';
 import { Survey, type SurveyAnswers } from './survey.ts';
 
@@ -52,7 +52,7 @@ export const longAnswerMs = 3_000;
 /** Wraps the node for the routes. It reports the node's own status, asks the other members for theirs, and checks for a majority. */
 export class AdminNode {
   readonly host: AdminHost;
-  readonly link: MemberLink;
+  readonly peers: PeerRequests;
   readonly recent: RecentProblems;
   readonly caughtUp: CatchUpCheck;
   readonly recipes: readonly InstalledRecipe[];
@@ -78,7 +78,7 @@ export class AdminNode {
     this.logAction = host.uses.logging?.logAction ?? ((level, message) => ownLog.action(level, message));
     this.recent = new RecentProblems(host.clock);
     this.caughtUp = new CatchUpCheck(host, (waitMs, signal) => this.isCurrent(waitMs, signal));
-    this.link = new MemberLink(host, {
+    this.peers = new PeerRequests(host, {
       status: () => this.status(),
       transfer: (to) =>
         this.use('leadership')
@@ -174,7 +174,7 @@ export class AdminNode {
     const { node, openRounds } = this.host;
     const reports = new Map<string, NodeStatus>();
     const ask = async (peer: NodeInfo): Promise<void> => {
-      const report = await this.link.status(peer, Math.max(waitMs, 2 * this.#paced(answerMs)));
+      const report = await this.peers.status(peer, Math.max(waitMs, 2 * this.#paced(answerMs)));
       if (report !== undefined) reports.set(peer.id, report);
     };
     const version = this.host.uses.memberVersion?.status();

@@ -188,7 +188,7 @@ async function askLeader(call: Call): Promise<TransferAnswer | undefined> {
   if (leader === undefined) return undefined;
   if (leader.id === to) return { leader: to };
   if (leader.id === node.host.node.id) return { leader: await leadership.transfer(to) };
-  const answer = await node.link.transfer(leader, to, transferMs, signal);
+  const answer = await node.peers.transfer(leader, to, transferMs, signal);
   if (answer === undefined) {
     const remedy = 'start it with the admin option, and with the leadership decoration';
     throw new Refusal('PAXAKOS_TRANSFER', `the leader ${leader.id} has not answered`, remedy, 'unknown');

@@ -68,7 +68,7 @@ test('a node is current, and gets the status of a peer, if the answers arrive du
   const node = nodes.get('a') as AdminNode;
   const answers = Promise.all([
     node.isCurrent(700, new AbortController().signal),
-    node.link.status({ id: 'b' }, 2_000),
+    node.peers.status({ id: 'b' }, 2_000),
   ]);
   await cluster.block('a', 3_000);
   const [isCurrent, status] = await cluster.clock.run(answers);

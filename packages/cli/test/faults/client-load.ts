@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Failure, failureOf, until } from '@paxakos/testing';
 import type { ExecutionContext } from 'ava';
-import { type ConnectedClient, connect } from 'paxakos';
+import { type Client, connect } from 'paxakos';
 import type { GuideShell } from './guide-shell.ts';
 
 /** A write that the cluster has acknowledged. Its value is the token of the lock under which it was made. */
@@ -15,11 +15,11 @@ export interface Write {
 export class ClientLoad {
   readonly writes: Write[] = [];
   readonly errors: Failure[] = [];
-  readonly #client: ConnectedClient<{ orders: unknown }>;
+  readonly #client: Client<{ orders: unknown }>;
   readonly #ended = new AbortController();
   readonly #running: Promise<void>;
 
-  private constructor(client: ConnectedClient<{ orders: unknown }>) {
+  private constructor(client: Client<{ orders: unknown }>) {
     this.#client = client;
     this.#running = this.#run();
   }

@@ -6,7 +6,7 @@ import {
   type StateFactory,
   showText,
 } from '@paxakos/core/contracts';
-import { type ClientService, type ClientServices, type ClientsNeeds, checkRequest, MemberLink } from '@paxakos/link';
+import { type ClientService, type ClientServices, type ClientsNeeds, checkRequest, LocalLink } from '@paxakos/link';
 import { disabledWatch } from '../shared/disabled-watch.ts';
 import { CombinedState, type OwnState } from '../state/combined/combined-state.ts';
 import { versionedIn } from '../state/combined/versioned-state.ts';
@@ -71,7 +71,7 @@ export function versionedQueries<Q>(
       }
       const queriesOf = (state: unknown): Queries =>
         byVersion.get(versionedIn(state)?.inForce ?? versions[0]) as Queries;
-      const link = MemberLink.of(host);
+      const link = LocalLink.of(host);
       const steps = stepsOf(host, queriesOf, startupWait);
       link.serve(queryService, serviceOf(steps, new WatchSweeper(host)), host.uses.clients);
       link.serve(batchService, batchesOf(steps, clock), host.uses.clients);

@@ -8,7 +8,7 @@ import {
 } from '@paxakos/core/contracts';
 import { checkedMs, checkNames } from '@paxakos/core/plugin-kit';
 import { checkedLabel, type LeaseEntry, LeaseFormat, type LeaseTable, leaser, SessionFeeds } from '@paxakos/leaser';
-import { type ClientServices, type ClientsNeeds, MemberLink, Probe } from '@paxakos/link';
+import { type ClientServices, type ClientsNeeds, LocalLink, Probe } from '@paxakos/link';
 import { disabledWatch } from '../shared/disabled-watch.ts';
 import { type CoordinatedState, currentState, leasesIn } from '../state/combined/coordinated.ts';
 import { gatedHost } from '../state/combined/restore-gate.ts';
@@ -71,7 +71,7 @@ export function locks(
     needs: { clients: optional<ClientServices>() },
     inert: { watch: disabledWatch('locks') },
     install: async (host): Promise<ManagedLocks> => {
-      const link = MemberLink.of(host);
+      const link = LocalLink.of(host);
       serveLockReads(link, host.uses.clients);
       if (host.uses.clients !== undefined) {
         const feeds = new SessionFeeds(host, leasesIn);

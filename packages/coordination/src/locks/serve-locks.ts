@@ -1,6 +1,6 @@
 import type { Clock } from '@paxakos/core/contracts';
 import { type LeaseTable, type SessionFeeds, type SessionRequest, sessionReport } from '@paxakos/leaser';
-import { type ClientService, type ClientServices, checkRequest, type MemberLink, type QueryWait } from '@paxakos/link';
+import { type ClientService, type ClientServices, checkRequest, type LocalLink, type QueryWait } from '@paxakos/link';
 import { type LockPage, lockPage, type PageRequest } from '../locks/lock-page.ts';
 import { lockStatus, statusMark } from '../locks/lock-status.ts';
 import type { LockStatus } from '../locks/locks-api.ts';
@@ -50,7 +50,7 @@ const holdersService: ClientService = {
 };
 
 /** Lets a member and its clients read the holders and waiters of locks. */
-export function serveLockReads(link: MemberLink, clients: ClientServices | undefined): void {
+export function serveLockReads(link: LocalLink, clients: ClientServices | undefined): void {
   if (link.serves('locks/holders')) return;
   link.serve('locks/holders', holdersService, clients);
   link.serve('locks/status', statusService(link.clock), clients);

@@ -6,7 +6,7 @@ import {
   type Needs,
 } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
-import { type InstalledRecipe, MemberLink } from '@paxakos/link';
+import { type InstalledRecipe, LocalLink } from '@paxakos/link';
 import type { ManagedLocks } from '../locks/locks-api.ts';
 import { serveLockReads } from '../locks/serve-locks.ts';
 import { pluginMap } from '../maps/plugin-map.ts';
@@ -50,7 +50,7 @@ export function defineRecipe<
 
 /** Returns the recipes of a node, for a decoration that shows them. Call it during `install`. Later recipes join the same array. */
 export function recipesOf(host: DecorationHost): readonly InstalledRecipe[] {
-  return MemberLink.of(host).recipes;
+  return LocalLink.of(host).recipes;
 }
 
 function install<Api extends object>(
@@ -59,7 +59,7 @@ function install<Api extends object>(
 ): Api {
   const { name, metrics = {} } = definition;
   const { clients, locks, maps } = host.uses;
-  const link = MemberLink.of(host);
+  const link = LocalLink.of(host);
   checkNameConflicts(definition, link.recipes);
   // Serve the reads of locks here too, so that the recipe can see the locks of other processes even if `locks` is switched off on this member.
   if (definition.locks !== undefined) serveLockReads(link, undefined);

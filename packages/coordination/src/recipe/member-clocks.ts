@@ -10,7 +10,7 @@ import {
   type UpgradeError,
 } from '@paxakos/core/contracts';
 import { majorityOf, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
-import { MemberLink } from '@paxakos/link';
+import { LocalLink } from '@paxakos/link';
 import { freshReads } from '../shared/fresh-reads.ts';
 
 /** A reading of the members' wall clocks, in whole milliseconds since 1970. If a majority of them agree, both times are about equal. */
@@ -34,11 +34,11 @@ export interface MemberClocks {
   read(): Promise<ClusterTime>;
 }
 
-const byMember = new WeakMap<MemberLink, MemberClocks>();
+const byMember = new WeakMap<LocalLink, MemberClocks>();
 
 /** Returns the clocks of a member. The first call must happen during an `install`. */
 export function memberClocksOf(host: DecorationHost): MemberClocks {
-  const link = MemberLink.of(host);
+  const link = LocalLink.of(host);
   const clocks = byMember.get(link) ?? new ClockPoll(host);
   byMember.set(link, clocks);
   return clocks;

@@ -1,6 +1,6 @@
 import { type DecorationHost, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
 import { WorkPauses } from '@paxakos/core/plugin-kit';
-import type { InstalledRecipe, MemberLink, RecipeMetric } from '@paxakos/link';
+import type { InstalledRecipe, LocalLink, RecipeMetric } from '@paxakos/link';
 import type { Recorder } from './client-records.ts';
 import { Durations, longBounds } from './durations.ts';
 import { type Family, families, type Sample, type Samples, single } from './families.ts';
@@ -9,9 +9,9 @@ import { Tally } from './tally.ts';
 /** A scrape waits this many milliseconds for the gauge of a recipe. */
 const gaugeMsMax = 1_000;
 
-/** Returns the recipes that are installed on a node. It reads the hidden property that `MemberLink.of` uses too. */
+/** Returns the recipes that are installed on a node. It reads the hidden property that `LocalLink.of` uses too. */
 export function recipesOf({ node }: DecorationHost): readonly InstalledRecipe[] {
-  return (Reflect.get(node.members, Symbol.for('paxakos.link')) as MemberLink | undefined)?.recipes ?? [];
+  return (Reflect.get(node.members, Symbol.for('paxakos.link')) as LocalLink | undefined)?.recipes ?? [];
 }
 
 /** Returns the type and the help text of each metric of a recipe. Throws an `InvalidError` if one has the name of a built-in metric. */

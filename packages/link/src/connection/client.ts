@@ -18,12 +18,13 @@ import { type ClientHealth, ClusterMonitor } from './cluster-monitor.ts';
 import { type CheckedConnectOptions, checkedConnectOptions, type LinkOptions } from './connect-options.ts';
 import { MemberBus } from './member-bus.ts';
 
-/** The calls that every client has. `E` is the type of the entries. */
-export interface ClientCalls<E extends AnyLogEntry = AnyLogEntry> {
+/** A client with only the basic calls, without features such as locks and maps. `E` is the type of the entries. */
+export interface LinkedClient<E extends AnyLogEntry = AnyLogEntry> {
   readonly id: NodeId;
   readonly clusterId: ClusterId;
   /** The member that the client uses at the moment. */
   readonly member: NodeId;
+  readonly status: ClientStatus;
 
   /**
    * Appends an entry to the log. The entry takes effect at most once, even if members fail meanwhile. Resolves once a member has applied it,
@@ -51,12 +52,6 @@ export interface ClientCalls<E extends AnyLogEntry = AnyLogEntry> {
    */
   stop(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
-}
-
-/** A client with only the basic calls, without features such as locks and maps. */
-export interface LinkedClient<E extends AnyLogEntry = AnyLogEntry> extends ClientCalls<E> {
-  readonly status: ClientStatus;
-
   /**
    * Asks the members whether they are running, and resolves to the condition of the client and its cluster. Works in every status. Waits
    * for at most `waitMs` milliseconds, by default 1,000, or twice the time of a call on a slow cluster.

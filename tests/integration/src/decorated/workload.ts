@@ -1,4 +1,4 @@
-import type { ConnectedClient } from '@paxakos/client';
+import type { Client } from '@paxakos/client';
 import type { Elections, Locks, VersionedMap } from '@paxakos/coordination';
 import type { DriveContext } from '@paxakos/simulator';
 import type { DecoratedState } from './decorated-state.ts';
@@ -16,7 +16,7 @@ export interface Participant<Apis extends object = object> {
   /** The node or the client. */
   readonly apis: CoordinationApis & Apis;
   readonly node: FullyDecoratedNode | undefined;
-  readonly client: ConnectedClient | undefined;
+  readonly client: Client | undefined;
   /** The virtual clock, the seeded random numbers, `reportViolation`, and a `signal` for the end of the participant. */
   readonly context: DriveContext;
   /** Resolves to true if the stop of the participant had begun at the time of the call. `context.signal` tells only that the stop has ended. */

@@ -3,7 +3,7 @@ import { randomId, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ErrorAnswer, NodeStatus, Problem, TransferAnswer } from '../answers.ts';
 
 /** The work that a node does for the endpoint of another member. */
-export interface LinkServices {
+export interface PeerServices {
   status(): Promise<NodeStatus>;
   transfer(to: NodeId | undefined): Promise<TransferAnswer | ErrorAnswer>;
 }
@@ -21,15 +21,15 @@ const rememberedMax = 64;
  * Requests between the endpoints of the members. A message is the JSON `{ v: 1, id, ask, to }` or `{ v: 1, id, answer }`. A member that
  * runs without `admin`, or cannot read a message, does not answer.
  */
-export class MemberLink {
+export class PeerRequests {
   readonly #host: DecorationHost;
   readonly #channel: Channel;
-  readonly #services: LinkServices;
+  readonly #services: PeerServices;
   readonly #open = new Map<string, { readonly peer: NodeId; end(this: void, answer?: unknown): void }>();
   #transfers: readonly string[] = [];
   #served = 0;
 
-  constructor(host: DecorationHost, services: LinkServices) {
+  constructor(host: DecorationHost, services: PeerServices) {
     this.#host = host;
     this.#services = services;
     this.#channel = host.channel('link');

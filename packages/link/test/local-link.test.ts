@@ -1,7 +1,7 @@
 // Goal: the waiting queries of a member never go back. Method: a stand-in for a node, because a real one replays a short log at once.
 import { systemClock } from '@paxakos/core';
 import test from 'ava';
-import { MemberLink } from '../src/index.ts';
+import { LocalLink } from '../src/index.ts';
 
 test('H26 a waiting query skips the rounds before that of an earlier answer', async (t) => {
   const listeners = new Set<(event: object) => void>();
@@ -14,7 +14,7 @@ test('H26 a waiting query skips the rounds before that of an earlier answer', as
       return () => listeners.delete(listener);
     },
   };
-  const link = MemberLink.of({
+  const link = LocalLink.of({
     node,
     clock: systemClock,
     onEvent: () => {},

@@ -18,7 +18,7 @@ import { type Asker, QueryRunner } from './query-runner.ts';
 import { untilReady } from './until-ready.ts';
 
 /** The link of a member to its own services. Its queries skip `authorize`, need no `clients`, and resolve to copies. */
-export class MemberLink implements ClusterLink {
+export class LocalLink implements ClusterLink {
   readonly id: NodeId;
   readonly clock: Clock;
   readonly random: Random;
@@ -37,11 +37,11 @@ export class MemberLink implements ClusterLink {
    * `node.members`, because all decorations share that object. So a second copy of this package finds the link, and so does an
    * observer that does not load this package.
    */
-  static of(host: DecorationHost): MemberLink {
+  static of(host: DecorationHost): LocalLink {
     const { members } = host.node;
     const key = Symbol.for('paxakos.link');
-    if (!(key in members)) Object.defineProperty(members, key, { value: new MemberLink(host) });
-    return Reflect.get(members, key) as MemberLink;
+    if (!(key in members)) Object.defineProperty(members, key, { value: new LocalLink(host) });
+    return Reflect.get(members, key) as LocalLink;
   }
 
   private constructor(host: DecorationHost) {
