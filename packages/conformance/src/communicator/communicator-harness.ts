@@ -102,10 +102,7 @@ export class CommunicatorHarness implements AsyncDisposable {
     };
     communicator.onTrouble((trouble) => member.troubles.push(trouble));
     this.#closers.push(communicator, transport);
-    expect(
-      typeof communicator.setCluster === 'function',
-      'a communicator with setCluster(), as docs/guides/early-release.md explains',
-    );
+    expect(typeof communicator.setCluster === 'function', 'a communicator with setCluster()');
     return member;
   }
 

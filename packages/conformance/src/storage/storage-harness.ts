@@ -38,7 +38,7 @@ export class StorageHarness implements AsyncDisposable {
     this.#storages.push(storage);
     expect(
       typeof storage.openSnapshot === 'function',
-      'a storage with openSnapshot(), as docs/guides/early-release.md explains',
+      'a storage with openSnapshot(), as docs/guides/write-a-storage.md explains',
     );
     return storage;
   }
