@@ -8,7 +8,6 @@ import type { DecorationWatch, WatchedNode } from './decoration-watch.ts';
 import { DelegationWatch } from './delegation-watch.ts';
 import { GapWatch } from './gap-watch.ts';
 import { LeaderWatch } from './leader-watch.ts';
-import { OlderMember } from './older-member.ts';
 import { ReadWatch } from './read-watch.ts';
 import { RepairWatch } from './repair-watch.ts';
 import { StateWatch } from './state-watch.ts';
@@ -39,12 +38,7 @@ export class DecoratedRun {
   readonly #unfinished = new WeakMap<Participant, Set<string>>();
   readonly #clientIds = new Set<string>();
   #ids = 0;
-  readonly olderMember: OlderMember;
   worldMs: () => number = () => 0;
-
-  constructor(mixedShare: number) {
-    this.olderMember = new OlderMember(mixedShare);
-  }
 
   readonly nextId = (): string => {
     this.#ids += 1;
@@ -56,7 +50,7 @@ export class DecoratedRun {
     if (this.#workloads.length === 0)
       this.#workloads = (only ?? someWorkloads(random)).map(({ name, create }) => ({
         name,
-        workload: create(this.olderMember),
+        workload: create(),
       }));
   }
 
@@ -110,7 +104,6 @@ export class DecoratedRun {
 
   /** Throws if a state breaks a rule of a workload. */
   checkState(state: DecoratedState): void {
-    this.olderMember.checkState(state, this.#watchedNodes);
     for (const { workload } of this.#workloads) workload.checkState?.(state, this.#participants);
   }
 

@@ -14,14 +14,11 @@ import { wallClocks } from './workloads/wall-clocks.ts';
 /**
  * Resolves to the options of a simulation in which each node has all decorations, in the same order as in the package
  * `paxakos`. The nodes and two clients run the workloads, and additional checkers watch them. Only one run may be in progress at a time.
- * With `chosen`, the runs are short: they have these workloads, and few other appends. `mixedShare` of the runs have an older member.
+ * With `chosen`, the runs are short: they have these workloads, and few other appends.
  */
-export async function decoratedSimulation(
-  chosen?: Workload | readonly Workload[],
-  mixedShare = 0.3,
-): Promise<CampaignOptions> {
+export async function decoratedSimulation(chosen?: Workload | readonly Workload[]): Promise<CampaignOptions> {
   const only = chosen && [chosen].flat();
-  let run = new DecoratedRun(mixedShare);
+  let run = new DecoratedRun();
   const load = async (measuresDrift: boolean) => {
     const features = decoratedFeatures({
       worldMs: () => run.worldMs(),
@@ -36,14 +33,13 @@ export async function decoratedSimulation(
   return {
     ...decoratedTestbed,
     state(founders, window) {
-      run = new DecoratedRun(mixedShare);
+      run = new DecoratedRun();
       wallClocks.msOf = () => run.worldMs();
       return decoratedFactory(founders, window) as never;
     },
     invariant: (state) => run.checkState(state as DecoratedState),
     consistencies: ['linearizable', 'lease', 'laxLease'],
     ...(only === undefined ? { sessions: 'lasting' } : { appendsPerSecond: 2 }),
-    formatVersionMax: (context) => run.olderMember.formatVersionMax(context),
     decorate(builder, { random, worldMs }) {
       run.worldMs = worldMs;
       run.prepare(random, only);

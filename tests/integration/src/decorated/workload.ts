@@ -41,12 +41,6 @@ export interface WorkloadRun<Apis extends object = object> {
   unmetCondition?(current: readonly Participant<Apis>[]): string | undefined;
 }
 
-/** What a workload may know about its run. */
-export interface RunFacts {
-  /** True if a member reads only the formats up to version 3, 4 or 7, or once did. Calls that need a later one may then fail with `PAXAKOS_UPGRADE`. */
-  readonly isMixed: boolean;
-}
-
 /** A feature that the members and clients use. `all-workloads.ts` lists them. */
 export interface Workload<Apis extends object = object> {
   readonly name: string;
@@ -57,5 +51,5 @@ export interface Workload<Apis extends object = object> {
   /** The branches that the workload counts, and that a short campaign must reach. */
   readonly branches: readonly string[];
   /** Called once for each run. */
-  create(this: void, facts: RunFacts): WorkloadRun<Apis>;
+  create(this: void): WorkloadRun<Apis>;
 }

@@ -36,14 +36,6 @@ test.serial('all decorations together keep their guarantees under every fault', 
 });
 
 if (isVerifying)
-  test.serial('a newer format may be used once an operator has replaced the older member', async (t) => {
-    t.timeout(600_000);
-    const options = { from: 880_163, seeds: 1, profile: 'rough', requires: ['fault: replace'] } as const;
-    const { failures, unmet } = await campaign({ ...(await decoratedSimulation()), ...options });
-    t.deepEqual({ violations: failures.map(({ violation }) => violation), unmet }, { violations: [], unmet: [] });
-  });
-
-if (isVerifying)
   test.serial(
     'a job ends that has first run on a member whose clock is slow at the beginning of the run',
     async (t) => {

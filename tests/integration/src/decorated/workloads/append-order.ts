@@ -1,8 +1,8 @@
 // Order of appends: if two appends of one node or client take effect, the earlier call has the earlier round (H123). The calls overlap, have
-// all sizes, and some are aborted. Some are unordered, and only take effect at most once. While a member is older, they must only go on working.
+// all sizes, and some are aborted. Some are unordered, and only take effect at most once.
 import assert from 'node:assert/strict';
 import type { DecoratedState } from '../decorated-state.ts';
-import type { Participant, RunFacts, Workload, WorkloadRun } from '../workload.ts';
+import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { impatience, isWithoutEffect, outcomeOf, pass, repeat } from './steps.ts';
 
 /** Besides small entries: one that waits in the gate of its member, a message of its own, a block, and an entry that is offered first. */
@@ -17,12 +17,7 @@ interface Call {
 }
 
 class AppendOrder implements WorkloadRun {
-  readonly #facts: RunFacts;
   readonly #calls = new Map<string, Call>();
-
-  constructor(facts: RunFacts) {
-    this.#facts = facts;
-  }
 
   async run(participant: Participant): Promise<void> {
     const { count, isHealed, random } = participant.context;
@@ -83,7 +78,6 @@ class AppendOrder implements WorkloadRun {
   #check({ id, isDenied, line, round }: Call): void {
     if (round === undefined) return;
     assert(isDenied !== true, `${id} takes effect, but its append denies that`);
-    if (this.#facts.isMixed) return;
     const rounds = line.filter((call) => call.round !== undefined);
     for (const [at, later] of rounds.entries()) {
       const earlier = rounds[at - 1] ?? later;
@@ -100,5 +94,5 @@ export const appendOrder: Workload = {
     'an unordered append succeeds among ordered ones',
     'an append succeeds after an earlier one has failed',
   ],
-  create: (facts) => new AppendOrder(facts),
+  create: () => new AppendOrder(),
 };

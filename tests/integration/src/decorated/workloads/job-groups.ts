@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import type { ClusterMaps } from '@paxakos/coordination';
 import type { JobRun, SchedulesWithJobs } from '@paxakos/schedules';
 import { type DecoratedState, tablesOf } from '../decorated-state.ts';
-import type { Participant, RunFacts, Workload, WorkloadRun } from '../workload.ts';
+import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { MapHistory } from './map-history.ts';
 import { impatience, outcomeOf, pass, repeat } from './steps.ts';
 
@@ -49,7 +49,6 @@ function isValid(run: JobRun): boolean {
 }
 
 class JobGroups implements WorkloadRun<Apis> {
-  readonly #facts: RunFacts;
   readonly #history = new MapHistory<Commit>('commits');
   /** The jobs that must exist, by key, in the order of their commits. */
   readonly #open = new Map<string, Step>();
@@ -65,10 +64,6 @@ class JobGroups implements WorkloadRun<Apis> {
   #lastJobVersion = 0;
   /** The branches that `checkState` has seen, until a participant counts them. */
   readonly #seen = new Set<string>();
-
-  constructor(facts: RunFacts) {
-    this.#facts = facts;
-  }
 
   run(participant: Participant<Apis>): Promise<void> {
     for (const work of [this.#handle(participant), this.#operate(participant)])
@@ -124,7 +119,7 @@ class JobGroups implements WorkloadRun<Apis> {
 
   /** Plans up to three jobs in one transaction. Some steps replace or cancel a job instead, often one that has started. */
   async #commit(participant: Participant<Apis>): Promise<boolean> {
-    const { count, random, worldMs } = participant.context;
+    const { random, worldMs } = participant.context;
     const steps = Array.from({ length: 1 + random.below(3) }, (): Step => {
       const id = this.#history.nextId();
       const known = [...this.#open.keys(), ...Array.from(this.#calls.keys(), ({ key }) => key)];
@@ -145,9 +140,7 @@ class JobGroups implements WorkloadRun<Apis> {
       impatience(participant, 1_000),
     );
     const outcome = await this.#history.write(commit.id, changing);
-    const isHeldBack = 'error' in outcome && outcome.error.code === 'PAXAKOS_UPGRADE' && this.#facts.isMixed;
-    if (isHeldBack) count('an older member refuses a group');
-    return 'value' in outcome || isHeldBack;
+    return 'value' in outcome;
   }
 
   /** Retries the jobs that have failed for good. During the faults, it sometimes pauses the kind. */
@@ -200,5 +193,5 @@ export const jobGroups: Workload<Apis> = {
   name: 'job-groups',
   maps: ['commits'],
   branches: ['a job of a group runs', 'a job waits in its group', 'a retry holds its group'],
-  create: (facts) => new JobGroups(facts),
+  create: () => new JobGroups(),
 };

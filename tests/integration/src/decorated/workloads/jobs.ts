@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import type { ClusterMaps } from '@paxakos/coordination';
 import type { JobRun, SchedulesWithJobs } from '@paxakos/schedules';
 import { carryOut, type DecoratedState, jobKind, type Order, tablesOf } from '../decorated-state.ts';
-import type { Participant, RunFacts, Workload, WorkloadRun } from '../workload.ts';
+import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { MapHistory } from './map-history.ts';
 import { impatience, type Outcome, outcomeOf, pass, repeat } from './steps.ts';
 
@@ -29,7 +29,6 @@ const jobsIn = (state: DecoratedState): Map<string, number> =>
   new Map(recordsIn(state).map(([key, { data }]) => [key, data]));
 
 class Jobs implements WorkloadRun<Apis> {
-  readonly #facts: RunFacts;
   readonly #history = new MapHistory<Order>('orders');
   /** The jobs that must exist, as `jobsIn` returns them. */
   readonly #open = new Map<string, number>();
@@ -45,11 +44,6 @@ class Jobs implements WorkloadRun<Apis> {
   #isPaused = false;
   #handledRound = 0;
   #lastJobVersion = 0;
-  #hasJobFormat = false;
-
-  constructor(facts: RunFacts) {
-    this.#facts = facts;
-  }
 
   run(participant: Participant<Apis>): Promise<void> {
     const { random, reportViolation } = participant.context;
@@ -81,7 +75,6 @@ class Jobs implements WorkloadRun<Apis> {
     }
     this.#checkRuns(state);
     const stored = jobsIn(state);
-    this.#hasJobFormat ||= stored.size > 0;
     for (const [key, id] of this.#open) if (!stored.has(key) && this.#returned.has(id)) close(key);
     const [found, expected] = [stored, this.#open].map((jobs) => Array.from(jobs, String).sort().join('; '));
     assert(found === expected, `jobs: the state has [${found}], but the committed changes leave [${expected}]`);
@@ -109,16 +102,14 @@ class Jobs implements WorkloadRun<Apis> {
 
   /** Plans a job, and sometimes moves or cancels it. */
   async #order(participant: Participant<Apis>): Promise<boolean> {
-    const { count, random } = participant.context;
+    const { random } = participant.context;
     const key = `key ${this.#history.nextId()}`;
     let outcome = await this.#change(participant, key, false);
     if ('value' in outcome && random.chance(0.4)) {
       await pass(participant, random.between(0, 600));
       outcome = await this.#change(participant, key, random.chance(0.5));
     }
-    const isHeldBack = 'error' in outcome && outcome.error.code === 'PAXAKOS_UPGRADE' && this.#facts.isMixed;
-    if (isHeldBack) count('an older member holds a job back');
-    return 'value' in outcome || isHeldBack;
+    return 'value' in outcome;
   }
 
   async #change(participant: Participant<Apis>, key: string, cancels: boolean): Promise<Outcome<unknown>> {
@@ -132,8 +123,7 @@ class Jobs implements WorkloadRun<Apis> {
       atMs: random.chance(0.5) ? null : Math.ceil(worldMs()) + random.below(1_500),
     };
     const options = impatience(participant, 1_000);
-    // An older member has no module that plans.
-    if ((this.#hasJobFormat || !this.#facts.isMixed) && random.chance(0.4)) {
+    if (random.chance(0.4)) {
       const entry = { id: `order ${id}`, type: 'order', order } as never;
       const outcome = await outcomeOf<unknown>(
         client?.append(entry, options) ?? (node?.append(entry, options) as never),
@@ -165,9 +155,7 @@ class Jobs implements WorkloadRun<Apis> {
       if (pauses && (isHealed() || random.chance(0.75))) continue;
       if (!pauses && this.#open.size > 0) count('a pause holds a job back');
       const call = pauses ? 'pauseKind' : 'resumeKind';
-      const outcome = await outcomeOf(apis.schedules[call](jobKind, impatience(participant, 1_000)));
-      if ('error' in outcome && outcome.error.code === 'PAXAKOS_UPGRADE' && this.#facts.isMixed)
-        count('an older member refuses the pause of jobs');
+      await outcomeOf(apis.schedules[call](jobKind, impatience(participant, 1_000)));
     }
   }
 
@@ -203,5 +191,5 @@ export const jobs: Workload<Apis> = {
   name: 'jobs',
   maps: ['orders', 'tally'],
   branches: ['a transaction changes a job', 'a handler changes a job', 'a job runs'],
-  create: (facts) => new Jobs(facts),
+  create: () => new Jobs(),
 };

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import type { ClusterMap, KeyBounds, Maps } from '@paxakos/coordination';
 import type { DecoratedState } from '../decorated-state.ts';
-import type { Participant, RunFacts, Workload, WorkloadRun } from '../workload.ts';
+import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { MapHistory, type Unique } from './map-history.ts';
 import { impatience, outcomeOf, repeat } from './steps.ts';
 
@@ -18,14 +18,9 @@ const textOf = (list: List): string => list.map(({ key, value }) => `${key}=${va
 
 class Lists implements WorkloadRun {
   readonly #history = new MapHistory('lists');
-  readonly #facts: RunFacts;
   /** The versions of the marks of those transactions that were the first of their entries. */
   readonly #firsts = new Set<number>();
   #acknowledged = 0;
-
-  constructor(facts: RunFacts) {
-    this.#facts = facts;
-  }
 
   run(participant: Participant): Promise<void> {
     const { random, reportViolation } = participant.context;
@@ -70,7 +65,7 @@ class Lists implements WorkloadRun {
       impatience(participant, 1_000),
     );
     const outcome = await (isRead ? outcomeOf(running) : history.write(id, running));
-    if ('error' in outcome) return outcome.error.code === 'PAXAKOS_UPGRADE' && this.#facts.isMixed;
+    if ('error' in outcome) return false;
     const version = history.changeOf(id)?.version;
     const moments = version === undefined ? this.#momentsFrom(since) : [version - 1];
     assert(
@@ -118,5 +113,5 @@ export const lists: Workload = {
   name: 'lists',
   maps: ['lists'],
   branches: ['a transaction commits on a range', 'transactions with ranges share an entry', 'a live list changes'],
-  create: (facts) => new Lists(facts),
+  create: () => new Lists(),
 };

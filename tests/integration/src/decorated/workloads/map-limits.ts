@@ -1,21 +1,16 @@
-// Limits of the maps: each change takes effect once, for the whole cluster, and only an older member prevents it. Values of several sizes
+// Limits of the maps: each change takes effect once, for the whole cluster. Values of several sizes
 // make pages split and merge, so the comparison of the states covers them.
 import assert from 'node:assert/strict';
 import type { MapLimitCalls, VersionedMap } from '@paxakos/coordination';
 import { type DecoratedState, tablesOf } from '../decorated-state.ts';
-import type { Participant, RunFacts, Workload, WorkloadRun } from '../workload.ts';
+import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { impatience, isWithoutEffect, outcomeOf, repeat } from './steps.ts';
 
 class MapLimits implements WorkloadRun {
-  readonly #facts: RunFacts;
   /** Each call sets a limit that no other one sets. These are the limits that may take effect, and those that have, in their order. */
   readonly #open = new Set<number>();
   readonly #applied = [65_536];
   #last = 65_536;
-
-  constructor(facts: RunFacts) {
-    this.#facts = facts;
-  }
 
   run(participant: Participant): Promise<void> {
     const { isHealed, random } = participant.context;
@@ -48,7 +43,7 @@ class MapLimits implements WorkloadRun {
     if ('error' in outcome) {
       const { error } = outcome;
       assert(!isWithoutEffect(error) || this.#open.delete(keysMax), `${keysMax} was set, despite ${String(error)}`);
-      return error.code === 'PAXAKOS_UPGRADE' && this.#facts.isMixed;
+      return false;
     }
     // Two changes can share an entry, so that no state shows the first one.
     const place = this.#applied.indexOf(outcome.value.keysMax);
@@ -64,5 +59,5 @@ export const mapLimits: Workload = {
   name: 'map limits',
   maps: ['sized'],
   branches: ['the limits of the maps change'],
-  create: (facts) => new MapLimits(facts),
+  create: () => new MapLimits(),
 };
