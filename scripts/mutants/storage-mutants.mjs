@@ -39,27 +39,6 @@ export const storageMutants = [
     ['transport-zmq', 'faults/shortage'],
   ),
   ...mutantsOf(
-    'packages/transport-zmq/src/zmq-transport.ts',
-    [['H126 ZeroMQ accepts the connections over IPC', 'IpcServer.listen(bind)', "IpcServer.listen('')", 'H126 a peer']],
-    ['transport-zmq', 'faults/shortage'],
-  ),
-  ...mutantsOf(
-    'packages/transport-zmq/src/ipc-server.ts',
-    [
-      ['H126 a failed pong discards the last messages', 'ignoreFailedWrites(connection);', '', 'last messages'],
-      ['H126 the relay keeps an ended connection', "inner.on('close', () => outer.destroySoon());", '', 'has ended'],
-    ],
-    ['transport-zmq', 'faults/ipc'],
-  ),
-  ...mutantsOf(
-    'packages/transport-zmq/src/zmtp-reader.ts',
-    [
-      ['H96 a part over IPC may have any size', 'size > this.#options.partBytesMax', 'false', 'above the limit'],
-      ['H96 any socket may send over IPC', "return this.#refuse('the peer is no PUSH socket');", ';', 'no PUSH'],
-    ],
-    ['transport-zmq', 'faults/ipc'],
-  ),
-  ...mutantsOf(
     'packages/paxakos/src/edits/journal.ts',
     [['H126 a shortage lets edited code start unchecked', 'if (isShortage(error)) throw error;', '', 'H126']],
     ['paxakos', 'faults/edits'],

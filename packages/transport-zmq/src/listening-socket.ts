@@ -1,4 +1,4 @@
-import { connect, type Socket } from 'node:net';
+import { connect } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type NodeId, TransportError } from '@paxakos/core/contracts';
 import type { TroubleReporter } from '@paxakos/core/plugin-kit';
@@ -7,10 +7,8 @@ import { type Event, Pull, type SocketOptions } from 'zeromq';
 import { unpack } from './batch.ts';
 import { type Hello, newestVersion, readHello } from './hello.ts';
 import { Inbox } from './inbox.ts';
-import type { IpcServer } from './ipc-server.ts';
 import { readEvents } from './read-events.ts';
 import type { SenderCheck } from './sender-check.ts';
-import { ZmtpReader } from './zmtp-reader.ts';
 
 /**
  * 0 means that ZeroMQ's own receive queue has no limit, so ZeroMQ never stops reading from a connection. If it did stop and the connection were
@@ -36,20 +34,7 @@ const refusalMs = 15_000;
 /** Receives a frame. `sender` is the id of its sender, if a key has proven this id. */
 export type Deliver = (frame: Uint8Array, sender?: NodeId) => void;
 
-/** The parts of a `ListeningSocket`. */
-export interface ListeningParts {
-  readonly options: SocketOptions<Pull> & { readonly maxMessageSize: number; readonly handshakeInterval: number };
-  readonly trouble: TroubleReporter;
-  /** With CURVE, checks the proof of identity with which each message begins. */
-  readonly senders: SenderCheck | undefined;
-  /** The server that already listens at the endpoint, if any. The socket closes it. */
-  readonly ipc: IpcServer | undefined;
-}
-
-/**
- * The socket that receives the frames from all peers. Over TCP, ZeroMQ accepts and reads the connections. Over IPC, an `IpcServer` accepts them. A
- * `ZmtpReader` then reads each one. With CURVE, which only ZeroMQ can decrypt, they are relayed to a port on loopback that demands the same keys.
- */
+/** The socket that receives the frames from all peers. */
 export class ListeningSocket {
   readonly endpoint: string;
   /** Called for each connection that the socket accepts. */
@@ -59,27 +44,21 @@ export class ListeningSocket {
   readonly #socket: Pull;
   readonly #trouble: TroubleReporter;
   readonly #senders: SenderCheck | undefined;
-  readonly #ipc: IpcServer | undefined;
   readonly #ended: Promise<void>;
-  #isReadByZmq = true;
-  #wake: (() => void) | undefined;
   #isClosed = false;
   #refusedAt = 0;
   #refusalEnd: NodeJS.Timeout | undefined;
 
-  /** Starts listening immediately. If the socket cannot listen, throws a `TransportError` that names the endpoint and the cause. */
-  constructor(endpoint: string, { options, trouble, senders, ipc }: ListeningParts) {
+  /**
+   * Starts listening immediately. With `senders`, each message must begin with a proof of its sender's identity. If the socket cannot
+   * listen, throws a `TransportError` that names the endpoint and the cause.
+   */
+  constructor(endpoint: string, options: SocketOptions<Pull>, trouble: TroubleReporter, senders?: SenderCheck) {
     this.#trouble = trouble;
     this.#senders = senders;
-    // Even a socket that stays unbound starts the threads of ZeroMQ, which must happen while `open` knows that file descriptors are free.
     const socket = new Pull({ ...options, receiveHighWaterMark });
     try {
-      if (ipc !== undefined && senders === undefined) {
-        ipc.onConnection = (connection) => this.#read(connection, options);
-        this.#isReadByZmq = false;
-        this.#ipc = ipc;
-      } else if (ipc !== undefined && relay(ipc, socket)) this.#ipc = ipc;
-      else socket.bindSync(endpoint);
+      socket.bindSync(endpoint);
       // Events must be read only after `bindSync`. Otherwise, a `bindSync` error would not include the cause.
       this.#ended = readEvents(socket.events, (event) => this.#onEvent(event));
     } catch (error) {
@@ -87,7 +66,7 @@ export class ListeningSocket {
       throw cannotListen(endpoint, error);
     }
     this.#socket = socket;
-    this.endpoint = this.#ipc === undefined ? (socket.lastEndpoint ?? endpoint) : endpoint;
+    this.endpoint = socket.lastEndpoint ?? endpoint;
   }
 
   /** Delivers all frames until the socket is closed. */
@@ -116,32 +95,10 @@ export class ListeningSocket {
 
   /** Moves the messages that ZeroMQ holds into the inbox. If the inbox is empty, waits for a message. */
   async #readWaiting(): Promise<void> {
-    if (this.#isReadByZmq) {
-      for (let count = 0; count < readsAtOnceMax && (this.#inbox.length === 0 || this.#socket.readable); count += 1)
-        this.#keep(await this.#socket.receive());
-    } else if (this.#inbox.length === 0) {
-      await new Promise<void>((resolve) => {
-        this.#wake = resolve;
-      });
+    for (let count = 0; count < readsAtOnceMax && (this.#inbox.length === 0 || this.#socket.readable); count += 1) {
+      const dropped = this.#inbox.push(await this.#socket.receive());
+      if (dropped > 0) this.#trouble.dropped(undefined, dropped, 'this node does not keep up');
     }
-  }
-
-  #keep(parts: Buffer[]): void {
-    const dropped = this.#inbox.push(parts);
-    if (dropped > 0) this.#trouble.dropped(undefined, dropped, 'this node does not keep up');
-    this.#wake?.();
-    this.#wake = undefined;
-  }
-
-  #read(connection: Socket, { maxMessageSize, handshakeInterval }: ListeningParts['options']): void {
-    new ZmtpReader(connection, {
-      partBytesMax: maxMessageSize,
-      handshakeMsMax: handshakeInterval,
-      onMessage: (parts) => this.#keep(parts),
-      onRefusal: (reason) => this.#onRefusal(reason),
-      onBrokenHandshake: () => this.#onBrokenHandshake(),
-    });
-    this.onAccept?.();
   }
 
   /** Delivers the frames of a message and returns how many there were. A message that is dropped counts as one frame. */
@@ -175,45 +132,24 @@ export class ListeningSocket {
   close(): Promise<void> {
     this.#isClosed = true;
     clearTimeout(this.#refusalEnd);
-    this.#ipc?.close();
-    this.#wake?.();
     this.#socket.close();
     return this.#ended;
   }
 
   #onEvent(event: Event): void {
     if (event.type === 'accept' && !this.#isClosed) this.onAccept?.();
-    if (event.type === 'handshake:error:other') this.#onBrokenHandshake();
-    if (event.type === 'handshake:error:auth' || event.type === 'handshake:error:protocol')
-      this.#onRefusal(event.error.message);
-  }
-
-  /** A broken handshake is not reported as a wrong setting: a port scan, or a peer that stops, causes one too. */
-  #onBrokenHandshake(): void {
-    this.#trouble.dropped(undefined, 1, 'a connection ended during its handshake');
-  }
-
-  #onRefusal(cause: string): void {
+    // Do not report a broken handshake as a wrong setting: a port scan, or a peer that stops, causes one too.
+    if (event.type === 'handshake:error:other')
+      this.#trouble.dropped(undefined, 1, 'a connection ended during its handshake');
+    if (event.type !== 'handshake:error:auth' && event.type !== 'handshake:error:protocol') return;
     const now = performance.now();
     if (this.#isClosed || (this.#refusedAt !== 0 && now - this.#refusedAt < 100)) return; // an unknown peer may keep trying
     this.#refusedAt = now;
-    const reason = `a connection was refused (${cause}): set curve on all nodes, with the key of every node in curve.peers`;
+    const reason = `a connection was refused (${event.error.message}): set curve on all nodes, with the key of every node in curve.peers`;
     this.#trouble.report({ type: 'disconnected', reason, isRefusal: true });
     clearTimeout(this.#refusalEnd);
     this.#refusalEnd = setTimeout(() => this.#trouble.report({ type: 'reconnected' }), refusalMs).unref();
   }
-}
-
-/** Relays the connections of `ipc` to `socket`. If this process may not listen on loopback, closes `ipc` and returns false. */
-function relay(ipc: IpcServer, socket: Pull): boolean {
-  try {
-    socket.bindSync('tcp://127.0.0.1:*');
-  } catch {
-    ipc.close();
-    return false;
-  }
-  ipc.relayTo(Number(socket.lastEndpoint?.split(':').at(-1)));
-  return true;
 }
 
 const noSuchAddress = 'bind takes an IP address of this machine or the name of an interface, not a host name';

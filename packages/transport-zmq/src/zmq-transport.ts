@@ -9,13 +9,13 @@ import {
 } from '@paxakos/core/contracts';
 import { TroubleReporter } from '@paxakos/core/plugin-kit';
 import { isLoopback, readHost, showText } from '@paxakos/settings';
+import type { Pull, SocketOptions } from 'zeromq';
 import { batchBytesMax, batchFramesMax } from './batch.ts';
 import { keyOf } from './curve-key-pair.ts';
 import { checkedEndpoint, cleanEndpoint } from './endpoint.ts';
 import { writeHello } from './hello.ts';
-import { IpcServer } from './ipc-server.ts';
 import { descriptorsToOpen, lackOfDescriptors } from './lack-of-descriptors.ts';
-import { checkIpcFree, type Deliver, type ListeningParts, ListeningSocket } from './listening-socket.ts';
+import { checkIpcFree, type Deliver, ListeningSocket } from './listening-socket.ts';
 import { PeerConnection, type PeerConnectionOptions, type PeerConnectionParts } from './peer-connection.ts';
 import { PeerReports } from './peer-reports.ts';
 import { allEnded } from './read-events.ts';
@@ -171,7 +171,7 @@ class Zmq implements ZmqTransport {
     await checkIpcFree(bind);
     const lack = lackOfDescriptors(descriptorsToOpen);
     if (lack !== undefined) throw lack;
-    const options: ListeningParts['options'] = {
+    const options: SocketOptions<Pull> = {
       ...this.#common(),
       ipv6: bind.includes('['),
       // The limit applies to each part of a ZeroMQ message. A part contains one frame, a batch of frames, or the lengths of a batch. Encryption adds
@@ -186,17 +186,8 @@ class Zmq implements ZmqTransport {
       const { secretKey: curveSecretKey } = curve;
       Object.assign(options, { curveServer: true, curveSecretKey, zapDomain: this.#domain, zapEnforceDomain: true });
     }
-    // To listen would take the path from another transport that is opening.
-    const ipc = this.#closing === undefined ? await IpcServer.listen(bind) : undefined;
-    let listeningSocket: ListeningSocket;
-    try {
-      if (this.#closing !== undefined) throw new TransportError('the transport was closed while it was opening');
-      const senders = curve && new SenderCheck(curve);
-      listeningSocket = new ListeningSocket(bind, { options, trouble: this.#trouble, senders, ipc });
-    } catch (error) {
-      ipc?.close();
-      throw error;
-    }
+    if (this.#closing !== undefined) throw new TransportError('the transport was closed while it was opening');
+    const listeningSocket = new ListeningSocket(bind, options, this.#trouble, curve && new SenderCheck(curve));
     listeningSocket.onAccept = () => this.#retryEarly();
     this.#parts = this.#partsOf(self.id, cluster, listeningSocket);
     this.#self = self.id;

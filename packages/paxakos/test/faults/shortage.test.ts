@@ -31,7 +31,6 @@ async function directBus(scheme: string): Promise<Bus> {
 const buses: Readonly<Record<string, (t: ExecutionContext) => Promise<Bus>>> = {
   TCP: () => directBus('tcp'),
   ZeroMQ: () => directBus('zmq+tcp'),
-  'ZeroMQ over IPC': async (t) => ({ transport: `zmq+ipc://${dataFolder(t)}` }),
   NATS: (t) => brokerOf(t, natsServer),
   Redis: (t) => brokerOf(t, redisServer),
 };
