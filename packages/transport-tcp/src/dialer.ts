@@ -6,7 +6,6 @@ import { realTime } from '@paxakos/core/plugin-kit';
 import { escapeText, serverNameOf, showText } from '@paxakos/settings';
 import { type Failure, refusal } from './failure.ts';
 import { FrameQueue } from './frame-queue.ts';
-import type { Terms } from './greeting-frames.ts';
 import { watchName } from './moved-name.ts';
 import { type Endpoint, showAddress } from './parse-endpoint.ts';
 import { sharedLookup } from './shared-lookup.ts';
@@ -143,7 +142,7 @@ export class Dialer {
     if (!this.#hasMoved) watchName(connection.socket, this.#lookup, () => this.#moved(connection));
     this.#hasMoved = false;
     const suspicionOf = watchSilence(connection, this.#context.credentials !== undefined);
-    this.#context.greeting.call(connection, this.#id, (terms) => this.#accepted(connection, terms));
+    this.#context.greeting.call(connection, this.#id, (silenceMs) => this.#accepted(connection, silenceMs));
     void connection.closed.then((failure) => this.#lost(failure, suspicionOf(), this.#ungreeted > ungreeted));
   }
 
@@ -174,10 +173,10 @@ export class Dialer {
     connection.destroy({ reason: 'the name has got another address' });
   }
 
-  #accepted(connection: TcpConnection, terms: Terms): void {
+  #accepted(connection: TcpConnection, silenceMs: number): void {
     const context = this.#context;
     const id = this.#id;
-    connection.greeted(terms, (frame) => {
+    connection.greeted(silenceMs, (frame) => {
       this.idleTicks = 0;
       context.deliver(frame, id);
     });

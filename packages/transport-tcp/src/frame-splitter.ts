@@ -1,7 +1,7 @@
 /** The size of the length that precedes each frame, in bytes. */
 export const lengthBytes = 4;
 
-/** In version 2, a length with this bit set marks a notice: a control frame that is meant for the transport itself. */
+/** A length with this bit set marks a notice: a control frame that is meant for the transport itself. */
 export const noticeFlag: number = 2 ** 31;
 
 /** Splits a stream of bytes into frames. Each frame follows its length, in big-endian order. Empty frames are skipped. */

@@ -4,7 +4,6 @@ import { showText } from '@paxakos/settings';
 import { type Failure, failureOf, refusal } from './failure.ts';
 import { FrameQueue } from './frame-queue.ts';
 import { FrameSplitter, lengthBytes, noticeFlag } from './frame-splitter.ts';
-import type { Terms } from './greeting-frames.ts';
 
 /** The maximum size of a frame, in bytes. Core splits longer messages. */
 export const frameBytesMax = 1_048_576;
@@ -17,9 +16,6 @@ export const ticksPerSilence = 5;
 
 /** The time that `end` waits for the other side, in milliseconds. */
 const lingerMs = 250;
-
-/** The default of `silenceMs`. It is also assumed for a peer of greeting version 1, which does not send its own value. */
-export const silenceMsDefault = 5_000;
 
 /** The shortest keep-alive interval that a peer can ask for, in milliseconds. */
 const keepAliveMsMin = 10;
@@ -50,7 +46,6 @@ export class TcpConnection {
   #hasWritten = false;
   #silentTicks = 0;
   #bytesRead = 0;
-  #version = 1;
   /** Sends the keep-alives if the other side has a shorter `silenceMs` than this side. Otherwise, `tick` sends them. */
   #keepAliveTimer: NodeJS.Timeout | undefined;
   /** The reason why the connection is closing; `undefined` while it is open. */
@@ -93,22 +88,21 @@ export class TcpConnection {
     this.#onFrame = onFrame;
   }
 
-  /** Ends the greeting. From now on, frames may have their full size, and go to `onFrame`. */
-  greeted({ version, silenceMs = silenceMsDefault }: Terms, onFrame: (frame: Uint8Array) => void): void {
-    this.#version = version;
+  /** Ends the greeting. From now on, frames may have their full size, and go to `onFrame`. `silenceMs` is that of the other side. */
+  greeted(silenceMs: number, onFrame: (frame: Uint8Array) => void): void {
     this.#isGreeted = true;
     this.#silentTicks = 0;
     this.#splitter.bytesMax = frameBytesMax;
     this.#onFrame = onFrame;
-    if (version > 1) this.#splitter.onNotice = () => {};
+    this.#splitter.onNotice = () => {};
     if (silenceMs >= this.#silenceMs) return;
     const intervalMs = Math.max(keepAliveMsMin, silenceMs / ticksPerSilence);
     this.#keepAliveTimer = realTime.setInterval(() => this.#keepAlive(), intervalMs).unref();
   }
 
-  /** Tells the other side why this node cannot connect to it, if the other side reads notices. */
+  /** Tells the other side why this node cannot connect to it. */
   sendUnreachable(cause: string): void {
-    if (this.#version === 1 || !this.socket.writable || this.socket.writableNeedDrain) return;
+    if (!this.socket.writable || this.socket.writableNeedDrain) return;
     const notice = Buffer.concat([Buffer.alloc(lengthBytes), Uint8Array.of(unreachableNotice), Buffer.from(cause)]);
     notice.writeUInt32BE(noticeFlag + notice.length - lengthBytes);
     this.socket.write(notice);
@@ -116,7 +110,6 @@ export class TcpConnection {
 
   /** Sets the function that receives what the other side passes to `sendUnreachable`. */
   onUnreachable(listener: (cause: string) => void): void {
-    if (this.#version === 1) return;
     this.#splitter.onNotice = (notice) => {
       if (notice[0] === unreachableNotice) listener(Buffer.from(notice.subarray(1, greetingBytesMax)).toString());
     };

@@ -4,14 +4,13 @@ import type { NodeId } from '@paxakos/core/contracts';
 import { cleanSetting, showText } from '@paxakos/settings';
 import { refusal } from './failure.ts';
 import {
+  greetingVersion,
   type Hello,
   newChallenge,
-  newestVersion,
   proofBytes,
   readChallenge,
   readHello,
   readSilence,
-  type Terms,
   writeHello,
   writeSilence,
 } from './greeting-frames.ts';
@@ -46,7 +45,8 @@ export interface GreetingIdentity {
 
 /** The callbacks of a listener. Without a key or TLS, anyone can claim the id `from`. */
 export interface GreetingAnswers {
-  readonly onAccepted: (from: NodeId, terms: Terms) => void;
+  /** `silenceMs` is that of the caller. */
+  readonly onAccepted: (from: NodeId, silenceMs: number) => void;
   /** `cause` is one of a few fixed texts. `reason` adds the names and the remedy. */
   readonly onRefused: (from: NodeId, cause: string, reason: string) => void;
 }
@@ -60,47 +60,44 @@ export interface GreetingAnswers {
  */
 export class TcpGreeting {
   readonly #identity: GreetingIdentity;
-  /**
-   * Two spellings of the shared key. Version 1 of the greeting uses the key exactly as it was given. Later versions use it without surrounding white
-   * space and quotes.
-   */
-  readonly #keys: readonly [given: string, clean: string];
+  readonly #key: string;
 
   constructor(identity: GreetingIdentity) {
     this.#identity = identity;
     // Nodes without a key use a fixed one. So if only one side has a key, the greeting fails with "different keys".
     const { key = 'no key' } = identity;
-    this.#keys = [key, cleanSetting(key).length < keyLengthMin ? key : cleanSetting(key)];
+    this.#key = cleanSetting(key).length < keyLengthMin ? key : cleanSetting(key);
   }
 
-  /** Greets the node `to`. Calls `onAccepted` on success. Otherwise, closes the connection. */
-  call(connection: TcpConnection, to: NodeId, onAccepted: (terms: Terms) => void): void {
+  /** Greets the node `to`. On success, calls `onAccepted` with the `silenceMs` of that node. Otherwise, closes the connection. */
+  call(connection: TcpConnection, to: NodeId, onAccepted: (silenceMs: number) => void): void {
     const { cluster, self, silenceMs } = this.#identity;
     connection.expect((challenge) => {
       const versions = readChallenge(challenge);
       if (versions === undefined) return connection.destroyAsForeign();
-      const version = Math.min(versions.newest, newestVersion);
-      const hello = { cluster, from: self, to, version, silenceMs };
-      if (versions.oldest > version) {
-        const detail = `the other side needs version ${versions.oldest}, and this node reads up to version ${newestVersion}`;
+      const hello = { cluster, from: self, to, version: greetingVersion, silenceMs };
+      if (versions.oldest > greetingVersion || versions.newest < greetingVersion) {
+        const detail = `the other side reads versions ${versions.oldest} to ${versions.newest}, and this node reads version ${greetingVersion}`;
         return connection.destroy(refusal(explained(5, detail)));
       }
       if (!this.#hasCertificateOf(connection, to)) {
         const cause = 'the certificate of the listening node does not contain its name';
         return connection.destroy(refusal(`${cause}: correct the address, or ${certificateRemedy}`));
       }
-      const key = this.#keys[version === 1 ? 0 : 1];
+      const key = this.#key;
       const bytes = writeHello(hello);
       const expected = proofOf(key, 'listener', challenge, bytes);
       connection.send(Buffer.concat([proofOf(key, 'caller', challenge, bytes), bytes]));
       connection.expect((verdict) => {
         const [code = 0] = verdict;
+        const peerSilenceMs = readSilence(verdict.subarray(1 + proofBytes));
         if (code > refusals.length)
           connection.destroy(refusal(`the other side refuses this node with code ${code}: see its log`));
         else if (code > 0)
           connection.destroy(refusal(reasonOf(code as RefusalCode, hello, textOf(verdict.subarray(1)))));
         else if (!isEqual(verdict.subarray(1, 1 + proofBytes), expected)) connection.destroy(refusal(explained(1)));
-        else onAccepted({ version, silenceMs: readSilence(verdict.subarray(1 + proofBytes)) });
+        else if (peerSilenceMs === undefined) connection.destroyAsForeign();
+        else onAccepted(peerSilenceMs);
       });
     });
   }
@@ -115,16 +112,14 @@ export class TcpGreeting {
       const hello = readHello(bytes);
       if (hello === undefined) return connection.destroyAsForeign();
       const proof = frame.subarray(0, proofBytes);
-      const key = this.#keys.find((each) => isEqual(proof, proofOf(each, 'caller', challenge, bytes)));
-      const code = key === undefined ? 1 : this.#refusalCodeOf(connection, hello);
+      const hasKey = isEqual(proof, proofOf(this.#key, 'caller', challenge, bytes));
+      const code = hasKey ? this.#refusalCodeOf(connection, hello) : 1;
       if (code === 0) {
-        const terms = hello.version > 1 ? [writeSilence(silenceMs)] : [];
-        connection.send(
-          Buffer.concat([Uint8Array.of(0), proofOf(key as string, 'listener', challenge, bytes), ...terms]),
-        );
-        return onAccepted(hello.from, hello);
+        const ownProof = proofOf(this.#key, 'listener', challenge, bytes);
+        connection.send(Buffer.concat([Uint8Array.of(0), ownProof, writeSilence(silenceMs)]));
+        return onAccepted(hello.from, hello.silenceMs);
       }
-      const own = { 1: '', 2: cluster, 3: self, 4: '', 5: String(newestVersion) }[code];
+      const own = { 1: '', 2: cluster, 3: self, 4: '', 5: String(greetingVersion) }[code];
       const [cause] = refusals[code - 1] as (typeof refusals)[number];
       connection.send(Buffer.concat([Uint8Array.of(code), Buffer.from(own)]));
       connection.end(cause);
@@ -133,7 +128,7 @@ export class TcpGreeting {
   }
 
   #refusalCodeOf(connection: TcpConnection, { cluster, from, to, version }: Hello): 0 | RefusalCode {
-    if (version > newestVersion) return 5;
+    if (version !== greetingVersion) return 5;
     if (cluster !== this.#identity.cluster) return 2;
     if (to !== this.#identity.self) return 3;
     return this.#hasCertificateOf(connection, from) ? 0 : 4;
@@ -144,15 +139,15 @@ export class TcpGreeting {
   }
 }
 
-/** Explains a refusal. `own` is the listener's actual cluster name, id or version. It is empty if the listener has version 1. */
+/** Explains a refusal. `own` is the listener's actual cluster name, id or version. */
 function reasonOf(code: RefusalCode, { cluster, from, to, version }: Hello, own: string): string {
-  const instead = own === '' ? 'another one' : showText(own);
+  const instead = showText(own);
   if (code === 2) return explained(code, `${showText(from)} has ${showText(cluster)}, and the listener has ${instead}`);
   if (code === 3 && own.toLowerCase() === to.toLowerCase())
     return `${showText(from)} expects ${showText(to)} there, but ids are case-sensitive: write ${instead}`;
   if (code === 3) return explained(code, `${showText(from)} expects ${showText(to)} there, but finds ${instead}`);
   if (code === 5)
-    return explained(code, `the caller writes version ${version}, and the listener reads up to version ${Number(own)}`);
+    return explained(code, `the caller writes version ${version}, and the listener reads version ${Number(own)}`);
   return explained(code);
 }
 

@@ -3,7 +3,6 @@ import { createServer as createTlsServer, type TLSSocket, type Server as TlsServ
 import type { NodeId } from '@paxakos/core/contracts';
 import { showText } from '@paxakos/settings';
 import { outdatedCode } from './failure.ts';
-import type { Terms } from './greeting-frames.ts';
 import { listenAt } from './listen-at.ts';
 import type { Endpoint } from './parse-endpoint.ts';
 import type { TcpConnection } from './tcp-connection.ts';
@@ -116,7 +115,7 @@ export class TcpListener {
     const connection = this.#context.add(socket);
     this.#addUngreeted(socket);
     this.#context.greeting.answer(connection, {
-      onAccepted: (from, terms) => this.#addCaller(from, terms, connection),
+      onAccepted: (from, silenceMs) => this.#addCaller(from, silenceMs, connection),
       onRefused: (from, cause, reason) => {
         const origin = socket.remoteAddress === undefined ? '' : ` at ${socket.remoteAddress}`;
         this.#refused(cause);
@@ -129,7 +128,7 @@ export class TcpListener {
     });
   }
 
-  #addCaller(id: NodeId, terms: Terms, connection: TcpConnection): void {
+  #addCaller(id: NodeId, silenceMs: number, connection: TcpConnection): void {
     if (this.#count >= callersMax) {
       connection.destroy({ reason: 'too many connections' });
       return this.#refused(`${callersMax} connections are open already`);
@@ -140,7 +139,7 @@ export class TcpListener {
     this.#callers.set(id, all);
     this.#count += 1;
     void connection.closed.then(() => this.#removeCaller(id, connection));
-    connection.greeted(terms, (frame) => this.#context.deliver(frame, id));
+    connection.greeted(silenceMs, (frame) => this.#context.deliver(frame, id));
     this.#onCaller(id);
   }
 

@@ -2,7 +2,7 @@ import type { LookupFunction } from 'node:net';
 import { InvalidError, type NodeInfo } from '@paxakos/core/contracts';
 import { checkedInteger, checkedMs, checkNames } from '@paxakos/core/plugin-kit';
 import { checkedEndpoint } from './parse-endpoint.ts';
-import { frameBytesMax, silenceMsDefault } from './tcp-connection.ts';
+import { frameBytesMax } from './tcp-connection.ts';
 import type { TlsOptions } from './tls-credentials.ts';
 
 /** The options of `tcpTransport`. An address is `tcp://host:port` or `unix:///path`. */
@@ -55,7 +55,7 @@ export const keyLengthMin = 32;
 export function checkedTcpOptions(options: TcpTransportOptions): CheckedTcpOptions {
   checkNames('tcpTransport', options, ['listen', 'addressOf', 'lookup', 'key', 'tls', 'queuedBytesMax', 'silenceMs']);
   const { listen, addressOf = ({ address }) => address, lookup, key, tls } = options;
-  const { queuedBytesMax = 16 * frameBytesMax, silenceMs = silenceMsDefault } = options;
+  const { queuedBytesMax = 16 * frameBytesMax, silenceMs = 5_000 } = options;
   if (listen !== undefined) checkedEndpoint('listen', listen);
   for (const [name, value] of Object.entries({ addressOf, lookup, 'tls.nameOf': tls?.nameOf }))
     if (value !== undefined && typeof value !== 'function') throw new InvalidError(name, value, 'pass a function');

@@ -7,7 +7,7 @@ import test, { type ExecutionContext } from 'ava';
 import { FrameSplitter } from '../src/frame-splitter.ts';
 import { openPeer, reach, refusalOf, until } from './open-peer.ts';
 
-/** As a secret file contains it. Version 1 does not remove the line end. */
+/** As a secret file contains it. */
 const key = `${'k'.repeat(32)}\n`;
 const bytes = (...parts: readonly (Uint8Array | string)[]) =>
   Buffer.concat(parts.map((part) => (typeof part === 'string' ? Buffer.from(part, 'latin1') : part)));
@@ -40,36 +40,40 @@ async function called(t: ExecutionContext, challenge: Uint8Array) {
   return { a, wire };
 }
 
-for (const [title, challenge, secret, terms] of [
-  ['version 1', bytes('PXT\x01', Buffer.alloc(16)), key, ''],
-  ['versions 1 to 9', bytes('PXT\x01', Buffer.alloc(11), 'next\x09'), key.trim(), '\x02\x00\x09\x27\xc0'],
+const secret = key.trim();
+/** Version 2, and a `silenceMs` of 600,000. */
+const terms = '\x02\x00\x09\x27\xc0';
+
+for (const [title, challenge] of [
+  ['release 0.10.2', bytes('PXT\x01', Buffer.alloc(11), 'next\x02')],
+  ['versions 2 to 9', bytes('PXT\x02', Buffer.alloc(11), 'next\x09')],
 ] as const) {
   test(`greeting: a caller writes what a listener of ${title} reads`, async (t) => {
     const { wire } = await called(t, challenge);
     const hello = await wire.read();
     t.deepEqual(hello.subarray(48), bytes(names, terms));
     t.deepEqual(hello.subarray(0, 32), proof(secret, 'caller', challenge, hello.subarray(32)));
-    wire.write(bytes('\0', proof(secret, 'listener', challenge, hello.subarray(32)), terms && '\0\0\x13\x88 more'));
+    wire.write(bytes('\0', proof(secret, 'listener', challenge, hello.subarray(32)), '\0\0\x13\x88 more'));
     t.deepEqual(await wire.read(), bytes('data'));
   });
 }
 
 /** Calls node b with a hello that ends with these bytes. */
-async function call(t: ExecutionContext, terms: string) {
+async function call(t: ExecutionContext, end: string) {
   const b = await openPeer(t, 'b', { key, silenceMs: 600_000 });
   const wire = framed(t, connect(b.port, '127.0.0.1'));
   const challenge = await wire.read();
   t.deepEqual(
     [challenge.length, challenge.subarray(0, 4), challenge.subarray(15)],
-    [20, bytes('PXT\x01'), bytes('next\x02')],
+    [20, bytes('PXT\x02'), bytes('next\x02')],
   );
-  const hello = bytes(randomBytes(16), names, terms);
-  wire.write(bytes(proof(key, 'caller', challenge, hello), hello));
-  return { b, wire, accepted: bytes('\0', proof(key, 'listener', challenge, hello)) };
+  const hello = bytes(randomBytes(16), names, end);
+  wire.write(bytes(proof(secret, 'caller', challenge, hello), hello));
+  return { b, wire, accepted: bytes('\0', proof(secret, 'listener', challenge, hello), terms.slice(1)) };
 }
 
-test('greeting: a listener answers a caller of version 1 in version 1', async (t) => {
-  const { b, wire, accepted } = await call(t, '');
+test('greeting: a listener ignores further bytes in a hello', async (t) => {
+  const { b, wire, accepted } = await call(t, `${terms} more`);
   t.deepEqual(await wire.read(), accepted);
   wire.write(bytes('data'));
   await until(() => b.received[0]?.text === 'data');
@@ -77,10 +81,12 @@ test('greeting: a listener answers a caller of version 1 in version 1', async (t
 
 test('greeting: an unknown version is reported with both numbers', async (t) => {
   const { a } = await called(t, bytes('PXT\x07'));
-  t.regex(await refusalOf(a, 'b'), /needs version 7, and this node reads up to version 2\): upgrade the older node/);
-  const { b, wire } = await call(t, '\x07');
+  t.regex(await refusalOf(a, 'b'), /reads versions 7 to 7, and this node reads version 2\): upgrade the older node/);
+  const early = await called(t, bytes('PXT\x01', Buffer.alloc(16)));
+  t.regex(await refusalOf(early.a, 'b'), /reads versions 1 to 1, and this node reads version 2/);
+  const { b, wire } = await call(t, `\x07${terms.slice(1)}`);
   t.deepEqual(await wire.read(), bytes('\x052'));
-  t.regex(await refusalOf(b, 'a'), /writes version 7, and the listener reads up to version 2/);
+  t.regex(await refusalOf(b, 'a'), /writes version 7, and the listener reads version 2/);
 });
 
 test('greeting: a key with a line end or quotes is the same key', async (t) => {

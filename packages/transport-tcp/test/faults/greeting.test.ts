@@ -29,7 +29,7 @@ test('greeting: refuses a wrong key, a missing key, another cluster and another 
 test('greeting: a listener without the key gets no frames, and a recorded greeting is useless', async (t) => {
   const heard: Buffer[] = [];
   const impostor = createServer((socket) => {
-    socket.on('error', () => {}).write(framed(Buffer.concat([Buffer.from('PXT\x01'), Buffer.alloc(16)])));
+    socket.on('error', () => {}).write(framed(Buffer.concat([Buffer.from('PXT\x02'), Buffer.alloc(16)])));
     socket.on('data', (bytes) => heard.push(bytes)).once('data', () => socket.write(framed(Buffer.alloc(33))));
   }).listen(0, '127.0.0.1');
   t.teardown(() => impostor.close());
