@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { TransportError } from '@paxakos/core';
 import { applicationModulePaths, folderOf } from '../packages/installed-packages.ts';
-import { requireAt } from '../packages/require-at.ts';
 
 /**
  * Returns the advice for a missing package. It does not suggest `npm install`, because on a registry without this project, somebody else
@@ -37,8 +36,7 @@ export async function loadLocalAdmin(): Promise<LoadedPackage['exports'] | undef
   try {
     return await import('@paxakos/admin/local');
   } catch (error) {
-    const isOlder = (error as NodeJS.ErrnoException).code === 'ERR_PACKAGE_PATH_NOT_EXPORTED';
-    if (isOlder || isMissing(error, '@paxakos/admin')) return undefined;
+    if (isMissing(error, '@paxakos/admin')) return undefined;
     throw doesNotLoad('@paxakos/admin', error);
   }
 }
@@ -73,18 +71,6 @@ async function importForApplication(name: string): Promise<LoadedPackage['export
   if (found === undefined) return undefined;
   try {
     return (await import(pathToFileURL(join(found, entryOf(found))).href)) as LoadedPackage['exports'];
-  } catch (error) {
-    throw doesNotLoad(name, error);
-  }
-}
-
-/** Loads a package from the application's dependencies synchronously. Returns `undefined` if it is not installed. */
-export function requireForApplication(name: string): LoadedPackage['exports'] | undefined {
-  const found = folderOf(name, applicationModulePaths());
-  if (found === undefined) return undefined;
-  try {
-    const entry = join(found, entryOf(found));
-    return requireAt(entry)(entry) as LoadedPackage['exports'];
   } catch (error) {
     throw doesNotLoad(name, error);
   }
