@@ -26,8 +26,8 @@ export interface BusAddress {
 /** The address of a broker: `scheme://user:password@host:port,host:port/path?parameters`. */
 export interface ServerAddress extends BusAddress {
   /**
-   * `user` and `password` are the percent-decoded text before and after the first colon of the login. They may contain stray white space or quotes,
-   * so pass them to `secretSpellings`.
+   * `user` and `password` are the percent-decoded text before and after the first colon of the login. They may contain the line end of a file,
+   * so pass them to `cleanSecret`.
    */
   readonly user: string | undefined;
   readonly password: string | undefined;

@@ -11,5 +11,5 @@ export {
   unlistedNode,
 } from './bus-address.ts';
 export { type Host, hostText, isLoopback, readHost, serverNameOf } from './host.ts';
-export { secretSpellings } from './secret-spellings.ts';
+export { cleanSecret, strayQuotesRemedy } from './login.ts';
 export { plusRemedy, showPath } from './show-path.ts';

@@ -1,7 +1,14 @@
 // Goal: an ordinary spelling of an address means the same as the clean one, and an ambiguous one gets an error without the password.
 // Method: tables of spellings.
 import test from 'ava';
-import { isLoopback, readPeerAddress, readServerAddress, secretSpellings, serverNameOf } from '../src/index.ts';
+import {
+  cleanSecret,
+  isLoopback,
+  readPeerAddress,
+  readServerAddress,
+  serverNameOf,
+  strayQuotesRemedy,
+} from '../src/index.ts';
 
 const rules = { option: 'address', schemes: ['x', 'x+dir'], parameters: ['keyFile'], remedy: 'write x://' };
 const peers = (address: unknown) => readPeerAddress(address, { ...rules, directoryScheme: 'x+dir' });
@@ -85,9 +92,11 @@ test('an error names the cause, shows invisible characters, and never contains a
     t.notRegex(t.throws(() => read(address), { code: 'PAXAKOS_INVALID', message }, String(address)).message, /s3cret/);
 });
 
-test('secretSpellings: lists the likely spelling first, and always the given one', (t) => {
-  t.deepEqual(secretSpellings('pass'), ['pass']);
-  t.deepEqual(secretSpellings('"pass"\r\n'), ['"pass"', 'pass', '"pass"\r\n']);
+test('cleanSecret: removes only what a file adds, and strayQuotesRemedy names the rest without the secret', (t) => {
+  t.deepEqual(['\ufeffpass\r\n', '"pass"\n', ' pass'].map(cleanSecret), ['pass', '"pass"', ' pass']);
+  t.is(strayQuotesRemedy({ user: undefined, password: 'pa"ss\n' }), '');
+  t.regex(strayQuotesRemedy({ user: 'u', password: '"s3cret"\n' }), /^; the password has quotes around it[a-z, ]+$/);
+  t.regex(strayQuotesRemedy({ user: 'u ' }), /the user has white space around it/);
 });
 
 test('serverNameOf: returns a name without its final dot, and nothing for an IP address', (t) => {

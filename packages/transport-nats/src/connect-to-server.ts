@@ -7,7 +7,7 @@ import {
   UserAuthenticationExpiredError,
 } from '@nats-io/transport-node';
 import { TransportError } from '@paxakos/core/contracts';
-import { escapeText, plusRemedy, readHost, secretSpellings } from '@paxakos/settings';
+import { escapeText, plusRemedy, readHost, strayQuotesRemedy } from '@paxakos/settings';
 import { attempt, certificateProblemOf } from './attempt.ts';
 import type { BusConnection } from './bus-connection.ts';
 import { guardReconnections, isPatchable } from './guard-reconnections.ts';
@@ -81,35 +81,21 @@ async function connectToAny(
   const rest = Math.max(1, Math.min(timeout, leftMs));
   let last: unknown;
   for (const server of servers) {
-    for (const login of loginsOf(client)) {
-      try {
-        const open = (hosts: readonly string[], more: NodeConnectionOptions): Promise<NatsConnection> =>
-          attempt(client, hosts, signal, (tls) => connect({ ...defaults, ...client, ...login, ...tls, ...more }));
-        const own = { maxPingOut: Number.MAX_SAFE_INTEGER, ...(server !== undefined && { servers: server }) };
-        const connection = await open([hostOf(server)], { ...own, timeout: rest });
-        if (!isPatchable(connection))
-          return await connection.close().then(() => open([server, ...given].map(hostOf), { timeout }));
-        connection.protocol.options.timeout = timeout;
-        for (const other of given) if (other !== server) connection.protocol.servers.addServer(other);
-        return connection;
-      } catch (cause) {
-        last = cause;
-        if (!isRefusedLogin(cause)) break;
-      }
+    try {
+      const open = (hosts: readonly string[], more: NodeConnectionOptions): Promise<NatsConnection> =>
+        attempt(client, hosts, signal, (tls) => connect({ ...defaults, ...client, ...tls, ...more }));
+      const own = { maxPingOut: Number.MAX_SAFE_INTEGER, ...(server !== undefined && { servers: server }) };
+      const connection = await open([hostOf(server)], { ...own, timeout: rest });
+      if (!isPatchable(connection))
+        return await connection.close().then(() => open([server, ...given].map(hostOf), { timeout }));
+      connection.protocol.options.timeout = timeout;
+      for (const other of given) if (other !== server) connection.protocol.servers.addServer(other);
+      return connection;
+    } catch (cause) {
+      last = cause;
     }
   }
   throw last;
-}
-
-/** Returns the logins to try: each secret with and without surrounding white space and quotes, the most likely variant first. */
-function loginsOf(client: NodeConnectionOptions): readonly object[] {
-  let logins: readonly object[] = [{}];
-  for (const name of ['user', 'pass', 'token'] as const) {
-    const given = client[name];
-    if (typeof given === 'string')
-      logins = logins.flatMap((login) => secretSpellings(given).map((spelling) => ({ ...login, [name]: spelling })));
-  }
-  return logins;
 }
 
 /** Returns the host of a server's address. The NATS client also accepts an IPv6 address without brackets, which `readHost` does not. */
@@ -147,7 +133,8 @@ function finalReason(cause: unknown, client: NodeConnectionOptions, at = address
   const text = describeCauses(cause);
   if (text.includes('the authenticator threw')) return `${firstLine(text)}: check the authenticator option`;
   if (isBadLogin(cause)) {
-    return `the NATS server at ${at} refused the credentials: check user and pass, token, or authenticator`;
+    const hint = strayQuotesRemedy({ user: client.user, password: client.pass, token: client.token });
+    return `the NATS server at ${at} refused the credentials: check user and pass, token, or authenticator${hint}`;
   }
   if (client.tls && /(ENOENT|EACCES|EISDIR): /.test(text)) {
     return `a file listed in tls cannot be read (${firstLine(text)}): check tls.caFile, tls.certFile and tls.keyFile${plusRemedy(client.tls.caFile)}`;

@@ -1,6 +1,6 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger } from '@paxakos/core/plugin-kit';
-import { cleanSetting, hasInvisible, showText } from '@paxakos/settings';
+import { cleanSecret, cleanSetting, hasInvisible, showText } from '@paxakos/settings';
 import type { BusConnection } from './bus-connection.ts';
 import { type ClientOptions, clientOptionNames } from './client-options.ts';
 
@@ -133,5 +133,9 @@ export function resolveOptions(options: NatsTransportOptions): ResolvedNatsOptio
   checkNames(client);
   if (connection !== undefined) checkConnection(connection, client);
   if (client.servers !== undefined) client.servers = checkedServers(client.servers);
+  for (const name of ['user', 'pass', 'token'] as const) {
+    const given = client[name];
+    if (typeof given === 'string') client[name] = cleanSecret(given);
+  }
   return { connection, prefix, frameBytesMax, queueBytesMax, openMsMax, client };
 }

@@ -14,14 +14,12 @@ export class AttemptSettings {
   readonly #options: RedisOptions;
   readonly #given: Pick<RedisOptions, 'family'> & Pick<Credentials, 'tls'>;
   #tls: ConnectionOptions | undefined;
-  #login = 0;
-  #logins = 0;
 
   /** `onAnnounced` gets each address that a sentinel names. The last one before a connection is that of the primary. */
   constructor(options: RedisOptions, onAnnounced?: (server: Endpoint) => void) {
     const { family, natMap } = options;
     this.#options = options;
-    this.#given = { tls: this.tls, family };
+    this.#given = { tls: this.credentials.tls, family };
     if (!options.sentinels) return;
     // With sentinels, the host is not known in advance. ioredis passes the address of the primary through `natMap` right before it connects there, so
     // that hook sets the TLS server name.
@@ -39,23 +37,22 @@ export class AttemptSettings {
     });
   }
 
-  /** The TLS options of the last attempt. The constructor of ioredis has replaced the name of a TLS profile by its options. */
-  get tls(): ConnectionOptions | undefined {
-    return this.#options.tls as ConnectionOptions | undefined;
+  /** The login and the TLS options of the last attempt. The constructor of ioredis has replaced the name of a TLS profile by its options. */
+  get credentials(): Credentials {
+    const { username, password, tls } = this.#options;
+    return { login: { username, password }, tls: tls as ConnectionOptions | undefined };
   }
 
   /** Prepares the next attempt. Call it after the host is set. */
-  apply({ logins = [], tls = this.#given.tls }: Credentials): void {
-    this.#logins = logins.length;
-    if (this.#login >= logins.length) this.#login = 0;
-    Object.assign(this.#options, logins[this.#login]);
+  apply({ login, tls = this.#given.tls }: Credentials): void {
+    Object.assign(this.#options, login);
     this.#tls = tls;
     // With sentinels, `host` is not the host of the primary, so the certificate must not be checked against it.
     this.#name(this.#options.sentinels ? undefined : this.#options.host);
   }
 
   /**
-   * Adjusts the settings after a failed attempt. Returns true if the next attempt tries another login or protocol, so the error need not be
+   * Adjusts the settings after a failed attempt. Returns true if the next attempt tries another protocol, so the error need not be
    * reported yet.
    */
   learn(error: unknown): boolean {
@@ -73,9 +70,7 @@ export class AttemptSettings {
       options.protocol = 2;
       return true;
     }
-    if (!/^WRONGPASS|invalid password/.test(error.message)) return false;
-    this.#login += 1;
-    return this.#login < this.#logins;
+    return false;
   }
 
   /** Sets the TLS server name (SNI). Node.js checks the certificate against the host, but does not send a server name by itself. */

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { ConnectionOptions } from 'node:tls';
 import { InvalidError, TransportError } from '@paxakos/core/contracts';
 import { thrownText } from '@paxakos/core/plugin-kit';
-import { cleanSetting, escapeText, secretSpellings } from '@paxakos/settings';
+import { cleanSecret, cleanSetting, escapeText } from '@paxakos/settings';
 import type { RedisOptions } from 'ioredis';
 import type { Address } from './address.ts';
 
@@ -30,8 +30,8 @@ type Login = Pick<RedisOptions, 'username' | 'password'>;
 /** The current login and TLS settings. */
 export interface Credentials {
   readonly tls?: ConnectionOptions | undefined;
-  /** The variants of the user name and the password to try (see `secretSpellings`), the most likely one first. */
-  readonly logins?: readonly Login[];
+  /** Lacks each part that the options do not set, so that the settings of a given `client` apply. */
+  readonly login?: Login;
 }
 
 /** Resolves to the current credentials. Rejects with a `TransportError` that names the option. */
@@ -57,15 +57,13 @@ export function credentialsOf(options: CredentialOptions, address: Address): Rea
     if (typeof password !== 'string' && options.password !== undefined) {
       throw new TransportError('the function in password did not return a string: return the password');
     }
-    const logins = spelled('username', options.username ?? address.username).flatMap((user) =>
-      spelled('password', password).map((each) => ({ ...user, ...each })),
-    );
-    return { logins, ...(options.tls === undefined ? {} : { tls }) };
+    const username = options.username ?? address.username;
+    const login = {
+      ...(username !== undefined && { username: cleanSecret(username) }),
+      ...(password !== undefined && { password: cleanSecret(password) }),
+    };
+    return { login, ...(options.tls === undefined ? {} : { tls }) };
   };
-}
-
-function spelled(name: 'username' | 'password', given: string | undefined): readonly Login[] {
-  return given === undefined ? [{}] : secretSpellings(given).map((spelling) => ({ [name]: spelling }));
 }
 
 function readerOf<Value>(
@@ -80,7 +78,7 @@ function readerOf<Value>(
   }
   return async () => {
     try {
-      return (await readFile(cleanSetting(file), 'utf8')).replace(/\r?\n$/, '');
+      return await readFile(cleanSetting(file), 'utf8');
     } catch (cause) {
       const { code } = cause as NodeJS.ErrnoException;
       throw new TransportError(`cannot read ${escapeText(file)} (${code}): check ${option}File`, { cause });

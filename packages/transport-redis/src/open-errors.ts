@@ -1,5 +1,7 @@
 import { TransportError } from '@paxakos/core/contracts';
-import { CertificateCheck, type TlsCertificates } from '@paxakos/settings/certificates';
+import { strayQuotesRemedy } from '@paxakos/settings';
+import { CertificateCheck } from '@paxakos/settings/certificates';
+import type { Credentials } from './credentials.ts';
 import { redactArguments } from './redact-arguments.ts';
 import { SentinelError } from './sentinel-failures.ts';
 
@@ -7,8 +9,8 @@ import { SentinelError } from './sentinel-failures.ts';
 export interface OpenErrorContext {
   /** The host and the port. */
   server: string;
-  /** The certificates that this node has used in its last attempt. */
-  certificates?: TlsCertificates | undefined;
+  /** The login and the certificates that this node has used in its last attempt. */
+  credentials?: Credentials | undefined;
   /** The option that says where the server is. */
   readonly option: 'url' | 'client';
   readonly isTls: boolean;
@@ -21,7 +23,11 @@ export interface OpenErrorContext {
 type Explanation = readonly [pattern: RegExp, text: (context: OpenErrorContext) => string];
 
 const loginErrors: readonly Explanation[] = [
-  [/^WRONGPASS|invalid password/, ({ server }) => `${server} refused the login: check username and password`],
+  [
+    /^WRONGPASS|invalid password/,
+    ({ server, credentials }) =>
+      `${server} refused the login: check username and password${strayQuotesRemedy({ ...credentials?.login })}`,
+  ],
   [
     /^NOAUTH/,
     ({ server }) =>
@@ -102,7 +108,8 @@ export function refusalOf(error: unknown, context: OpenErrorContext): TransportE
 /** Matches the errors that unusable certificates of this node can cause. A server may also just close such a connection. */
 const certificateErrors = /^(ERR_OSSL|ERR_SSL_\S*ALERT|CERT_(HAS_EXPIRED|NOT_YET)|CLOSED|ECONNRESET|EPIPE)/;
 
-function certificateError(error: unknown, { server, certificates }: OpenErrorContext): TransportError | undefined {
+function certificateError(error: unknown, { server, credentials }: OpenErrorContext): TransportError | undefined {
+  const certificates = credentials?.tls;
   if (!certificates || !certificateErrors.test(errorTextOf(error))) return undefined;
   const problem = new CertificateCheck(certificates).problem();
   if (problem === undefined) return undefined;

@@ -1,4 +1,3 @@
-import type { ConnectionOptions } from 'node:tls';
 import { TransportError } from '@paxakos/core/contracts';
 import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
 import { Redis, type RedisOptions } from 'ioredis';
@@ -6,7 +5,7 @@ import type { Endpoint } from './address.ts';
 import { AttemptSettings } from './attempt-settings.ts';
 import { demandsLogin } from './check-server.ts';
 import { type ConnectionTarget, textOf } from './connection-target.ts';
-import type { ReadCredentials } from './credentials.ts';
+import type { Credentials, ReadCredentials } from './credentials.ts';
 import { redactArguments } from './redact-arguments.ts';
 import { SentinelFailures } from './sentinel-failures.ts';
 import type { ServerSelector } from './server-selector.ts';
@@ -23,8 +22,8 @@ export interface ConnectionCallbacks {
   onChange(): void;
   /** Called when a sentinel names the server that the attempt uses. */
   onAnnounced?(server: string): void;
-  /** In a Redis Cluster, `server` is the server at which the error occurred. `tls` holds the certificates that the attempt used. */
-  onError(error: unknown, server?: Endpoint, tls?: ConnectionOptions): void;
+  /** In a Redis Cluster, `server` is the server at which the error occurred. `used` holds the login and the certificates of the attempt. */
+  onError(error: unknown, server?: Endpoint, used?: Credentials): void;
 }
 
 const probeMs = 1_000;
@@ -204,7 +203,7 @@ export class RedisConnection {
     if (error instanceof Error && 'code' in error && error.code === 'ETIMEDOUT') this.#extendConnectTimeout();
     // Adjust the settings only after a failed attempt to connect. The error of an established connection says nothing about them.
     if (this.#wasReady || !this.#settings.learn(error))
-      this.#callbacks.onError(error, this.#server, this.#settings.tls);
+      this.#callbacks.onError(error, this.#server, this.#settings.credentials);
     this.followRedirect(error);
   }
 
@@ -248,7 +247,7 @@ export class RedisConnection {
   #onLost(): void {
     if (this.#failure === undefined && !this.#wasReady) {
       const error = new Error('the server closed the connection immediately');
-      this.#callbacks.onError(Object.assign(error, { code: 'CLOSED' }), this.#server, this.#settings.tls);
+      this.#callbacks.onError(Object.assign(error, { code: 'CLOSED' }), this.#server, this.#settings.credentials);
     }
     const detail = this.#failure === undefined ? '' : `: ${this.#failure}`;
     this.#down(`no connection to the Redis server${detail}`);

@@ -7,10 +7,10 @@ import {
   type TransportTrouble,
 } from '@paxakos/core/contracts';
 import { ReceiverGroups, TroubleReporter } from '@paxakos/core/plugin-kit';
-import type { TlsCertificates } from '@paxakos/settings/certificates';
 import type { Endpoint } from './address.ts';
 import { Channels } from './channels.ts';
 import { type ConnectionTarget, connectionTargetOf, textOf } from './connection-target.ts';
+import type { Credentials } from './credentials.ts';
 import { EchoCheck, echoMessage } from './echo-check.ts';
 import { detectFailovers } from './failover-detector.ts';
 import { FlowControl } from './flow-control.ts';
@@ -145,13 +145,13 @@ export class OverRedis implements RedisTransport {
         context.server = announced;
         attempt.noteAnnounced();
       },
-      onError: (error: unknown, at?: Endpoint, tls?: TlsCertificates) => {
+      onError: (error: unknown, at?: Endpoint, used?: Credentials) => {
         // Ignore a `MOVED` redirect if an earlier error came from another server than the first one. The message would otherwise show the redirect
         // instead of that server's error.
         if (isRedirect(error) && context.server !== server) return;
         if (at !== undefined)
           context.server = `${textOf(at)}${selector?.isFollowed(at) ? ', to which the cluster redirects,' : ''}`;
-        context.certificates = tls;
+        context.credentials = used;
         attempt.fail(error);
         const refusal = this.#isUp === false ? refusalOf(error, context) : undefined;
         if (refusal !== undefined) this.#trouble.disconnected(undefined, refusal.message, { isRefusal: true });

@@ -87,11 +87,11 @@ function rewordRefusals(t: ExecutionContext): void {
   t.teardown(() => void Object.assign(AuthorizationError, { parse }));
 }
 
-test.serial('if the error of a login is reworded, open still tries each spelling, and reports a refusal', async (t) => {
+test.serial('if the error of a login is reworded, open still reports a refusal', async (t) => {
   rewordRefusals(t);
   const server = await natsServer({ config: 'authorization { user: u, password: p, timeout: 60 }' });
   t.teardown(() => server[Symbol.asyncDispose]());
-  await t.notThrowsAsync(openNode(t, 'a', { servers: server.url, user: 'u', pass: ' p ' }));
+  await t.notThrowsAsync(openNode(t, 'a', { servers: server.url, user: 'u', pass: 'p' }));
   const error = await t.throwsAsync(openNode(t, 'a', { servers: server.url, user: 'u', pass: 'wrong' }));
   t.like(error, { code: 'PAXAKOS_TRANSPORT', isRefusal: true });
 });

@@ -171,10 +171,10 @@ test.serial('open: the error names the version of a server that is too old, and 
   front.close();
 });
 
-test.serial(
-  'open: a password from a file works with its line end, whether or not the server expects one',
-  async (t) => {
-    await opens(t, { servers: ` ${await serverOf(withUser)},127.0.0.1:1\r\n`, user: 'u\r', pass: '"p"\r\n' });
-    await opens(t, { servers: await serverOf('authorization { token: "t\\n" }'), token: 't\n', prefix: 'x\n' });
-  },
-);
+test.serial('open: a password from a file works with its line end, and the error names stray quotes', async (t) => {
+  const servers = await serverOf(withUser);
+  await opens(t, { servers: ` ${servers},127.0.0.1:1\r\n`, user: 'u\r', pass: '\ufeffp\r\n' });
+  await opens(t, { servers: await serverOf('authorization { token: t }'), token: 't\n', prefix: 'x\n' });
+  const message = /refused the credentials: .*the password has quotes around it/;
+  t.regex(await refusal(t, { servers, user: 'u', pass: '"p"\n' }), message);
+});

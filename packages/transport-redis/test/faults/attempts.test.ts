@@ -96,15 +96,13 @@ test('open: falls back to RESP2 if the server demands a login before it admits t
   t.like([wrong, missing], [{ isRefusal: true }, { isRefusal: true }]);
 });
 
-test('open: a password from a file works with its line end, whether or not the server expects one', async (t) => {
-  const [plain, literal] = [
-    await serve(t, { args: ['--requirepass', 'p'] }),
-    await serve(t, { args: ['--requirepass', 'p\n'] }),
-  ];
+test('open: a password from a file works with its line end, and the error names stray quotes', async (t) => {
+  const { url } = await serve(t, { args: ['--requirepass', 'p'] });
   await t.notThrowsAsync(
-    openNode(t, 'a', { url: ` ${plain.url}\r`, username: 'default\r', password: '"p"\r\n', prefix: 'x\r' }),
+    openNode(t, 'a', { url: ` ${url}\r`, username: 'default\r', password: '\ufeffp\r\n', prefix: 'x\r' }),
   );
-  await t.notThrowsAsync(openNode(t, 'a', { url: literal.url, password: 'p\n' }));
+  const message = /refused the login: .*the password has quotes around it/;
+  await t.throwsAsync(openNode(t, 'b', { url, password: '"p"\n' }), { message });
 });
 
 test('trouble: a login that the server refuses after a restart is a refusal, and its end is reported', async (t) => {
