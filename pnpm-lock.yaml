@@ -457,6 +457,9 @@ importers:
       '@paxakos/core':
         specifier: workspace:^
         version: link:../core
+      '@paxakos/schemas':
+        specifier: workspace:^
+        version: link:../decorations/schemas
       '@paxakos/settings':
         specifier: workspace:^
         version: link:../settings
@@ -582,6 +585,9 @@ importers:
       '@paxakos/requests':
         specifier: workspace:^
         version: link:../requests
+      '@paxakos/schemas':
+        specifier: workspace:^
+        version: link:../decorations/schemas
     devDependencies:
       '@ava/typescript':
         specifier: 6.0.0
@@ -772,6 +778,10 @@ importers:
         version: 7.0.2
 
   packages/decorations/ensure-leadership:
+    dependencies:
+      '@paxakos/errors':
+        specifier: workspace:^
+        version: link:../../errors
     devDependencies:
       '@ava/typescript':
         specifier: 6.0.0
@@ -796,6 +806,10 @@ importers:
         version: 7.0.2
 
   packages/decorations/heartbeats:
+    dependencies:
+      '@paxakos/errors':
+        specifier: workspace:^
+        version: link:../../errors
     devDependencies:
       '@ava/typescript':
         specifier: 6.0.0
@@ -1414,6 +1428,12 @@ importers:
       '@paxakos/coordination':
         specifier: workspace:^
         version: link:../coordination
+      '@paxakos/requests':
+        specifier: workspace:^
+        version: link:../requests
+      '@paxakos/schemas':
+        specifier: workspace:^
+        version: link:../decorations/schemas
       croner:
         specifier: 11.2.2
         version: 11.2.2

@@ -1,7 +1,7 @@
 // Bugs in what a member declares for the processes of its machine, and remembers of its peers.
 import { mutantsOf } from './mutants-of.mjs';
 
-const operate = 'packages/core/src/node/operate';
+const members = 'packages/core/src/node/members';
 const replica = 'packages/paxakos/src/replica';
 const formats = ['core', 'node/stored-formats'];
 const pure = ['paxakos', 'census'];
@@ -9,7 +9,7 @@ const real = ['paxakos', 'faults/census'];
 
 export const censusMutants = [
   ...mutantsOf(
-    `${operate}/member-formats.ts`,
+    `${members}/member-formats.ts`,
     [
       ['H106 a member declares more than its standbys read', 'standby.reads(name)', 'standby.reads(name) + 999'],
       [
@@ -21,17 +21,17 @@ export const censusMutants = [
     formats,
   ),
   ...mutantsOf(
-    `${operate}/member-formats.ts`,
+    `${members}/member-formats.ts`,
     [['H106 a restart forgets the formats of the peers', 'await this.#memory.load();', '', 'first keepTtl']],
     real,
   ),
   ...mutantsOf(
-    `${operate}/format-memory.ts`,
+    `${members}/format-memory.ts`,
     [['H106 the memory holds before a member could speak', 'clock.now() + silenceMs', 'clock.now() - silenceMs']],
     formats,
   ),
   ...mutantsOf(
-    `${operate}/order-readers.ts`,
+    `${members}/order-readers.ts`,
     [
       ['H123 the mark of the order outlasts a rollback', 'else this.#context.replaceRecords();', ''],
       [
@@ -49,12 +49,12 @@ export const censusMutants = [
     ['paxakos', 'campaigns/order-readers'],
   ),
   ...mutantsOf(
-    'packages/core/src/plugin-kit/format-exchange.ts',
+    'packages/core/src/internal/format-exchange.ts',
     [['H106 a lost revision is not repeated', 'this.doubt(id);', '']],
     formats,
   ),
   ...mutantsOf(
-    'packages/core/src/plugin-kit/format-exchange.ts',
+    'packages/core/src/internal/format-exchange.ts',
     [['H123 each revision of the formats asks for an answer', 'now + askMsMin;', 'now;']],
     ['paxakos', 'campaigns/order-readers'],
   ),

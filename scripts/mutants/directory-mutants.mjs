@@ -46,7 +46,7 @@ export const directoryMutants = [
     conversion,
   ),
   ...mutantsOf(
-    'packages/core/src/node/operate/member-formats.ts',
+    'packages/core/src/node/members/member-formats.ts',
     [
       ['H115 the storage does not wait for a silent member', '(versions.includes(undefined)', '(versions.includes(0)'],
       ['H115 code that fails closes the way back', ' || !this.#canApply()', ''],

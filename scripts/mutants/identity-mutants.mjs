@@ -105,7 +105,7 @@ export const identityMutants = [
       "const isResumed = starting.as !== 'founder' && snapshot?.image.node === options.id;",
     ],
   ]),
-  ...mutantsOf('packages/core/src/node/base/read-history.ts', [
+  ...mutantsOf('packages/core/src/node/runtime/read-history.ts', [
     [
       'P8 a node serves accepted proposals as committed entries',
       'accepted.set(proposal.round, proposal);',
@@ -119,7 +119,7 @@ export const identityMutants = [
       '',
     ],
   ]),
-  ...mutantsOf('packages/core/src/node/operate/cluster-members.ts', [
+  ...mutantsOf('packages/core/src/node/members/cluster-members.ts', [
     [
       'P10 a learner is promoted although it has lost its incarnation',
       'if (!isProven || proven.at < startedAt || behind',

@@ -252,7 +252,7 @@ const log = [
       '',
     ],
   ]),
-  ...mutantsOf('packages/core/src/node/base/driver.ts', [
+  ...mutantsOf('packages/core/src/node/runtime/driver.ts', [
     [
       'H3 the node does not wait for its storage',
       'const append = async (): Promise<void> => this.#parts.storage.append(records);',

@@ -49,7 +49,7 @@ export const livenessMutants = [
     ['core', 'protocol/rules-heartbeat', 'protocol/rules-proposer'],
   ),
   ...mutantsOf(
-    `${core}/node/base/pace-meter.ts`,
+    `${core}/node/runtime/pace-meter.ts`,
     [['H18 a bid of a slow cluster gets no more time', 'const roundsPerAttempt = 4;', 'const roundsPerAttempt = 0;']],
     ['paxakos', 'pace'],
   ),

@@ -80,7 +80,7 @@ export const newcomerMutants = [
     joins,
   ),
   ...mutantsOf(
-    `${core}/node/operate/stranded-members.ts`,
+    `${core}/node/health/stranded-members.ts`,
     [['P10 an outdated new member is said to need a snapshot', ' && !peer?.isOutdated', '']],
     joins,
   ),
@@ -107,7 +107,7 @@ export const newcomerMutants = [
     joins,
   ),
   ...mutantsOf(
-    `${core}/node/operate/needed-voters.ts`,
+    `${core}/node/members/needed-voters.ts`,
     [
       [
         'P10 a removal overlooks the other removals of its node',
@@ -118,7 +118,7 @@ export const newcomerMutants = [
     advance,
   ),
   ...mutantsOf(
-    `${core}/node/operate/needed-voters.ts`,
+    `${core}/node/members/needed-voters.ts`,
     [
       [
         'P10 a removal leaves the majority to an advance voter',
@@ -131,7 +131,7 @@ export const newcomerMutants = [
     joins,
   ),
   ...mutantsOf(
-    `${core}/node/operate/newcomers.ts`,
+    `${core}/node/members/newcomers.ts`,
     [
       [
         'P10 the versions of an advance voter are unknown',
@@ -147,7 +147,7 @@ export const newcomerMutants = [
     joins,
   ),
   ...mutantsOf(
-    `${core}/node/operate/cluster-members.ts`,
+    `${core}/node/members/cluster-members.ts`,
     [
       [
         'P10 a replacement resolves before the advance vote',
@@ -163,12 +163,12 @@ export const newcomerMutants = [
     joins,
   ),
   ...mutantsOf(
-    `${core}/node/operate/change-queue.ts`,
+    `${core}/node/members/change-queue.ts`,
     [['P10 an addition overtakes the removal of the same node', 'return !isBehind;', 'return true;']],
     joins,
   ),
   ...mutantsOf(
-    `${core}/node/operate/change-queue.ts`,
+    `${core}/node/members/change-queue.ts`,
     [
       ['P10 the changes of one node are reordered', '!each.isHeld && !isBehind', 'each === call'],
       ['P10 a held removal holds up that of the awaited voter', 'call.isHeld = !isOver();', ''],
@@ -222,7 +222,7 @@ export const newcomerMutants = [
     missing,
   ),
   ...mutantsOf(
-    `${core}/node/operate/health-check.ts`,
+    `${core}/node/health/health-check.ts`,
     [
       [
         'P10 a stranded node is healthy',

@@ -16,7 +16,7 @@ export const orderMutants = [
     ['core', 'node/ordered-tickets'],
   ),
   ...mutantsOf(
-    `${core}/plugin-kit/append-line.ts`,
+    `${core}/internal/send-queue.ts`,
     [
       [
         'H123 small entries overtake a large one on the way to an older member',
@@ -37,7 +37,7 @@ export const orderMutants = [
     order,
   ),
   ...mutantsOf(
-    `${core}/plugin-kit/append-line.ts`,
+    `${core}/internal/send-queue.ts`,
     [
       [
         'H123 the window does not shrink after a setback',
@@ -45,7 +45,7 @@ export const orderMutants = [
         'this.#windowSize',
       ],
     ],
-    ['core', 'plugin-kit/append-line'],
+    ['core', 'plugin-kit/send-queue'],
   ),
   ...mutantsOf(
     `${core}/node/append/append-call.ts`,
@@ -59,9 +59,13 @@ export const orderMutants = [
     order,
   ),
   ...mutantsOf(
-    `${core}/plugin-kit/kept-place.ts`,
+    `${core}/internal/kept-place.ts`,
     [
-      ['H123 a repeated append loses its place', 'isInLine(given) ? { ...given, [placeKey]: this } : given', 'given'],
+      [
+        'H123 a repeated append loses its place',
+        'usesSendQueue(given) ? { ...given, [placeKey]: this } : given',
+        'given',
+      ],
       [
         'H123 a kept place gets a turn after its success',
         'if (hasSucceeded) this.#kept?.line.finish(this.#kept.place);',
@@ -69,14 +73,14 @@ export const orderMutants = [
       ],
       [
         'H113 a lock waits behind the entries of its process',
-        "isInLine(options) ? ({ ...options, [placeKey]: 'none' } as AppendOptions) : options",
+        "usesSendQueue(options) ? ({ ...options, [placeKey]: 'none' } as AppendOptions) : options",
         'options',
       ],
     ],
     order,
   ),
   ...mutantsOf(
-    `${core}/plugin-kit/append-line.ts`,
+    `${core}/internal/send-queue.ts`,
     [['H124 a large entry travels alone', 'this.#window.large?.bytesMax() ?? 0', '0']],
     costs,
   ),
@@ -161,9 +165,9 @@ export const orderMutants = [
     ['client', 'attempts'],
   ),
   ...mutantsOf(
-    `${core}/plugin-kit/ticket-queue.ts`,
+    'packages/requests/src/ticket-queue.ts',
     [['H51 an append in doubt gets a new ticket', " || error.effect !== 'none'", '']],
-    ['core', 'plugin-kit/ticket-queue'],
+    ['requests', 'ticket-queue'],
   ),
   ...mutantsOf(
     'packages/paxakos/src/member/expired-waits.ts',
@@ -177,7 +181,7 @@ export const orderMutants = [
     costs,
   ),
   ...mutantsOf(
-    `${core}/node/operate/order-readers.ts`,
+    `${core}/node/members/order-readers.ts`,
     [
       [
         'H124 appends go one at a time after a restart',
@@ -188,7 +192,7 @@ export const orderMutants = [
     costs,
   ),
   ...mutantsOf(
-    `${core}/plugin-kit/large-window.ts`,
+    `${core}/internal/large-window.ts`,
     [['H124 large entries fill a narrow link', 'delayMsMax / (ms - baseMs), ', 'delayMsMax, ', 'hardly delays']],
     queue,
   ),

@@ -114,7 +114,7 @@ export const storageMutants = [
     ['core', 'node/shortage'],
   ),
   ...mutantsOf(
-    'packages/core/src/node/base/driver.ts',
+    'packages/core/src/node/runtime/driver.ts',
     [['H126 a transient error of a read passes for damage', 'if (isTransient(error)) return;', '']],
     ['core', 'node/shortage'],
   ),

@@ -15,7 +15,7 @@ export const surroundingsMutants = [
     blockedLoop,
   ),
   ...mutantsOf(
-    'packages/core/src/node/base/driver.ts',
+    'packages/core/src/node/runtime/driver.ts',
     [
       [
         'H64 the protocol gives up before it has read the waiting answers',

@@ -64,7 +64,7 @@ export const transactionMutants = [
     '',
   ]),
   ...mutantsOf(
-    'packages/core/src/plugin-kit/zod-promises.ts',
+    'packages/decorations/schemas/src/zod-promises.ts',
     [
       ['H118 a run changes the schema of the application', 'new original.constr(def)', 'part'],
       ['H118 a rejection of a Zod check stays unhandled', '{ check, onattach', '{ onattach'],
@@ -94,7 +94,7 @@ export const transactionMutants = [
     ['coordination', 'unchanged-schemas', 'rejecting-checks', 'zod-internals'],
   ),
   ...mutantsOf(
-    'packages/core/src/plugin-kit/zod-false-cycles.ts',
+    'packages/decorations/schemas/src/zod-false-cycles.ts',
     [
       ['H118 Zod takes an unfinished visit for a cycle', 'earlier.issues !== null ||', 'true ||'],
       ['H118 two visits wait for each other', 'earlier.waiters.add(parent);', ''],

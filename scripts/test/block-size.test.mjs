@@ -9,7 +9,7 @@ function kibibytesOf(file, name) {
 }
 
 for (const [file, name] of [
-  ['core/src/plugin-kit/append-line.ts', 'largeBytesMin'],
+  ['core/src/internal/send-queue.ts', 'largeBytesMin'],
   ['link/src/wire/message-weight.ts', 'blockBytesMin'],
   ['link/src/wire/message-weight.ts', 'largeBytesMin'],
   ['decorations/delegation/src/delegatee-session.ts', 'messageBytesMax'],

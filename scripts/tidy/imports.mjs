@@ -15,6 +15,8 @@ const isDecoration = (path) => isSource(path) && path.startsWith('packages/decor
 const isOf = (name) => (path) => isSource(path) && path.startsWith(`packages/${name}/`);
 
 const isRelative = (specifier) => specifier.startsWith('.');
+/** Our packages may import the internal entry point of each package that they may import. */
+const packageEntryOf = (specifier) => specifier.replace(/(?<!@paxakos\/core)\/internal$/, '');
 const isOurs = (specifier) => /^(@paxakos\/|paxakos(\/|$))/.test(specifier);
 
 /** Creates a rule about imports. `refuses({ path, specifier, isType, target })` returns true if an import is not allowed. */
@@ -22,7 +24,7 @@ function importRule({ title, where, refuses, bad, good = [] }) {
   const check = (path, text) =>
     importsOf(path, text).flatMap(({ specifier, isType, line }) => {
       const target = isRelative(specifier) ? resolveRelative(path, specifier) : undefined;
-      return refuses({ path, specifier, isType, target })
+      return refuses({ path, specifier: packageEntryOf(specifier), isType, target })
         ? [`:${line}: imports ${specifier}${isType ? ' (types)' : ''}`]
         : [];
     });
@@ -75,6 +77,7 @@ const eventLoopTurn = 'packages/simulator/src/engine/event-loop-turn.ts';
 const pluginEntryPoints = [
   '@paxakos/core/contracts',
   '@paxakos/core/plugin-kit',
+  '@paxakos/core/internal',
   '@paxakos/settings',
   '@paxakos/errors',
   '@paxakos/requests',
@@ -112,23 +115,34 @@ const innerFolderOf = (path = '') =>
 export const importRules = [
   coreRule('contracts', {}),
   coreRule('protocol', { types: ['contracts'] }),
-  coreRule('memory', { values: ['contracts', 'platform', 'plugin-kit'] }),
-  coreRule('connect', { values: ['contracts', 'memory', 'plugin-kit'] }),
+  coreRule('memory', { values: ['contracts', 'platform', 'plugin-kit', 'internal'] }),
+  coreRule('connect', { values: ['contracts', 'memory', 'plugin-kit', 'internal'] }),
   coreRule('bytes', { values: ['contracts'] }),
   coreRule('values', { values: ['contracts', 'bytes'] }),
+  coreRule('plugin-kit', { values: ['contracts', 'bytes', 'platform'] }),
   // The protocol imports no values, so the queue that it shares with the transports lies there.
-  coreRule('plugin-kit', {
-    values: ['contracts', 'bytes', 'platform'],
+  coreRule('internal', {
+    values: ['contracts', 'bytes', 'platform', 'plugin-kit'],
     files: [`${core}protocol/collections/fifo.ts`],
   }),
   coreRule('formats', {
-    values: ['contracts', 'bytes', 'values', 'plugin-kit', 'protocol'],
+    values: ['contracts', 'bytes', 'values', 'plugin-kit', 'internal', 'protocol'],
     files: [`${core}platform/native-crc.ts`],
   }),
-  coreRule('communicator', { values: ['contracts', 'bytes', 'formats', 'platform', 'plugin-kit'] }),
+  coreRule('communicator', { values: ['contracts', 'bytes', 'formats', 'platform', 'plugin-kit', 'internal'] }),
   coreRule('platform', { values: ['contracts'] }),
   coreRule('node', {
-    values: ['contracts', 'bytes', 'values', 'formats', 'protocol', 'communicator', 'platform', 'plugin-kit'],
+    values: [
+      'contracts',
+      'bytes',
+      'values',
+      'formats',
+      'protocol',
+      'communicator',
+      'platform',
+      'plugin-kit',
+      'internal',
+    ],
   }),
   importRule({
     title:
@@ -198,8 +212,8 @@ export const importRules = [
     ],
   }),
   nameRule({
-    title: 'core/plugin-kit uses no ambient clock or randomness',
-    where: isIn('plugin-kit'),
+    title: 'core/plugin-kit and core/internal use no ambient clock or randomness',
+    where: isIn('plugin-kit', 'internal'),
     names: ambient,
     bad: ['Date.now();', 'Math.random();', 'setTimeout(() => {}, 1);'].map((text) => [`${core}plugin-kit/a.ts`, text]),
   }),
@@ -240,11 +254,13 @@ export const importRules = [
     ],
   }),
   importRule({
-    title: 'coordination imports only core/contracts, core/plugin-kit, link, leaser and releaser',
+    title: 'coordination imports only core/contracts, core/plugin-kit, link, leaser, releaser and schemas',
     where: isOf('coordination'),
     refuses: ({ specifier }) =>
       isOurs(specifier) &&
-      ![...pluginEntryPoints, '@paxakos/leaser', '@paxakos/link', '@paxakos/releaser'].includes(specifier),
+      ![...pluginEntryPoints, '@paxakos/leaser', '@paxakos/link', '@paxakos/releaser', '@paxakos/schemas'].includes(
+        specifier,
+      ),
     bad: [
       ['packages/coordination/src/a.ts', "import { a } from '@paxakos/core';"],
       ['packages/coordination/src/a.ts', "import type { a } from '@paxakos/verify';"],

@@ -1,4 +1,4 @@
-import { thrownText } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
 
 /** The exit codes of the program. The README documents them. */
 export const exitCodes = {

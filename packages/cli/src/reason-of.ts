@@ -1,4 +1,4 @@
-import { thrownText } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
 
 /** Returns an error's message. Any other value is described without its nested fields. */
 export function reasonOf(error: unknown): string {

@@ -1,6 +1,6 @@
 // Goal: a write stores Zod's own result if an earlier variant of a union is asynchronous. Zod 4.7 awaits such a variant only in an asynchronous
 // run, and takes a later one otherwise. Method: a member and a client write with a new schema, whose first run is a synchronous attempt.
-import { validateWith } from '@paxakos/core/plugin-kit';
+import { validateWith } from '@paxakos/schemas/internal';
 import test from 'ava';
 import type { ClusterMap } from '../src/index.ts';
 import { ClientCluster } from './client-cluster.ts';

@@ -1,5 +1,6 @@
 // Goal: a client takes a free lock with one request, falls back to version 1 if it must, and cannot use a batch on the claims of others.
-import { ByteWriter, writeCodeUnits } from '@paxakos/core/plugin-kit';
+import { ByteWriter } from '@paxakos/core/plugin-kit';
+import { writeCodeUnits } from '@paxakos/errors/internal';
 import test from 'ava';
 import { ClientCluster, durationMs, entryTypesAt, startedCluster, type TestClient } from './client-cluster.ts';
 

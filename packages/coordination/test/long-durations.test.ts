@@ -1,5 +1,5 @@
 // Goal: durations beyond the 24.8 days of a platform timer work. Method: a cluster on a virtual clock, and a table whose log has recorded years.
-import { longMsMax } from '@paxakos/core/plugin-kit';
+import { longMsMax } from '@paxakos/core/internal';
 import test from 'ava';
 import { startedCluster } from './client-cluster.ts';
 

@@ -1,6 +1,6 @@
 // AVA fails a file that leaves a rejection unhandled.
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { validateWith } from '@paxakos/core/plugin-kit';
+import { validateWith } from '@paxakos/schemas/internal';
 import test from 'ava';
 import { z } from 'zod';
 import * as mini from 'zod/mini';

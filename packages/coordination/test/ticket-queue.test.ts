@@ -1,6 +1,7 @@
 // Goal: a process never has more open tickets than the cluster can remember outcomes for, and loses none of the appends that wait.
 import { SessionExpiredError, type SessionTicket } from '@paxakos/core';
-import { TicketIssuer, TicketQueue } from '@paxakos/core/plugin-kit';
+import { TicketIssuer } from '@paxakos/core/internal';
+import { TicketQueue } from '@paxakos/requests/internal';
 import { flushMicrotasks, seeded, TestClock } from '@paxakos/testing';
 import test from 'ava';
 

@@ -1,7 +1,7 @@
 // Goal: a run of a Zod schema changes nothing in it, and has Zod's own result. Method: each test records or freezes all that a schema
 // reaches, and compares a run with one of Zod. AVA fails a file that leaves a rejection unhandled.
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { validateWith } from '@paxakos/core/plugin-kit';
+import { validateWith } from '@paxakos/schemas/internal';
 import test from 'ava';
 import { z } from 'zod';
 import * as mini from 'zod/mini';

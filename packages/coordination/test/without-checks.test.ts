@@ -1,6 +1,6 @@
 // Goal: a read gets the defaults of an asynchronous schema if a private part of Zod is missing or changed. Method: each test changes one part, in a
 // way that Zod itself survives, and reads a stored value.
-import { zodPartsOf } from '@paxakos/core/plugin-kit';
+import { zodPartsOf } from '@paxakos/schemas/internal';
 import test, { type ExecutionContext } from 'ava';
 import { z } from 'zod';
 import { z as z3 } from 'zod/v3';

@@ -1,7 +1,7 @@
 // Goal: no result depends on a private part of Zod. Method: each test removes or changes one part that paxakos reads, in a way that Zod itself
 // survives, and compares the results.
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { runSchema, validateWith, zodPartsOf } from '@paxakos/core/plugin-kit';
+import { runSchema, validateWith, zodPartsOf } from '@paxakos/schemas/internal';
 import test from 'ava';
 import { z } from 'zod';
 import { z as z3 } from 'zod/v3';

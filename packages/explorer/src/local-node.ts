@@ -16,7 +16,7 @@ import {
   fingerprint,
   IdentityConflict,
   type Input,
-  Replica,
+  Protocol,
   type StateReport,
 } from '@paxakos/core/protocol';
 import { entryOf, textOf } from './entry-of.ts';
@@ -36,13 +36,13 @@ type Write = Extract<Effect, { type: 'persist' }> | { readonly type: 'snapshot';
 const nowhere = Number.POSITIVE_INFINITY;
 const writesMax = 3;
 
-/** One replica with its disk and its state, and the facts that follow from its last events. */
+/** One protocol with its disk and its state, and the facts that follow from its last events. */
 export class LocalNode {
   readonly #world: ExploredWorld;
   readonly #process: string;
   readonly #id: NodeId;
   readonly #lifeStart: LifeStart;
-  readonly #replica: Replica;
+  readonly #protocol: Protocol;
   readonly #incarnation: IncarnationId;
   readonly #life: LifeId;
   /** The cluster id that the frames of this node contain. */
@@ -81,10 +81,10 @@ export class LocalNode {
     this.#state = new LogState(foundersOf(world));
     this.#voter = new ExploredVoter(world, process);
     const settings = settingsOf(world, process, this.#life, this.#incarnation, lifeStart, this.#voter);
-    this.#replica = new Replica(settings, () => Number.MAX_SAFE_INTEGER);
+    this.#protocol = new Protocol(settings, () => Number.MAX_SAFE_INTEGER);
     this.#revive();
-    this.#latest = this.#replica.view.window.latest;
-    if (!lifeStart.isDormant) this.#carryOut(this.#replica.start(0));
+    this.#latest = this.#protocol.view.window.latest;
+    if (!lifeStart.isDormant) this.#carryOut(this.#protocol.start(0));
   }
 
   get mayWrite(): boolean {
@@ -113,13 +113,13 @@ export class LocalNode {
 
   /** The node's progress, which determines the messages that can still affect it. */
   get progress(): Progress {
-    const { acceptor, learner } = this.#replica.view;
+    const { acceptor, learner } = this.#protocol.view;
     return {
       promised: acceptor.promised,
       durablyPromised: this.#votes.promised,
       greatest: acceptor.greatest,
       committed: learner.committed,
-      bid: this.#replica.bid,
+      bid: this.#protocol.bid,
     };
   }
 
@@ -127,7 +127,7 @@ export class LocalNode {
   get fingerprint(): string {
     if (this.#isOver) return `over|${this.#life}`;
     const parts = [
-      this.#replica,
+      this.#protocol,
       this.#remembered,
       this.#isExplored,
       this.#writes,
@@ -140,7 +140,7 @@ export class LocalNode {
       this.#votes.voted,
       [...this.#voter.rejected].sort(),
     ];
-    return fingerprint(parts, relevantParts(this.#world, this.#replica.view.writes.durable));
+    return fingerprint(parts, relevantParts(this.#world, this.#protocol.view.writes.durable));
   }
 
   /** The contents of the disk that matter after a crash. */
@@ -217,22 +217,22 @@ export class LocalNode {
 
   #revive(): void {
     if (this.#lifeStart.disk === undefined) return;
-    const replica = this.#replica;
+    const protocol = this.#protocol;
     if (this.#snapshot !== undefined) {
       const { accepted, promised, state } = this.#snapshot;
       this.#state = LogState.thaw(state);
-      replica.restore(this.#snapshot);
+      protocol.restore(this.#snapshot);
       this.#votes.restore(promised, accepted);
     }
     for (const record of this.#records) this.#votes.remember(record);
     const reports: StateReport[] = [];
     const before = this.#state.round;
-    for (const effect of replica.replay(this.#records)) {
+    for (const effect of protocol.replay(this.#records)) {
       if (effect.type !== 'apply') continue;
       for (const proposal of effect.proposals) this.#applyOne(proposal, reports);
     }
-    if (this.#state.round > before) replica.replayApplied(this.#state.round, reports);
-    this.#votes.checkRestart(replica.view);
+    if (this.#state.round > before) protocol.replayApplied(this.#state.round, reports);
+    this.#votes.checkRestart(protocol.view);
   }
 
   #append(): void {
@@ -241,7 +241,7 @@ export class LocalNode {
     this.#appendAll(texts);
   }
 
-  /** Appends entries in one step of the replica. */
+  /** Appends entries in one step of the protocol. */
   #appendAll(texts: readonly string[]): void {
     const requests = texts.map((text) => ({
       key: this.#keyOf(text),
@@ -261,7 +261,7 @@ export class LocalNode {
 
   #feed(input: Input): void {
     try {
-      this.#carryOut(this.#replica.step(input, this.#now));
+      this.#carryOut(this.#protocol.step(input, this.#now));
     } catch (error) {
       if (!(error instanceof IdentityConflict) || this.#world.copies === undefined) throw error;
       this.#isOver = true;
@@ -373,7 +373,7 @@ export class LocalNode {
     const reports: StateReport[] = [];
     this.#applyOne(proposal, reports);
     this.#feed({ type: 'applied', through: this.#state.round, reports });
-    const { latest } = this.#replica.view.window;
+    const { latest } = this.#protocol.view.window;
     if (latest === undefined || latest === this.#latest) return;
     this.#latest = latest;
     this.#facts.push({ type: 'governs', from: latest.from, voters: textOfVoters(latest.incarnations) });
@@ -386,7 +386,7 @@ export class LocalNode {
   }
 
   #takeSnapshot(): void {
-    const taken = this.#replica.image(this.#state.round, false);
+    const taken = this.#protocol.image(this.#state.round, false);
     if (taken === undefined) return;
     for (const effect of taken.effects) this.#perform(effect);
     this.#writes.push({ type: 'snapshot', image: { ...taken.image, state: this.#state.freeze() } });

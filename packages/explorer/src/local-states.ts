@@ -27,7 +27,7 @@ export interface Step {
 }
 
 /**
- * All the states that one process has reached. The same events always lead to the same replica, so each state is stored as a sequence of
+ * All the states that one process has reached. The same events always lead to the same protocol, so each state is stored as a sequence of
  * events.
  */
 export class LocalStates {

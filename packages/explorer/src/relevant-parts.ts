@@ -2,7 +2,7 @@ import { fingerprint, type Replacer } from '@paxakos/core/protocol';
 import type { ExploredWorld } from './explored-world.ts';
 
 /**
- * The fields and classes of a replica that cannot affect which states are reachable. They are derived from other fields, or affect only
+ * The fields and classes of the protocol that cannot affect which states are reachable. They are derived from other fields, or affect only
  * reports and retransmission timing.
  */
 const ignored = [
@@ -22,9 +22,9 @@ const ignored = [
   'RoundSet',
   'WriteQueue',
 ];
-/** The parts that a replica needs only to fetch entries that it missed. */
+/** The parts that the protocol needs only to fetch entries that it missed. */
 const fetching = ['Fetcher', 'Peers'];
-/** The parts that a replica needs only to detect a copied disk. */
+/** The parts that the protocol needs only to detect a copied disk. */
 const watching = ['hasVoted', 'known', 'lastAtStart', 'lives'];
 /** Fields that contain a write ticket. Only the distance from the last durable ticket matters. */
 const tickets = new Set(['ticket', 'bondTicket']);
@@ -46,7 +46,7 @@ function inAnyOrder(reports: ReadonlyMap<unknown, ReadonlyMap<unknown, unknown>>
 
 /**
  * Returns a replacer for `fingerprint` that hides differences irrelevant to the given world. `durable` is the last durable ticket of the
- * replica. The replacer must not refer to the replica, because compiled code remembers the last replacer and would keep the replica in
+ * protocol. The replacer must not refer to the protocol, because compiled code remembers the last replacer and would keep the protocol in
  * memory.
  */
 export function relevantParts({ copies, lost }: ExploredWorld, durable: number): Replacer {

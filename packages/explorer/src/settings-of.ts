@@ -1,5 +1,5 @@
 import type { IncarnationId, LifeId, Member } from '@paxakos/core/contracts';
-import { defaultTuning, type ReplicaSettings, type VoterHooks } from '@paxakos/core/protocol';
+import { defaultTuning, type ProtocolSettings, type VoterHooks } from '@paxakos/core/protocol';
 import { systemEntries } from './entry-of.ts';
 import { type ExploredWorld, idOf } from './explored-world.ts';
 import type { LifeStart } from './local-event.ts';
@@ -14,7 +14,7 @@ export function foundersOf({ founders }: ExploredWorld): readonly Member[] {
   return founders.split('').map((id) => ({ id }));
 }
 
-/** Returns the settings of a replica in one of its lives. */
+/** Returns the settings of the protocol in one of its lives. */
 export function settingsOf(
   world: ExploredWorld,
   process: string,
@@ -22,7 +22,7 @@ export function settingsOf(
   incarnation: IncarnationId,
   { clusterId, disk, origin }: LifeStart,
   voter: VoterHooks,
-): ReplicaSettings {
+): ProtocolSettings {
   const id = idOf(process);
   const hasCopies = world.copies !== undefined;
   return {

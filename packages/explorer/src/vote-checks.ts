@@ -1,5 +1,5 @@
 import type { CoordNum, IncarnationId, NodeId, Proposal, RoundNum } from '@paxakos/core/contracts';
-import type { DurableRecord, ReplicaView, SnapshotImage } from '@paxakos/core/protocol';
+import type { DurableRecord, ProtocolView, SnapshotImage } from '@paxakos/core/protocol';
 import { nameOf } from './name-of.ts';
 import { orderOf } from './order-of.ts';
 
@@ -59,8 +59,8 @@ export class VoteChecks {
     this.#mustHold('its snapshot', promised, round, (above) => accepted.find((proposal) => proposal.round === above));
   }
 
-  /** Checks the replica with which the node restarts. */
-  checkRestart({ acceptor, learner }: Pick<ReplicaView, 'acceptor' | 'learner'>): void {
+  /** Checks the protocol with which the node restarts. */
+  checkRestart({ acceptor, learner }: Pick<ProtocolView, 'acceptor' | 'learner'>): void {
     const { voted } = this;
     must(voted === undefined || reaches(acceptor.promised, voted), `P1: ${this.#id} restarts without its votes`);
     this.#mustHold('its storage', acceptor.promised, learner.committed, (round) => acceptor.acceptedIn(round));

@@ -9,7 +9,8 @@ import {
   SnapshotError,
   StorageError,
 } from '@paxakos/core/contracts';
-import { ByteReader, thrownText } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
+import { ByteReader } from '@paxakos/core/plugin-kit';
 import { checkStopped } from './early-holder.ts';
 import { decodeEarlyJson } from './early-json.ts';
 import { EarlyNode, type Epoch } from './early-node.ts';

@@ -5,7 +5,8 @@ import {
   type DecorationHost,
   ShutDownError,
 } from '@paxakos/core/contracts';
-import { isInLine, type LongestWait, QueueWatch, whenAborted } from '@paxakos/core/plugin-kit';
+import { type LongestWait, QueueWatch, usesSendQueue } from '@paxakos/core/internal';
+import { whenAborted } from '@paxakos/core/plugin-kit';
 
 /** The parts of a node or a client that a queue needs to end its waits, and to report long ones. */
 export interface CheckQueueParts extends Pick<DecorationHost, 'problems'> {
@@ -51,7 +52,7 @@ class Sequence {
 /** Returns the name of the sequence in which an append keeps its order; `undefined` for an unordered append. */
 function sequenceOf(options: AppendOptions): string | undefined {
   if (options.ordered === false) return undefined;
-  return options.session?.session ?? (isInLine(options) ? 'application' : 'decorations');
+  return options.session?.session ?? (usesSendQueue(options) ? 'application' : 'decorations');
 }
 
 /**
@@ -90,7 +91,7 @@ export class CheckQueue {
 
   /** Like `run`, for an append that has no check. The appends of decorations, such as the renewal of a lock, do not wait. */
   runUnchecked<Result>(options: AppendOptions, pass: () => Promise<Result>): Promise<Result> {
-    const mayWait = !this.isIdle && (options.session !== undefined || isInLine(options));
+    const mayWait = !this.isIdle && (options.session !== undefined || usesSendQueue(options));
     return mayWait ? this.run({ options, value: undefined, pass }) : pass();
   }
 

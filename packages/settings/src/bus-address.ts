@@ -1,6 +1,6 @@
 // Parses the addresses of all buses. Error messages show only those parts of an address that cannot be a password.
 import { cleanSetting, InvalidError, type NodeId, showText } from '@paxakos/core/contracts';
-import { malformedAddress, splitAddress } from '@paxakos/core/plugin-kit';
+import { malformedAddress, splitAddress } from '@paxakos/core/internal';
 import { hostText, readHost } from './host.ts';
 
 /** What the addresses of one bus look like. */

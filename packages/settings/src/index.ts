@@ -1,5 +1,5 @@
 export { cleanSetting, escapeText, hasInvisible, showText } from '@paxakos/core/contracts';
-export { isUrl, splitAddress } from '@paxakos/core/plugin-kit';
+export { isUrl, splitAddress } from '@paxakos/core/internal';
 export {
   type AddressRules,
   type BusAddress,

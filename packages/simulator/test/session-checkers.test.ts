@@ -1,7 +1,8 @@
 // Goal: the checkers accept a copy of an entry whose ticket was used, and detect each way of mishandling it. Method: scripted
 // observations, and the model of sessions on its own.
 import type { Entry, SessionTicket } from '@paxakos/core/contracts';
-import { ByteWriter, writeTicket } from '@paxakos/core/plugin-kit';
+import { writeTicket } from '@paxakos/core/internal';
+import { ByteWriter } from '@paxakos/core/plugin-kit';
 import test from 'ava';
 import { SessionModel, sessionLimits } from '../src/observe/session-model.ts';
 import { entryOf, ledByA, numberOf, type ScriptedCluster } from './scripted-cluster.ts';

@@ -1,5 +1,5 @@
 import type { Storage } from '@paxakos/core/contracts';
-import { useNativeBytes } from '@paxakos/core/plugin-kit';
+import { useNativeBytes } from '@paxakos/core/internal';
 import { hideFromGit } from './directory/git-ignore.ts';
 import { fileThreads } from './files/file-threads.ts';
 import { nodeFileSystem } from './files/node-file-system.ts';

@@ -1,6 +1,6 @@
 // Opens the directory of a stopped service for the command line.
 import { type Storage, StorageError, type StoredLog } from '@paxakos/core/contracts';
-import { useNativeBytes } from '@paxakos/core/plugin-kit';
+import { useNativeBytes } from '@paxakos/core/internal';
 import { refuseEarlyFormat } from './directory/early-format.ts';
 import type { FileSystem } from './files/file-system.ts';
 import { nodeFileSystem } from './files/node-file-system.ts';

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { ConnectionOptions } from 'node:tls';
 import { InvalidError, TransportError } from '@paxakos/core/contracts';
-import { thrownText } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
 import { cleanSecret, cleanSetting, escapeText } from '@paxakos/settings';
 import type { RedisOptions } from 'ioredis';
 import type { Address } from './address.ts';

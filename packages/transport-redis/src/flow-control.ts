@@ -4,7 +4,8 @@
 // Between its frames, the sender publishes `mark BYTES SENDER` to the receiver's control channel. The mark arrives behind these frames.
 // The receiver answers with `read BYTES RECEIVER`. Lost frames need no special handling, because the next answer covers them too.
 import type { NodeId } from '@paxakos/core/contracts';
-import { Fifo, type ReceiverGroups, type TroubleReporter } from '@paxakos/core/plugin-kit';
+import { Fifo } from '@paxakos/core/internal';
+import type { ReceiverGroups, TroubleReporter } from '@paxakos/core/plugin-kit';
 import type { Channels } from './channels.ts';
 import { overheadBytes, type Publisher } from './publisher.ts';
 

@@ -1,4 +1,4 @@
-import { Fifo } from '@paxakos/core/plugin-kit';
+import { Fifo } from '@paxakos/core/internal';
 
 const bytesMax = 64 * 1024 * 1024;
 const messagesMax = 10_000;

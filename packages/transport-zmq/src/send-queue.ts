@@ -1,4 +1,4 @@
-import { Fifo } from '@paxakos/core/plugin-kit';
+import { Fifo } from '@paxakos/core/internal';
 import { batchBytesMax, batchFramesMax } from './batch.ts';
 
 /** The frames queued for one peer, limited in both total size and number. The oldest frames are dropped first. */

@@ -1,5 +1,5 @@
 // Decides when an imported key expires. A line has the time to live that remained at the export, the date of expiry, or both.
-import { longMsMax } from '@paxakos/core/plugin-kit';
+import { longMsMax } from '@paxakos/core/internal';
 import type { LineWarning } from '../answers.ts';
 import { lineError, shown } from './line-errors.ts';
 

@@ -1,4 +1,5 @@
-import { issuesText, thrownText, validateWith } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
+import { issuesText, validateWith } from '@paxakos/schemas/internal';
 import { showText } from '@paxakos/settings';
 import type { ClusterMap, KeyValue } from 'paxakos';
 

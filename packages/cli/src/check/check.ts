@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { thrownText } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
 import { inspectDirectory } from '@paxakos/storage-fs/inspect';
 import { holderOf } from '@paxakos/storage-fs/shared';
 import { type Codec, loadMember } from 'paxakos';

@@ -1,7 +1,8 @@
 // Goal: whatever a process sends to the client channel, a member stays within its limits and repeats no append (rules P11, P13 and P14).
 // Method: send hand-made messages.
 import { jsonCodec, overTransport } from '@paxakos/core';
-import { randomId, TicketIssuer } from '@paxakos/core/plugin-kit';
+import { TicketIssuer } from '@paxakos/core/internal';
+import { randomId } from '@paxakos/core/plugin-kit';
 import {
   type ClientMessage,
   decodeClientMessage,

@@ -10,7 +10,8 @@ import {
   showText,
   UnknownEntryError,
 } from '@paxakos/core/contracts';
-import { isInLine, KeptPlace, unlessAborted } from '@paxakos/core/plugin-kit';
+import { KeptPlace, usesSendQueue } from '@paxakos/core/internal';
+import { unlessAborted } from '@paxakos/core/plugin-kit';
 import type { EntryDescription } from '@paxakos/link';
 import { CheckQueue } from '@paxakos/requests';
 import { andThen } from '../shared/and-then.ts';
@@ -73,7 +74,7 @@ export class CheckedAppends {
           entry.type,
           'only the leader appends it; set version and previous instead',
         );
-      if (this.#switch === undefined || !isInLine(options)) return this.#append(entry, options, next);
+      if (this.#switch === undefined || !usesSendQueue(options)) return this.#append(entry, options, next);
       // Keep this append's position in the send order, so that later appends wait if it has to be validated and sent again.
       const place = new KeptPlace();
       return this.#append(entry, place.options(options), next).finally(() => place.release());

@@ -1,5 +1,5 @@
 import type { Clock, Codec, StateFactory } from '@paxakos/core/contracts';
-import { isSmallValue, isThenable, syncResult } from '@paxakos/core/plugin-kit';
+import { isSmallValue, isThenable, syncResult } from '@paxakos/core/internal';
 import type { OwnState } from '../state/combined/combined-state.ts';
 import { isSameBytes } from '../state/combined/same-bytes.ts';
 

@@ -1,5 +1,6 @@
 import type { Codec } from '@paxakos/core/contracts';
-import { encodeWithin, thrownFields, thrownText } from '@paxakos/core/plugin-kit';
+import { encodeWithin, thrownText } from '@paxakos/core/internal';
+import { thrownFields } from '@paxakos/core/plugin-kit';
 import type { QueryFailure } from '@paxakos/errors';
 import type { OwnState } from '../state/combined/combined-state.ts';
 import { isSameBytes } from '../state/combined/same-bytes.ts';

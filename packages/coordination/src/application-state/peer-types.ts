@@ -1,13 +1,7 @@
 import type { Channel, DecorationHost, NodeId, NodeInfo } from '@paxakos/core/contracts';
-import {
-  ByteReader,
-  ByteWriter,
-  MalformedError,
-  readCodeUnits,
-  WorkPauses,
-  whenAborted,
-  writeCodeUnits,
-} from '@paxakos/core/plugin-kit';
+import { WorkPauses } from '@paxakos/core/internal';
+import { ByteReader, ByteWriter, MalformedError, whenAborted } from '@paxakos/core/plugin-kit';
+import { readCodeUnits, writeCodeUnits } from '@paxakos/errors/internal';
 
 /** The types of entries that a state handles; `undefined` if it does not list them. */
 export type HandledTypes = readonly string[] | undefined;

@@ -1,5 +1,6 @@
 import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts';
-import { checkNames, encodeWithin } from '@paxakos/core/plugin-kit';
+import { encodeWithin } from '@paxakos/core/internal';
+import { checkNames } from '@paxakos/core/plugin-kit';
 import { QueryError } from '@paxakos/errors';
 import type { ClusterLink } from '@paxakos/link';
 import { lacksService } from '@paxakos/link';

@@ -12,7 +12,8 @@ import {
   showText,
   UpgradeError,
 } from '@paxakos/core/contracts';
-import { afterThaw, backoff, isAppendError, pause } from '@paxakos/core/plugin-kit';
+import { afterThaw } from '@paxakos/core/internal';
+import { backoff, isAppendError, pause } from '@paxakos/core/plugin-kit';
 import { CheckQueue } from '@paxakos/requests';
 import { coordinationRefusal, pluginMap } from '../maps/plugin-map.ts';
 import { CombinedState } from '../state/combined/combined-state.ts';

@@ -1,5 +1,6 @@
 import { AbortedError, ShutDownError } from '@paxakos/core/contracts';
-import { WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
+import { WorkPauses } from '@paxakos/core/internal';
+import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterLink } from '@paxakos/link';
 import { endOfCall } from '../shared/end-of-call.ts';
 

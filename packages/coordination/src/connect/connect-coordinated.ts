@@ -1,5 +1,6 @@
 import { type AnyLogEntry, DecorationError, InvalidError } from '@paxakos/core/contracts';
-import { endWithin, spelledFlags, thrownText } from '@paxakos/core/plugin-kit';
+import { spelledFlags, thrownText } from '@paxakos/core/internal';
+import { endWithin } from '@paxakos/core/plugin-kit';
 import {
   type ClientFeatures,
   type ClusterLink,

@@ -1,5 +1,6 @@
 import { type CommunicatorTrouble, InvalidError, isPaxakosError, type Need } from '@paxakos/core/contracts';
-import { thrownText, whenAborted } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
+import { whenAborted } from '@paxakos/core/plugin-kit';
 import { checkedLeaseNames } from '@paxakos/leaser';
 import {
   checkedSignal,

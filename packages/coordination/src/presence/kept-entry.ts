@@ -5,7 +5,8 @@ import {
   isPaxakosError,
   StoppedError,
 } from '@paxakos/core/contracts';
-import { WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
+import { WorkPauses } from '@paxakos/core/internal';
+import { whenAborted } from '@paxakos/core/plugin-kit';
 import { endOfCall, groupOf, type Lock, type Locks, type RecipeContext } from '../recipe/index.ts';
 import type { OwnPresence } from './presence-api.ts';
 import { type ClaimValue, checkedValue, claimValueOf, entryIdOf } from './presence-claim.ts';

@@ -1,4 +1,5 @@
-import { WorkPauses, whenAborted } from '@paxakos/core/plugin-kit';
+import { WorkPauses } from '@paxakos/core/internal';
+import { whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterLink } from '@paxakos/link';
 import { lacksService } from '@paxakos/link';
 import { groupOf } from '../recipe/index.ts';

@@ -1,5 +1,6 @@
 // Goal: a client that asks for turns, and uses none, barely delays the transactions of others. Method: batches that are written by hand.
-import { ByteWriter, writeCodeUnits } from '@paxakos/core/plugin-kit';
+import { ByteWriter } from '@paxakos/core/plugin-kit';
+import { writeCodeUnits } from '@paxakos/errors/internal';
 import test from 'ava';
 import { ClientCluster } from '../client-cluster.ts';
 

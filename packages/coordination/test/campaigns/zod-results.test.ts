@@ -2,7 +2,7 @@
 // constructors of Zod. Zod runs one, and paxakos the other. AVA fails a file that leaves a rejection unhandled.
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { runSchema } from '@paxakos/core/plugin-kit';
+import { runSchema } from '@paxakos/schemas/internal';
 import { seedCount, seeded } from '@paxakos/testing';
 import test from 'ava';
 import { type Zod, zodVersions } from '../zod-versions.ts';

@@ -1,6 +1,6 @@
 // Goal: later releases read the switches, the states and the messages of this one (H41). Method: fixed samples.
 import { jsonCodec } from '@paxakos/core';
-import { TicketIssuer } from '@paxakos/core/plugin-kit';
+import { TicketIssuer } from '@paxakos/core/internal';
 import { decodeClientMessage, encodeClientMessage } from '@paxakos/link/wire';
 import test from 'ava';
 import { decodePeerMessage, encodePeerMessage } from '../../src/application-state/peer-questions.ts';

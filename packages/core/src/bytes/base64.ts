@@ -8,7 +8,7 @@ const codes: Uint8Array = Uint8Array.from(alphabet, (character) => character.cha
 const values: Int8Array = new Int8Array(256).fill(-1);
 for (let value = 0; value < 64; value++) values[codes[value] as number] = value;
 
-/** The part of Node.js's `Buffer` that is used here. Not for plugins. */
+/** The part of Node.js's `Buffer` that is used here. */
 export interface NativeBytes {
   from(
     buffer: ArrayBufferLike,
@@ -21,7 +21,7 @@ let native: NativeBytes | undefined;
 
 /**
  * Lets the default codec use Node.js's `Buffer` for the base64 of long byte arrays. Core cannot import that class, so a storage for Node.js
- * passes it in, to speed up startup. The results are the same, but a new process converts megabytes ten times as fast. Not for plugins.
+ * passes it in, to speed up startup. The results are the same, but a new process converts megabytes ten times as fast.
  */
 export function useNativeBytes(bytes: NativeBytes): void {
   native = bytes;

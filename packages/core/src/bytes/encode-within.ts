@@ -10,7 +10,7 @@ const roughBytes = 16 * 1024;
 
 /**
  * Marks the `encode` function of a codec whose output is never shorter than JSON, so that `encodeWithin` can refuse a large value without
- * encoding it. An unmarked codec may compress, so it must encode the whole value. Not for plugins.
+ * encoding it. An unmarked codec may compress, so it must encode the whole value.
  */
 export function writingJson(encode: Codec['encode']): Codec['encode'] {
   return Object.assign(encode, { writesJson: true });
@@ -18,7 +18,7 @@ export function writingJson(encode: Codec['encode']): Codec['encode'] {
 
 /**
  * Encodes a value into bytes that the caller may keep. Returns `undefined` if the result would exceed `bytesMax`. With the default codec, the
- * time to detect that depends on the limit, and not on the size of the value. Errors of the codec propagate. Not for plugins.
+ * time to detect that depends on the limit, and not on the size of the value. Errors of the codec propagate.
  */
 export function encodeWithin(codec: Codec, value: unknown, bytesMax: number): Uint8Array | undefined {
   if ('writesJson' in Reflect.get(codec, 'encode') && exceedsAsJson(value, bytesMax)) return undefined;
@@ -27,7 +27,7 @@ export function encodeWithin(codec: Codec, value: unknown, bytesMax: number): Ui
   return bytes.length > bytesMax ? undefined : new Uint8Array(bytes);
 }
 
-/** Returns true if the JSON of a value is certainly longer than `lengthMax`. Reads the value only up to that length. Not for plugins. */
+/** Returns true if the JSON of a value is certainly longer than `lengthMax`. Reads the value only up to that length. */
 export function exceedsAsJson(value: unknown, lengthMax: number): boolean {
   const meter = new JsonMeter(lengthMax);
   if (meter.add(value, 0)) return false;

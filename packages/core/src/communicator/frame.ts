@@ -2,7 +2,7 @@ import { type ByteReader, MalformedError } from '../bytes/byte-reader.ts';
 import { ByteWriter, clusterBytesMax } from '../bytes/byte-writer.ts';
 import { crc32 } from '../bytes/crc32.ts';
 import type { ClusterId, LifeId, NodeId, Sender } from '../contracts/index.ts';
-import { unknownVersionText } from '../plugin-kit/format-exchange.ts';
+import { unknownVersionText } from '../internal/format-exchange.ts';
 
 /**
  * The format version of frames and of the messages in them. Every later release must still read this version. A release that introduces a newer

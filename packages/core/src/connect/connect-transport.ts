@@ -1,5 +1,5 @@
 import { InvalidError, type Transport, TransportError } from '../contracts/index.ts';
-import { splitAddress } from '../plugin-kit/index.ts';
+import { splitAddress } from '../internal/index.ts';
 import { namedMemoryTransport } from './named-memory-transport.ts';
 
 /** The options of `connectTransport`. */

@@ -69,7 +69,7 @@ export interface Attempt {
 }
 
 /**
- * Carries an append to the log, through this node's own replica or through another node. A route makes single attempts, and the append decides
+ * Carries an append to the log, through this node's own protocol or through another node. A route makes single attempts, and the append decides
  * whether to retry.
  */
 export interface Route {

@@ -1,5 +1,5 @@
 import { type ApplyContext, type Codec, InvalidError, SnapshotError, type StateFactory } from '../contracts/index.ts';
-import { syncResult } from '../plugin-kit/state-results.ts';
+import { syncResult } from '../internal/state-results.ts';
 import { type CheckParts, MapCheck } from '../values/check-maps-encoded.ts';
 import { jsonCodec, unshared } from '../values/json-codec.ts';
 import { ValueCopy } from '../values/value-copy.ts';

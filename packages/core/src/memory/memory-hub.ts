@@ -1,6 +1,6 @@
 import type { Clock, NodeId, Random } from '../contracts/index.ts';
+import { TurnGuard } from '../internal/turn-guard.ts';
 import { systemClock } from '../platform/index.ts';
-import { TurnGuard } from '../plugin-kit/turn-guard.ts';
 import type { LinkFaults } from './link-faults.ts';
 
 /** The options of an in-memory network. */

@@ -1,7 +1,7 @@
 import type { EventOfType, PaxakosEvent, ReadOptions, StateReader } from '../contracts/index.ts';
 import { copyForCaller } from '../values/value-copy.ts';
-import { eventForCaller } from './base/event-hub.ts';
 import { RunningNode } from './running-node.ts';
+import { eventForCaller } from './runtime/event-hub.ts';
 
 /**
  * The node that the application gets. It hands out copies of the objects of the state. Otherwise, a caller that sorts the array from a read

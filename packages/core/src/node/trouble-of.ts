@@ -1,9 +1,9 @@
 import type { CommunicatorTrouble } from '../contracts/index.ts';
-import type { DiskReport, ReplicaEvent } from '../protocol/index.ts';
+import type { DiskReport, ProtocolEvent } from '../protocol/index.ts';
 import { voteData } from './append/append-errors.ts';
-import type { CheckedOptions } from './base/node-options.ts';
-import type { HealthCheck } from './operate/health-check.ts';
-import { shortageOf } from './operate/slowness.ts';
+import type { HealthCheck } from './health/health-check.ts';
+import { shortageOf } from './health/slowness.ts';
+import type { CheckedOptions } from './runtime/node-options.ts';
 
 interface TroubleParts {
   readonly options: CheckedOptions;
@@ -14,7 +14,7 @@ interface TroubleParts {
 const reasonLengthMax = 200;
 
 /** A protocol event that an operator should know about. */
-type TroubleEvent = Extract<ReplicaEvent, { readonly type: 'distrust' | 'difference' | 'disk' | 'rejects' }>;
+type TroubleEvent = Extract<ProtocolEvent, { readonly type: 'distrust' | 'difference' | 'disk' | 'rejects' }>;
 
 const types: ReadonlySet<string> = new Set<TroubleEvent['type']>(['distrust', 'difference', 'disk', 'rejects']);
 
@@ -24,7 +24,7 @@ export const unusedBackup: CommunicatorTrouble = {
     'this node ignores its backup, because it belongs to a cluster that was not created from that backup: to restore the backup, stop all members, and restore it on each of them',
 };
 
-export function isTrouble(event: ReplicaEvent): event is TroubleEvent {
+export function isTrouble(event: ProtocolEvent): event is TroubleEvent {
   return types.has(event.type);
 }
 

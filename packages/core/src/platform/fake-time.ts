@@ -2,7 +2,7 @@
 // timers follow only the real time, so no node mistakes the leap for a pause or an outage.
 import { fakeClock } from './real-time.ts';
 
-/** The clock behind the fake timers of Jest, Vitest and Sinon. Not for plugins. */
+/** The clock behind the fake timers of Jest, Vitest and Sinon. */
 export interface FakeClock {
   /** The fake time, in milliseconds since 1970. */
   readonly now: number;
@@ -10,7 +10,7 @@ export interface FakeClock {
   countTimers(): number;
 }
 
-/** The tools for a plugin that skips the fake time between its events. Not for plugins. */
+/** The tools for a plugin that skips the fake time between its events. */
 export interface FakeTime {
   /** Returns the clock if both the timers and `Date` are fake. */
   clock(): FakeClock | undefined;
@@ -66,7 +66,7 @@ export function startFakeTimer(leftMs: () => number, isShort: boolean, callback:
 
 const fakeTimersOf = (clock: object | undefined): FakeTimer[] => [...fakeTimers].filter((fake) => fake.clock === clock);
 
-/** The implementation of `FakeTime`, with which a plugin skips the fake time of a test. Not for plugins. */
+/** The implementation of `FakeTime`, with which a plugin skips the fake time of a test. */
 export const fakeTime: FakeTime = {
   clock() {
     const clock = fakeClock() as FakeClock | undefined;

@@ -5,7 +5,7 @@ const msMax = 2 ** 31 - 1;
 
 /**
  * The longest duration that an application may name, such as a time to live, in milliseconds: 100 years. Unlike a platform timer, `Clock.after`
- * accepts such a long delay. Not for plugins.
+ * accepts such a long delay.
  */
 export const longMsMax: number = 36_525 * 86_400_000;
 

@@ -11,10 +11,10 @@ export const receiverListBytesMax = 1_024;
 const receiversMax = 255;
 const rememberedMax = 64;
 
-/** A message without receivers, which every node ignores. Not for plugins. */
+/** A message without receivers, which every node ignores. */
 export const messageToNobody: Uint8Array = Uint8Array.of(multicastVersion, 0);
 
-/** Encodes lists of receivers, and caches them. Not for plugins. */
+/** Encodes lists of receivers, and caches them. */
 export class ReceiverLists {
   readonly #lists = new Map<string, Uint8Array | undefined>();
 
@@ -47,11 +47,11 @@ function encodeList(ids: readonly NodeId[]): Uint8Array | undefined {
 
 /**
  * The result of reading a message for several nodes: the frame, `'others'` if the list does not contain the reading node, or
- * `'malformed'`. Not for plugins.
+ * `'malformed'`.
  */
 export type DecodedMulticast = Uint8Array | 'others' | 'malformed';
 
-/** Reads a message addressed to several nodes. `self` is the id of the reading node in UTF-8. The frame is not copied. Not for plugins. */
+/** Reads a message addressed to several nodes. `self` is the id of the reading node in UTF-8. The frame is not copied. */
 export function readMulticast(message: Uint8Array, self: Uint8Array): DecodedMulticast {
   if (message.length < 2 || message[0] !== multicastVersion) return 'malformed';
   let isMeant = false;

@@ -3,8 +3,8 @@
 export { NumberMap } from './collections/number-map.ts';
 export { supportedAt } from './lead/heartbeat.ts';
 export { PromiseCoverage } from './lead/promise-coverage.ts';
-export { Replica } from './replica.ts';
-export type { ReplicaStatus, ReplicaView } from './state/replica-view.ts';
+export { Protocol } from './protocol.ts';
+export type { ProtocolStatus, ProtocolView } from './state/protocol-view.ts';
 export { Window } from './state/window.ts';
 export { clusterIdOf, hashId } from './terms/cluster-id.ts';
 export { compareCoordNums, greaterCoordNum, nextCoordNum, sameCoordNum } from './terms/coord-num.ts';

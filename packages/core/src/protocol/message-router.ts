@@ -16,7 +16,7 @@ import { sameCoordNum } from './terms/coord-num.ts';
 
 type VoteMessage = Extract<Message, { type: 'promise' | 'abstention' | 'acceptance' | 'rejection' }>;
 
-/** The parts of a replica that handle its messages. */
+/** The parts of the protocol that handle its messages. */
 export interface Roles {
   readonly election: Election;
   readonly fetcher: Fetcher;

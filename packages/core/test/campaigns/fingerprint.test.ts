@@ -1,11 +1,11 @@
-// Goal: if two states of a replica can lead to different behaviour, their fingerprints differ. Method: check that `fingerprint`
-// contains all private fields in the sources. Also compare replicas that have the same fingerprint, but different histories: they
+// Goal: if two states of the protocol can lead to different behaviour, their fingerprints differ. Method: check that `fingerprint`
+// contains all private fields in the sources. Also compare protocol instances that have the same fingerprint, but different histories: they
 // must react alike.
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import test from 'ava';
 import type { CoordNum, Founding, Message } from '../../src/contracts/index.ts';
-import { clusterIdOf, type Effect, fingerprint, type Input, Replica } from '../../src/protocol/index.ts';
+import { clusterIdOf, type Effect, fingerprint, type Input, Protocol } from '../../src/protocol/index.ts';
 import { entryOf, settingsOf } from '../protocol/support/entries.ts';
 
 /**
@@ -84,14 +84,17 @@ const inputs: readonly Input[] = [
 ];
 
 /**
- * Passes inputs to a new replica, one every 200 ms. Before each input, all earlier writes become durable, and all entries are
+ * Passes inputs to a new protocol instance, one every 200 ms. Before each input, all earlier writes become durable, and all entries are
  * applied.
  */
-function replicaAfter(history: readonly number[]): { readonly replica: Replica; readonly effects: readonly Effect[] } {
-  const replica = new Replica(settingsOf({ self: { id: 'a' } }), () => 1);
-  let effects = [...replica.replay([{ type: 'founding', founding }]), ...replica.start(0)];
+function protocolAfter(history: readonly number[]): {
+  readonly protocol: Protocol;
+  readonly effects: readonly Effect[];
+} {
+  const protocol = new Protocol(settingsOf({ self: { id: 'a' } }), () => 1);
+  let effects = [...protocol.replay([{ type: 'founding', founding }]), ...protocol.start(0)];
   for (const [at, index] of history.entries()) {
-    const feed = (input: Input): readonly Effect[] => replica.step(input, (at + 1) * 200);
+    const feed = (input: Input): readonly Effect[] => protocol.step(input, (at + 1) * 200);
     for (const effect of effects) {
       if (effect.type === 'persist') effects.push(...feed({ type: 'persisted', ticket: effect.ticket }));
       if (effect.type === 'apply')
@@ -99,16 +102,16 @@ function replicaAfter(history: readonly number[]): { readonly replica: Replica; 
     }
     effects = [...feed(inputs[index] as Input)];
   }
-  return { replica, effects };
+  return { protocol, effects };
 }
 
-test('fingerprint: replicas with the same fingerprint react identically to each input', (t) => {
+test('fingerprint: protocol instances with the same fingerprint react identically to each input', (t) => {
   const known = new Map<string, readonly number[]>();
   let pairs = 0;
   const reactionsAfter = (history: readonly number[]): string =>
-    fingerprint(inputs.map((_, index) => Object.values(replicaAfter([...history, index]))));
+    fingerprint(inputs.map((_, index) => Object.values(protocolAfter([...history, index]))));
   const visit = (history: readonly number[]): void => {
-    const text = fingerprint(replicaAfter(history).replica);
+    const text = fingerprint(protocolAfter(history).protocol);
     const other = known.get(text);
     if (other !== undefined) {
       pairs += 1;

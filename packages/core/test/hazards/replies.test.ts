@@ -1,5 +1,5 @@
 // Goal: an answer counts only for the attempt that it answers, even if its sender was removed and added again (H12, H31). Method:
-// replicas without I/O. The test records their answers and delivers them again later.
+// protocol instances without I/O. The test records their answers and delivers them again later.
 import test from 'ava';
 import { type Flight, World } from '../protocol/support/world.ts';
 
@@ -39,7 +39,7 @@ test('H12: old answers from a member do not count after it was removed and added
   world.runFor(2_000);
   world.append('a', '+c');
   world.runFor(5_000);
-  t.is(world.node('c').replica.view.participation.type, 'active');
+  t.is(world.node('c').protocol.view.participation.type, 'active');
   t.true(kept.length > 20);
   // Nodes b and c accept one more entry, but their answers to node a are lost. Then node a crashes, restarts and bids again.
   world.loses = (from) => from !== 'a';
@@ -51,12 +51,12 @@ test('H12: old answers from a member do not count after it was removed and added
   world.partition('a', 'bc');
   world.append('a', 'z');
   replayAll(world, former);
-  t.not(world.node('a').replica.status, 'leading', 'old promises do not add up to a majority');
+  t.not(world.node('a').protocol.status, 'leading', 'old promises do not add up to a majority');
   world.loses = (from, _to, { type }) => from !== 'a' && !['promise', 'announced', 'challenge'].includes(type);
-  world.runUntil(() => world.node('a').replica.status === 'leading');
-  const { committed } = world.node('a').replica.view.learner;
+  world.runUntil(() => world.node('a').protocol.status === 'leading');
+  const { committed } = world.node('a').protocol.view.learner;
   replayAll(world, former);
-  t.is(world.node('a').replica.view.learner.committed, committed, 'old acceptances of the same round commit nothing');
+  t.is(world.node('a').protocol.view.learner.committed, committed, 'old acceptances of the same round commit nothing');
   t.is(world.roundOf(last), undefined);
   world.heal();
   world.runFor(20_000);
@@ -80,7 +80,7 @@ test('H12: late answers from a former incarnation do not delay the leader', (t) 
   world.start('c', 'newcomer');
   world.append('a', '+c');
   world.runFor(10_000);
-  t.is(world.node('a').replica.view.window.incarnationOf('c'), 'c2');
+  t.is(world.node('a').protocol.view.window.incarnationOf('c'), 'c2');
   // While b is cut off, a majority needs the acceptance of c's new incarnation. Acceptances of its former incarnation must not
   // count.
   world.partition('ac', 'b');
@@ -117,9 +117,9 @@ test("H31: a node with a member's id but an empty disk does not help to elect a 
     keys.map((key) => world.roundOf(key)),
     [undefined, undefined],
   );
-  t.is(world.node('c').replica.view.participation.type, 'passive');
+  t.is(world.node('c').protocol.view.participation.type, 'passive');
   world.heal();
   world.runFor(20_000);
-  t.is(world.node('c').replica.view.participation.type, 'active');
+  t.is(world.node('c').protocol.view.participation.type, 'active');
   world.checker.finish();
 });

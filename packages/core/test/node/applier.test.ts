@@ -4,10 +4,10 @@
 import test from 'ava';
 import { EntryCodec } from '../../src/formats/entry-codec.ts';
 import { isPaxakosError } from '../../src/index.ts';
+import { UnheardEvents } from '../../src/internal/index.ts';
 import { Applier } from '../../src/node/apply/applier.ts';
 import { SessionFilter } from '../../src/node/apply/session-filter.ts';
-import { EventHub } from '../../src/node/base/event-hub.ts';
-import { UnheardEvents } from '../../src/plugin-kit/index.ts';
+import { EventHub } from '../../src/node/runtime/event-hub.ts';
 import { jsonCodec } from '../../src/values/json-codec.ts';
 import { TestClock } from './test-clock.ts';
 

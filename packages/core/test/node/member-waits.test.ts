@@ -1,5 +1,5 @@
 import test from 'ava';
-import { MemberWaits } from '../../src/node/operate/member-waits.ts';
+import { MemberWaits } from '../../src/node/members/member-waits.ts';
 
 test('members: calls that wait for the same condition resume in their order, with or without a signal', async (t) => {
   const waits = new MemberWaits({ view: {} } as never, () => undefined);

@@ -7,7 +7,7 @@ import {
   type NodeInfo,
   type Transport,
 } from '../../src/index.ts';
-import { cleanNames } from '../../src/plugin-kit/index.ts';
+import { cleanNames } from '../../src/internal/index.ts';
 import { createNode, type StartOptions, startedCluster, TestCluster } from './test-cluster.ts';
 import { TestDisk } from './test-disk.ts';
 import { add, type Ledger, ledgers } from './test-state.ts';

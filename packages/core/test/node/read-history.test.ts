@@ -5,7 +5,7 @@ import { encodeUtf8 } from '../../src/bytes/utf8.ts';
 import type { CoordNum, Entry, RoundRange, Storage } from '../../src/contracts/index.ts';
 import { makeEntry } from '../../src/formats/entry.ts';
 import { encodeRecord } from '../../src/formats/record.ts';
-import { readHistory } from '../../src/node/base/read-history.ts';
+import { readHistory } from '../../src/node/runtime/read-history.ts';
 import type { DurableRecord } from '../../src/protocol/index.ts';
 import { TestDisk } from './test-disk.ts';
 

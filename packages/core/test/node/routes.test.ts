@@ -18,7 +18,7 @@ import {
 import { type StartOptions, TestCluster } from './test-cluster.ts';
 import { add } from './test-state.ts';
 
-/** `next` is the route to the replica of node b, wherever the append was made. */
+/** `next` is the route to the protocol of node b, wherever the append was made. */
 type Begin = (append: RoutedAppend, listener: AttemptListener, next: Route, host: DecorationHost) => Attempt;
 
 const idle: Attempt = { cancel: () => {}, drop: () => {} };
@@ -136,7 +136,7 @@ test('receiveAppend: refuses an entry that no node could apply', async (t) => {
   await cluster.stopAll();
 });
 
-test('append: a burst reaches the replica over several turns, in order', async (t) => {
+test('append: a burst reaches the protocol over several turns, in order', async (t) => {
   const cluster = new TestCluster();
   await cluster.startAll({ concurrency: 16_384 });
   const a = cluster.node('a');

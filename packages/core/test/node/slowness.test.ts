@@ -1,7 +1,7 @@
 // Goal: a process that gets too little processor time blames neither its disk nor the network. Method: scripted blocks and measurements.
 import test from 'ava';
-import { LoopWatch } from '../../src/node/base/loop-watch.ts';
-import { slownessOf } from '../../src/node/operate/slowness.ts';
+import { slownessOf } from '../../src/node/health/slowness.ts';
+import { LoopWatch } from '../../src/node/runtime/loop-watch.ts';
 import { TestClock } from './test-clock.ts';
 
 /** Returns the problems after 10 s in which a timer is late by `blockMs` once in 500 ms. The last 400 ms are a write without a late timer. */

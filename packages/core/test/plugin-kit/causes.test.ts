@@ -1,7 +1,8 @@
 // Goal: any thrown value gets a short text that explains the failure, and reveals no credentials. Method: a table of values.
 import { runInNewContext } from 'node:vm';
 import test from 'ava';
-import { causesText, thrownFields, thrownText } from '../../src/plugin-kit/index.ts';
+import { causesText, thrownText } from '../../src/internal/index.ts';
+import { thrownFields } from '../../src/plugin-kit/index.ts';
 
 const refuse = (): never => {
   throw new Error('no access');

@@ -1,7 +1,7 @@
 // Goal: a value is refused exactly if its bytes exceed the limit, and the refusal reads no more of it than the limit holds.
 import test from 'ava';
 import { BytesMap, jsonCodec, StateMap } from '../../src/index.ts';
-import { encodeWithin, writingJson } from '../../src/plugin-kit/index.ts';
+import { encodeWithin, writingJson } from '../../src/internal/index.ts';
 
 const times = <Item>(length: number, item: (at: number) => Item): Item[] => Array.from({ length }, (_, at) => item(at));
 

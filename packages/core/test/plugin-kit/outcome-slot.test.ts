@@ -1,7 +1,7 @@
 // Goal: all callers that wait for the outcome of an entry get the same outcome. Method: wait for the outcome before and after it
 // is set.
 import test from 'ava';
-import { OutcomeSlot } from '../../src/plugin-kit/index.ts';
+import { OutcomeSlot } from '../../src/internal/index.ts';
 
 test('OutcomeSlot: every call to applied() resolves to the first outcome, even if the call comes before the outcome', async (t) => {
   const slot = new OutcomeSlot(7);

@@ -1,6 +1,6 @@
 // Goal: a long wait is reported, whatever the fractions of its times. Method: a clock whose timers the test fires itself.
 import test from 'ava';
-import { QueueWatch } from '../../src/plugin-kit/index.ts';
+import { QueueWatch } from '../../src/internal/index.ts';
 
 test('QueueWatch: reports a wait whose duration is rounded to just below 5 s', (t) => {
   const since = 3_192.3;

@@ -1,7 +1,8 @@
 // Goal: a frame is shared only among receivers that have subscribed, and only while they are known to be subscribed. Method: nodes on a
 // broker of three lines, with a clock that the test moves.
 import test from 'ava';
-import { messageToNobody, ReceiverGroups } from '../../src/plugin-kit/index.ts';
+import { messageToNobody } from '../../src/internal/index.ts';
+import { ReceiverGroups } from '../../src/plugin-kit/index.ts';
 
 function broker(...ids: readonly string[]) {
   const bus = { now: 0, controls: 0, unreadable: [] as string[] };

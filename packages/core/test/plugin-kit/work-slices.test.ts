@@ -1,7 +1,7 @@
 // Goal: long-running work gives way to a busy event loop, but still finishes. Method: a clock whose timers fire as late as the test says.
 import test from 'ava';
 import type { Clock } from '../../src/contracts/index.ts';
-import { WorkPauses, WorkSlices } from '../../src/plugin-kit/index.ts';
+import { WorkPauses, WorkSlices } from '../../src/internal/index.ts';
 
 /**
  * Runs slices of 1 ms, and returns the time at which each one began. `lateMsAt` returns how late a timer that is set at this time fires.

@@ -1,9 +1,9 @@
-// Goal: a node that has lost its data votes again, whatever happens after its rejoin entry is proposed. Method: replicas without I/O.
+// Goal: a node that has lost its data votes again, whatever happens after its rejoin entry is proposed. Method: protocol instances without I/O.
 import test from 'ava';
 import type { CoordNum } from '../../src/contracts/index.ts';
 import { World } from './support/world.ts';
 
-const participationOf = (world: World, id: string): string => world.node(id).replica.view.participation.type;
+const participationOf = (world: World, id: string): string => world.node(id).protocol.view.participation.type;
 
 /** Returns a cluster in which the rejoin entry of c is committed in round 2. The acceptances of all later rounds are lost. */
 function halfRejoined(concurrency: number): World {
@@ -17,7 +17,7 @@ function halfRejoined(concurrency: number): World {
 
 test('P10: a node whose rejoin entry is committed becomes active, even if the leader gives up before the change governs', (t) => {
   const world = halfRejoined(8);
-  world.runUntil(() => world.node('a').replica.status !== 'leading');
+  world.runUntil(() => world.node('a').protocol.status !== 'leading');
   world.runFor(30_000);
   world.heal();
   world.runFor(30_000);
@@ -29,7 +29,7 @@ test('P10: a node that waits for its rejoin entry to govern does not depose a le
   const c = world.node('c');
   const bids = world.watch('c → a: prepare');
   // Only one acceptance arrives per second, so the rounds before the change are committed slowly.
-  const number = world.node('a').replica.bid as CoordNum;
+  const number = world.node('a').protocol.bid as CoordNum;
   for (let round = 3; round < 20; round += 1) {
     const vote = {
       type: 'acceptance',
@@ -43,7 +43,7 @@ test('P10: a node that waits for its rejoin entry to govern does not depose a le
     world.forge('b', 'a', vote);
     world.runFor(1_000);
   }
-  t.is(c.replica.view.learner.committed, 19);
+  t.is(c.protocol.view.learner.committed, 19);
   t.is(bids(), 0);
 });
 
@@ -71,15 +71,15 @@ test('P15: a forced node announces itself again before it votes under its own in
   // After this restart, the life of b has already been announced once.
   world.crash('b');
   world.start('b', 'newcomer');
-  world.runUntil(() => world.node('b').replica.view.isConfirmed);
+  world.runUntil(() => world.node('b').protocol.view.isConfirmed);
   world.loses = (_from, _to, message) => message.type === 'announce';
   world.node('b').feed({ type: 'forceActive' });
   world.append('b', 'x2');
   world.runFor(10_000);
   world.forge('a', 'b', { type: 'announced', life: world.node('b').sender.life });
   world.runFor(1_000);
-  t.like(world.node('b').replica.view, { incarnation: 'b2', isConfirmed: false });
+  t.like(world.node('b').protocol.view, { incarnation: 'b2', isConfirmed: false });
   world.heal();
   world.runFor(1_000);
-  t.true(world.node('b').replica.view.isConfirmed);
+  t.true(world.node('b').protocol.view.isConfirmed);
 });

@@ -39,7 +39,7 @@ for (const sender of ['c', 'z']) {
     for (const message of naming(greatest)) {
       const world = World.led('a', { founders: 'abc' });
       world.checker.toleratesViolations = true;
-      const { view } = world.node('b').replica;
+      const { view } = world.node('b').protocol;
       world.forge(sender, 'b', message);
       t.deepEqual(view.acceptor.greatest, number(1, 'a'), message.type);
       t.is(view.learner.committed, 1, message.type);
@@ -57,7 +57,7 @@ for (const sender of ['c', 'z']) {
 test('H77: a node ignores a counter that is more than 2^32 above the greatest one that it has seen', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.checker.toleratesViolations = true;
-  const { acceptor } = world.node('b').replica.view;
+  const { acceptor } = world.node('b').protocol.view;
   world.forge('c', 'b', { type: 'supplanted', refused: number(1, 'b'), greatest: number(2 ** 32 + 2) });
   t.is(acceptor.greatest?.counter, 1);
   world.forge('c', 'b', { type: 'supplanted', refused: number(1, 'b'), greatest: number(2 ** 32 + 1) });
@@ -80,14 +80,14 @@ test('H77: entries that a node has requested may carry any counter', (t) => {
     entries: [{ round: 2, number: number(2 ** 40, 'a'), entry: entryOf('x2') }],
     committed: 2,
   });
-  const { acceptor, learner } = world.node('b').replica.view;
+  const { acceptor, learner } = world.node('b').protocol.view;
   t.is(learner.committed, 2);
   t.is(acceptor.greatest?.counter, 2 ** 40);
 });
 
 test("H77: an entry that a node already knows does not raise the node's counter", (t) => {
   const world = World.led('a', { founders: 'abc' });
-  const { acceptor, learner } = world.node('b').replica.view;
+  const { acceptor, learner } = world.node('b').protocol.view;
   world.forge('c', 'b', { type: 'progress', committed: 2 ** 40, retained: 1, reply: false });
   const [known] = learner.slice(1, 1, 1_000);
   world.forge('c', 'b', { type: 'entries', entries: [{ ...known, number: greatest } as Proposal], committed: 2 ** 40 });
@@ -101,15 +101,15 @@ test('H91: a voter fetches entries if it receives a bid for rounds beyond its wi
     world.append('a', `x${round}`);
     world.runFor(500);
   }
-  t.is(world.node('c').replica.view.learner.committed, 6);
-  t.is(world.node('b').replica.view.learner.committed, 1);
+  t.is(world.node('c').protocol.view.learner.committed, 6);
+  t.is(world.node('b').protocol.view.learner.committed, 1);
   // Node a is down. Only the bid from c shows b that there are later rounds.
   world.crash('a');
   world.heal();
   world.loses = (_from, to, { type }) => to === 'b' && type !== 'prepare' && type !== 'entries' && type !== 'propose';
   const [key] = world.append('c', 'x7');
   world.runFor(20_000);
-  t.is(world.node('b').replica.view.learner.committed >= 6, true);
+  t.is(world.node('b').protocol.view.learner.committed >= 6, true);
   t.is(world.roundOf(key), 7);
 });
 
@@ -120,7 +120,7 @@ test('H78: a node that receives an entry for a distant round fetches entries ins
     const fetches = world.watch(`a → ${sender}: fetch`);
     for (let times = 0; times < 100; times += 1)
       world.forge(sender, 'a', { type: 'entries', entries: [proposal], committed: 60_000 });
-    t.false(world.node('a').replica.view.learner.hasGap);
+    t.false(world.node('a').protocol.view.learner.hasGap);
     t.is(fetches() > 0, sender === 'c');
     const [key] = world.append('a', 'x2');
     world.runFor(5_000);
@@ -133,7 +133,7 @@ test('H78: a node that receives a false commit for a distant round fetches entri
   const world = World.led('a', { founders: 'abc', concurrency: 3 });
   world.forge('c', 'b', { type: 'commit', number: number(1), from: 60_000, ids: [entryOf('y').id] });
   world.runFor(2_000);
-  t.is(world.node('b').replica.status, 'following');
+  t.is(world.node('b').protocol.status, 'following');
   const [key] = world.append('b', 'x2');
   world.runFor(5_000);
   t.is(world.roundOf(key), 2);
@@ -145,7 +145,7 @@ test("H79, H81: a stranger's rejoin request does not change a member's incarnati
     for (const to of ['a', 'c'])
       world.forge(`z${count}`, to, { type: 'rejoin', incarnation: `z${count}`, since: 0, attempt: 9 });
   world.runFor(5_000);
-  const { window } = world.node('a').replica.view;
+  const { window } = world.node('a').protocol.view;
   t.is(window.incarnationOf('b'), 'b1');
   t.is(window.facts.nodes.length, 3);
   t.is(world.checker.log.size, 1);
@@ -153,7 +153,7 @@ test("H79, H81: a stranger's rejoin request does not change a member's incarnati
 
 test('H81: made-up sender ids do not grow the peer table', (t) => {
   const world = World.led('a', { founders: 'abc' });
-  const { peers } = world.node('b').replica.view;
+  const { peers } = world.node('b').protocol.view;
   for (let count = 0; count < 5_000; count += 1)
     world.forge(`stranger ${count}`, 'b', { type: 'progress', committed: 1, retained: 1, reply: false });
   t.deepEqual([...peers.all()].map(({ info }) => info.id).sort(), ['a', 'c']);
@@ -170,12 +170,12 @@ test('H81: a node that is behind fetches from members, no matter how many strang
   world.heal();
   world.forge('c', 'b', { type: 'progress', committed: 3, retained: 1, reply: false });
   world.runFor(2_000);
-  t.is(world.node('b').replica.view.learner.committed, 3);
+  t.is(world.node('b').protocol.view.learner.committed, 3);
 });
 
 test('H81: a voter that is flooded with proposals stores a limited number of bytes, and the log continues', (t) => {
   const world = World.led('a', { founders: 'abc', tuning: { openBytesMax: 1_000 } });
-  const { acceptor } = world.node('b').replica.view;
+  const { acceptor } = world.node('b').protocol.view;
   const by = number(2);
   for (let round = 3; round < 2_000; round += 1)
     world.forge('c', 'b', { type: 'propose', number: by, from: round, entries: [entryOf(`y${round}`)] });
@@ -190,7 +190,7 @@ test('H81: a voter that is flooded with proposals stores a limited number of byt
 
 test('H81: a voter that is full accepts all rounds of the proposal that closes its gap', (t) => {
   const world = World.led('a', { founders: 'abc', tuning: { openBytesMax: 100 } });
-  const { acceptor } = world.node('b').replica.view;
+  const { acceptor } = world.node('b').protocol.view;
   const propose = (from: number, texts: string[]): void =>
     world.forge('c', 'b', { type: 'propose', number: number(2), from, entries: texts.map((text) => entryOf(text)) });
   for (let round = 5; round < 100; round += 1) propose(round, [`y${round}`]);
@@ -231,7 +231,7 @@ test('H57: a proposal that was lost and overtaken does not delay the resend of a
 test('H57: a request for a round that the peer lacks does not delay the next request', (t) => {
   const world = World.led('a', { founders: 'abc', tuning: { acceptAheadMax: 4 } });
   const fetches = world.watch('b → a: fetch');
-  const led = world.node('b').replica.view.acceptor.promised as never;
+  const led = world.node('b').protocol.view.acceptor.promised as never;
   world.forge('a', 'b', { type: 'propose', number: led, from: 20, entries: [entryOf('far')] });
   world.run();
   t.is(fetches(), 1);
@@ -252,7 +252,7 @@ test('H79, H81: rejoin requests for made-up ids add nothing to the log', (t) => 
 test('H81: a node never adopts an address from a message', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.checker.toleratesViolations = true;
-  const { view } = world.node('b').replica;
+  const { view } = world.node('b').protocol;
   const addresses = (): unknown => ['a', 'c', 'z'].map((id) => view.nodeOf(id));
   const before = addresses();
   const members = ['a', 'b', 'c', 'z'].map((id) => ({ id, address: `tcp://elsewhere/${id}` }));
@@ -295,7 +295,7 @@ test("H79: a message is dropped if its sender uses the receiver's id", (t) => {
 test('H78: a promise that reports an entry in a distant round does not make the leader fill the log with no-ops', (t) => {
   const world = World.led('a', { founders: 'abc', concurrency: 3 });
   world.checker.toleratesViolations = true;
-  const number = world.node('a').replica.view.acceptor.promised as CoordNum;
+  const number = world.node('a').protocol.view.acceptor.promised as CoordNum;
   const accepted = [{ round: 2 ** 40, number, entry: entryOf('y') }];
   const through = Number.MAX_SAFE_INTEGER;
   world.forge('c', 'a', { type: 'promise', number, incarnation: 'c1', from: 2, through, committed: 1, accepted });
@@ -307,7 +307,7 @@ test('H78: a promise that reports an entry in a distant round does not make the 
 test('H80: a message with two entries for one round does not stop its receiver', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.checker.toleratesViolations = true;
-  const number = world.node('a').replica.view.acceptor.promised as CoordNum;
+  const number = world.node('a').protocol.view.acceptor.promised as CoordNum;
   const entries = ['x', 'y'].map((text) => ({ round: 3, number, entry: entryOf(text) }));
   t.notThrows(() => world.forge('c', 'b', { type: 'entries', committed: 2, entries }));
 });

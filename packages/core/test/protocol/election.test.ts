@@ -1,4 +1,4 @@
-// Goal: a candidate leads only with durable promises for its present number, and waits for other candidates. Method: replicas
+// Goal: a candidate leads only with durable promises for its present number, and waits for other candidates. Method: protocol instances
 // without I/O. The test decides which messages arrive.
 import test from 'ava';
 import { entryOf } from './support/entries.ts';
@@ -17,7 +17,7 @@ test('P6: a promise for an earlier bid does not count towards the current one', 
   world.append('a', 'y');
   t.is(bids(), 1);
   for (const flight of late) world.replay(flight);
-  t.is(world.node('a').replica.status, 'following');
+  t.is(world.node('a').protocol.status, 'following');
 });
 
 test('P1: a candidate that needs its own promise stores it before it proposes', (t) => {

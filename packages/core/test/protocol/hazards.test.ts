@@ -1,4 +1,4 @@
-// Goal: certain sequences of events do not lead to two different entries in one round (H68, H70). Method: replicas without I/O go
+// Goal: certain sequences of events do not lead to two different entries in one round (H68, H70). Method: protocol instances without I/O go
 // through these sequences step by step. The stored transcripts show each step.
 import test from 'ava';
 import type { Message } from '../../src/contracts/index.ts';
@@ -21,7 +21,7 @@ function changeUnderWay(): { readonly world: World; readonly k: number } {
   world.run();
   const k = world.roundOf(change) ?? 0;
   const votersOf = (round: number) =>
-    [...(world.node('b').replica.view.window.epochOf(round)?.incarnations.keys() ?? [])].join();
+    [...(world.node('b').protocol.view.window.epochOf(round)?.incarnations.keys() ?? [])].join();
   if (votersOf(k + 2) !== 'a,b,c' || votersOf(k + 3) !== 'a,b,d') throw new Error('c must vote up to round k+2 only');
   return { world, k };
 }
@@ -36,7 +36,7 @@ test('H68: a new leader proposes in a round only with promises from the cluster 
   world.run();
   t.is(world.checker.log.size, k);
   world.runFor(700);
-  const chosen = world.node('d').replica.view.acceptor.acceptedIn(k + 3);
+  const chosen = world.node('d').protocol.view.acceptor.acceptedIn(k + 3);
   t.is(chosen?.number.counter, 1);
   // Node b bids for leadership, and gets promises from itself and c for the rounds from k+1 on.
   world.partition('ad', 'bc');
@@ -83,7 +83,7 @@ test('H70: a voter that has lost its acceptance of a committed entry does not he
   world.run();
   t.is(world.textsOf('a'), 'x1 x2 x3 x4 x5 x6 x7 x8');
   t.is(world.node('b').state.round, 6);
-  t.is(world.node('c').replica.view.acceptor.acceptedIn(8)?.round, 8);
+  t.is(world.node('c').protocol.view.acceptor.acceptedIn(8)?.round, 8);
   // Node a is cut off. Node c restarts without its data, finds the cluster, and remains passive. Node b gets promises from
   // itself, d and e, and proposes the entry of round 7 again.
   const isRejoin = (message: Message): boolean => message.type === 'rejoin' && message.since !== undefined;
@@ -165,7 +165,7 @@ test("H70: a promise from a lost incarnation does not count in the new incarnati
   world.heal();
   world.append('a', 'x');
   world.runFor(10_000);
-  t.is(world.node('a').replica.view.window.incarnationOf('c'), 'c2');
+  t.is(world.node('a').protocol.view.window.incarnationOf('c'), 'c2');
   const before = world.textsOf('a');
   // Now the late promise of the lost incarnation arrives, twice.
   world.replay(late as Flight);

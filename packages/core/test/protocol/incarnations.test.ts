@@ -4,7 +4,7 @@ import test from 'ava';
 import { type Flight, World } from './support/world.ts';
 
 const incarnationsOf = (world: World, id: string): string =>
-  (world.node(id).replica.view.founding?.incarnations ?? []).map(([, incarnation]) => incarnation).join(' ');
+  (world.node(id).protocol.view.founding?.incarnations ?? []).map(([, incarnation]) => incarnation).join(' ');
 
 test('P11, H7: late rejoin requests from former lives have no effect', (t) => {
   const world = World.led('c', { founders: 'abc', volatile: 'abc', concurrency: 3 });
@@ -16,14 +16,14 @@ test('P11, H7: late rejoin requests from former lives have no effect', (t) => {
     world.crash(id, true);
     world.start(id, 'newcomer');
     world.runFor(10_000);
-    t.is(world.node(id).replica.view.participation.type, 'active');
+    t.is(world.node(id).protocol.view.participation.type, 'active');
   }
   for (const request of requests) world.replay(request);
   const [key] = world.append('c', 'x');
   world.runFor(20_000);
   t.not(world.roundOf(key), undefined);
   t.deepEqual(
-    ['a', 'b', 'c'].map((id) => world.node('c').replica.view.window.incarnationOf(id)),
+    ['a', 'b', 'c'].map((id) => world.node('c').protocol.view.window.incarnationOf(id)),
     ['a3', 'b3', 'c1'],
   );
 });
@@ -33,7 +33,7 @@ test("P11: a rejoin request has no effect unless it names the round in which the
   world.forge('c', 'a', { type: 'rejoin', incarnation: 'c0', since: undefined, attempt: 1 });
   const [key] = world.append('a', 'x2');
   world.runFor(10_000);
-  t.is(world.node('a').replica.view.window.incarnationOf('c'), 'c1');
+  t.is(world.node('a').protocol.view.window.incarnationOf('c'), 'c1');
   t.not(world.roundOf(key), undefined);
 });
 
@@ -43,7 +43,7 @@ test('P10: a founder stays bound to one founding, so a cluster is founded only o
   world.loses = (_from, to, message) => message.type === 'meet' && message.bound && to !== 'a';
   world.start('abc');
   world.run();
-  t.is(world.node('a').replica.view.founding?.incarnations.length, 3);
+  t.is(world.node('a').protocol.view.founding?.incarnations.length, 3);
   const late: Flight[] = [];
   world.onMessage = (flight) => {
     if (flight.to === 'b' && flight.message.type === 'meet') late.push(flight);
@@ -58,7 +58,7 @@ test('P10: a founder stays bound to one founding, so a cluster is founded only o
     ['a', 'b', 'c'].map((id) => incarnationsOf(world, id)),
     ['a1 b1 c1', 'a1 b1 c1', 'a1 b1 c1'],
   );
-  t.is(world.node('c').replica.view.participation.type, 'active');
+  t.is(world.node('c').protocol.view.participation.type, 'active');
   const [key] = world.append('b', 'x');
   world.runFor(10_000);
   t.not(world.roundOf(key), undefined);
@@ -70,7 +70,7 @@ test('P10: a founder tells the other founders of its bond only after the bond is
   world.start('ab');
   world.run();
   t.is(world.inFlight('meet', 'a').filter(({ message }) => message.type === 'meet' && message.bound).length, 0);
-  t.is(world.node('b').replica.view.founding, undefined);
+  t.is(world.node('b').protocol.view.founding, undefined);
   while (world.node('a').writes.length > 0) world.node('a').completeWrite();
   world.run();
   t.is(incarnationsOf(world, 'b'), 'a1 b1');
@@ -81,13 +81,13 @@ test('P10: a founder that crashed keeps its bond, even if another founder has lo
   world.loses = (_from, _to, message) => message.type === 'meet' && message.bound;
   world.start('ab');
   world.run();
-  t.is(world.node('a').replica.view.founding, undefined);
+  t.is(world.node('a').protocol.view.founding, undefined);
   world.crash('a');
   world.crash('b', true);
   world.lose();
   world.heal();
   world.start('ab');
-  world.runUntil(() => world.node('a').replica.view.founding !== undefined);
+  world.runUntil(() => world.node('a').protocol.view.founding !== undefined);
   t.is(incarnationsOf(world, 'a'), 'a1 b1');
 });
 
@@ -126,12 +126,12 @@ test('P10: a founder that received an answer from a running cluster does not for
   world.node('a').crash();
   world.start('b');
   world.runFor(9_000);
-  t.is(world.node('b').replica.view.founding, undefined);
+  t.is(world.node('b').protocol.view.founding, undefined);
   const reports = (): number => world.events.filter(([id, { type }]) => id === 'b' && type === 'difference').length;
   t.is(reports(), 0);
   world.runFor(60_000);
   t.is(reports(), 1);
-  t.is(world.node('b').replica.view.founding, undefined);
+  t.is(world.node('b').protocol.view.founding, undefined);
 });
 
 test('P15: two founders under one id do not make the other founders send an ever-growing number of messages', (t) => {
@@ -141,7 +141,7 @@ test('P15: two founders under one id do not make the other founders send an ever
   const meetings = world.watch(': meet ');
   world.run();
   t.true(meetings() < 50);
-  t.is(world.node('b').replica.view.founding, undefined);
+  t.is(world.node('b').protocol.view.founding, undefined);
 });
 
 test('P10: the other founders can complete the founding even if a founder crashes after it has learned of the cluster', (t) => {
@@ -152,14 +152,14 @@ test('P10: the other founders can complete the founding even if a founder crashe
     (message.type === 'meet' && message.bound && to !== 'a' && (from === 'b' || to === 'b')) ||
     (message.type === 'founded' && from === 'a');
   world.start('abcde');
-  world.runUntil(() => world.node('a').replica.view.founding !== undefined);
+  world.runUntil(() => world.node('a').protocol.view.founding !== undefined);
   // Node b loses its disk and restarts. Node a tells it that the cluster exists.
   world.crash('b', true);
   world.lose();
   world.partition('ab', 'cde');
   world.start('b');
   world.runUntil(() => world.node('b').disk?.records.some(({ type }) => type === 'late') === true);
-  t.is(world.node('c').replica.view.founding, undefined);
+  t.is(world.node('c').protocol.view.founding, undefined);
   // Node b restarts with its disk. Node a has lost its disk, and restarts with an empty one.
   world.crash('b');
   world.crash('a', true);
@@ -182,9 +182,9 @@ test('P10: a founder asks to rejoin only after its disk has recorded the answer 
   world.runFor(20_000);
   // Node b has not stored yet that a cluster has answered. If b crashed now, it could found a second cluster after its restart.
   // So it must not ask to rejoin yet.
-  t.is(world.node('a').replica.view.window.incarnationOf('b'), 'b1');
+  t.is(world.node('a').protocol.view.window.incarnationOf('b'), 'b1');
   b.holdWrites = false;
   while (b.writes.length > 0) b.completeWrite();
   world.runFor(20_000);
-  t.is(b.replica.view.participation.type, 'active');
+  t.is(b.protocol.view.participation.type, 'active');
 });

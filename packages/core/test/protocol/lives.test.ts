@@ -128,17 +128,17 @@ test('P15, H73: if two lives of an incarnation have both voted, both stop, and t
   world.runFor(1_000);
   world.start('c');
   world.runFor(1_000);
-  for (const { replica } of [c, clone]) (replica.view as { isConfirmed: boolean }).isConfirmed = true;
+  for (const { protocol } of [c, clone]) (protocol.view as { isConfirmed: boolean }).isConfirmed = true;
   world.append('a', 'x3');
   world.runFor(1_000);
-  t.true(c.replica.view.hasVoted && clone.replica.view.hasVoted);
+  t.true(c.protocol.view.hasVoted && clone.protocol.view.hasVoted);
   world.heal();
   world.append('a', 'x4 x5');
   world.runFor(2_000);
   world.append('a', 'x6');
   world.runFor(6_000);
   t.deepEqual([c.conflict?.kind, clone.conflict?.kind], ['cloned', 'cloned']);
-  const { view } = world.node('a').replica;
+  const { view } = world.node('a').protocol;
   t.deepEqual([...view.finished], ['c1']);
   t.true(reportsOf(world, 'c').some((reason) => /their votes no longer count/.test(reason)));
   world.crash('b');
@@ -149,7 +149,7 @@ test('P15, H73: if two lives of an incarnation have both voted, both stop, and t
   world.start('b');
   world.node('c').loseMemory();
   world.start('c', 'newcomer');
-  world.runUntil(() => world.node('c').replica.view.participation.type === 'active');
+  world.runUntil(() => world.node('c').protocol.view.participation.type === 'active');
 });
 
 test('P11, P15: late frames from a former life do not count as a second life', (t) => {
@@ -170,7 +170,7 @@ test('P11, P15: late frames from a former life do not count as a second life', (
     }
   }
   t.is(world.node('c').conflict, undefined);
-  t.is(world.node('a').replica.view.finished.size, 0);
+  t.is(world.node('a').protocol.view.finished.size, 0);
   world.runFor(2_000);
   t.is(world.textsOf('c'), world.textsOf('a'));
 });
@@ -179,9 +179,9 @@ test('P15, H74: a second process with the same id but its own storage stops, and
   const world = ledWithClones();
   const second = world.startTwin('c', undefined);
   world.runFor(25_000);
-  const rounds = world.node('a').replica.view.learner.committed;
+  const rounds = world.node('a').protocol.view.learner.committed;
   t.is(rounds, 1, 'the log does not grow');
-  t.is(world.node('a').replica.view.window.incarnationOf('c'), 'c1');
+  t.is(world.node('a').protocol.view.window.incarnationOf('c'), 'c1');
   t.true(second.up);
   world.runFor(25_000);
   t.is(second.conflict?.kind, 'occupied');
@@ -191,7 +191,7 @@ test('P15, H74: a second process with the same id but its own storage stops, and
 test('P10: an answer to a challenge proves nothing once the node has restarted, because it may have lost its disk', (t) => {
   const world = World.led('a', { founders: 'abc' });
   const a = world.node('a');
-  const proven = (): unknown => a.replica.view.peers.get('c')?.proven;
+  const proven = (): unknown => a.protocol.view.peers.get('c')?.proven;
   a.feed({ type: 'probe', node: 'c' });
   world.runFor(100);
   t.like(proven(), { incarnation: 'c1' });
@@ -199,7 +199,7 @@ test('P10: an answer to a challenge proves nothing once the node has restarted, 
   world.loses = (_from, _to, { type }) => type === 'rejoin';
   world.start('c');
   world.runFor(1_000);
-  t.is(a.replica.view.peers.get('c')?.committed, 1);
+  t.is(a.protocol.view.peers.get('c')?.committed, 1);
   t.is(proven(), undefined);
 });
 
@@ -208,9 +208,9 @@ test('P15: a new incarnation replaces one that does not answer', (t) => {
   world.crash('c', true);
   world.start('c', 'newcomer');
   world.runFor(4_000);
-  t.is(world.node('a').replica.view.window.incarnationOf('c'), 'c1', 'the old incarnation has five seconds to answer');
+  t.is(world.node('a').protocol.view.window.incarnationOf('c'), 'c1', 'the old incarnation has five seconds to answer');
   world.runFor(6_000);
-  t.is(world.node('a').replica.view.window.incarnationOf('c'), 'c2');
+  t.is(world.node('a').protocol.view.window.incarnationOf('c'), 'c2');
 });
 
 test('P15, H74: an old unanswered challenge does not let a later rejoin request replace a running incarnation', (t) => {
@@ -226,7 +226,7 @@ test('P15, H74: an old unanswered challenge does not let a later rejoin request 
   world.runFor(60_000);
   world.startTwin('c', undefined, 'newcomer');
   world.runFor(64_000);
-  t.is(world.node('a').replica.view.window.incarnationOf('c'), 'c1');
+  t.is(world.node('a').protocol.view.window.incarnationOf('c'), 'c1');
   t.is(world.node('c').conflict, undefined);
 });
 
@@ -241,7 +241,7 @@ test('P15, H74: if two new processes share an id, the second does not replace th
   const named = new Set<string | undefined>();
   for (let count = 0; count < 250; count += 1) {
     world.runFor(100);
-    named.add(world.node('a').replica.view.window.incarnationOf('d'));
+    named.add(world.node('a').protocol.view.window.incarnationOf('d'));
   }
   // The log names none until the first one has caught up.
   t.deepEqual([...named], [undefined, 'd1']);
@@ -257,11 +257,11 @@ test('P15: an old unanswered challenge does not let a new leader replace a runni
   world.runFor(7_000);
   world.heal();
   second.crash();
-  t.is(world.node('a').replica.view.window.incarnationOf('c'), 'c1');
+  t.is(world.node('a').protocol.view.window.incarnationOf('c'), 'c1');
   world.runFor(3_600_000);
   world.append('b', 'x2');
   world.runFor(5_000);
   second.start('newcomer');
   world.runFor(10_000);
-  t.is(world.node('a').replica.view.window.incarnationOf('c'), 'c1');
+  t.is(world.node('a').protocol.view.window.incarnationOf('c'), 'c1');
 });

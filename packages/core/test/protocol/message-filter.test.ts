@@ -64,7 +64,7 @@ function stateOf(world: World, id: string): unknown {
     participation,
     peers,
     window,
-  } = world.node(id).replica.view;
+  } = world.node(id).protocol.view;
   return [
     [acceptor.promised, acceptor.greatest, acceptor.accepted.length, learner.committed, learner.hasGap, participation],
     [
@@ -142,7 +142,7 @@ test('P13, H79: a false answer from a stranger does not keep a node from joining
   const from: Sender = { id: 'z', life: 'Z1', cluster: undefined };
   world.replay({ from, to: 'c', message: { type: 'founded', founding, receiver, committed: 9 } });
   world.runFor(20_000);
-  t.is(world.node('c').replica.view.participation.type, 'active');
+  t.is(world.node('c').protocol.view.participation.type, 'active');
 });
 
 test("P16, H9: a false report about a node's votes does not stop that node", (t) => {
@@ -216,7 +216,7 @@ test('P13: a late answer from another cluster does not keep a node with a lost d
   const world = World.led('a', { founders: 'abc' });
   world.checker.idle = true;
   world.checker.toleratesViolations = true;
-  const { founding, settings } = world.node('a').replica.view;
+  const { founding, settings } = world.node('a').protocol.view;
   world.crash('c', true);
   world.start('c');
   const other = { ...(founding as Founding), incarnations: [['a', 'A9'] as const] };
@@ -226,5 +226,5 @@ test('P13: a late answer from another cluster does not keep a node with a lost d
     message: { type: 'founded', founding: other, receiver: { since: 50, incarnation: 'C9' }, committed: 60 },
   });
   world.runFor(60_000);
-  t.is(world.node('c').replica.view.participation.type, 'active');
+  t.is(world.node('c').protocol.view.participation.type, 'active');
 });

@@ -28,11 +28,11 @@ test('P12, H85: a node stops before an entry that its code does not handle, and 
   world.runFor(1_000);
   world.append('a', 'x4');
   world.runFor(1_000);
-  const { replica } = world.node('b');
+  const { protocol } = world.node('b');
   t.is(world.textsOf('a'), 'x1 x2 new x3 x4');
   t.is(world.textsOf('b'), 'x1 x2');
-  t.is(replica.status, 'outdated');
-  t.is(replica.view.learner.committed, 5);
+  t.is(protocol.status, 'outdated');
+  t.is(protocol.view.learner.committed, 5);
   t.deepEqual(
     world.events.filter(([, { type }]) => type === 'outdated'),
     [['b', { type: 'outdated', round: 3, entryType: 'new' }]],
@@ -49,7 +49,7 @@ test('P10: a majority of outdated nodes votes in every round, however far the wi
   }
   t.is(world.node('a').state.round, 42);
   for (const id of ['b', 'c']) {
-    const { acceptor, learner } = world.node(id).replica.view;
+    const { acceptor, learner } = world.node(id).protocol.view;
     t.is(learner.committed, 42);
     t.deepEqual(acceptor.accepted, [], 'accepted proposals of committed rounds are dropped');
     t.is(learner.slice(3, 42, 10_000).length, 0, 'only the disk keeps the oldest entries');
@@ -68,7 +68,7 @@ test('P14: an outdated node votes for a member that joined later', (t) => {
   const [key] = world.append('d', 'x2');
   world.runFor(5_000);
   t.truthy(world.roundOf(key));
-  t.is(world.node('d').replica.status, 'leading');
+  t.is(world.node('d').protocol.status, 'leading');
   world.checker.finish();
 });
 
@@ -76,8 +76,8 @@ test('a leader that becomes outdated steps down, and its waiting appends fail wi
   const world = mixed('a', 'a', { concurrency: 2 });
   const keys = world.append('a', 'new x2 x3 x4');
   world.runFor(5_000);
-  t.is(world.node('a').replica.status, 'outdated');
-  t.is(world.node('a').replica.mandate, undefined);
+  t.is(world.node('a').protocol.status, 'outdated');
+  t.is(world.node('a').protocol.mandate, undefined);
   const failures = keys.map((key) => world.settlements.get(key));
   t.like(failures[0], { type: 'committed', round: 2 });
   t.like(failures[3], { type: 'failed', failure: { code: 'outdated', effect: 'none', round: 2, entryType: 'new' } });
@@ -86,7 +86,7 @@ test('a leader that becomes outdated steps down, and its waiting appends fail wi
   const prepares = world.watch('a → b: prepare');
   world.append('b', 'x6');
   world.runFor(5_000);
-  t.is(world.node('b').replica.status, 'leading');
+  t.is(world.node('b').protocol.status, 'leading');
   t.is(prepares(), 0, 'an outdated node does not bid');
   world.checker.finish();
 });
@@ -113,14 +113,14 @@ test('H8: a restarted outdated node does not bid in order to complete rounds in 
   world.loses = (_from, _to, { type }) => type === 'acceptance';
   world.append('a', 'x2');
   world.run();
-  t.is(world.node('b').replica.view.acceptor.accepted.length, 1);
+  t.is(world.node('b').protocol.view.acceptor.accepted.length, 1);
   world.crash('ab');
   world.heal();
   world.start('b');
   const prepares = world.watch('b → c: prepare');
   world.runFor(20_000);
   t.is(prepares(), 0);
-  t.is(world.node('b').replica.status, 'outdated');
+  t.is(world.node('b').protocol.status, 'outdated');
 });
 
 test('a node that has ejected its state continues from an older snapshot, and becomes outdated again at the same entry', (t) => {
@@ -130,11 +130,11 @@ test('a node that has ejected its state continues from an older snapshot, and be
   world.runFor(1_000);
   const b = world.node('b');
   b.feed({ type: 'ejected' });
-  t.is(b.replica.status, 'disoriented');
+  t.is(b.protocol.status, 'disoriented');
   b.install(early);
   world.runFor(5_000);
   t.is(world.textsOf('b'), 'x1 x2 x3');
-  t.is(b.replica.status, 'outdated');
+  t.is(b.protocol.status, 'outdated');
 });
 
 test('an outdated node has the whole log on disk, and applies it after a restart with newer code', (t) => {
@@ -145,14 +145,14 @@ test('an outdated node has the whole log on disk, and applies it after a restart
   world.runFor(1_000);
   world.crash('b');
   world.start('b');
-  t.is(world.node('b').replica.status, 'outdated', 'a restart with the same code changes nothing');
+  t.is(world.node('b').protocol.status, 'outdated', 'a restart with the same code changes nothing');
   t.is(world.textsOf('b'), 'x1');
   world.crash('a', true);
   upgrade(world, 'bc');
   world.runFor(5_000);
   const log = Array.from({ length: 23 }, (_, index) => textOf(world.checker.log.get(index + 1) as Entry));
   t.deepEqual(world.node('b').state.texts.slice(0, 23), log);
-  t.not(world.node('c').replica.status, 'outdated');
+  t.not(world.node('c').protocol.status, 'outdated');
   world.checker.finish();
 });
 

@@ -1,5 +1,5 @@
 // Goal: a linearizable read on any node sees every entry that was committed before the read began, and needs no entry in the log, no
-// write and no leader (H19 to H22). Method: replicas that the test controls. The checker of these replicas fails if a read misses a
+// write and no leader (H19 to H22). Method: protocol instances that the test controls. The checker of these protocol instances fails if a read misses a
 // committed entry.
 import test from 'ava';
 import type { Candidacy, Message } from '../../src/contracts/index.ts';
@@ -23,8 +23,8 @@ test('read: a follower answers after one message to each member, without an entr
     t.is(world.reads.get(key), 1);
   }
   t.deepEqual([writes(), queries(), bids()], [0, 5, 0]);
-  t.is(world.node('a').replica.status, 'leading');
-  t.is(world.node('b').replica.view.learner.committed, 1);
+  t.is(world.node('a').protocol.status, 'leading');
+  t.is(world.node('b').protocol.view.learner.committed, 1);
 });
 
 test('read: if four queries are already waiting for answers, new reads share the next query', (t) => {
@@ -63,7 +63,7 @@ test('H19: a read waits for an entry that a majority has accepted, even if the n
   world.loses = (_, to) => to === 'b';
   world.append('a', 'x2');
   world.run();
-  t.is(world.node('a').replica.view.learner.committed, 2);
+  t.is(world.node('a').protocol.view.learner.committed, 2);
   world.heal();
   const key = world.read('b');
   // Node c has accepted the entry, but does not know that it is committed.
@@ -88,7 +88,7 @@ test('H20: an answer to an earlier query does not count, not even after a restar
     world.runFor(1_000);
     world.loses = (_, to, { type }) => to === 'b' && !['challenge', 'announced'].includes(type);
     world.start('b');
-    world.runUntil(() => world.node('b').replica.view.isConfirmed);
+    world.runUntil(() => world.node('b').protocol.view.isConfirmed);
     const key = world.read('b');
     world.replay(late as Flight);
     t.is(world.reads.get(key), undefined);
@@ -112,7 +112,7 @@ test('P15: a restarted node answers no reads until it is allowed to vote, becaus
   const query: Message = { type: 'readQuery', query: 1, through: 0 };
   world.forge('c', 'b', query);
   t.is(answers(), 0);
-  world.runUntil(() => world.node('b').replica.view.isConfirmed);
+  world.runUntil(() => world.node('b').protocol.view.isConfirmed);
   world.forge('c', 'b', query);
   t.is(answers(), 1);
 });
@@ -125,7 +125,7 @@ function proposes(message: Message, round: number): boolean {
 test('H30: a read asks each cluster that governs open rounds', (t) => {
   const world = World.led('a', { founders: 'abc', concurrency: 12, tuning: { messageEntryBytesMax: 1 } });
   world.startLearners('a', 'de');
-  const epochs = () => world.node('a').replica.view.window.epochs;
+  const epochs = () => world.node('a').protocol.view.window.epochs;
   // Nodes d and e replace b and c. The last round that b and c govern stays open, because they do not receive the proposal.
   world.loses = (_, to, message) => 'bc'.includes(to) && epochs().length > 1 && proposes(message, lastRound());
   const lastRound = () => (epochs()[1]?.from ?? 0) - 1;
@@ -163,13 +163,13 @@ test('read: if an accepted entry is not committed and there is no leader, the no
   const key = world.read('b');
   world.runFor(10_000);
   t.is(world.reads.get(key), 2);
-  t.is(world.node('b').replica.status, 'leading');
+  t.is(world.node('b').protocol.status, 'leading');
 });
 
 test('read: if the node is not allowed to bid, it asks a voter to bid', (t) => {
   const world = World.led('a', { founders: 'abc' });
   world.startLearners('a', 'd');
-  const { committed } = world.node('a').replica.view.learner;
+  const { committed } = world.node('a').protocol.view.learner;
   world.loses = (_, to) => to !== 'c';
   world.append('a', 'x2');
   world.run();
@@ -178,7 +178,7 @@ test('read: if the node is not allowed to bid, it asks a voter to bid', (t) => {
   const key = world.read('d');
   world.runFor(10_000);
   t.is(world.reads.get(key), committed + 1);
-  t.not(world.node('d').replica.status, 'leading');
+  t.not(world.node('d').protocol.status, 'leading');
 });
 
 test('read: an idle leader fills the rounds that a read needs, and stays the leader', (t) => {
@@ -189,7 +189,7 @@ test('read: an idle leader fills the rounds that a read needs, and stays the lea
   world.runFor(1_000);
   world.append('b', 'y3');
   world.runFor(1_000);
-  t.is(world.node('b').replica.status, 'leading');
+  t.is(world.node('b').protocol.status, 'leading');
   world.heal();
   world.crash('de');
   world.start('a');
@@ -203,7 +203,7 @@ test('read: an idle leader fills the rounds that a read needs, and stays the lea
 test('read: a leader that cannot reach the new members gives up, so that a round that the read needs can be committed', (t) => {
   const world = World.led('b', { founders: 'abc', concurrency: 12, tuning: { messageEntryBytesMax: 1 } });
   world.startLearners('b', 'def');
-  const epochs = () => world.node('b').replica.view.window.epochs;
+  const epochs = () => world.node('b').protocol.view.window.epochs;
   const lastRound = () => (epochs()[1]?.from ?? 0) - 1;
   const isCut = (from: string, to: string) =>
     [from, to].includes('a') && ['d', 'e', 'f'].some((id) => [from, to].includes(id));
@@ -223,7 +223,7 @@ test('read: a leader that cannot reach the new members gives up, so that a round
   world.loses = isCut;
   world.append('a', 'y', { rounds: { from: 1, to: last } });
   world.runFor(3_000);
-  t.is(world.node('a').replica.status, 'leading');
+  t.is(world.node('a').protocol.status, 'leading');
   world.start('b');
   const key = world.read('b');
   world.runFor(29_000);
@@ -257,7 +257,7 @@ test('read: a node that was cut off while the other members got new incarnations
   world.heal();
   const key = world.read('e');
   world.runFor(10_000);
-  t.is(world.reads.get(key), world.node('a').replica.view.learner.committed);
+  t.is(world.reads.get(key), world.node('a').protocol.view.learner.committed);
 });
 
 test('read: a node whose own bid fails asks a voter to bid', (t) => {
@@ -290,7 +290,7 @@ test("P16: one member's false answer neither delays a read nor makes a leader pr
   t.is(world.reads.get(key), 1);
   world.forge('c', 'a', { type: 'readQuery', query: 1, through: Number.MAX_SAFE_INTEGER });
   world.runFor(10_000);
-  t.true(world.node('a').replica.view.learner.committed <= 5);
+  t.true(world.node('a').protocol.view.learner.committed <= 5);
 });
 
 test('read: fails after 30 s without a majority, and names the members that do not answer', (t) => {

@@ -3,7 +3,7 @@
 // depends.
 import test from 'ava';
 import type { CoordNum, Entry, NodeId } from '../../src/contracts/index.ts';
-import type { AttemptFailure, ReplicaEvent, VoterHooks } from '../../src/protocol/index.ts';
+import type { AttemptFailure, ProtocolEvent, VoterHooks } from '../../src/protocol/index.ts';
 import { changeEntry, noop, textOf, willingVoter } from './support/entries.ts';
 import { World, type WorldOptions } from './support/world.ts';
 
@@ -46,9 +46,9 @@ function reasonsOf(failure: AttemptFailure | undefined): string[] {
   );
 }
 
-function eventsOf<Type extends ReplicaEvent['type']>(world: World, type: Type) {
+function eventsOf<Type extends ProtocolEvent['type']>(world: World, type: Type) {
   return world.events.flatMap(([node, event]) =>
-    event.type === type ? [{ node, event: event as Extract<ReplicaEvent, { type: Type }> }] : [],
+    event.type === type ? [{ node, event: event as Extract<ProtocolEvent, { type: Type }> }] : [],
   );
 }
 
@@ -129,7 +129,7 @@ test('P4, H84: an entry is proposed again if a voter accepted it after rejecting
   world.run();
   isAgainst = false;
   world.runFor(160);
-  t.truthy(world.node('c').replica.view.acceptor.acceptedIn(2), 'c and a have accepted the entry, so it is chosen');
+  t.truthy(world.node('c').protocol.view.acceptor.acceptedIn(2), 'c and a have accepted the entry, so it is chosen');
   t.is(world.roundOf(key), undefined);
   world.heal();
   for (const flight of late) world.replay(flight);
@@ -221,7 +221,7 @@ test('H84: the leader keeps its status and its queue while it bids again', (t) =
   const a = world.node('a');
   world.append('a', 'bad');
   while (world.inFlight('prepare').length === 0) world.deliver(world.flights[0] as never);
-  t.is(a.replica.status, 'leading');
+  t.is(a.protocol.status, 'leading');
   const [key] = world.append('a', 'x2', { leadership: 'require' });
   world.run();
   t.is(world.roundOf(key), 3);
@@ -235,7 +235,7 @@ test('H84: two voters that reject everything cannot stop membership changes or n
   world.runFor(1_000);
   t.like(failureOf(world, refused), { code: 'noQuorum', effect: 'none' });
   t.truthy(world.roundOf(added));
-  t.true(world.node('b').replica.view.window.members.some(({ id }) => id === 'd'));
+  t.true(world.node('b').protocol.view.window.members.some(({ id }) => id === 'd'));
 });
 
 test('H84: a voter that always rejects is reported once for each reason, and does not delay the log', (t) => {

@@ -1,4 +1,4 @@
-// Goal: a voter keeps its promises and its acceptances (rules P1, P2, P3 and P8). Method: replicas without I/O. The test decides
+// Goal: a voter keeps its promises and its acceptances (rules P1, P2, P3 and P8). Method: protocol instances without I/O. The test decides
 // which writes complete and which messages arrive.
 import test from 'ava';
 import fc from 'fast-check';
@@ -54,7 +54,7 @@ test('P2, H1: a promised number never decreases, even after restarts and snapsho
     world.forge('c', 'b', propose(number(8, 'c'), 2, 'less'));
     t.is(refusals(), 2, when);
     t.is(votes() + acceptances(), 0, when);
-    t.deepEqual(b.replica.view.acceptor.promised, number(9, 'c'), when);
+    t.deepEqual(b.protocol.view.acceptor.promised, number(9, 'c'), when);
   };
   world.forge('c', 'b', prepare(number(9, 'c'), 2));
   refusesLess('after the promise');
@@ -78,7 +78,7 @@ test("P2: a promise survives the node's removal and return", (t) => {
   world.runFor(5_000);
   world.append('a', '+b');
   world.runFor(5_000);
-  const { view } = world.node('b').replica;
+  const { view } = world.node('b').protocol;
   t.is(view.participation.type, 'active');
   t.deepEqual(view.acceptor.promised, number(1, 'a'));
   const refusals = world.watch('b → c: supplanted');
@@ -111,7 +111,7 @@ test('P3, H36: a node that installs a snapshot keeps its promise, and the propos
   const world = snapshotBehindAcceptor();
   t.is(world.node('b').state.round, 3);
   t.is(world.node('a').state.round, 4);
-  t.is(world.node('b').replica.view.acceptor.promised?.counter, 1);
+  t.is(world.node('b').protocol.view.acceptor.promised?.counter, 1);
   world.append('c', 'z');
   world.runFor(5_000);
   t.is(world.textsOf('c'), 'x1 x2 x3 y z');
@@ -121,7 +121,7 @@ test('P3, H36: proposals that were accepted in rounds after an installed snapsho
   const world = snapshotBehindAcceptor();
   world.crash('b');
   world.start('b');
-  t.is(world.node('b').replica.view.acceptor.promised?.counter, 1);
+  t.is(world.node('b').protocol.view.acceptor.promised?.counter, 1);
   world.append('c', 'z');
   world.runFor(5_000);
   t.is(world.textsOf('c'), 'x1 x2 x3 y z');
@@ -154,7 +154,7 @@ test('P8, H17: a node fetches the entry if a commit message does not match the p
     world.lose();
     const fetches = world.watch('b → a: fetch 1');
     world.forge('a', 'b', { type: 'commit', number: number(5, 'a'), from: 1, ids: [entryOf('x').id] });
-    t.is(world.node('b').replica.view.learner.committed, 0, what);
+    t.is(world.node('b').protocol.view.learner.committed, 0, what);
     t.is(fetches(), 1, what);
   }
 });

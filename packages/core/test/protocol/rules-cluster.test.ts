@@ -1,4 +1,4 @@
-// Goal: only the right nodes vote, even if members change or lose their data (rules P6 and P10). Method: replicas without I/O.
+// Goal: only the right nodes vote, even if members change or lose their data (rules P6 and P10). Method: protocol instances without I/O.
 // The test decides which nodes crash and which messages arrive.
 import test from 'ava';
 import fc from 'fast-check';
@@ -28,9 +28,9 @@ test('P10, H6, H31: a node that has lost its data does not vote until its new in
   t.is(votes[0]?.(), 0);
   t.is(votes[1]?.(), 0);
   t.is(world.roundOf(key), undefined, 'node a must not commit an entry without a vote from b or c');
-  t.is(world.node('c').replica.view.participation.type, 'passive');
+  t.is(world.node('c').protocol.view.participation.type, 'passive');
   world.heal();
-  world.runUntil(() => world.node('c').replica.view.participation.type === 'active');
+  world.runUntil(() => world.node('c').protocol.view.participation.type === 'active');
   t.is(world.node('c').state.round, world.node('a').state.round);
 });
 
@@ -42,7 +42,7 @@ test('P10: a new incarnation votes only in rounds that enter the window after it
   const round = a.toApply.find(({ entry }) => entry.kind === 'rejoin')?.round ?? 0;
   a.holdApply = false;
   a.applySome(1);
-  const { window } = a.replica.view;
+  const { window } = a.protocol.view;
   t.is(window.epochOf(round + 2)?.incarnations.get('c'), 'c1');
   t.is(window.epochOf(round + 3)?.incarnations.get('c'), 'c2');
   // In earlier rounds, the voter is still the old incarnation of c. A vote of the new one must not commit an entry there.
@@ -59,7 +59,7 @@ test('P10: a new incarnation votes only in rounds that enter the window after it
       data: [],
     }) as const;
   world.forge('c', 'a', acceptance(round + 1));
-  t.is(a.replica.view.learner.committed, round);
+  t.is(a.protocol.view.learner.committed, round);
 });
 
 test('P10, H7: votes from a former incarnation do not count once a later one is in the log', (t) => {
@@ -76,8 +76,8 @@ test('P10, H7: votes from a former incarnation do not count once a later one is 
   world.crash('c', true);
   world.start('c', 'newcomer');
   world.loses = (from, _to, { type }) => ['b', 'c'].includes(from) && type === 'promise';
-  world.runUntil(() => world.node('c').replica.view.participation.type !== 'passive');
-  const { window } = world.node('a').replica.view;
+  world.runUntil(() => world.node('c').protocol.view.participation.type !== 'passive');
+  const { window } = world.node('a').protocol.view;
   const from = window.latest?.from ?? 0;
   t.is(window.latest?.incarnations.get('c'), 'c2');
   const [key] = world.append('a', 'x2');
@@ -97,9 +97,9 @@ test('P10: a founder that learns of a running cluster rejoins it instead of foun
   const world = World.led('a', { founders: 'abc' });
   world.crash('c', true);
   world.start('c', 'founder');
-  world.runUntil(() => world.node('c').replica.view.participation.type === 'active');
-  t.is(world.node('c').replica.view.founding?.incarnations.find(([id]) => id === 'c')?.[1], 'c1');
-  t.is(world.node('c').replica.view.window.incarnationOf('c'), 'c2');
+  world.runUntil(() => world.node('c').protocol.view.participation.type === 'active');
+  t.is(world.node('c').protocol.view.founding?.incarnations.find(([id]) => id === 'c')?.[1], 'c1');
+  t.is(world.node('c').protocol.view.window.incarnationOf('c'), 'c2');
   t.is(world.textsOf('c').split(' ')[0], 'x1');
 });
 
@@ -123,8 +123,8 @@ test('P10: a node can rejoin even if it loses its data again while it is rejoini
     world.crash('c', true);
     world.start('c', 'newcomer');
   }
-  world.runUntil(() => world.node('c').replica.view.participation.type === 'active');
-  t.is(world.node('c').replica.view.incarnation, 'c5');
+  world.runUntil(() => world.node('c').protocol.view.participation.type === 'active');
+  t.is(world.node('c').protocol.view.incarnation, 'c5');
 });
 
 test('H28: concurrent membership changes by two leaders take effect in log order', (t) => {
@@ -154,7 +154,7 @@ test('H34: a removed leader stops leading, and its appends fail with the code ex
   const world = World.led('a', { founders: 'abc', concurrency: 2 });
   world.append('a', '-a');
   world.runFor(5_000);
-  t.is(world.node('a').replica.status, 'following');
+  t.is(world.node('a').protocol.status, 'following');
   const [key] = world.append('a', 'x');
   const settlement = world.settlements.get(key as number);
   t.is(settlement?.type === 'failed' && settlement.failure.code, 'exiled');
@@ -170,7 +170,7 @@ test('passive: a member cannot append until it has learned from the log that it 
   world.start('d', 'newcomer');
   world.runUntil(() => {
     world.lose(({ to, message }) => to === 'd' && message.type === 'entries');
-    return world.node('d').replica.view.founding !== undefined && world.node('d').replica.status === 'lagging';
+    return world.node('d').protocol.view.founding !== undefined && world.node('d').protocol.status === 'lagging';
   });
   const [key] = world.append('d', 'x');
   const settlement = world.settlements.get(key as number);
@@ -205,7 +205,7 @@ test('H34: a removed member helps to elect a leader for the rounds that it still
   world.heal();
   const [key] = world.append('a', 'x') as [number];
   world.runFor(1_000);
-  t.true(world.node('a').replica.view.learner.committed >= 4, 'node a commits the rounds that a, b and c govern');
+  t.true(world.node('a').protocol.view.learner.committed >= 4, 'node a commits the rounds that a, b and c govern');
   world.start('b');
   world.runUntil(() => world.roundOf(key) !== undefined || world.settlements.has(key));
   t.truthy(world.roundOf(key));
@@ -271,7 +271,7 @@ test('H55: a leader that receives no messages steps down in bounded time, and ot
   world.loses = (_from, to) => to === 'a';
   const [lost] = world.append('a', 'x2');
   world.runFor(10_000);
-  t.is(world.node('a').replica.status, 'following');
+  t.is(world.node('a').protocol.status, 'following');
   const [key] = world.append('b', 'y');
   world.runFor(3_000);
   t.truthy(world.roundOf(key));
@@ -292,8 +292,8 @@ test('H56: a node that returns after being cut off does not disturb a healthy le
   world.runFor(3_000);
   t.is(world.roundOf(key), 2);
   t.is(bids(), 0);
-  t.is(world.node('a').replica.status, 'leading');
-  t.is(world.node('c').replica.view.acceptor.promised?.node, 'a');
+  t.is(world.node('a').protocol.status, 'leading');
+  t.is(world.node('c').protocol.view.acceptor.promised?.node, 'a');
 });
 
 test('P6: an acceptance of several rounds counts separately in each round, according to the voters of that round', (t) => {
@@ -306,7 +306,7 @@ test('P6: an acceptance of several rounds counts separately in each round, accor
     message.type === 'acceptance' && message.to > (world.roundOf(change) ?? 1e9) && !voters.includes(from);
   world.loses = (from, _to, message) => isLost(from, message);
   world.runFor(30);
-  const from = world.node('a').replica.view.window.latest?.from as number;
+  const from = world.node('a').protocol.view.window.latest?.from as number;
   world.append('a', 'y1 y2');
   world.runFor(50);
   world.crash('a');
@@ -317,7 +317,7 @@ test('P6: an acceptance of several rounds counts separately in each round, accor
   world.runFor(100);
   world.loses = (sender, _to, message) => isLost(sender, message);
   world.runFor(1_000);
-  const { committed } = world.node('b').replica.view.learner;
+  const { committed } = world.node('b').protocol.view.learner;
   t.is(committed, from - 1, 'b and c are a majority of the three old voters, but not of the five new ones');
 });
 

@@ -1,4 +1,4 @@
-// Goal: heartbeats prove that a node leads, without an entry in the log and without a write to a disk. Method: replicas that the
+// Goal: heartbeats prove that a node leads, without an entry in the log and without a write to a disk. Method: protocol instances that the
 // test controls.
 import test from 'ava';
 import type { CoordNum, Message } from '../../src/contracts/index.ts';
@@ -15,7 +15,7 @@ function beat(world: World, id: string): void {
 
 /** Returns the time at which a majority last supported the leader. */
 function supportOf(world: World, id: string): number {
-  const { mandate, view } = world.node(id).replica;
+  const { mandate, view } = world.node(id).protocol;
   return mandate === undefined ? Number.NaN : supportedAt(mandate, view);
 }
 
@@ -30,7 +30,7 @@ test('heartbeat: a majority answers, no entry is added, and nothing is written',
   }
   t.is(answers(), 200);
   t.is(writes(), 0);
-  t.is(world.node('a').replica.view.learner.committed, 1);
+  t.is(world.node('a').protocol.view.learner.committed, 1);
 });
 
 test('heartbeat: a node that does not lead sends no heartbeats', (t) => {
@@ -45,14 +45,14 @@ test('P2: a former leader steps down when a voter answers that it has promised a
   world.partition('a', 'bc');
   world.append('b', 'x2');
   world.runFor(1_000);
-  t.is(world.node('b').replica.status, 'leading');
+  t.is(world.node('b').protocol.status, 'leading');
   beat(world, 'a');
-  t.is(world.node('a').replica.status, 'leading', 'node a cannot know yet that b has replaced it');
+  t.is(world.node('a').protocol.status, 'leading', 'node a cannot know yet that b has replaced it');
   t.true(supportOf(world, 'a') < world.now);
   world.heal();
   const answers = world.watch('support 1.A1');
   beat(world, 'a');
-  t.is(world.node('a').replica.status, 'following');
+  t.is(world.node('a').protocol.status, 'following');
   t.is(answers(), 0);
 });
 
@@ -70,7 +70,7 @@ test("P1: a voter answers a heartbeat only after it has durably promised the hea
   t.is(answers(), 0);
   while (c.writes.length > 0) c.completeWrite();
   t.is(answers(), 2);
-  t.deepEqual(c.replica.view.acceptor.promised, number(1, 'a'));
+  t.deepEqual(c.protocol.view.acceptor.promised, number(1, 'a'));
 });
 
 test("P10: an answer to a heartbeat does not count unless the sender's incarnation is in the log", (t) => {
@@ -94,7 +94,7 @@ test('P16, H80: a heartbeat is dropped if its number belongs to another node', (
   const answers = world.watch('b → c: support');
   world.forge('c', 'b', lead(number(7, 'a')));
   t.is(answers(), 0);
-  t.deepEqual(world.node('b').replica.view.acceptor.promised, number(1, 'a'));
+  t.deepEqual(world.node('b').protocol.view.acceptor.promised, number(1, 'a'));
   t.true(world.events.some(([, event]) => event.type === 'distrust' && /the lead message/.test(event.reason)));
 });
 
@@ -118,13 +118,13 @@ test('heartbeat: a leader that is the only voter always has the support of a maj
 
 test('leader: an unsuccessful bid does not change which node counts as the leader', (t) => {
   const world = World.led('a', { founders: 'abc' });
-  const leaders = () => ['a', 'b', 'c'].map((id) => world.node(id).replica.view.leader);
+  const leaders = () => ['a', 'b', 'c'].map((id) => world.node(id).protocol.view.leader);
   t.deepEqual(leaders(), ['a', 'a', 'a']);
   // Node c cannot hear the answers, so its bid fails. The others have seen its greater number.
   world.loses = (_, to) => to === 'c';
   world.append('c', 'x2');
   world.run();
-  t.is(world.node('b').replica.view.acceptor.greatest?.node, 'c');
+  t.is(world.node('b').protocol.view.acceptor.greatest?.node, 'c');
   t.deepEqual(leaders(), ['a', 'a', 'a']);
   world.heal();
   world.runFor(5_000);

@@ -1,4 +1,4 @@
-// Goal: repeated, late and lost messages do not change the log (P11), and each entry is applied once (P12). Method: replicas
+// Goal: repeated, late and lost messages do not change the log (P11), and each entry is applied once (P12). Method: protocol instances
 // without I/O. The test decides which messages arrive.
 import test from 'ava';
 import type { Proposal } from '../../src/contracts/index.ts';
@@ -10,9 +10,9 @@ test('P12: image: returns no snapshot if the state is not at the requested round
   const world = World.led('a', { founders: 'a' });
   world.append('a', 'x2');
   world.run();
-  const { replica, state } = world.node('a');
-  t.is(replica.image(state.round - 1, false), undefined);
-  t.is(replica.image(state.round, false)?.image.round, state.round);
+  const { protocol, state } = world.node('a');
+  t.is(protocol.image(state.round - 1, false), undefined);
+  t.is(protocol.image(state.round, false)?.image.round, state.round);
 });
 
 test('P11: delivering all earlier messages again, in any order, changes nothing', (t) => {
@@ -28,7 +28,7 @@ test('P11: delivering all earlier messages again, in any order, changes nothing'
   world.append('a', 'x3');
   world.runFor(2_000);
   const before = idsIn('abc').map((id) => world.textsOf(id));
-  const promised = idsIn('abc').map((id) => world.node(id).replica.view.acceptor.promised);
+  const promised = idsIn('abc').map((id) => world.node(id).protocol.view.acceptor.promised);
   const commits = world.watch(' commits ');
   world.onMessage = () => {};
   for (const flight of [...all.toReversed(), ...all]) world.replay(flight);
@@ -39,7 +39,7 @@ test('P11: delivering all earlier messages again, in any order, changes nothing'
     before,
   );
   t.deepEqual(
-    idsIn('abc').map((id) => world.node(id).replica.view.acceptor.promised),
+    idsIn('abc').map((id) => world.node(id).protocol.view.acceptor.promised),
     promised,
   );
   world.checker.finish();
@@ -76,14 +76,14 @@ test('P11: a late refusal or promise for an earlier number has no effect on a ma
   const world = World.led('b', { founders: 'abc' });
   world.append('a', 'x2');
   world.runFor(3_000);
-  t.is(world.node('a').replica.status, 'leading');
+  t.is(world.node('a').protocol.status, 'leading');
   const earlier = { counter: 1, node: 'a', life: 'A1' };
   world.forge('c', 'a', {
     type: 'supplanted',
     refused: earlier,
     greatest: { counter: 1, node: 'b', life: 'B1' },
   });
-  t.is(world.node('a').replica.status, 'leading');
+  t.is(world.node('a').protocol.status, 'leading');
   world.partition('a', 'b', 'c');
   world.append('b', 'y');
   for (const voter of ['a', 'c']) {
@@ -97,7 +97,7 @@ test('P11: a late refusal or promise for an earlier number has no effect on a ma
       committed: 0,
     });
   }
-  t.not(world.node('b').replica.status, 'leading');
+  t.not(world.node('b').protocol.status, 'leading');
 });
 
 test('P11: entries that arrive before the founding are kept until the founding is known', (t) => {
@@ -114,7 +114,7 @@ test('P11: entries that arrive before the founding are kept until the founding i
   });
   t.is(world.textsOf('c'), '');
   world.heal();
-  world.runUntil(() => world.node('c').replica.view.participation.type === 'active');
+  world.runUntil(() => world.node('c').protocol.view.participation.type === 'active');
   t.is(world.textsOf('c'), world.textsOf('a'));
 });
 
@@ -161,7 +161,7 @@ test('H16, H80: entries that contradict the log are dropped, and their sender is
     { round: 1, number: by, entry: entryOf('other') },
   ];
   world.forge('c', 'b', { type: 'entries', entries, committed: 2 });
-  const { acceptor, learner } = world.node('b').replica.view;
+  const { acceptor, learner } = world.node('b').protocol.view;
   t.is(learner.committed, 1);
   t.is(acceptor.greatest?.counter, 1);
   t.deepEqual(
@@ -191,10 +191,10 @@ test('H47: a leader whose write never completes steps down in bounded time', (t)
   world.node('a').holdWrites = true;
   world.append('a', 'x2');
   world.runFor(6_000);
-  t.is(world.node('a').replica.status, 'following');
+  t.is(world.node('a').protocol.status, 'following');
   world.append('a', 'x3');
   world.runFor(6_000);
-  t.is(world.node('a').replica.status, 'following');
+  t.is(world.node('a').protocol.status, 'following');
   const [key] = world.append('b', 'y');
   world.runFor(3_000);
   t.truthy(world.roundOf(key));
@@ -259,5 +259,5 @@ test('H63: the window ends at round 2^53 - 1', (t) => {
   const world = worldAtRound(Number.MAX_SAFE_INTEGER - 3, Number.MAX_SAFE_INTEGER - 2);
   world.append('a', 'x1');
   world.runFor(1_000);
-  t.is(world.node('a').replica.view.window.reach, Number.MAX_SAFE_INTEGER);
+  t.is(world.node('a').protocol.view.window.reach, Number.MAX_SAFE_INTEGER);
 });

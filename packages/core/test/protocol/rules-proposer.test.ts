@@ -1,5 +1,5 @@
 // Goal: a leader proposes only entries that its promises permit, and commits an entry only with a majority (rules P4 to P7 and
-// P9). Method: replicas without I/O. The test decides which writes complete and which messages arrive.
+// P9). Method: protocol instances without I/O. The test decides which writes complete and which messages arrive.
 import test from 'ava';
 import type { CoordNum, Message } from '../../src/contracts/index.ts';
 import { entryOf } from './support/entries.ts';
@@ -73,7 +73,7 @@ function changedUnderLeader(): { readonly world: World; readonly from: number } 
   world.append('a', '!ade');
   world.loses = (_from, to, { type }) => 'de'.includes(to) && type === 'prepare';
   world.runFor(100);
-  return { world, from: world.node('a').replica.view.window.latest?.from ?? 0 };
+  return { world, from: world.node('a').protocol.view.window.latest?.from ?? 0 };
 }
 
 test("P5: a leader proposes in a round only after a majority of that round's voters has promised", (t) => {
@@ -147,7 +147,7 @@ test('P6, H10, H12: acceptances for an earlier mandate do not count', (t) => {
   world.forge('c', 'a', { type: 'supplanted', refused: number(1, 'a'), greatest: number(2, 'c') });
   world.node('a').feed({ type: 'retry', key });
   world.runFor(300);
-  t.is(world.node('a').replica.status, 'leading');
+  t.is(world.node('a').protocol.status, 'leading');
   for (const voter of ['b', 'c', 'd', 'e']) world.forge(voter, 'a', acceptance(voter, number(1, 'a')));
   t.is(world.roundOf(key), undefined);
   for (const voter of ['b', 'c']) world.forge(voter, 'a', acceptance(voter, number(3, 'a')));
@@ -204,7 +204,7 @@ test('P9: a leader proposes only inside the window, which grows as entries are a
 
 test('P9: the window grows immediately, but shrinks only as its rounds are used up', (t) => {
   const world = World.led('a', { founders: 'abc', concurrency: 2 });
-  const reach = (): number => world.node('a').replica.view.window.reach;
+  const reach = (): number => world.node('a').protocol.view.window.reach;
   t.is(reach(), 3);
   world.append('a', '=6');
   world.run();
@@ -339,7 +339,7 @@ test('P2: a proposal that has waited for earlier commits is refused if the voter
   world.run();
   world.loses = (_, to, { type }) => to === 'b' || type === 'propose';
   world.runFor(1_000);
-  const { acceptor, learner } = world.node('c').replica.view;
+  const { acceptor, learner } = world.node('c').protocol.view;
   t.deepEqual([learner.committed, acceptor.acceptedIn(6)], [5, undefined]);
 });
 

@@ -30,7 +30,7 @@ test('P8: a leader stores the entries that it commits, even if its own votes do 
   world.start('a');
   let isAppended = false;
   world.onMessage = () => {
-    if (isAppended || world.node('a').replica.view.participation.type !== 'partiallyActive') return;
+    if (isAppended || world.node('a').protocol.view.participation.type !== 'partiallyActive') return;
     isAppended = true;
     world.append('a', 'X');
   };
@@ -58,7 +58,7 @@ test('P8, H17: a restarted node does not mistake another accepted proposal for t
   world.append('a', 'Z');
   world.runFor(3_000);
   t.is(world.textsOf('b'), 'X Z');
-  const held = world.node('b').replica.view.acceptor;
+  const held = world.node('b').protocol.view.acceptor;
   t.false(
     held.accepted.some(({ entry }) => textOf(entry) === 'X'),
     'the voter hook of b has rejected X',
@@ -85,7 +85,7 @@ test('P7: a restarted leader still has the proposals that it had made and accept
   world.append('a', 'x2');
   world.run();
   restartAlone(world, 'a');
-  const held = world.node('a').replica.view.acceptor.acceptedIn(2);
+  const held = world.node('a').protocol.view.acceptor.acceptedIn(2);
   t.is(held && textOf(held.entry), 'x2');
   t.deepEqual(held?.number, number(1, 'a'));
 });
@@ -110,11 +110,11 @@ test('P4, H13: a new life never reuses a number from an earlier life, even with 
 
 test('P10: a restarted node recovers the founding from its storage', (t) => {
   const world = World.founded({ founders: 'abc' });
-  const { founding } = world.node('c').replica.view;
+  const { founding } = world.node('c').protocol.view;
   t.truthy(founding);
   restartAlone(world, 'c');
-  t.deepEqual(world.node('c').replica.view.founding, founding);
-  t.deepEqual(world.node('c').replica.view.participation, { type: 'active' });
+  t.deepEqual(world.node('c').protocol.view.founding, founding);
+  t.deepEqual(world.node('c').protocol.view.participation, { type: 'active' });
 });
 
 test('P1, H1: a promise that is stored only in the snapshot survives a restart', (t) => {
@@ -123,7 +123,7 @@ test('P1, H1: a promise that is stored only in the snapshot survives a restart',
   world.node('b').takeSnapshot();
   t.deepEqual(world.node('b').disk?.records, [], 'only the snapshot contains the promise');
   restartAlone(world, 'b');
-  t.deepEqual(world.node('b').replica.view.acceptor.promised, number(9, 'c'));
+  t.deepEqual(world.node('b').protocol.view.acceptor.promised, number(9, 'c'));
 });
 
 test('P3, H36: no snapshot is taken while the state lacks entries whose proposals were dropped', (t) => {
@@ -134,8 +134,8 @@ test('P3, H36: no snapshot is taken while the state lacks entries whose proposal
   world.append('a', 'x2');
   world.append('a', 'x3');
   world.runFor(1_000);
-  t.is(c.replica.view.learner.committed, 3);
-  t.deepEqual(c.replica.view.acceptor.accepted, [], 'a node without a state drops the proposals of committed rounds');
+  t.is(c.protocol.view.learner.committed, 3);
+  t.deepEqual(c.protocol.view.acceptor.accepted, [], 'a node without a state drops the proposals of committed rounds');
   world.partition('ab', 'c');
   c.holdApply = true;
   if (early !== undefined) c.install(early);
@@ -150,7 +150,7 @@ test('P3, H36: a node that installs a snapshot drops no accepted proposal', (t) 
   const world = World.led('a', { founders: 'abc', concurrency: 8 });
   const image = world.node('a').takeSnapshot();
   for (const round of [3, 5]) world.forge('c', 'b', propose(number(5, 'c'), round, `y${round}`));
-  const { acceptor } = world.node('b').replica.view;
+  const { acceptor } = world.node('b').protocol.view;
   const before = acceptor.accepted;
   t.deepEqual(
     before.map(({ round }) => round),
@@ -160,7 +160,7 @@ test('P3, H36: a node that installs a snapshot drops no accepted proposal', (t) 
   t.deepEqual(acceptor.accepted, before);
   t.deepEqual(acceptor.promised, number(5, 'c'));
   restartAlone(world, 'b');
-  t.deepEqual(world.node('b').replica.view.acceptor.accepted, before);
+  t.deepEqual(world.node('b').protocol.view.acceptor.accepted, before);
 });
 
 test('H9: a node whose disk was rolled back to a state before its last vote learns this from a peer', (t) => {
@@ -174,7 +174,7 @@ test('H9: a node whose disk was rolled back to a state before its last vote lear
   world.runFor(3_000);
   world.append('a', 'x3');
   world.runFor(3_000);
-  const seen = world.node('a').replica.view.peers.get('c')?.seen;
+  const seen = world.node('a').protocol.view.peers.get('c')?.seen;
   t.true((seen?.number.counter ?? 0) > 1);
   world.crash('c');
   if (disk !== undefined) disk.records = between;
@@ -236,8 +236,8 @@ function conflictAfterSecondAcceptance(losesIt: boolean, reported: 'x' | 'y'): s
   // An acceptance in another round also promises the number.
   world.forge('c', 'b', propose(numbers.y, 2, 'w'));
   world.run();
-  const { disk, replica } = world.node('b');
-  const { incarnation } = replica.view;
+  const { disk, protocol } = world.node('b');
+  const { incarnation } = protocol.view;
   const before = [...(disk?.records ?? [])];
   world.forge('c', 'b', propose(numbers.y, 3, 'y'));
   world.run();

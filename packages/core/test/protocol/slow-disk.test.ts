@@ -2,7 +2,7 @@
 // a node, and count the bytes that are waiting to be written.
 import test from 'ava';
 import type { NodeId } from '../../src/contracts/index.ts';
-import type { ReplicaEvent, Settlement } from '../../src/protocol/index.ts';
+import type { ProtocolEvent, Settlement } from '../../src/protocol/index.ts';
 import { entryOf } from './support/entries.ts';
 import { World, type WorldOptions } from './support/world.ts';
 
@@ -49,7 +49,7 @@ function waitingBytes(world: World, id: NodeId): number {
 const codeOf = (settlement: Settlement | undefined): string | undefined =>
   settlement?.type === 'failed' ? `${settlement.failure.code} ${settlement.failure.effect}` : settlement?.type;
 
-const reportsOf = (world: World, id: NodeId): Extract<ReplicaEvent, { type: 'disk' }>[] =>
+const reportsOf = (world: World, id: NodeId): Extract<ProtocolEvent, { type: 'disk' }>[] =>
   world.events.flatMap(([node, event]) => (node === id && event.type === 'disk' ? [event] : []));
 
 test('H87: a leader with a slow disk proposes only as much as the disk can store, and immediately refuses further appends', (t) => {
@@ -69,7 +69,7 @@ test('H87: a leader with a slow disk proposes only as much as the disk can store
     if (turn % 10 === 0) a.completeWrite();
     t.true(waitingBytes(world, 'a') <= openBytesMax + slackBytes);
   }
-  t.is(a.replica.status, 'leading');
+  t.is(a.protocol.status, 'leading');
   a.holdWrites = false;
   a.completeWrite();
   world.runFor(1_000);
@@ -94,7 +94,7 @@ test('H87: every append that a leader does not immediately refuse is committed, 
   for (const id of 'abc') world.node(id).completeWrite();
   world.runFor(1_000);
   t.is(failures(), 0);
-  t.is(world.node('a').replica.status, 'leading');
+  t.is(world.node('a').protocol.status, 'leading');
   const codes = keys.map((key) => codeOf(world.settlements.get(key)));
   t.deepEqual(new Set(codes), new Set(['committed', 'overloaded none']));
 });
@@ -115,7 +115,7 @@ test('H87: a member that has lost its disk rejoins while the leader refuses appe
     if (turn > 0) t.is(codeOf(world.settlements.get(key)), 'overloaded none');
     world.runFor(100);
   }
-  t.is(c.replica.view.participation.type, 'active');
+  t.is(c.protocol.view.participation.type, 'active');
 });
 
 test("H87: a large entry waits for the leader's disk before it is queued", (t) => {
@@ -147,11 +147,11 @@ test('H87: a voter whose disk hangs stops accepting proposals, and catches up la
   for (let turn = 0; turn < 300; turn += 1) {
     appendLarge(world, 'a', 1);
     world.runFor(100);
-    t.true(c.replica.view.writes.bytes <= openBytesMax * 2 + slackBytes, `${c.replica.view.writes.bytes}`);
+    t.true(c.protocol.view.writes.bytes <= openBytesMax * 2 + slackBytes, `${c.protocol.view.writes.bytes}`);
     t.true(waitingBytes(world, 'c') <= openBytesMax * 2 + slackBytes);
   }
   t.is(world.node('a').state.round, 301);
-  t.is(c.replica.status, 'lagging');
+  t.is(c.protocol.status, 'lagging');
   c.holdWrites = false;
   c.completeWrite();
   world.runUntil(() => c.state.round === 301);
@@ -170,7 +170,7 @@ test('H87: a voter whose disk hangs keeps a limited number of bytes in memory, w
     world.forge('b', 'c', { type: 'propose', number: { ...number, counter: 9 + index }, from: 2, entries: [entry] });
     world.forge('a', 'c', { type: 'entries', entries: [{ round: 2 + index, number, entry }], committed: 2 + index });
   }
-  t.true(c.replica.view.writes.bytes < 20_000, `${c.replica.view.writes.bytes}`);
+  t.true(c.protocol.view.writes.bytes < 20_000, `${c.protocol.view.writes.bytes}`);
   t.true(c.writes.length < 50, `${c.writes.length}`);
 });
 
@@ -227,9 +227,9 @@ test('H47: a leader whose slow disk is storing a large entry does not assume tha
   world.append('a', '', { entry: entryOf('large', 'x'.repeat(10_000_000)) });
   // A disk that writes 1 MB/s needs 10 s for this entry.
   world.runFor(14_000);
-  t.is(a.replica.status, 'leading');
+  t.is(a.protocol.status, 'leading');
   world.runFor(2_000);
-  t.is(a.replica.status, 'following');
+  t.is(a.protocol.status, 'following');
 });
 
 test('H47: a leader that can propose nothing ends its heartbeats before it steps down, and resumes them with its disk', (t) => {
@@ -248,7 +248,7 @@ test('H47: a leader that can propose nothing ends its heartbeats before it steps
   t.is(beatsAfter(3_000), 1, 'the others commit without this disk');
   a.completeWrite();
   appendLarge(world, 'a', 60);
-  t.deepEqual([beatsAfter(2_000), beatsAfter(1_000), a.replica.status], [1, 0, 'leading']);
+  t.deepEqual([beatsAfter(2_000), beatsAfter(1_000), a.protocol.status], [1, 0, 'leading']);
   a.completeWrite();
   t.is(beatsAfter(0), 1);
 });

@@ -40,10 +40,10 @@ test('P14, H91: a node whose known members are all gone fetches from a stranger,
   world.runFor(2_000);
   world.crash('ab');
   world.heal();
-  const { learner } = world.node('c').replica.view;
+  const { learner } = world.node('c').protocol.view;
   t.is(learner.committed, 1);
   world.runFor(20_000);
-  t.is(learner.committed, world.node('d').replica.view.learner.committed);
+  t.is(learner.committed, world.node('d').protocol.view.learner.committed);
   const notes = reasonsOf(world, 'c');
   t.regex(
     notes[0] ?? '',
@@ -65,7 +65,7 @@ test('P14: a node does not fetch from a stranger while its members answer', (t) 
 
 test("P14, H79: a cluster's sole voter learns nothing from a stranger, and reports the stranger", (t) => {
   const world = World.led('a', { founders: 'a' });
-  const { learner } = world.node('a').replica.view;
+  const { learner } = world.node('a').protocol.view;
   const { committed } = learner;
   for (let count = 0; count < 20; count += 1) {
     world.runFor(500);
@@ -93,9 +93,9 @@ test('P14: a node that has fetched from a stranger fetches only from members onc
   };
   world.runFor(10_000);
   t.deepEqual(sources, []);
-  t.is(world.node('b').replica.status, 'following');
+  t.is(world.node('b').protocol.status, 'following');
   world.forge('z', 'b', forged(3));
-  t.is(world.node('b').replica.view.learner.committed, 2);
+  t.is(world.node('b').protocol.view.learner.committed, 2);
 });
 
 test('P14, H79: the sole voter learns nothing from a stranger, even if it asked that stranger while there were other voters', (t) => {
@@ -107,7 +107,7 @@ test('P14, H79: the sole voter learns nothing from a stranger, even if it asked 
   world.runFor(10_000);
   world.append('a', '-b');
   world.runFor(10_000);
-  const { learner } = world.node('a').replica.view;
+  const { learner } = world.node('a').protocol.view;
   const { committed } = learner;
   world.forge('z', 'a', forged(committed + 1));
   t.is(learner.committed, committed);
@@ -159,7 +159,7 @@ test('P14, P11: a late answer from a former member does not stop the sole voter'
   world.node('a').holdWrites = true;
   world.append('a', 'x1');
   world.run();
-  t.is(world.node('b').replica.view.learner.committed, 1);
+  t.is(world.node('b').protocol.view.learner.committed, 1);
   world.crash('a');
   world.node('a').holdWrites = false;
   // From now on, node a receives no proposals, so it fetches all entries. Then b makes node a the only voter.
@@ -215,7 +215,7 @@ test('H91: a member that fetched from a removed member continues with the new me
   world.crash('ab');
   world.heal();
   world.runFor(120_000);
-  t.is(world.node('c').replica.view.learner.committed, world.node('d').replica.view.learner.committed);
+  t.is(world.node('c').protocol.view.learner.committed, world.node('d').protocol.view.learner.committed);
 });
 
 test('H9: a former sole voter stops if its disk is an old copy, even if it commits entries before it hears from other nodes', (t) => {
@@ -242,7 +242,7 @@ test('H9: a former sole voter stops if its disk is an old copy, even if it commi
 test('H9: the sole voter detects that its disk was rolled back if it receives an entry that it proposed but now lacks', (t) => {
   const world = World.led('a', { founders: 'a' });
   world.checker.toleratesViolations = true;
-  const { acceptor, learner } = world.node('a').replica.view;
+  const { acceptor, learner } = world.node('a').protocol.view;
   const own = acceptor.greatest as CoordNum;
   const round = learner.committed + 1;
   world.crash('a');
@@ -275,7 +275,7 @@ test('P14: a node that has fetched from a removed founder fetches only from memb
   world.runFor(10_000);
   world.append('a', 'x2');
   world.runFor(10_000);
-  t.is(world.node('b').replica.status, 'following');
+  t.is(world.node('b').protocol.status, 'following');
 });
 
 test('P14: the sole voter reports its progress to a removed member, even if it has requested entries from that member before', (t) => {
@@ -285,7 +285,7 @@ test('P14: the sole voter reports its progress to a removed member, even if it h
   world.crash('ab');
   world.start('a');
   world.runFor(5_000);
-  const { committed } = world.node('a').replica.view.learner;
+  const { committed } = world.node('a').protocol.view.learner;
   const ask = (): void => world.forge('b', 'a', { type: 'progress', committed, retained: 1, reply: true });
   ask();
   world.runFor(100);
@@ -324,7 +324,7 @@ for (const [kind, suffix] of [
     world.runFor(5_000);
     for (const id of 'abc') {
       t.deepEqual(
-        world.node(id).replica.view.founding?.incarnations.map(([, incarnation]) => incarnation),
+        world.node(id).protocol.view.founding?.incarnations.map(([, incarnation]) => incarnation),
         ['a1', 'b1', 'c1'],
       );
       t.is(world.textsOf(id), 'x');

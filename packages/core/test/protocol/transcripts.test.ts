@@ -109,7 +109,7 @@ test('transcript: a supplanted leader steps down', (t) => {
   world.heal();
   const [key] = world.append('a', 'x2');
   world.run();
-  t.is(world.node('a').replica.status, 'following');
+  t.is(world.node('a').protocol.status, 'following');
   world.node('a').feed({ type: 'retry', key: key as number });
   world.runFor(3_000);
   assertPinned(t, 'supplanted', world, from);
@@ -149,7 +149,7 @@ test('P10: transcript: a node that lost its data rejoins', (t) => {
   const [world, from] = led();
   world.crash('c', true);
   world.start('c', 'newcomer');
-  world.runUntil(() => world.node('c').replica.view.participation.type === 'active');
+  world.runUntil(() => world.node('c').protocol.view.participation.type === 'active');
   world.runFor(500);
   t.is(world.textsOf('c'), world.textsOf('a'));
   assertPinned(t, 'rejoin', world, from);

@@ -83,7 +83,7 @@ test('contemplateCandidate: a candidate calls its own hook immediately before it
   world.runFor(100);
   t.like(asked[0], { candidate: 'b', leader: undefined, number: { counter: 1 } });
   t.is(world.roundOf(key), undefined);
-  t.is(world.node('b').replica.view.acceptor.promised, undefined, 'b must not promise its number to itself');
+  t.is(world.node('b').protocol.view.acceptor.promised, undefined, 'b must not promise its number to itself');
   world.heal();
   world.runFor(500);
   t.is(world.roundOf(key), 1, 'the promises of a and c are a majority');

@@ -1,5 +1,5 @@
 import type { AppendError, Clock } from '@paxakos/core/contracts';
-import { DueQueue } from '@paxakos/core/plugin-kit';
+import { DueQueue } from '@paxakos/requests/internal';
 
 /** The size to which the window shrinks when an attempt is interrupted, usually by a change of leader. Only this many new attempts may then begin. */
 const attemptsMin = 128;

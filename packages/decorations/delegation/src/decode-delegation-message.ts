@@ -1,5 +1,7 @@
 import type { SessionTicket } from '@paxakos/core/contracts';
-import { ByteReader, MalformedError, readCodeUnits, readTicket, readWireError } from '@paxakos/core/plugin-kit';
+import { readTicket } from '@paxakos/core/internal';
+import { ByteReader, MalformedError } from '@paxakos/core/plugin-kit';
+import { readCodeUnits, readWireError } from '@paxakos/errors/internal';
 import type { AnswerItem, DelegationMessage, RequestItem } from './delegation-message.ts';
 import {
   answerTypes,

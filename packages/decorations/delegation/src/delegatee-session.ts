@@ -8,8 +8,9 @@ import {
   type NodeInfo,
   type Random,
 } from '@paxakos/core/contracts';
-import { errorOfWire, randomId, realTime, type WireError } from '@paxakos/core/plugin-kit';
+import { randomId, realTime } from '@paxakos/core/plugin-kit';
 import { NoAnswerError } from '@paxakos/errors';
+import { errorOfWire, type WireError } from '@paxakos/errors/internal';
 import { Outbox } from '@paxakos/requests';
 import type { AnswerItem, DelegationMessage, RequestItem } from './delegation-message.ts';
 import { encodeDelegationMessage } from './encode-delegation-message.ts';

@@ -14,7 +14,8 @@ import {
   type NodeInfo,
   type Route,
 } from '@paxakos/core/contracts';
-import { isAppendError, randomId, realTime, type WireError, wireErrorOf } from '@paxakos/core/plugin-kit';
+import { isAppendError, randomId, realTime } from '@paxakos/core/plugin-kit';
+import { type WireError, wireErrorOf } from '@paxakos/errors/internal';
 import { RequestTable, Resequencer } from '@paxakos/requests';
 import type { AppendRouter } from './append-router.ts';
 import type { AnswerItem, AppendItem, DelegationMessage, RequestItem } from './delegation-message.ts';

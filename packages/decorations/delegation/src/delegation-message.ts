@@ -1,5 +1,5 @@
 import type { AppendLeadership, RoundNum, SessionTicket } from '@paxakos/core/contracts';
-import type { WireError } from '@paxakos/core/plugin-kit';
+import type { WireError } from '@paxakos/errors/internal';
 
 /** The entry to append, and the options of the append. */
 export interface AppendItem {

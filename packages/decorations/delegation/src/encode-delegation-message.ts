@@ -1,5 +1,7 @@
 import type { SessionTicket } from '@paxakos/core/contracts';
-import { ByteWriter, writeCodeUnits, writeTicket, writeWireError } from '@paxakos/core/plugin-kit';
+import { writeTicket } from '@paxakos/core/internal';
+import { ByteWriter } from '@paxakos/core/plugin-kit';
+import { writeCodeUnits, writeWireError } from '@paxakos/errors/internal';
 import type { AnswerItem, AppendItem, DelegationMessage, RequestItem } from './delegation-message.ts';
 
 /**

@@ -23,7 +23,7 @@ import {
   UnknownEntryError,
   UpgradeError,
 } from '@paxakos/core';
-import { errorOfWire, wireErrorOf } from '@paxakos/core/plugin-kit';
+import { errorOfWire, wireErrorOf } from '@paxakos/errors/internal';
 import test from 'ava';
 import { decodeDelegationMessage } from '../src/decode-delegation-message.ts';
 import { encodeDelegationMessage } from '../src/encode-delegation-message.ts';

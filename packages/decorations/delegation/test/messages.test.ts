@@ -1,6 +1,6 @@
 // Goal: encoding and decoding a message does not change it. Malformed bytes decode to `undefined`, and nothing throws.
 // Method: all types of messages, and random bytes.
-import { errorCodes, type WireError } from '@paxakos/core/plugin-kit';
+import { errorCodes, type WireError } from '@paxakos/errors/internal';
 import test from 'ava';
 import fc from 'fast-check';
 import { decodeDelegationMessage } from '../src/decode-delegation-message.ts';

@@ -1,6 +1,6 @@
 // Goal: the death of a leader ends no delegated append as unknown, and no entry takes effect twice.
 import { type AppendError, never, type SessionTicket } from '@paxakos/core';
-import { TicketIssuer } from '@paxakos/core/plugin-kit';
+import { TicketIssuer } from '@paxakos/core/internal';
 import test from 'ava';
 import { ledCluster, type TestCluster } from './test-cluster.ts';
 import { add } from './test-state.ts';

@@ -9,7 +9,8 @@ import type {
   NodeInfo,
 } from '@paxakos/core/contracts';
 import { isPaxakosError } from '@paxakos/core/contracts';
-import { isEntryRefusal, markedVersionOf } from '@paxakos/core/plugin-kit';
+import { markedVersionOf } from '@paxakos/core/internal';
+import { isEntryRefusal } from '@paxakos/errors/internal';
 import { type Answer, decodeCanvass, encodeCanvass, type Question } from './canvass-message.ts';
 import type { DetectorEffect, DetectorInput, SurveyResults } from './detector-terms.ts';
 import { FailureDetector } from './failure-detector.ts';

@@ -1,6 +1,7 @@
 import type { AnyLogEntry, AppendOptions, Commit, DecorationHost } from '@paxakos/core/contracts';
 import { isPaxakosError } from '@paxakos/core/contracts';
-import { isEntryRefusal, never, TimeLimit } from '@paxakos/core/plugin-kit';
+import { never, TimeLimit } from '@paxakos/core/plugin-kit';
+import { isEntryRefusal } from '@paxakos/errors/internal';
 
 /**
  * The result of a search for a majority. `'found'`: a majority answered. `'none'`: no majority answered in time. `'unclear'`: neither is

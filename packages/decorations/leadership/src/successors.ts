@@ -1,5 +1,6 @@
 import type { Channel, DecorationHost, NodeId, NodeInfo, RetryPolicy } from '@paxakos/core/contracts';
-import { backoff, markedVersionOf } from '@paxakos/core/plugin-kit';
+import { markedVersionOf } from '@paxakos/core/internal';
+import { backoff } from '@paxakos/core/plugin-kit';
 import { waitUntil } from './wait-until.ts';
 
 /**

@@ -1,5 +1,6 @@
 import { InvalidError, type OfState } from '@paxakos/core/contracts';
-import { checkedMs, checkedMsSetting, checkNames, longMsMax } from '@paxakos/core/plugin-kit';
+import { longMsMax } from '@paxakos/core/internal';
+import { checkedMs, checkedMsSetting, checkNames } from '@paxakos/core/plugin-kit';
 import type { Lease } from './lease.ts';
 import { checkedLabel } from './table/claim-notes.ts';
 import { isLimit, isPublishable, isText, namesMax } from './table/is-claim-request.ts';

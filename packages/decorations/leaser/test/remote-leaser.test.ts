@@ -1,6 +1,6 @@
 // Goal: a process without a lease table never counts a lease as held on the strength of an outdated report. Method: apply its entries to a
 // table directly, and decide when each report arrives.
-import { OutcomeSlot } from '@paxakos/core/plugin-kit';
+import { OutcomeSlot } from '@paxakos/core/internal';
 import { flushMicrotasks, seeded, TestClock } from '@paxakos/testing';
 import test from 'ava';
 import { LeaseTable, RemoteLeaser, sessionReport } from '../src/index.ts';

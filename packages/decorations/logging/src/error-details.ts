@@ -1,5 +1,6 @@
 import { escapeText } from '@paxakos/core/contracts';
-import { causesOf, thrownFields, thrownText } from '@paxakos/core/plugin-kit';
+import { causesOf, thrownText } from '@paxakos/core/internal';
+import { thrownFields } from '@paxakos/core/plugin-kit';
 
 /**
  * `detailsOf` shows at most `errorsMax` errors of a chain of causes. It clips the message and the stack of each error to `detailLengthMax`

@@ -1,5 +1,5 @@
 import { type DecorationHost, isPaxakosError } from '@paxakos/core/contracts';
-import { thrownText } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
 import type { ProblemLog } from './problem-log.ts';
 
 const fetchRemedy = 'The catchUp decoration fetches the state of another member';

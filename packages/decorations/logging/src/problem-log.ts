@@ -1,5 +1,5 @@
 import { type Clock, type CommunicatorTrouble, isPaxakosError } from '@paxakos/core/contracts';
-import { causesText, thrownText } from '@paxakos/core/plugin-kit';
+import { causesText, thrownText } from '@paxakos/core/internal';
 import { escapeText } from '@paxakos/settings';
 import { detailsOf, loggedError } from './error-details.ts';
 import { type Logger, type LoggerOption, loggerOf } from './logger.ts';

@@ -1,5 +1,5 @@
 import { type DecorationHost, InvalidError, isPaxakosError } from '@paxakos/core/contracts';
-import { WorkPauses } from '@paxakos/core/plugin-kit';
+import { WorkPauses } from '@paxakos/core/internal';
 import type { InstalledRecipe, LocalLink, RecipeMetric } from '@paxakos/link';
 import type { Recorder } from './client-records.ts';
 import { Durations, longBounds } from './durations.ts';

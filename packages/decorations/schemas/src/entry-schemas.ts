@@ -1,6 +1,8 @@
 import { type AnyLogEntry, InvalidError } from '@paxakos/core/contracts';
-import { issuesText, thrownText, validateWith } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
 import { escapeText, showText } from '@paxakos/settings';
+import { issuesText } from './issues-text.ts';
+import { validateWith } from './run-schema.ts';
 
 /** The result of a validation: the fields to append, or the problems. */
 export type FieldsResult<Fields> =

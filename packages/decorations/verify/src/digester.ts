@@ -1,5 +1,5 @@
 import type { DecorationHost, RoundNum } from '@paxakos/core/contracts';
-import { WorkPauses, WorkSlices } from '@paxakos/core/plugin-kit';
+import { WorkPauses, WorkSlices } from '@paxakos/core/internal';
 import { type Digest, DigestBuilder } from './digest.ts';
 
 const firstWorkMsMax = 200;

@@ -5,7 +5,7 @@ import {
   InvalidError,
   type NodeId,
 } from '@paxakos/core/contracts';
-import type { UnheardEvents } from '@paxakos/core/plugin-kit';
+import type { UnheardEvents } from '@paxakos/core/internal';
 import type { ClientProblem } from './member-reports.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { Clock } from '@paxakos/core/contracts';
-import { Estimate } from '@paxakos/core/plugin-kit';
+import { Estimate } from '@paxakos/core/internal';
 import type { AppendRequest, QueryRequest } from '../wire/client-message.ts';
 
 /** Measurements above these limits, in milliseconds, are ignored, because they come from an outage or a pause. */

@@ -9,7 +9,8 @@ import {
   type NodeId,
   type OutcomeOf,
 } from '@paxakos/core/contracts';
-import { checkedMs, checkNames, UnheardEvents, whenAborted } from '@paxakos/core/plugin-kit';
+import { UnheardEvents } from '@paxakos/core/internal';
+import { checkedMs, checkNames, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterLink } from '../contracts/cluster-link.ts';
 import { type ClientAppendOptions, checkAppendOptions, checkedSignal } from './append-options.ts';
 import { type ClientEvent, ClientEvents, type ClientStatus } from './client-events.ts';

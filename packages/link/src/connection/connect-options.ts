@@ -10,7 +10,8 @@ import {
   showText,
   type Transport,
 } from '@paxakos/core/contracts';
-import { checkedMs, checkNames, cleanNames, randomId } from '@paxakos/core/plugin-kit';
+import { cleanNames } from '@paxakos/core/internal';
+import { checkedMs, checkNames, randomId } from '@paxakos/core/plugin-kit';
 import type { ClientEvent } from './client-events.ts';
 import type { ClientProblem } from './member-reports.ts';
 

@@ -1,4 +1,4 @@
-import type { WireError } from '@paxakos/core/plugin-kit';
+import type { WireError } from '@paxakos/errors/internal';
 
 /** The codes of errors that are caused by the request itself. */
 const finalCodes: readonly WireError['code'][] = [

@@ -10,20 +10,17 @@ import {
   showText,
 } from '@paxakos/core/contracts';
 import {
-  AppendLine,
-  isAppendError,
   type KeptPlace,
-  type LineCaller,
-  type LinePlace,
   type LongestWait,
-  QueueClock,
+  type QueuedAppend,
   QueueWatch,
-  randomId,
+  SendQueue,
+  type SendQueueCaller,
   type SessionName,
-  ticketLimits,
-  whenAborted,
   withEffect,
-} from '@paxakos/core/plugin-kit';
+} from '@paxakos/core/internal';
+import { isAppendError, QueueClock, randomId, whenAborted } from '@paxakos/core/plugin-kit';
+import { ticketLimits } from '@paxakos/requests/internal';
 import { windowWeight } from '../wire/message-weight.ts';
 
 const { idleMsMax, openMax, overloaded, waitingMax, waitMsMax } = ticketLimits;
@@ -53,9 +50,9 @@ export interface OrderedAppend<Result> {
   send(ticket: SessionTicket, spentMs: number): Promise<Result>;
 }
 
-interface Call extends LineCaller {
+interface Call extends SendQueueCaller {
   readonly append: OrderedAppend<unknown>;
-  readonly queueEntry: LinePlace;
+  readonly queueEntry: QueuedAppend;
   /** The time of the call, on the `QueueClock`. */
   readonly since: number;
   readonly resolve: (result: unknown) => void;
@@ -72,7 +69,7 @@ interface Call extends LineCaller {
 /**
  * Sends the appends of a client's application, so that they take effect in the order of their calls (H123).
  *
- * A send queue (`AppendLine`) decides when each append is sent. This class adds the sessions, which detect duplicates, and the timeouts. `run`
+ * A send queue (`SendQueue`) decides when each append is sent. This class adds the sessions, which detect duplicates, and the timeouts. `run`
  * queues an append. If there is no session, the queue is held while a query fetches the round at which a new one begins. The queue then calls
  * `#send`. An append that arrives before its predecessor is sent again. An append whose session has expired is sent again once, in a new session.
  *
@@ -81,7 +78,7 @@ interface Call extends LineCaller {
 export class OrderedAppends {
   readonly watch: QueueWatch;
   readonly #parts: OrderedAppendsParts;
-  readonly #queue: AppendLine;
+  readonly #queue: SendQueue;
   readonly #waits: QueueClock;
   readonly #calls = new Set<Call>();
   #session: SessionName | undefined;
@@ -102,7 +99,7 @@ export class OrderedAppends {
   constructor(parts: OrderedAppendsParts) {
     this.#parts = parts;
     const large = { clock: parts.clock, bytesMax: (): number => (parts.overlapsLarge() ? windowWeight : 0) };
-    this.#queue = new AppendLine({ appendsMax: openMax, bytesMax: Number.POSITIVE_INFINITY, large });
+    this.#queue = new SendQueue({ appendsMax: openMax, bytesMax: Number.POSITIVE_INFINITY, large });
     this.#waits = new QueueClock(parts.clock, waitMsMax);
     this.watch = new QueueWatch(parts.clock, () => this.#longestWait, parts.warn);
   }

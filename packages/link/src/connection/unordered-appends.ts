@@ -1,5 +1,6 @@
 import type { Clock, SessionTicket } from '@paxakos/core/contracts';
-import { type LongestWait, QueueWatch, ticketLimits } from '@paxakos/core/plugin-kit';
+import { type LongestWait, QueueWatch } from '@paxakos/core/internal';
+import { ticketLimits } from '@paxakos/requests/internal';
 import { blockBytesMin, weightOf, windowWeight } from '../wire/message-weight.ts';
 import { backlogBytesMax } from './ordered-appends.ts';
 

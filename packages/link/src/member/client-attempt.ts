@@ -1,5 +1,7 @@
 import type { Commit, DecorationHost, RetryPolicy } from '@paxakos/core/contracts';
-import { backoff, forwardedEntry, wireErrorOf } from '@paxakos/core/plugin-kit';
+import { forwardedEntry } from '@paxakos/core/internal';
+import { backoff } from '@paxakos/core/plugin-kit';
+import { wireErrorOf } from '@paxakos/errors/internal';
 import type { ClientCaller } from '../contracts/client-service.ts';
 import type { AppendRequest } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';

@@ -9,7 +9,7 @@ import {
   ShutDownError,
   type Status,
 } from '@paxakos/core/contracts';
-import { type WireError, wireErrorOf } from '@paxakos/core/plugin-kit';
+import { type WireError, wireErrorOf } from '@paxakos/errors/internal';
 import { Resequencer } from '@paxakos/requests';
 import {
   channelName,

@@ -10,7 +10,8 @@ import type {
   RoundNum,
 } from '@paxakos/core/contracts';
 import { isPaxakosError } from '@paxakos/core/contracts';
-import { TicketQueue, withEffect } from '@paxakos/core/plugin-kit';
+import { withEffect } from '@paxakos/core/internal';
+import { TicketQueue } from '@paxakos/requests/internal';
 import type { AsyncService, ClientService, ClientServices } from '../contracts/client-service.ts';
 import type { ClusterLink, QueryOptions } from '../contracts/cluster-link.ts';
 import type { InstalledRecipe } from '../contracts/installed-recipe.ts';

@@ -1,5 +1,5 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
-import { encodeWithin } from '@paxakos/core/plugin-kit';
+import { encodeWithin } from '@paxakos/core/internal';
 
 /** The limit of an outcome, in bytes. The members keep no larger one for a repeated append. */
 const outcomeBytesMax = 16 * 1024 * 1024;

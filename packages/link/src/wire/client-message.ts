@@ -1,13 +1,7 @@
 import type { LifeId, SessionTicket } from '@paxakos/core/contracts';
-import {
-  ByteReader,
-  ByteWriter,
-  MalformedError,
-  readCodeUnits,
-  readTicket,
-  writeCodeUnits,
-  writeTicket,
-} from '@paxakos/core/plugin-kit';
+import { readTicket, writeTicket } from '@paxakos/core/internal';
+import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
+import { readCodeUnits, writeCodeUnits } from '@paxakos/errors/internal';
 import type { EntryDescription } from '../contracts/client-service.ts';
 
 /** The highest version of the message formats. Each message begins with the version that introduced its type. */

@@ -1,12 +1,6 @@
 import type { LifeId, NodeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
-import {
-  type ByteReader,
-  ByteWriter,
-  MalformedError,
-  readWireError,
-  type WireError,
-  writeWireError,
-} from '@paxakos/core/plugin-kit';
+import { type ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
+import { readWireError, type WireError, writeWireError } from '@paxakos/errors/internal';
 import { decodeWith, readAll } from './client-message.ts';
 
 /** The condition of a member. Each of its messages contains it. */

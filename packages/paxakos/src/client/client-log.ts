@@ -1,6 +1,6 @@
 import type { ClientEvent } from '@paxakos/client';
 import { isPaxakosError } from '@paxakos/core';
-import { thrownText } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
 import type { ProblemLog } from '@paxakos/logging';
 
 /** Logs an event of a client, if an operator should know about it. */

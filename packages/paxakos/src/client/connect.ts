@@ -1,7 +1,7 @@
 import type { ConnectOptions, ManagedClient } from '@paxakos/client';
 import type { ClientRecipe, QueryCalls, RecipeApis } from '@paxakos/coordination';
 import { type AnyLogEntry, flagsFromEnvironment, InvalidError, systemClock, type Transport } from '@paxakos/core';
-import { cleanNames } from '@paxakos/core/plugin-kit';
+import { cleanNames } from '@paxakos/core/internal';
 import { type LoggerOption, ProblemLog } from '@paxakos/logging';
 import { checkAnyMember } from '../bus/check-reach.ts';
 import { addressPartsOf, connectTransport, isAddress } from '../bus/connect-transport.ts';

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { AnyLogEntry, AnyState, ApplyContext, Clock, DecorationHost, RoundNum, Storage } from '@paxakos/core';
 import { isPaxakosError } from '@paxakos/core';
 import type { DecorationProblem } from '@paxakos/core/contracts';
-import { afterThaw, isThenable, syncResult } from '@paxakos/core/plugin-kit';
+import { afterThaw, isThenable, syncResult } from '@paxakos/core/internal';
 import type { ProblemLog } from '@paxakos/logging';
 import { cleanSetting } from '@paxakos/settings';
 import {

@@ -1,6 +1,6 @@
 import type { HandlerContext } from '@paxakos/coordination';
 import type { AnyLogEntry, AnyState, Codec, RoundNum, StateFactory } from '@paxakos/core';
-import { isSmallValue, syncResult } from '@paxakos/core/plugin-kit';
+import { isSmallValue, syncResult } from '@paxakos/core/internal';
 import { resultDigestOf } from './value-digest.ts';
 
 /** A recorded entry. Its fields are kept encoded in `payload`, because a handler may modify the entry object that it receives. */

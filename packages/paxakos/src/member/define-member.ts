@@ -1,7 +1,8 @@
 import type { ClientRequest } from '@paxakos/client';
 import type { QueryFunctions } from '@paxakos/coordination';
 import { type AnyState, InvalidError, jsonCodec, type StateFactory } from '@paxakos/core';
-import { afterThaw, checkNames } from '@paxakos/core/plugin-kit';
+import { afterThaw } from '@paxakos/core/internal';
+import { checkNames } from '@paxakos/core/plugin-kit';
 import { schemas as schemasDecoration } from '@paxakos/schemas';
 import { runThread } from '../replica-thread.ts';
 import { callerFiles } from './caller-files.ts';

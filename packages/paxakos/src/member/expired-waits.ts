@@ -1,5 +1,5 @@
 import { isPaxakosError } from '@paxakos/core';
-import type { KeptPlace } from '@paxakos/core/plugin-kit';
+import type { KeptPlace } from '@paxakos/core/internal';
 
 /**
  * Prevents head-of-line blocking in a canary, a process with newer code than the members. If a member refuses an entry type that it does

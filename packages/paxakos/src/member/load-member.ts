@@ -2,7 +2,8 @@ import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { InvalidError } from '@paxakos/core';
-import { realTimers, TimeLimit, thrownText } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
+import { realTimers, TimeLimit } from '@paxakos/core/plugin-kit';
 import { type DefinedMember, isDefined, type MemberOption } from './member-definition.ts';
 import { currentProcessContext, moduleLoads } from './process-context.ts';
 

@@ -1,7 +1,7 @@
 import type { ManagedClient } from '@paxakos/client';
 import type { ClientRecipe, QueryCalls } from '@paxakos/coordination';
 import { isPaxakosError } from '@paxakos/core';
-import { KeptPlace } from '@paxakos/core/plugin-kit';
+import { KeptPlace } from '@paxakos/core/internal';
 import { ExpiredWaits } from './expired-waits.ts';
 import { type DefinedMember, entryTypesOf } from './member-definition.ts';
 import { versionsOf } from './member-versions.ts';

@@ -1,5 +1,5 @@
 import { type AnyState, defineDecoration, type StateFactory } from '@paxakos/core';
-import { spelledFlags } from '@paxakos/core/plugin-kit';
+import { spelledFlags } from '@paxakos/core/internal';
 import { isFsStorage } from '@paxakos/storage-fs/shared';
 import type { GuardedParts, GuardOptions } from '../edits/guard-edits.ts';
 

@@ -1,6 +1,6 @@
 import { isPaxakosError } from '@paxakos/core';
 import type { AttemptListener, DecorationHost, Route, RoutedAppend } from '@paxakos/core/contracts';
-import { isInLine } from '@paxakos/core/plugin-kit';
+import { usesSendQueue } from '@paxakos/core/internal';
 
 /**
  * Wraps a route, so that the application's appends are retried while the cluster is not founded yet, because its founders rarely start at the same
@@ -14,7 +14,7 @@ export function waitingForFounders(node: Pick<DecorationHost['node'], 'clusterId
 }
 
 const isOfApplication = ({ options, value }: RoutedAppend): boolean =>
-  value !== undefined && options !== undefined && (options.ordered === false || isInLine(options));
+  value !== undefined && options !== undefined && (options.ordered === false || usesSendQueue(options));
 
 function retrying(listener: AttemptListener): AttemptListener {
   return {

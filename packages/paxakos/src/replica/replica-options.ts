@@ -7,7 +7,8 @@ import {
   type NodeOptions,
   type Transport,
 } from '@paxakos/core';
-import { checkNames, cleanNames } from '@paxakos/core/plugin-kit';
+import { cleanNames } from '@paxakos/core/internal';
+import { checkNames } from '@paxakos/core/plugin-kit';
 import { fsStorage } from '@paxakos/storage-fs';
 import { isAddress } from '../bus/connect-transport.ts';
 import type { ClientOptions } from '../client/connect.ts';

@@ -1,7 +1,8 @@
 import { checkedSignal, type ValueSchema } from '@paxakos/coordination';
 import { jobPrefixOf } from '@paxakos/coordination/jobs';
 import { InvalidError } from '@paxakos/core/contracts';
-import { checkedInteger, issuesText, validateWith } from '@paxakos/core/plugin-kit';
+import { checkedInteger } from '@paxakos/core/plugin-kit';
+import { issuesText, validateWith } from '@paxakos/schemas/internal';
 import type { HandleOptions, JobRun } from '../jobs-api.ts';
 import { checkedPolicy, policyNames, type RunPolicy } from '../runs/run-arguments.ts';
 

@@ -1,5 +1,6 @@
 import { type MemberContext, mapOutlineIn, type RecipeData, reservedNames } from '@paxakos/coordination';
-import { DueQueue, pause } from '@paxakos/core/plugin-kit';
+import { pause } from '@paxakos/core/plugin-kit';
+import { DueQueue } from '@paxakos/requests/internal';
 import { isPaused, isRecord } from '../record/schedule-record.ts';
 import { overdueFrom, untakenFrom } from './schedule-status.ts';
 

@@ -1,4 +1,5 @@
-import { causesOf, thrownFields, thrownText } from '@paxakos/core/plugin-kit';
+import { causesOf, thrownText } from '@paxakos/core/internal';
+import { thrownFields } from '@paxakos/core/plugin-kit';
 
 /**
  * The maximum size of a stored error, and also of its stack, in bytes of JSON. A job may grow by only 8 KiB while the quota is full, and the error

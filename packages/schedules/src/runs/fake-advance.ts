@@ -1,7 +1,8 @@
 // Makes `advanceTimersByTimeAsync` of Jest and Vitest fast and exact while schedules run. Unpatched, it would fire every heartbeat of a simulated
 // day, and would race past a tick while the claim waits for a real disk or socket. The patched version stops at each tick, and leaps over the time
 // in between.
-import { type FakeClock, fakeTime, realTime } from '@paxakos/core/plugin-kit';
+import { type FakeClock, fakeTime } from '@paxakos/core/internal';
+import { realTime } from '@paxakos/core/plugin-kit';
 
 /** The loop of one schedule or one kind of job, as the patched fake clock sees it. */
 export interface Sleeper {

@@ -1,7 +1,8 @@
 import type { Lock, Probe, RecipeContext } from '@paxakos/coordination';
 import { LeaseLostError, runPlannedJob } from '@paxakos/coordination/jobs';
 import { type Clock, isPaxakosError, type Random } from '@paxakos/core/contracts';
-import { thrownText, whenAborted } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
+import { whenAborted } from '@paxakos/core/plugin-kit';
 import { nextAttemptOf } from '../record/run-transitions.ts';
 import type { ClaimedRun, RunEnd } from '../record/schedule-record.ts';
 import type { AbandonedRuns } from '../reports/abandoned-runs.ts';

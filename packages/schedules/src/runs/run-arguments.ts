@@ -1,7 +1,8 @@
 import { checkedSignal } from '@paxakos/coordination';
 import type { EnclosingRun } from '@paxakos/coordination/jobs';
 import { InvalidError, type Random } from '@paxakos/core/contracts';
-import { checkedInteger, checkedMs, longMsMax } from '@paxakos/core/plugin-kit';
+import { longMsMax } from '@paxakos/core/internal';
+import { checkedInteger, checkedMs } from '@paxakos/core/plugin-kit';
 import type { ScheduledJob, ScheduleOptions } from '../schedules-api.ts';
 import type { Timetable } from '../ticks.ts';
 import { timetableOf } from '../timetable/timetable.ts';

@@ -1,6 +1,6 @@
 import { backoff, never } from '@paxakos/core';
 import type { AnyLogEntry, Session, SessionTicket } from '@paxakos/core/contracts';
-import { TicketIssuer } from '@paxakos/core/plugin-kit';
+import { TicketIssuer } from '@paxakos/core/internal';
 import type { Life } from '../engine/life.ts';
 import type { SeededRandom } from '../engine/seeded-random.ts';
 import { sessionLimits } from '../observe/session-model.ts';

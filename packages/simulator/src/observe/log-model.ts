@@ -12,7 +12,8 @@ import type {
   RoundNum,
 } from '@paxakos/core/contracts';
 import { changeOf, payloadOf, ticketBytesOf } from '@paxakos/core/formats';
-import { ByteReader, readTicket } from '@paxakos/core/plugin-kit';
+import { readTicket } from '@paxakos/core/internal';
+import { ByteReader } from '@paxakos/core/plugin-kit';
 import type { Backup } from '../cluster/backup.ts';
 import { MembershipModel, type Voters } from './membership-model.ts';
 import { notingJobs } from './noted-jobs.ts';

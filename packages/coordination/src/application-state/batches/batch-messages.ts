@@ -1,6 +1,7 @@
 // The bytes of queries that share a request. A request has a name and an optional argument for each query. An answer has one result per query, in
 // order, and may end early. A result is a tag, followed by the query's value, or by any other outcome, such as a failure, as JSON.
-import { type ByteReader, ByteWriter, MalformedError, readCodeUnits, writeCodeUnits } from '@paxakos/core/plugin-kit';
+import { type ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
+import { readCodeUnits, writeCodeUnits } from '@paxakos/errors/internal';
 import { readItems } from '../../state/entries/map-batch.ts';
 import { argumentBytesMax, type QueryAnswer, type QueryMessage } from '../query-messages.ts';
 

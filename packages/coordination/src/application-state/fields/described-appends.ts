@@ -1,5 +1,5 @@
 import { type AnyLogEntry, type AppendOptions, type Commit, showText } from '@paxakos/core/contracts';
-import { encodeWithin } from '@paxakos/core/plugin-kit';
+import { encodeWithin } from '@paxakos/core/internal';
 import { type ClientAppendOptions, type ClusterLink, checkAppendOptions, type EntryDescription } from '@paxakos/link';
 import { CheckQueue } from '@paxakos/requests';
 import { andThen } from '../../shared/and-then.ts';

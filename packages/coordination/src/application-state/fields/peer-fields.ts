@@ -1,5 +1,6 @@
 import type { AnyLogEntry, DecorationHost, NodeId } from '@paxakos/core/contracts';
-import { ByteReader, ByteWriter, forwardedEntry } from '@paxakos/core/plugin-kit';
+import { forwardedEntry } from '@paxakos/core/internal';
+import { ByteReader, ByteWriter } from '@paxakos/core/plugin-kit';
 import type { MemberVersion } from '../member-version.ts';
 import { PeerQuestions } from '../peer-questions.ts';
 import { droppedBy, hasField, tooNewFor } from './dropped-fields.ts';

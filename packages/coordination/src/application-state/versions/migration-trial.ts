@@ -1,5 +1,5 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
-import { thrownText } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
 import { type MigrationDigests, migrationDigestsOf } from '../../state/combined/migration.ts';
 import type { VersionedState } from '../../state/combined/versioned-state.ts';
 import { WorkTimes } from '../work-times.ts';

@@ -1,5 +1,7 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
-import { checkedMs, encodeWithin, issuesText, longMsMax } from '@paxakos/core/plugin-kit';
+import { encodeWithin, longMsMax } from '@paxakos/core/internal';
+import { checkedMs } from '@paxakos/core/plugin-kit';
+import { issuesText } from '@paxakos/schemas/internal';
 import { andThen } from '../../shared/and-then.ts';
 import { plainCopyOf } from '../../shared/plain-values.ts';
 import { type WarnOnce, warnOnce } from '../../shared/warn-once.ts';

@@ -1,4 +1,4 @@
-import { DueQueue } from '@paxakos/core/plugin-kit';
+import { DueQueue } from '@paxakos/requests/internal';
 import type { MapCondition } from '../../state/entries/map-entry.ts';
 import type { PageUpdate } from '../../state/items/key-lifetimes.ts';
 import type { KeyPage } from '../../state/items/key-page.ts';

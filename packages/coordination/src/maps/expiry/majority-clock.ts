@@ -1,5 +1,5 @@
 import type { DecorationHost } from '@paxakos/core/contracts';
-import { fakeTime } from '@paxakos/core/plugin-kit';
+import { fakeTime } from '@paxakos/core/internal';
 
 /**
  * A majority must confirm the clock at intervals. The clock stops if a confirmation is `toleranceMs` late. Slow round trips extend that tolerance

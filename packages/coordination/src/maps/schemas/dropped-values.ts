@@ -1,4 +1,4 @@
-import { exceedsAsJson } from '@paxakos/core/plugin-kit';
+import { exceedsAsJson } from '@paxakos/core/internal';
 import { andThen } from '../../shared/and-then.ts';
 import { contentOf, plainCopyOf } from '../../shared/plain-values.ts';
 import { valueBytesMax } from '../../state/entries/is-transaction.ts';

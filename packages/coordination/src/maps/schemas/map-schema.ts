@@ -1,5 +1,6 @@
 import type { Clock } from '@paxakos/core/contracts';
-import { endWithin, runSchema } from '@paxakos/core/plugin-kit';
+import { endWithin } from '@paxakos/core/plugin-kit';
+import { runSchema } from '@paxakos/schemas/internal';
 import { andThen } from '../../shared/and-then.ts';
 import { type AsyncContext, loadAsyncHooks } from '../../shared/async-hooks.ts';
 import { contentOf } from '../../shared/plain-values.ts';

@@ -1,5 +1,5 @@
 // A read needs only the defaults of a schema. Zod can give them without its refinements, which may ask other services.
-import { runSchema, zodOf, zodPartsOf } from '@paxakos/core/plugin-kit';
+import { runSchema, zodOf, zodPartsOf } from '@paxakos/schemas/internal';
 import type { SchemaResult, ValueSchema } from './value-schema.ts';
 
 type Result = SchemaResult<unknown>;

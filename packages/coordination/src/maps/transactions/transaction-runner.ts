@@ -1,5 +1,6 @@
 import { InvalidError } from '@paxakos/core/contracts';
-import { checkNames, realTime, type WorkPauses } from '@paxakos/core/plugin-kit';
+import type { WorkPauses } from '@paxakos/core/internal';
+import { checkNames, realTime } from '@paxakos/core/plugin-kit';
 import { checkedSignal } from '../../shared/shared-call.ts';
 import { type WarnOnce, warnOnce } from '../../shared/warn-once.ts';
 import type { JobPlanner } from '../../state/jobs/job-plans.ts';

@@ -1,4 +1,5 @@
-import { realTime, type WorkPauses } from '@paxakos/core/plugin-kit';
+import type { WorkPauses } from '@paxakos/core/internal';
+import { realTime } from '@paxakos/core/plugin-kit';
 import { QueuePlace } from './queue-place.ts';
 import { type AttemptParts, type OfferedTurn, SharedAttempt, sharersMax } from './shared-attempt.ts';
 import type { TransactionCall } from './transaction-call.ts';

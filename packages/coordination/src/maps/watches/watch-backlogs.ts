@@ -1,5 +1,5 @@
 import type { Clock } from '@paxakos/core/contracts';
-import { Fifo } from '@paxakos/core/plugin-kit';
+import { Fifo } from '@paxakos/core/internal';
 import { bytesOf, changeBytesMax, changesMax } from '../../state/entries/change-history.ts';
 import { idOf, type KeySelection } from '../../state/entries/key-selection.ts';
 import type { MapChange } from '../../state/entries/map-entry.ts';

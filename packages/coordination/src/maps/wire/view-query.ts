@@ -3,7 +3,7 @@
 // A request is the version of this format, `since`, `awaited`, `aheadBytes`, and the keys. A key that is a prefix is followed by its range. An
 // answer is the version of the table, the list of prefetched items with their keys, and then one result per key; it may end early. A result is a
 // tag, followed by the message of a refusal, by the version, `ttlMs` (or 0) and value of an item, or by the items and keys of a range.
-import { readCodeUnits, writeCodeUnits } from '@paxakos/core/plugin-kit';
+import { readCodeUnits, writeCodeUnits } from '@paxakos/errors/internal';
 import { bytesOf } from '../../state/entries/change-history.ts';
 import { type KeyReader, KeyWriter, readBounds, readItems, writeBounds } from '../../state/entries/map-batch.ts';
 import type { MapItem } from '../../state/entries/map-entry.ts';

@@ -5,7 +5,7 @@ import {
   InvalidError,
   type StateFactory,
 } from '@paxakos/core/contracts';
-import { afterThaw, syncResult } from '@paxakos/core/plugin-kit';
+import { afterThaw, syncResult } from '@paxakos/core/internal';
 import { type LeaseEntry, type LeaseTable, leaseFormats } from '@paxakos/leaser';
 import { type MapEntry, mapsVersion } from '../entries/map-entry.ts';
 import { CombinedState, coordinationVersion, type FrozenCombination, type OwnState } from './combined-state.ts';

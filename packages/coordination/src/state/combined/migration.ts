@@ -1,5 +1,5 @@
 import type { Codec, StateFactory } from '@paxakos/core/contracts';
-import { syncResult } from '@paxakos/core/plugin-kit';
+import { syncResult } from '@paxakos/core/internal';
 import { digestOf } from './bytes-digest.ts';
 import type { OwnState } from './own-state.ts';
 import { isSameBytes } from './same-bytes.ts';

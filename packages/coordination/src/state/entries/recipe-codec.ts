@@ -1,5 +1,5 @@
 import { type Codec, InvalidError } from '@paxakos/core/contracts';
-import { writingJson } from '@paxakos/core/plugin-kit';
+import { writingJson } from '@paxakos/core/internal';
 import { hasLostProperty } from '@paxakos/leaser';
 
 /** The maximum nesting of a value. It is far below the depth at which the stack overflows. */

@@ -2,7 +2,8 @@
 //
 // A record is the key, the version, the age, and the value. The age is 0 for a key without a time to live. Otherwise, it is
 // `1 + version - since`, and `ttlMs` and `deadline` follow it as floats of eight bytes, with 0 for no deadline.
-import { ByteReader, ByteWriter, readCodeUnits, writeCodeUnits } from '@paxakos/core/plugin-kit';
+import { ByteReader, ByteWriter } from '@paxakos/core/plugin-kit';
+import { readCodeUnits, writeCodeUnits } from '@paxakos/errors/internal';
 
 /** The time to live of a key. */
 export interface Lifetime {

@@ -1,7 +1,8 @@
 // Planning a job sets one key without reading it, and cancelling deletes that key. So neither call can conflict with a run of the job, and neither
 // needs the cluster's time.
 import { type Clock, InvalidError, showText } from '@paxakos/core/contracts';
-import { checkNames, encodeWithin } from '@paxakos/core/plugin-kit';
+import { encodeWithin } from '@paxakos/core/internal';
+import { checkNames } from '@paxakos/core/plugin-kit';
 import { jobsMap, type MapOperation } from '../entries/map-entry.ts';
 import { recipeCodec } from '../entries/recipe-codec.ts';
 import { doubtAboutDate, type Warn } from './date-doubts.ts';

@@ -1,5 +1,6 @@
 import { type ApplyContext, type ApplyHandlers, InvalidError, UnknownEntryError } from '@paxakos/core/contracts';
-import { markBinary, markImmutable } from '@paxakos/core/plugin-kit';
+import { markBinary } from '@paxakos/core/internal';
+import { markImmutable } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
 import { LeaseTable } from '@paxakos/leaser';
 import type { LimitUse } from '@paxakos/link';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../contracts/index.ts';
-import { Fifo } from '../../plugin-kit/index.ts';
+import { Fifo } from '../../internal/index.ts';
 import type { WaitingMessage } from './incoming-block.ts';
 
 interface Barrier {

@@ -1,14 +1,14 @@
 import type { AppendError, Clock, Random, RoundNum, SessionTicket } from '../../contracts/index.ts';
 import { isPaxakosError, OverloadedError, showText } from '../../contracts/index.ts';
 import {
-  AppendLine,
   type KeptPlace,
-  type LinePlace,
   type LongestWait,
+  type QueuedAppend,
   QueueWatch,
-  randomId,
+  SendQueue,
   type SessionName,
-} from '../../plugin-kit/index.ts';
+} from '../../internal/index.ts';
+import { randomId } from '../../plugin-kit/index.ts';
 
 /**
  * Limits the appends in flight if the send queue issues tickets. Their number is limited because a ticket expires if 16,384 later tickets take effect
@@ -41,7 +41,7 @@ export interface AppendOrderParts {
  * issues no tickets, and only limits the large entries in flight.
  */
 export class AppendOrder {
-  queue: AppendLine;
+  queue: SendQueue;
   hasTickets = false;
   /**
    * True once this node has forwarded an entry to another node. Without tickets, that node cannot restore the order of entries
@@ -59,10 +59,10 @@ export class AppendOrder {
     this.watch = new QueueWatch(parts.clock, () => this.#longestWait, parts.warn);
   }
 
-  #queueWith(window: typeof endlessWindow): AppendLine {
+  #queueWith(window: typeof endlessWindow): SendQueue {
     const { clock, tuning } = this.#parts;
     const limit = Math.min(largeBytesMax, tuning.queuedBytesMax / 4);
-    return new AppendLine({ ...window, large: { clock, bytesMax: () => (this.overlapsLarge ? limit : 0) } });
+    return new SendQueue({ ...window, large: { clock, bytesMax: () => (this.overlapsLarge ? limit : 0) } });
   }
 
   get overlapsLarge(): boolean {
@@ -78,9 +78,9 @@ export class AppendOrder {
 
   /**
    * Adds an append to the send queue. Throws an `OverloadedError` if too many bytes are waiting. If `#forwardedBytesMax` returns a number, the append
-   * will be forwarded, and that limit applies. Otherwise, `queuedBytesMax` applies, and the bytes are counted as the replica counts its own queue.
+   * will be forwarded, and that limit applies. Otherwise, `queuedBytesMax` applies, and the bytes are counted as the protocol counts its own queue.
    */
-  enter(bytes: number, kept: KeptPlace | undefined): LinePlace {
+  enter(bytes: number, kept: KeptPlace | undefined): QueuedAppend {
     const { queue } = this;
     if (queue.waiting > 0 && kept?.hasEntered !== true) {
       const { openBytesMax, queuedBytesMax } = this.#parts.tuning;
@@ -95,7 +95,7 @@ export class AppendOrder {
   }
 
   /** Records the end of a call. With `kept`, the append stays in the send queue, because its caller may repeat it. */
-  leave(queueEntry: LinePlace, kept: KeptPlace | undefined, hasSucceeded: boolean): void {
+  leave(queueEntry: QueuedAppend, kept: KeptPlace | undefined, hasSucceeded: boolean): void {
     if (kept === undefined) this.queue.leave(queueEntry, hasSucceeded);
     else kept.onResult(hasSucceeded);
     if (this.queue.size <= 1) this.watch.stop();
@@ -113,7 +113,7 @@ export class AppendOrder {
    * Returns the ticket for an attempt. `usedBy` is the ticket of an earlier attempt that may have taken effect. Its session is then used again,
    * because only that session detects the duplicate.
    */
-  ticketOf(queueEntry: LinePlace, usedBy: SessionTicket | undefined): SessionTicket {
+  ticketOf(queueEntry: QueuedAppend, usedBy: SessionTicket | undefined): SessionTicket {
     return this.queue.ticketOf(usedBy ?? this.#current, queueEntry);
   }
 
@@ -133,7 +133,7 @@ export class AppendOrder {
   }
 
   /** Describes what an append is waiting for, if it is in the send queue or behind a large entry; otherwise returns `undefined`. */
-  awaitedBy(queueEntry: LinePlace | undefined): string | undefined {
+  awaitedBy(queueEntry: QueuedAppend | undefined): string | undefined {
     const isBehind =
       queueEntry !== undefined && (queueEntry.state === 'waiting' || this.queue.largeBytesBefore(queueEntry) > 0);
     return isBehind ? `an earlier append, which needs ${this.#parts.awaited()}` : undefined;
@@ -143,7 +143,7 @@ export class AppendOrder {
    * Passes the error of the oldest append on to the appends that wait behind it, so that they can give up too. Does nothing if the error concerns
    * only the entry or the options of the oldest append.
    */
-  share(error: AppendError, queueEntry: LinePlace, mayBid: boolean): void {
+  share(error: AppendError, queueEntry: QueuedAppend, mayBid: boolean): void {
     const isItsOwn = isPaxakosError(error, 'PAXAKOS_NO_QUORUM')
       ? error.rejections.length > 0
       : error.code === 'PAXAKOS_UPGRADE' || !error.isRetryable || (error.code === 'PAXAKOS_LOST' && !mayBid);

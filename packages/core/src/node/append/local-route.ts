@@ -14,7 +14,8 @@ import type {
   SessionTicket,
 } from '../../contracts/index.ts';
 import { isPaxakosError, OutOfTurnError, SessionExpiredError } from '../../contracts/index.ts';
-import { isInLine, type OutcomeSlot, type OutcomeWatcher, realTime, withEffect } from '../../plugin-kit/index.ts';
+import { type OutcomeSlot, type OutcomeWatcher, usesSendQueue, withEffect } from '../../internal/index.ts';
+import { realTime } from '../../plugin-kit/index.ts';
 import {
   type AppendRequest,
   type AttemptFailure,
@@ -25,7 +26,7 @@ import {
 import { outOfTurn, SkippedEntry } from '../apply/session-filter.ts';
 import { type OpenSession, OpenTickets } from './open-tickets.ts';
 
-/** The maximum number of attempts that reach the replica in one turn of the event loop. A burst must not delay votes and heartbeats. */
+/** The maximum number of attempts that reach the protocol in one turn of the event loop. A burst must not delay votes and heartbeats. */
 const attemptsOfTurnMax = 4_096;
 
 /** The applier works in slices of a few milliseconds. While it is busy, new attempts are held back for at most this many slices (see `#flush`). */
@@ -48,12 +49,12 @@ export interface LocalRouteParts {
 }
 
 /**
- * The route to this node's own replica. The attempts of one turn of the event loop are submitted together, so that they are
+ * The route to this node's own protocol. The attempts of one turn of the event loop are submitted together, so that they are
  * proposed as one batch.
  */
 export class LocalRoute implements Route {
   readonly parts: LocalRouteParts;
-  /** The attempts that the replica has not settled yet. */
+  /** The attempts that the protocol has not settled yet. */
   readonly open: NumberMap<LocalAttempt> = new NumberMap();
   readonly tickets: OpenTickets;
   #batch: LocalAttempt[] = [];
@@ -137,7 +138,7 @@ function withoutStack(create: () => AppendError): AppendError {
 }
 
 /**
- * One attempt to append an entry through this node's replica. Once the entry has been assigned a round, it keeps that round until the replica knows
+ * One attempt to append an entry through this node's protocol. Once the entry has been assigned a round, it keeps that round until the protocol knows
  * which entry was committed there.
  */
 class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
@@ -180,7 +181,7 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
     this.sparesLeader = append.sparesLeader === true;
     this.keepsOrder =
       ticket === undefined
-        ? value !== undefined && options !== undefined && isInLine(options)
+        ? value !== undefined && options !== undefined && usesSendQueue(options)
         : ticket.follows !== undefined;
     this.sequence = ticket?.session ?? (this.keepsOrder ? 'own' : undefined);
     this.#ticket = ticket;
@@ -189,7 +190,7 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
     this.#listener = listener;
   }
 
-  /** Marks the attempt as passed to the replica. Returns false if the attempt has already ended, and must not be passed on. */
+  /** Marks the attempt as passed to the protocol. Returns false if the attempt has already ended, and must not be passed on. */
   submit(): boolean {
     if (this.#phase !== 'batched') return false;
     this.#phase = 'submitted';
@@ -197,8 +198,8 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
   }
 
   /**
-   * Handles the replica's report that the entry was committed, or that the attempt has failed. After a failure whose effect is unknown, the attempt
-   * may stay open, and the replica then reports again.
+   * Handles the protocol's report that the entry was committed, or that the attempt has failed. After a failure whose effect is unknown, the attempt
+   * may stay open, and the protocol then reports again.
    */
   settled(settlement: Settlement): void {
     const { parts } = this.#route;
@@ -254,7 +255,7 @@ class LocalAttempt implements Attempt, AppendRequest, OutcomeWatcher {
     if (this.#phase === 'batched') this.#fail(errorOf('none'));
     else if (this.#phase === 'applying') this.#fail(errorOf('unknown', `this node to apply round ${this.#round}`));
     else if (this.#phase === 'submitted' && this.#cancelError === undefined) {
-      // The attempt fails later, in `settled`. The error must state its effect, and only the replica knows whether the entry
+      // The attempt fails later, in `settled`. The error must state its effect, and only the protocol knows whether the entry
       // has already been proposed.
       this.#cancelError = errorOf;
       this.#route.parts.feed({ type: 'abandon', key: this.key });

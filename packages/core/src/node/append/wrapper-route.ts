@@ -9,7 +9,7 @@ import type {
   RoutedAppend,
 } from '../../contracts/index.ts';
 import { isPaxakosError } from '../../contracts/index.ts';
-import { outsideLine } from '../../plugin-kit/index.ts';
+import { bypassSendQueue } from '../../internal/index.ts';
 import { innerPolicies, sparingPolicies } from './append-call.ts';
 
 /**
@@ -39,7 +39,7 @@ function attemptThrough(wrapped: AppendFunction, append: RoutedAppend, listener:
     ...(rounds && { round: rounds }),
   };
   // An append from another node bypasses this node's send queue, because the send queue of the node that has forwarded it already keeps the order.
-  const inner = { ...(append.options ?? outsideLine(given)), retry, ...(ticket && { session: ticket }) };
+  const inner = { ...(append.options ?? bypassSendQueue(given)), retry, ...(ticket && { session: ticket }) };
   wrapped(value as NonNullable<typeof value>, inner).then(
     (commit) => isDropped || listener.onCommit(commit),
     (error: unknown) => {

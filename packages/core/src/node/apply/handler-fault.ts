@@ -1,5 +1,5 @@
 import { type AppendEffect, DisorientedError, escapeText, type RoundNum, showText } from '../../contracts/index.ts';
-import { thrownText } from '../../plugin-kit/index.ts';
+import { thrownText } from '../../internal/index.ts';
 
 export const faultRemedy =
   'correct the handler, so that it returns an outcome for this entry, and reload or restart the processes. The log has all data';

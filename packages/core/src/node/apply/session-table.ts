@@ -1,6 +1,7 @@
 import type { RoundNum, SessionTicket } from '../../contracts/index.ts';
 import { SnapshotError } from '../../contracts/index.ts';
-import { ByteReader, ByteWriter, MalformedError, unknownVersionText } from '../../plugin-kit/index.ts';
+import { unknownVersionText } from '../../internal/index.ts';
+import { ByteReader, ByteWriter, MalformedError } from '../../plugin-kit/index.ts';
 import { type AppliedAppend, SessionAppends } from './session-appends.ts';
 
 /** The version of the table's encoding, and of the limits below. */

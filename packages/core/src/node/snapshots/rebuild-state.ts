@@ -4,12 +4,12 @@ import { type ApplyContext, type Proposal, SnapshotError } from '../../contracts
 import { typeOf } from '../../formats/entry.ts';
 import { FrozenState, thawState } from '../../formats/frozen-state.ts';
 import { openSnapshot } from '../../formats/snapshot.ts';
-import { WorkPauses, WorkSlices } from '../../plugin-kit/index.ts';
+import { WorkPauses, WorkSlices } from '../../internal/index.ts';
 import type { SnapshotImage } from '../../protocol/index.ts';
 import { SessionFilter, SkippedEntry } from '../apply/session-filter.ts';
 import { SessionTable } from '../apply/session-table.ts';
-import { readHistory } from '../base/read-history.ts';
 import type { NodeCore } from '../node-core.ts';
+import { readHistory } from '../runtime/read-history.ts';
 import { LiveSnapshot } from './live-snapshot.ts';
 
 const batchBytes = 16 * 1024 * 1024;
@@ -31,7 +31,7 @@ export async function snapshotBeforeFault(core: NodeCore): Promise<LiveSnapshot>
     participation,
     settings,
     window: { facts },
-  } = core.replica.view;
+  } = core.protocol.view;
   const stored = await options.storage.openSnapshot();
   try {
     const base = stored && (await openSnapshot(stored.read()));
@@ -73,12 +73,12 @@ export async function snapshotBeforeFault(core: NodeCore): Promise<LiveSnapshot>
 
 /** Yields the committed entries after `base`, up to the round `to`. Ends early at a round that is neither in memory nor in the storage. */
 async function* entriesAfter(
-  { options, replica }: NodeCore,
+  { options, protocol }: NodeCore,
   base: SnapshotImage | undefined,
   to: number,
 ): AsyncGenerator<Proposal> {
   for (let from = (base?.round ?? 0) + 1; from <= to; ) {
-    let batch: readonly Proposal[] = replica.view.learner.slice(from, to, batchBytes);
+    let batch: readonly Proposal[] = protocol.view.learner.slice(from, to, batchBytes);
     if (batch.length === 0) batch = base?.committed.filter(({ round }) => round === from) ?? [];
     if (batch.length === 0)
       batch = await readHistory(options.storage, { from, to }, batchBytes, options.clock, base?.accepted);

@@ -1,7 +1,7 @@
 /** The array is compacted once at least this many items have been removed from its front. */
 const removedMax = 1_024;
 
-/** A queue with constant-time operations. An array would move all other items whenever the first one is removed. Not for plugins. */
+/** A queue with constant-time operations. An array would move all other items whenever the first one is removed. */
 export class Fifo<Item> {
   #items: (Item | undefined)[] = [];
   #head = 0;

@@ -22,7 +22,7 @@ const skippedMax = 256;
 /**
  * Fetches missing committed entries from other nodes, and answers their requests for entries.
  *
- * Other parts of the replica call `noteMissing` and `noteGap` if they see a sign that this node is behind. `requestMissing` runs at the end
+ * Other parts of the protocol call `noteMissing` and `noteGap` if they see a sign that this node is behind. `requestMissing` runs at the end
  * of each step, and keeps at most one request in flight. After a timeout, it tries another peer. It asks a node that is not a known member
  * (a stranger) only if no majority of the known members answers (rule P14). If all peers that answer have discarded the next entry, it
  * emits `stranded`, and the node needs a snapshot.

@@ -1,7 +1,7 @@
 import type { Entry, NodeId, Rejoin } from '../../contracts/index.ts';
 import type { SharedState } from '../state/shared-state.ts';
 
-/** The parts of a replica with which it grants a `rejoin` request. */
+/** The parts of the protocol with which it grants a `rejoin` request. */
 export interface Granter {
   isLeading(): boolean;
   /** Returns true if an entry that can change the voters is queued, proposed or committed on this node, and is not applied yet. */

@@ -1,5 +1,5 @@
 import type { NodeInfo, SupportMessage } from '../../contracts/index.ts';
-import type { ReplicaView } from '../state/replica-view.ts';
+import type { ProtocolView } from '../state/protocol-view.ts';
 import type { SharedState } from '../state/shared-state.ts';
 import { sameCoordNum } from '../terms/coord-num.ts';
 import { valueOfMajority } from '../terms/quorum.ts';
@@ -55,7 +55,7 @@ export class Heartbeat {
  * Returns the latest time since which a majority of the next round's voters has answered a heartbeat of this leader. Returns minus infinity if no
  * majority has answered yet, and infinity if this node alone is a majority.
  */
-export function supportedAt({ support }: Mandate, { incarnation, learner, self, window }: ReplicaView): number {
+export function supportedAt({ support }: Mandate, { incarnation, learner, self, window }: ProtocolView): number {
   const epoch = window.epochOf(learner.committed + 1);
   const own = { incarnation, value: Number.POSITIVE_INFINITY };
   const at = epoch && valueOfMajority(epoch, 'greatest', (id) => (id === self.id ? own : support.answers.get(id)));

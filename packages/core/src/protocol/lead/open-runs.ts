@@ -217,7 +217,7 @@ export class OpenRuns {
   }
 
   /**
-   * Returns the private fields for `fingerprint`, which compares replicas. Lists each round on its own, so that the result does not depend
+   * Returns the private fields for `fingerprint`, which compares protocol instances. Lists each round on its own, so that the result does not depend
    * on where the runs are split.
    */
   privateFields(): object {

@@ -1,6 +1,6 @@
 import type { ClusterId, Message, NodeInfo, Proposal } from '../../contracts/index.ts';
 import type { CommitRecord, DurableRecord, EntriesRecord } from '../terms/durable-record.ts';
-import type { AttemptFailure, Effect, ReplicaEvent, Settlement } from '../terms/effect.ts';
+import type { AttemptFailure, Effect, ProtocolEvent, Settlement } from '../terms/effect.ts';
 import { defaultTuning } from '../terms/settings.ts';
 import { Addresses } from './addresses.ts';
 import { WriteQueue } from './write-queue.ts';
@@ -120,7 +120,7 @@ export class EffectBuffer {
     this.#effects.push({ type: 'join', cluster });
   }
 
-  emit(event: ReplicaEvent): void {
+  emit(event: ProtocolEvent): void {
     this.#effects.push({ type: 'emit', event });
   }
 

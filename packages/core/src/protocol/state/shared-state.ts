@@ -15,7 +15,7 @@ import { compareCoordNums, greaterCoordNum } from '../terms/coord-num.ts';
 import type { UnknownEntry } from '../terms/input.ts';
 import { IdentityConflict } from '../terms/invariant.ts';
 import { votesIn } from '../terms/quorum.ts';
-import type { ReplicaSettings } from '../terms/settings.ts';
+import type { ProtocolSettings } from '../terms/settings.ts';
 import type { Epoch } from '../terms/snapshot-image.ts';
 import { Acceptor } from './acceptor.ts';
 import { Addresses } from './addresses.ts';
@@ -31,9 +31,9 @@ const reportMs = 10_000;
 /** The maximum size of `#reportedAt` and of `departed`. A full table is cleared. */
 const reportedMax = 256;
 
-/** The state that the roles of one replica share. */
+/** The state that the roles of one protocol instance share. */
 export class SharedState {
-  readonly settings: ReplicaSettings;
+  readonly settings: ProtocolSettings;
   readonly addresses: Addresses;
   readonly writes: WriteQueue;
   readonly effects: EffectBuffer;
@@ -87,7 +87,7 @@ export class SharedState {
   #clusterId: ClusterId | undefined;
   readonly #reportedAt = new Map<NodeId, number>();
 
-  constructor(settings: ReplicaSettings, isStorageWhole: () => boolean) {
+  constructor(settings: ProtocolSettings, isStorageWhole: () => boolean) {
     this.isStorageWhole = isStorageWhole;
     this.settings = settings;
     this.addresses = new Addresses(settings.initial.members);

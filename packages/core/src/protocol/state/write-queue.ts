@@ -2,7 +2,7 @@ import type { CoordNum } from '../../contracts/index.ts';
 import { Fifo } from '../collections/fifo.ts';
 import type { DurableRecord } from '../terms/durable-record.ts';
 import type { DiskReport } from '../terms/effect.ts';
-import type { ReplicaSettings } from '../terms/settings.ts';
+import type { ProtocolSettings } from '../terms/settings.ts';
 
 /** The estimated overhead of an entry, a record or a message that waits for the disk, in bytes. */
 const overheadBytes = 256;
@@ -16,7 +16,7 @@ const calmMs = 10_000;
 /** Deferred records are written immediately once their entries exceed this many bytes. */
 const deferredBytesMax = 1024 * 1024;
 
-type Limits = Pick<ReplicaSettings['tuning'], 'openBytesMax' | 'persistMsMax' | 'hangMs' | 'stuckMs'>;
+type Limits = Pick<ProtocolSettings['tuning'], 'openBytesMax' | 'persistMsMax' | 'hangMs' | 'stuckMs'>;
 
 /** A write that the storage has not confirmed yet: records, and the messages that wait until they are durable. */
 interface Write {

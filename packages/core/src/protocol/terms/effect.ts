@@ -64,8 +64,8 @@ export interface DiskReport {
   readonly ms: number;
 }
 
-/** An event emitted by a replica. */
-export type ReplicaEvent =
+/** An event emitted by the protocol. */
+export type ProtocolEvent =
   | ({ readonly type: 'commit'; readonly number: CoordNum } & RoundRange)
   | { readonly type: 'activate'; readonly participation: Participation }
   | { readonly type: 'gaps'; readonly gaps: readonly RoundRange[] }
@@ -114,7 +114,7 @@ export type ReplicaEvent =
 
 /** An action for the driver, which must carry out all effects in order. */
 export type Effect =
-  /** Makes the records durable. The driver then carries out `then`, and passes the replica a `persisted` input with this `ticket`. */
+  /** Makes the records durable. The driver then carries out `then`, and passes the protocol a `persisted` input with this `ticket`. */
   | {
       readonly type: 'persist';
       readonly ticket: number;
@@ -129,8 +129,8 @@ export type Effect =
   | { readonly type: 'settle'; readonly key: number; readonly settlement: Settlement }
   /** The state is now recent enough for the linearizable reads with this key, unless there is a `failure`. */
   | { readonly type: 'readable'; readonly key: number; readonly failure: AttemptFailure | undefined }
-  | { readonly type: 'emit'; readonly event: ReplicaEvent }
+  | { readonly type: 'emit'; readonly event: ProtocolEvent }
   /** Puts the id of this cluster into all later frames (rule P13). */
   | { readonly type: 'join'; readonly cluster: ClusterId }
-  /** Makes the driver pass the replica a `time` input at the time `at`, or soon after. A later `wakeAt` effect replaces this one. */
+  /** Makes the driver pass the protocol a `time` input at the time `at`, or soon after. A later `wakeAt` effect replaces this one. */
   | { readonly type: 'wakeAt'; readonly at: number };

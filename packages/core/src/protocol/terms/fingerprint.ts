@@ -2,8 +2,8 @@
 export type Replacer = (name: string, part: unknown) => unknown;
 
 /**
- * Returns the whole content of a replica as a string. If two replicas have the same settings and the same string, they return the
- * same effects for the same inputs. The function also accepts parts of a replica, and plain data.
+ * Returns the whole content of the protocol as a string. If two protocol instances have the same settings and the same string, they return the
+ * same effects for the same inputs. The function also accepts parts of the protocol, and plain data.
  *
  * A class with private fields must return them from `privateFields`, because no other code can read them.
  *
@@ -32,7 +32,7 @@ function textOfFields(value: object, replacer: Replacer | undefined): string {
   let text = '{';
   for (const name in value) {
     // Settings never change, so they are left out. Functions are also left out: a function is a setting, or only uses other parts
-    // of the replica.
+    // of the protocol.
     if (name === 'settings') continue;
     const field = (value as Record<string, unknown>)[name];
     const part = replacer === undefined ? field : replacer(name, field);

@@ -40,7 +40,7 @@ export interface UnknownEntry {
   readonly entryType: string;
 }
 
-/** Anything that can happen to a replica. */
+/** Anything that can happen to the protocol. */
 export type Input =
   | { readonly type: 'message'; readonly sender: Sender; readonly message: Message }
   | { readonly type: 'append'; readonly requests: readonly AppendRequest[] }

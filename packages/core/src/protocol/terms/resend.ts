@@ -1,6 +1,6 @@
 import type { Tuning } from './settings.ts';
 
-/** The parts of the replica's state that `Resend` uses. */
+/** The parts of the protocol's state that `Resend` uses. */
 interface Step {
   readonly settings: { readonly tuning: Tuning };
   readonly effects: { readonly now: number; wakeAt(at: number): void };

@@ -151,8 +151,8 @@ export type Origin =
 /** The size of the window that founders propose by default, in rounds. */
 export const concurrencyDefault = 1_024;
 
-/** The settings of one replica. */
-export interface ReplicaSettings {
+/** The settings of one protocol instance. */
+export interface ProtocolSettings {
   /** The name of the cluster. */
   readonly cluster: string;
   readonly self: NodeInfo;
@@ -191,6 +191,6 @@ export interface ReplicaSettings {
    * `persistMsMax`). `stuckMs` is the time until a leader with a full write queue stops sending heartbeats (default: half of `persistMsMax`).
    */
   readonly tuning: Tuning & { readonly hangMs?: number; readonly stuckMs?: number };
-  /** Returns true if the replica must emit `vote` events. */
+  /** Returns true if the protocol must emit `vote` events. */
   readonly votesWanted: () => boolean;
 }

@@ -41,7 +41,7 @@ test('leader: the work does not grow with the number of appends waiting while a 
     world.append('a', texts(waiting), { rounds: { from: 7, to: Number.MAX_SAFE_INTEGER } });
     world.run();
     const steps = [...stepsOf(world), ...stepsOf(world)];
-    t.is(world.node('a').replica.view.learner.committed, 3);
+    t.is(world.node('a').protocol.view.learner.committed, 3);
     return steps;
   };
   isBounded(t, stepsWith, 100, 10_000);
@@ -119,7 +119,7 @@ test('follower: the work for a commit after a gap does not grow with the size of
     );
     world.append('a', texts(rounds));
     world.run();
-    const { learner } = world.node('c').replica.view;
+    const { learner } = world.node('c').protocol.view;
     t.is(learner.committed, 1);
     t.is(learner.greatest, rounds + 2);
     world.append('a', 'y');
@@ -143,7 +143,7 @@ test('leader: the work per message or timer does not grow with the number of ope
     world.lose(({ message }) => message.type !== 'propose' || message.entries.length > 1);
     world.deliverAll('propose', 'a', 'b');
     const acceptance = countSteps(() => world.deliverAll('acceptance', 'b', 'a'));
-    t.is(world.node('a').replica.view.learner.greatest, rounds + 2);
+    t.is(world.node('a').protocol.view.learner.greatest, rounds + 2);
     const tick = countSteps(() => world.node('a').feed({ type: 'time' }));
     return [acceptance, tick];
   };

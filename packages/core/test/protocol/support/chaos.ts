@@ -198,7 +198,7 @@ export class Chaos {
   }
 
   #append(text = this.#text(this.#kind())): void {
-    const leaders = this.#up.filter((node) => node.replica.status === 'leading');
+    const leaders = this.#up.filter((node) => node.protocol.status === 'leading');
     const node = this.#random.pick(leaders.length > 0 && this.#random.chance(0.7) ? leaders : this.#up);
     if (node !== undefined) this.#submit(node.id, text);
   }
@@ -320,7 +320,7 @@ export class Chaos {
       node.holdWrites = false;
       node.holdApply = false;
       node.handles = () => true;
-      if (node.up && node.replica.status === 'outdated') this.world.crash(id);
+      if (node.up && node.protocol.status === 'outdated') this.world.crash(id);
       if (node.up) while (node.writes.length > 0) node.completeWrite();
       if (node.up) node.applySome(node.toApply.length);
       if (!node.up) this.world.start(id, this.#originOf(node));
@@ -339,7 +339,7 @@ export class Chaos {
   get #healable(): boolean {
     const { model } = this.world.checker;
     if (model === undefined) return true;
-    const known = Math.max(...this.#up.map((node) => node.replica.view.learner.committed));
+    const known = Math.max(...this.#up.map((node) => node.protocol.view.learner.committed));
     for (let round = known + 1; round <= model.reach; round += 1) {
       const voters = model.votersOf(round) ?? new Map<string, string>();
       const intact = [...voters].filter(([id, incarnation]) => this.world.node(id).incarnation === incarnation);
@@ -389,7 +389,7 @@ export class Chaos {
     return members.every((node) => {
       const key = this.#finals.get(node.id);
       const settled = key !== undefined && this.world.settlements.get(key)?.type === 'committed';
-      const { participation } = node.replica.view;
+      const { participation } = node.protocol.view;
       const isLevel = node.state.texts.join() === first?.state.texts.join();
       return settled && isLevel && participation.type === 'active';
     });
@@ -397,7 +397,7 @@ export class Chaos {
 
   get #standing(): string {
     return this.#up
-      .map((node) => `${node.id} ${node.replica.status} ${node.replica.view.participation.type} ${node.state.round}`)
+      .map((node) => `${node.id} ${node.protocol.status} ${node.protocol.view.participation.type} ${node.state.round}`)
       .join(', ');
   }
 }

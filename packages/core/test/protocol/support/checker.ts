@@ -2,7 +2,7 @@ import type { CoordNum, Entry, Founding, Message, NodeId, Proposal, RoundNum } f
 import {
   compareCoordNums,
   type DurableRecord,
-  type ReplicaEvent,
+  type ProtocolEvent,
   type Settlement,
 } from '../../../src/protocol/index.ts';
 import { numberOf, textOf } from './entries.ts';
@@ -222,7 +222,7 @@ export class Checker {
     if (text !== undefined) this.#denied.add(text);
   }
 
-  onEvent(event: ReplicaEvent): void {
+  onEvent(event: ProtocolEvent): void {
     if (event.type === 'distrust') must(this.toleratesViolations, `violation: ${event.reason}`);
   }
 
@@ -244,7 +244,7 @@ export class Checker {
   /** Checks that the node derives the same voters for each round as the model (P9). */
   onStep(node: WorldNode): void {
     if (this.idle) return;
-    const { founding, window, learner } = node.replica.view;
+    const { founding, window, learner } = node.protocol.view;
     if (founding !== undefined) this.#found(founding, node.id);
     const model = this.#model;
     if (model === undefined) return;

@@ -1,5 +1,5 @@
 import type { Founding, Message, Proposal } from '../../../src/contracts/index.ts';
-import type { DurableRecord, ReplicaEvent, Settlement } from '../../../src/protocol/index.ts';
+import type { DurableRecord, ProtocolEvent, Settlement } from '../../../src/protocol/index.ts';
 import { numberOf, textOf } from './entries.ts';
 
 const decoder = new TextDecoder();
@@ -127,7 +127,7 @@ export function describeRecord(record: DurableRecord): string {
 }
 
 /** Returns an event as one line; `undefined` if it would only clutter the transcript. */
-export function describeEvent(event: ReplicaEvent): string | undefined {
+export function describeEvent(event: ProtocolEvent): string | undefined {
   switch (event.type) {
     case 'commit':
       return `commits ${event.from === event.to ? event.from : `${event.from}-${event.to}`} under ${numberOf(event.number)}`;

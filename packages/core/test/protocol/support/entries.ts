@@ -9,7 +9,7 @@ import {
   replacedBy,
   replacementEntry,
 } from '../../../src/formats/system-entries.ts';
-import type { ReplicaSettings, SystemEntries, VoterHooks } from '../../../src/protocol/index.ts';
+import type { ProtocolSettings, SystemEntries, VoterHooks } from '../../../src/protocol/index.ts';
 import { defaultTuning } from '../../../src/protocol/index.ts';
 
 const decoder = new TextDecoder();
@@ -77,8 +77,8 @@ export const willingVoter: VoterHooks = {
   observeCommit: () => {},
 };
 
-/** Returns settings for a replica in tests, with defaults for those that are not given. */
-export function settingsOf(given: Partial<ReplicaSettings> & Pick<ReplicaSettings, 'self'>): ReplicaSettings {
+/** Returns settings for the protocol in tests, with defaults for those that are not given. */
+export function settingsOf(given: Partial<ProtocolSettings> & Pick<ProtocolSettings, 'self'>): ProtocolSettings {
   return {
     cluster: 'test',
     incarnation: `${given.self.id}1`,

@@ -15,9 +15,9 @@ import {
   IdentityConflict,
   type Input,
   type Origin,
-  Replica,
-  type ReplicaEvent,
-  type ReplicaSettings,
+  Protocol,
+  type ProtocolEvent,
+  type ProtocolSettings,
   type Settlement,
   type StateReport,
   sameCoordNum,
@@ -60,19 +60,19 @@ export interface Surroundings {
   onApplied(node: WorldNode, proposals: readonly Proposal[]): void;
   onSettle(node: WorldNode, key: number, settlement: Settlement): void;
   onReadable(node: WorldNode, key: number, failure: AttemptFailure | undefined): void;
-  onEvent(node: WorldNode, event: ReplicaEvent): void;
+  onEvent(node: WorldNode, event: ProtocolEvent): void;
   onStep(node: WorldNode): void;
 }
 
 /**
- * A replica without I/O, with a simulated disk, state and timer. The test decides when writes complete and when entries are
+ * The protocol without I/O, with a simulated disk, state and timer. The test decides when writes complete and when entries are
  * applied.
  */
 export class WorldNode {
   readonly info: NodeInfo;
   readonly durable: boolean;
   readonly #world: Surroundings;
-  readonly #settings: Partial<ReplicaSettings>;
+  readonly #settings: Partial<ProtocolSettings>;
   readonly #initial: Initial;
   #incarnations = 0;
   /** Distinguishes several processes with the same id. It is 0 for the first one. */
@@ -81,7 +81,7 @@ export class WorldNode {
   /** The id of the cluster in the messages of this node. */
   cluster: ClusterId | undefined;
   disk: Disk | undefined;
-  #replica: Replica | undefined;
+  #protocol: Protocol | undefined;
   state: TestState;
   writes: Write[] = [];
   toApply: Proposal[] = [];
@@ -103,7 +103,7 @@ export class WorldNode {
     info: NodeInfo,
     durable: boolean,
     initial: Initial,
-    settings: Partial<ReplicaSettings>,
+    settings: Partial<ProtocolSettings>,
     world: Surroundings,
   ) {
     this.info = info;
@@ -128,18 +128,18 @@ export class WorldNode {
   }
 
   get up(): boolean {
-    return this.#replica !== undefined;
+    return this.#protocol !== undefined;
   }
 
-  /** The replica of a node that is up. */
-  get replica(): Replica {
-    if (this.#replica === undefined) throw new Error(`${this.id} is down`);
-    return this.#replica;
+  /** The protocol of a node that is up. */
+  get protocol(): Protocol {
+    if (this.#protocol === undefined) throw new Error(`${this.id} is down`);
+    return this.#protocol;
   }
 
   /** The incarnation of this node, or the one with which it will restart. */
   get incarnation(): IncarnationId | undefined {
-    return this.#replica?.view.incarnation ?? this.disk?.incarnation;
+    return this.#protocol?.view.incarnation ?? this.disk?.incarnation;
   }
 
   /** Starts the node from its disk or, if it has none, with a new incarnation. */
@@ -162,30 +162,30 @@ export class WorldNode {
       origin,
       initial: this.#initial,
     });
-    this.#replica = new Replica(settings, () => this.#retained);
-    if (found !== undefined) this.#restore(this.#replica, found);
+    this.#protocol = new Protocol(settings, () => this.#retained);
+    if (found !== undefined) this.#restore(this.#protocol, found);
     else if (this.durable) this.disk = { incarnation, snapshot: undefined, records: [] };
-    this.#carryOut(this.#replica.start(this.#world.now));
+    this.#carryOut(this.#protocol.start(this.#world.now));
   }
 
-  #restore(replica: Replica, disk: Disk): void {
+  #restore(protocol: Protocol, disk: Disk): void {
     if (disk.snapshot !== undefined) {
       const { image } = disk.snapshot;
       for (const proposal of image.accepted) this.#accepted.set(proposal.round, proposal);
       for (const proposal of image.committed) this.#history.set(proposal.round, proposal);
       this.state = TestState.thaw(image.state);
       this.#retained = image.round + 1;
-      replica.restore(image);
+      protocol.restore(image);
     }
     for (const record of disk.records) this.#keep(record);
     for (let at = 0; at < disk.records.length; at += replayBatch) {
       const proposals: Proposal[] = [];
-      for (const effect of replica.replay(disk.records.slice(at, at + replayBatch))) {
+      for (const effect of protocol.replay(disk.records.slice(at, at + replayBatch))) {
         if (effect.type === 'apply') proposals.push(...effect.proposals);
         else if (effect.type !== 'emit') throw new Error(`unexpected effect ${effect.type} in a replay`);
       }
       const { reports, unknownType } = this.#applyAll(proposals);
-      if (proposals.length > 0) replica.replayApplied(this.state.round, reports, unknownType);
+      if (proposals.length > 0) protocol.replayApplied(this.state.round, reports, unknownType);
     }
   }
 
@@ -194,7 +194,7 @@ export class WorldNode {
 
   /** Stops the node. Everything that is not durable is lost. */
   crash(): void {
-    this.#replica = undefined;
+    this.#protocol = undefined;
     this.writes = [];
     this.toApply = [];
     this.wakeAt = Number.POSITIVE_INFINITY;
@@ -209,7 +209,7 @@ export class WorldNode {
 
   /** Every round up to this one is committed, and this node still knows that after a crash. */
   get safelyCommitted(): RoundNum {
-    if (!this.durable) return this.#replica?.view.learner.committed ?? 0;
+    if (!this.durable) return this.#protocol?.view.learner.committed ?? 0;
     let committed = this.disk?.snapshot?.image.round ?? 0;
     while (this.#durablyCommitted.has(committed + 1)) committed += 1;
     return committed;
@@ -239,7 +239,7 @@ export class WorldNode {
   feed(input: Input): void {
     let effects: readonly Effect[] = [];
     try {
-      effects = this.replica.step(input, this.#world.now);
+      effects = this.protocol.step(input, this.#world.now);
     } catch (error) {
       if (!(error instanceof IdentityConflict)) throw error;
       this.conflict = error;
@@ -316,7 +316,7 @@ export class WorldNode {
     this.feed({ type: 'persisted', ticket: write.ticket });
   }
 
-  /** Applies the next entries, and tells the replica. */
+  /** Applies the next entries, and tells the protocol. */
   applySome(count: number): void {
     const proposals = this.toApply.splice(0, count);
     if (proposals.length === 0) return;
@@ -342,11 +342,11 @@ export class WorldNode {
 
   /** Takes a snapshot and begins to write it. */
   takeSnapshot(): TestSnapshot | undefined {
-    const taken = this.replica.image(this.state.round, false);
+    const taken = this.protocol.image(this.state.round, false);
     if (taken === undefined) return undefined;
     const image = { ...taken.image, state: this.state.freeze() };
     for (const effect of taken.effects) this.#perform(effect);
-    if (!this.replica.isProvisional) this.writes.push({ type: 'snapshot', image });
+    if (!this.protocol.isProvisional) this.writes.push({ type: 'snapshot', image });
     this.#world.onSnapshot(this, image);
     this.#carryOut([]);
     return image;

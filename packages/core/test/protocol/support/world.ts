@@ -5,8 +5,8 @@ import {
   type DurableRecord,
   defaultTuning,
   type Origin,
-  type ReplicaEvent,
-  type ReplicaSettings,
+  type ProtocolEvent,
+  type ProtocolSettings,
   type Settlement,
   type SnapshotImage,
   type Tuning,
@@ -32,11 +32,11 @@ export interface WorldOptions {
   readonly volatile?: string;
   readonly tuning?: Partial<Tuning>;
   readonly seed?: number;
-  readonly settings?: (id: NodeId) => Partial<ReplicaSettings>;
+  readonly settings?: (id: NodeId) => Partial<ProtocolSettings>;
 }
 
 /**
- * Several replicas without I/O. The test decides which messages arrive, which writes complete, which entries are applied, and how
+ * Several protocol instances without I/O. The test decides which messages arrive, which writes complete, which entries are applied, and how
  * much time passes.
  */
 export class World implements Surroundings {
@@ -47,7 +47,7 @@ export class World implements Surroundings {
   readonly settlements: Map<number, Settlement> = new Map();
   /** The results of the reads that have ended: the round of the state, or the code of the failure. */
   readonly reads: Map<number, RoundNum | AttemptFailure['code']> = new Map();
-  readonly events: (readonly [NodeId, ReplicaEvent])[] = [];
+  readonly events: (readonly [NodeId, ProtocolEvent])[] = [];
   flights: Flight[] = [];
   /** The events so far, one line each. */
   readonly transcript: string[] = [];
@@ -206,7 +206,7 @@ export class World implements Surroundings {
     this.checker.onSettle(key, settlement);
   }
 
-  onEvent(node: WorldNode, event: ReplicaEvent): void {
+  onEvent(node: WorldNode, event: ProtocolEvent): void {
     const line = describeEvent(event);
     if (line !== undefined) this.note(`${node.id} ${line}`);
     this.events.push([node.id, event]);

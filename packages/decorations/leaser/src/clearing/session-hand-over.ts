@@ -1,5 +1,6 @@
 import type { Channel, DecorationHost, DueTimer, NodeId } from '@paxakos/core/contracts';
-import { backoff, markedVersionOf, never } from '@paxakos/core/plugin-kit';
+import { markedVersionOf } from '@paxakos/core/internal';
+import { backoff, never } from '@paxakos/core/plugin-kit';
 import type { EndEntry } from '../table/lease-entry.ts';
 import type { LeaseTable } from '../table/lease-table.ts';
 

@@ -1,5 +1,5 @@
 import type { Clock } from '@paxakos/core/contracts';
-import { Estimate, fakeTime } from '@paxakos/core/plugin-kit';
+import { Estimate, fakeTime } from '@paxakos/core/internal';
 
 /**
  * A moment on the node's clock and on the wall clock, which keeps running while the machine is suspended. Without a wall clock, both values

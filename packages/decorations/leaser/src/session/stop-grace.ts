@@ -1,5 +1,5 @@
 import { type Clock, StoppedError } from '@paxakos/core/contracts';
-import { WorkPauses } from '@paxakos/core/plugin-kit';
+import { WorkPauses } from '@paxakos/core/internal';
 import type { Lease } from '../lease.ts';
 import type { LeaseEnd } from './lease-end.ts';
 import type { LeaseCaller, LeaseHandle } from './lease-handle.ts';

@@ -1,4 +1,4 @@
-import { exceedsAsJson } from '@paxakos/core/plugin-kit';
+import { exceedsAsJson } from '@paxakos/core/internal';
 import type { ClaimRequest } from './lease-entry.ts';
 import { plainCopy } from './plain-copy.ts';
 

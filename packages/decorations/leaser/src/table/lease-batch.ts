@@ -1,5 +1,6 @@
 import type { LogEntry } from '@paxakos/core/contracts';
-import { ByteReader, ByteWriter, MalformedError, readCodeUnits, writeCodeUnits } from '@paxakos/core/plugin-kit';
+import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
+import { readCodeUnits, writeCodeUnits } from '@paxakos/errors/internal';
 import { namesMax } from './is-claim-request.ts';
 import type { ClaimRequest } from './lease-entry.ts';
 import { readList, readPlain, writePlain } from './plain-bytes.ts';

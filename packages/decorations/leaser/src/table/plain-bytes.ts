@@ -1,10 +1,5 @@
-import {
-  type ByteReader,
-  type ByteWriter,
-  MalformedError,
-  readCodeUnits,
-  writeCodeUnits,
-} from '@paxakos/core/plugin-kit';
+import { type ByteReader, type ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
+import { readCodeUnits, writeCodeUnits } from '@paxakos/errors/internal';
 import { depthMax } from './plain-copy.ts';
 
 /** The first byte of each value. These numbers are part of the format. */

@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
-import { fakeTime, realTimers } from '@paxakos/core/plugin-kit';
+import { fakeTime } from '@paxakos/core/internal';
+import { realTimers } from '@paxakos/core/plugin-kit';
 import type { ProblemLog } from '@paxakos/logging';
 import { loadedDigest } from '../../edits/code-digest.ts';
 import { type DefinedMember, definedKey } from '../../member/member-definition.ts';

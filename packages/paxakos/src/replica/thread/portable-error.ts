@@ -10,7 +10,7 @@ import {
   StorageError,
   TransportError,
 } from '@paxakos/core';
-import { thrownText } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
 import { StateEditedError } from '@paxakos/errors';
 
 export interface PortableError {

@@ -4,7 +4,8 @@
 
 import type { MessagePort } from 'node:worker_threads';
 import type { SchemaResult, ValueSchema } from '@paxakos/coordination';
-import { issuesText, thrownText, validateWith } from '@paxakos/core/plugin-kit';
+import { thrownText } from '@paxakos/core/internal';
+import { issuesText, validateWith } from '@paxakos/schemas/internal';
 
 type MapSchemas = Readonly<Record<string, true | ValueSchema>>;
 

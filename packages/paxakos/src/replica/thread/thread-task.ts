@@ -1,6 +1,6 @@
 // Decides whether the options of a member can be copied to a worker thread.
 import type { ClientRecipe } from '@paxakos/coordination';
-import { fakeTime, spelledFlags } from '@paxakos/core/plugin-kit';
+import { fakeTime, spelledFlags } from '@paxakos/core/internal';
 import { addressPartsOf, isAddress } from '../../bus/connect-transport.ts';
 import type { DefinedMember } from '../../member/member-definition.ts';
 import type { HostTask } from '../hosting/host-member.ts';

@@ -1,0 +1,41 @@
+/** Code that the packages of paxakos share. It can change in any release. */
+
+export { type NativeBytes, useNativeBytes } from '../bytes/base64.ts';
+export { encodeWithin, exceedsAsJson, writingJson } from '../bytes/encode-within.ts';
+export { block, boolean, type Layout, list, omitted, optional, record, storedAs, varint } from '../bytes/layout.ts';
+export { readTicket, writeTicket } from '../bytes/ticket.ts';
+export { markBinary } from '../contracts/binary-mark.ts';
+export { type FakeClock, type FakeTime, fakeTime } from '../platform/fake-time.ts';
+export { longMsMax } from '../plugin-kit/checked-ms.ts';
+export { type DecodedMulticast, messageToNobody, ReceiverLists, readMulticast } from '../plugin-kit/receiver-lists.ts';
+export { Fifo } from '../protocol/collections/fifo.ts';
+export { causesOf, causesText, thrownText } from './causes.ts';
+export { cleanNames, type TypedNames } from './clean-names.ts';
+export { Estimate } from './estimate.ts';
+export {
+  FormatExchange,
+  formatsChannel,
+  markedVersionOf,
+  storageFormat,
+  ticketFormat,
+  unknownVersionText,
+} from './format-exchange.ts';
+export { forwardedEntry } from './forwarded-entry.ts';
+export { isSmallValue } from './is-small-value.ts';
+export { bypassSendQueue, KeptPlace, usesSendQueue } from './kept-place.ts';
+export { OutcomeSlot, type OutcomeWatcher } from './outcome-slot.ts';
+export { type LongestWait, QueueWatch } from './queue-watch.ts';
+export {
+  type QueuedAppend,
+  SendQueue,
+  type SendQueueCaller,
+  type SendWindow,
+  type SessionName,
+  withEffect,
+} from './send-queue.ts';
+export { spelledFlags } from './spelled-flags.ts';
+export { isUrl, malformedAddress, splitAddress } from './split-address.ts';
+export { afterThaw, isThenable, syncResult } from './state-results.ts';
+export { TicketIssuer } from './ticket-issuer.ts';
+export { UnheardEvents } from './unheard-events.ts';
+export { WorkPauses, WorkSlices } from './work-slices.ts';
