@@ -64,14 +64,6 @@ export const censusMutants = [
     ['paxakos', 'new-entry-types'],
   ),
   ...mutantsOf(
-    `${replica}/census/oldest-release.ts`,
-    [
-      ['H106 a standby of 0.3 passes for 0.4', 'waiters > heirs', 'waiters > heirs + 1'],
-      ['H106 a takeover forgets a paused standby', " || inherited === 'paused'", ''],
-    ],
-    pure,
-  ),
-  ...mutantsOf(
     `${replica}/census/abilities.ts`,
     [['H106 a process without a state holds types back', '!hasOwnState || entryTypes', 'entryTypes']],
     pure,

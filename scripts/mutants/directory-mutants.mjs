@@ -60,18 +60,6 @@ export const directoryMutants = [
     ['core', 'node/storage-format'],
   ),
   ...mutantsOf(
-    'packages/paxakos/src/replica/census/census.ts',
-    [
-      [
-        'H115 an assumed process keeps the old names for ever',
-        ' && Date.now() - assumedSince < assumptionMsMax',
-        '',
-        'assumed',
-      ],
-    ],
-    ['paxakos', 'faults/census'],
-  ),
-  ...mutantsOf(
     `${src}/lock/copied-claim.ts`,
     [['H116 a copy goes unnoticed', 'return true;', 'return false;']],
     ['storage-fs', 'copies'],

@@ -42,10 +42,12 @@ export const surroundingsMutants = [
   ...mutantsOf(
     `${thread}/process-flags.ts`,
     [
-      ['H107 the thread lacks the flags of --config-file', '(?:experimental-(default-)?)?', 'experimental-(default-)?'],
-      ['H107 the thread guesses among several configuration files', 'paths.length > 1', 'paths.length > 9'],
-      ['H107 the thread has flags that NODE_OPTIONS overrides', 'options !== undefined', "options === '?'"],
-      ['H107 the thread has the flags of a later configuration', 'mtimeMs > startedAt', 'mtimeMs > startedAt * 2'],
+      ['H107 the thread lacks the flags of --config-file', '/^--config-file(=|$)/', '/^--configfile(=|$)/'],
+      [
+        'H107 the thread lacks the flags of a file named after the script',
+        '[...execArgv, ...argv]',
+        '[...execArgv, ...argv.slice(9)]',
+      ],
     ],
     ['paxakos', 'thread-flags'],
   ),

@@ -1,11 +1,11 @@
 // A program of the signal test. It sends a signal to itself at the moment that its arguments name.
 import { createRequire } from 'node:module';
+import { kill } from 'node:process';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { defineDecoration, startNode } from 'paxakos';
 
 const [moment = '', signal = '', storage = ''] = process.argv.slice(2);
-/** Stands for a signal from outside. The library could notice a later call of `process.kill`. */
-const raise = process.kill.bind(process, process.pid, signal);
+const raise = (): void => void process.kill(process.pid, signal);
 
 const witness = defineDecoration()({
   name: 'witness',
@@ -35,11 +35,8 @@ if (moment.includes('that hides its count'))
   Reflect.deleteProperty(Reflect.get(globalThis, Symbol.for('signal-exit emitter')), 'count');
 if (moment.includes('that hides its emitter')) Reflect.deleteProperty(process, '__signal_exit_emitter__');
 if (moment.includes('that changes its emitter')) Reflect.set(process, '__signal_exit_emitter__', { count: () => 1 });
-if (moment.includes('that cannot be wrapped')) {
-  Object.defineProperty(process, 'kill', { writable: false });
-  // The user presses Ctrl-C again.
-  process.once(signal, () => void setInterval(raise, 300));
-}
+if (moment === 'with a listener that raises the signal through an imported kill')
+  process.once(signal, () => kill(process.pid, signal));
 if (moment.startsWith('with a listener of its own'))
   process.once(signal, () => void setTimeout(() => process.exit(7), 1_500));
 if (moment.startsWith('with a listener that raises the signal')) {
@@ -51,10 +48,8 @@ if (moment.startsWith('with a listener that raises the signal')) {
   const listener = (): void => (delayMs > 0 ? void setTimeout(raiseAgain, delayMs) : raiseAgain());
   process[moment.endsWith('once') ? 'once' : 'on'](signal, listener);
 }
-if (moment === 'with a listener of its own, and a parent that adds SIGTERM') {
-  const terminate = process.kill.bind(process, process.pid, 'SIGTERM');
-  process.once(signal, () => terminate());
-}
+if (moment === 'with a listener of its own, and a parent that adds SIGTERM')
+  process.once(signal, () => process.kill(process.pid, 'SIGTERM'));
 if (moment === 'with a listener that calls that of SIGTERM') {
   process.on(signal, () => process.kill(process.pid, 'SIGTERM'));
   process.once('SIGTERM', () => void setTimeout(() => process.exit(7), 1_500));

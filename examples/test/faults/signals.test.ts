@@ -63,7 +63,7 @@ for (const [moment, signal] of cases(
     ['with a listener that raises the signal again after 20 ms', 'SIGTERM'],
     ['with a listener that raises SIGTERM', 'SIGINT'],
     ['with a listener that never exits', 'SIGINT'],
-    ['with a listener that raises the signal through a kill that cannot be wrapped', 'SIGINT'],
+    ['with a listener that raises the signal through an imported kill', 'SIGINT'],
   ],
   [
     ['with a listener that raises the signal again after 20 ms, once', 'SIGINT'],

@@ -85,8 +85,8 @@ export async function startStandIn(options: StandInOptions): Promise<StandIn> {
     host.aroundRead((next) => (fn, how) => next(fn, isSole() ? how : stale));
     return {};
   };
-  const lowest = [defineDecoration()({ name: 'standIn', install }) as never];
-  const node = await startMember(nodeOptions(options), { wait: undefined, lowest, operatorAdmin: options.admin });
+  const standIn = [defineDecoration()({ name: 'standIn', install })];
+  const node = await startMember(nodeOptions(options), { wait: undefined, standIn, operatorAdmin: options.admin });
   const end = realTime.now() + foundingMsMax;
   if (options.hasBackup) await until(() => node.clusterId !== undefined || realTime.now() > end);
   // After a crash, a sole member must still commit its last entries, which a linearizable read triggers. Stop waiting if one of these

@@ -75,7 +75,9 @@ test.serial('createNode: prints a hookError only if no listener takes it', async
 test.serial('createNode: prints why freeze fails, but not that the stop has ended a poll', async (t) => {
   const lines = printed(t);
   const create = () => ({ apply() {}, freeze: thrower('too warm') });
-  const waiting = audit((host) => host.poll(() => host.awaitCommitOf('never')));
+  const waiting = audit(({ beforeStop, poll }) =>
+    poll(() => new Promise((_, reject) => beforeStop(() => reject(new StoppedError('the wait'))))),
+  );
   const { clock, node } = await bare(waiting, { state: { create, thaw: create } });
   await clock.run(node.append(add()));
   await clock.run(node.stop());

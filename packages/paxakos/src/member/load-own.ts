@@ -2,6 +2,7 @@ import type { MemberVersion } from '@paxakos/coordination';
 import { type AnyState, type Codec, jsonCodec, type StateFactory } from '@paxakos/core';
 import { type EntrySchemas, schemas as schemasDecoration } from '@paxakos/schemas';
 import type { Features } from '../preset/features.ts';
+import type { Layers } from '../preset/layers.ts';
 import { mayCopyState } from './authorize-state.ts';
 import type { DefinedMember, MemberParts } from './member-definition.ts';
 import { handledTypesOf, versionsOf } from './member-versions.ts';
@@ -23,11 +24,7 @@ interface OwnOptions {
 interface OwnParts {
   /** The factory of the application's own state, in all its versions. */
   readonly state: OwnOptions['state'];
-  /** Decorations by their position in the stack: `lowest` at the bottom, `below` under `clients`, `above` over `maps`, and `highest` on top. */
-  readonly lowest: readonly never[];
-  readonly below: readonly never[];
-  readonly above: readonly never[];
-  readonly highest: readonly never[];
+  readonly layers: Layers<'versionSwitch' | 'entryChecks' | 'queries' | 'newestReads'>;
   guarded(this: void, factory: StateFactory<AnyState>): StateFactory<AnyState>;
 }
 
@@ -57,8 +54,9 @@ export async function loadOwn(
   { state, schemas, codec = jsonCodec, features }: OwnOptions,
 ): Promise<OwnParts> {
   if (member === undefined) {
-    const below = schemas === undefined ? [] : [schemasDecoration(schemas as EntrySchemas) as never];
-    return { state, lowest: [], below, above: [], highest: [], guarded: (factory) => factory };
+    const entryChecks = schemas === undefined ? [] : [schemasDecoration(schemas as EntrySchemas)];
+    const layers = { versionSwitch: [], entryChecks, queries: [], newestReads: [] };
+    return { state, layers, guarded: (factory) => factory };
   }
   const { typeGate, versionedFactory, versionLayers } = await import('@paxakos/coordination');
   const whole = { ...member, state, schemas } as MemberParts;
@@ -68,10 +66,12 @@ export async function loadOwn(
   if (member.running !== undefined) member.running.inForce = layers.inForce;
   return {
     state: layers.lowest.length > 0 ? versionedFactory(versions, codec) : state,
-    lowest: layers.lowest as never[],
-    below: [below, ...layers.below] as never[],
-    above: [above, ...layers.above] as never[],
-    highest: layers.highest as never[],
+    layers: {
+      versionSwitch: layers.lowest,
+      entryChecks: [below, ...layers.below],
+      queries: [above, ...layers.above],
+      newestReads: layers.highest,
+    },
     // Pass a missing state factory on unwrapped, so that `createNode` refuses it.
     guarded: (factory) => factory && guarded(factory),
   };

@@ -2,6 +2,7 @@ import { InvalidError, type Storage, type Tuning } from '@paxakos/core';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { packageOf } from '../packages/package-of.ts';
 import type { Features } from './features.ts';
+import type { Layers } from './layers.ts';
 import type { FeatureDecoration } from './load-features.ts';
 
 /** The part of a `Registry` of prom-client that serves a scrape. */
@@ -43,10 +44,7 @@ interface MeasuredOptions {
 
 /** The decorations for the metrics, and the storage that the node must use. */
 interface LoadedMetrics {
-  /** The decorations that measure appends. The caller must add them right after `delegation`. */
-  readonly below: readonly FeatureDecoration[];
-  /** The decorations that collect the metrics. The caller must add them after locks, maps and schedules. */
-  readonly above: readonly FeatureDecoration[];
+  readonly layers: Layers<'appendMeter' | 'metrics'>;
   readonly storage: Storage | false | undefined;
 }
 
@@ -57,7 +55,7 @@ export async function loadMetrics(
   carried?: object,
 ): Promise<LoadedMetrics> {
   const options = optionsOf('metrics', option);
-  if (options === undefined) return { below: [], above: [], storage: node.storage };
+  if (options === undefined) return { layers: { appendMeter: [], metrics: [] }, storage: node.storage };
   checkNames('metrics', options, ['registry', 'labels', 'waitMs']);
   const { appendMeter, metrics, timedStorage } = (carried ??
     (await packageOf('metrics'))) as typeof import('@paxakos/metrics');
@@ -74,7 +72,7 @@ export async function loadMetrics(
   const isNamed = typeof node.cluster === 'string' && typeof given === 'object';
   const labels = isNamed ? { cluster_name: node.cluster, ...given } : given;
   const decoration = metrics({ ...options, labels, limits, storage } as Parameters<typeof metrics>[0]);
-  return { below: [appendMeter() as never], above: [decoration as never], storage: storage ?? node.storage };
+  return { layers: { appendMeter: [appendMeter()], metrics: [decoration] }, storage: storage ?? node.storage };
 }
 
 /** The loaded tracing: `decoration` traces a member, and `trace` instruments a client. */

@@ -1,7 +1,6 @@
 import { inspect } from 'node:util';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core';
 import { checkedMs, checkNames, endWithin, realTimers } from '@paxakos/core/plugin-kit';
-import { watchForDuplicates } from './duplicate-signal.ts';
 import { ofProcess } from './of-process.ts';
 
 /** The form of the option `stopOnSignals` that lets the program end its work first. */
@@ -35,6 +34,13 @@ const signals = ['SIGTERM', 'SIGINT'] as const;
 const startMsMax = 5_000;
 /** The time that the program has for its own cleanup after the stop, in milliseconds. */
 const cleanupMs = 1_000;
+/** One signal can arrive twice within this time, in milliseconds: from the terminal or systemd, and from a parent process such as npm. */
+const duplicateMsMax = 1_000;
+/**
+ * The time for the cleanup after a signal that may be a duplicate, in milliseconds. Node.js does not say who has sent a signal. If it is a
+ * duplicate, a `once` listener of the program may still be at work. If the program has raised it, as Vite does, the process must end.
+ */
+const cleanupAfterDuplicateMs = 5_000;
 /** The codes with which calls reject because of a stop. */
 const stopCodes: readonly string[] = ['PAXAKOS_STOPPED', 'PAXAKOS_SHUT_DOWN', 'PAXAKOS_LEASE_LOST'];
 
@@ -86,34 +92,45 @@ function checkedDrain(option: DrainOptions): Required<DrainOptions> {
   return { drain, drainMs: checkedMs('stopOnSignals.drainMs', drainMs) };
 }
 
-/**
- * Set by the first signal. Only the copy of this module that has installed the listener uses it. Once the exit is planned, every further signal
- * counts as a duplicate.
- */
-let stopping: { readonly done: Promise<void>; isDuplicate: () => boolean } | undefined;
+interface Stopping {
+  readonly done: Promise<void>;
+  /** True while a further signal may be a duplicate of the first one. */
+  expectsDuplicate: boolean;
+  /** The time from the end of the stop to the exit, in milliseconds; infinite while the program must exit by itself. */
+  exitMs: number;
+}
+
+/** Set by the first signal. Only the copy of this module that has installed the listener uses it. */
+let stopping: Stopping | undefined;
 
 /** Returns true if the program has no listener for a signal, so that the signal would end a process without this module. */
 const isUnheard = (signal: NodeJS.Signals): boolean => process.listenerCount(signal) - signalExitListeners() === 1;
 
 function onSignal(signal: NodeJS.Signals): void {
-  const { starts, signalled } = shared();
   const mustExit = isUnheard(signal);
-  if (stopping === undefined) {
-    signalled.abort();
-    process.on('uncaughtException', onUncaught);
-    // A program that listens for the other signal raises that one to begin its cleanup, and not to end the process.
-    const endings = signals.filter((each) => each === signal || isUnheard(each));
-    const isDuplicate = mustExit ? () => true : watchForDuplicates(endings);
-    stopping = { done: stopAll([...starts]), isDuplicate };
-  } else if (stopping.isDuplicate()) return;
-  if (!mustExit) return;
-  stopping.isDuplicate = () => true;
+  const exitMs = stopping?.expectsDuplicate ? cleanupAfterDuplicateMs : cleanupMs;
+  stopping ??= beginStop();
+  if (!mustExit || exitMs >= stopping.exitMs) return;
+  stopping.exitMs = exitMs;
   void stopping.done.then(() => {
     // The explicit exit avoids the exit code 13, which Node.js sets if a top-level `await` is still pending.
     process.once('beforeExit', () => process.exit());
     // End the process with `exit`. Raising the signal again would not work for a process with PID 1, as in a container.
-    setTimeout(() => process.exit(), cleanupMs).unref();
+    setTimeout(() => process.exit(), exitMs).unref();
   });
+}
+
+function beginStop(): Stopping {
+  const { starts, signalled } = shared();
+  signalled.abort();
+  process.on('uncaughtException', onUncaught);
+  const begun = { done: stopAll([...starts]), expectsDuplicate: true, exitMs: Number.POSITIVE_INFINITY };
+  const expectNone = (): void => {
+    begun.expectsDuplicate = false;
+  };
+  // After a blocked event loop, timers run before the signals that have arrived meanwhile.
+  setTimeout(() => setImmediate(expectNone), duplicateMsMax).unref();
+  return begun;
 }
 
 /**

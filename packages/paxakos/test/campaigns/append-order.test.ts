@@ -14,18 +14,14 @@ const sizes = [140_000, 0, 300_000, 0, 0, 70_000, 0, 5_000, 1_000_000, 140_000, 
 for (const place of places) {
   const title = (text: string): string => `H123 appends of a ${place}: ${text}`;
 
-  for (const [kind, more] of Object.entries({
-    'of one release': {},
-    'with the formats of 0.6': { formatVersionMax: 8 },
-  }))
-    test(title(`small entries do not overtake large ones in a cluster ${kind}`), async (t) => {
-      const { caller, clock, cluster, leader, order, stream } = await started(place, more);
-      const { round } = cluster.node(leader);
-      t.deepEqual(await clock.run(stream(sizes.length, 0, (n) => note('x', n, sizes[n]))), []);
-      const last = await clock.run(caller.append(note('y', 0)));
-      t.deepEqual(await order(), upTo(sizes.length));
-      t.is(last.round, round + sizes.length + 1, 'no entry was sent twice');
-    });
+  test(title('small entries do not overtake large ones'), async (t) => {
+    const { caller, clock, cluster, leader, order, stream } = await started(place);
+    const { round } = cluster.node(leader);
+    t.deepEqual(await clock.run(stream(sizes.length, 0, (n) => note('x', n, sizes[n]))), []);
+    const last = await clock.run(caller.append(note('y', 0)));
+    t.deepEqual(await order(), upTo(sizes.length));
+    t.is(last.round, round + sizes.length + 1, 'no entry was sent twice');
+  });
 
   test(title('a burst beyond the size of a block is sent once'), async (t) => {
     const { clock, cluster, leader, order, stream } = await started(place);

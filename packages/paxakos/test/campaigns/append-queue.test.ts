@@ -223,17 +223,15 @@ test('H124: the calls of an idle process succeed although the cluster has forgot
     );
 });
 
-for (const [kind, more] of Object.entries({ 'of one release': {}, 'with the formats of 0.6': { formatVersionMax: 8 } }))
-  test(`H124: a queue that moves refuses none of a client's appends in a cluster ${kind}`, async (t) => {
-    const { caller, clock, network, stream } = await started('client', more);
-    await clock.run(caller.append(note('y', 0)));
-    for (const id of ['a', 'b', 'c'])
-      for (const link of [network.link('client', id), network.link(id, 'client')]) link.set({ delayMs: 1_000 });
-    const began = clock.now;
-    const count = 'formatVersionMax' in more ? 20 : 300;
-    t.deepEqual(await clock.run(stream(count, 0, (n) => note('x', n, 130_000))), []);
-    t.true(clock.now - began > 33_000, `the last append has waited for only ${clock.now - began} ms`);
-  });
+test("H124: a queue that moves refuses none of a client's appends", async (t) => {
+  const { caller, clock, network, stream } = await started('client');
+  await clock.run(caller.append(note('y', 0)));
+  for (const id of ['a', 'b', 'c'])
+    for (const link of [network.link('client', id), network.link(id, 'client')]) link.set({ delayMs: 1_000 });
+  const began = clock.now;
+  t.deepEqual(await clock.run(stream(300, 0, (n) => note('x', n, 130_000))), []);
+  t.true(clock.now - began > 33_000, `the last append has waited for only ${clock.now - began} ms`);
+});
 
 for (const place of ['client', 'leader'] as const)
   test(`H124: the large entries of a ${place} all succeed on a narrow link`, async (t) => {

@@ -1,9 +1,10 @@
-// Goal: appends overlap, in their order, while a member is down and the others have restarted. A member that may not read that order gets no
-// entry with it (H123). Method: nodes on a virtual clock, whose storages count their syncs and have only the required methods.
+// Goal: appends overlap, in their order, while a member is down and the others have restarted (H123).
+// Method: nodes on a virtual clock, whose storages count their syncs and have only the required methods.
 import { createNode, defineDecoration, overTransport, type Storage, type Transport } from '@paxakos/core';
 import type { Message } from '@paxakos/core/contracts';
 import { seeded, TestDisk } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
+import { defineMember } from '../../src/index.ts';
 import { member, note, parts, upTo } from '../journal.ts';
 import { MemberCluster } from '../member-cluster.ts';
 
@@ -91,11 +92,6 @@ class CountingCluster extends MemberCluster {
     const syncs = await this.burst(t, count, caller);
     t.true(syncs <= sharedSyncsMax, `${count} appends take ${syncs} syncs`);
     t.true(this.hasStoredOrder, 'the tickets name their predecessors');
-    t.deepEqual(this.slowWarnings, []);
-  }
-
-  get slowWarnings(): string[] {
-    return this.warnings.filter((line) => line.includes('one at a time'));
   }
 }
 
@@ -151,47 +147,6 @@ test('H123: without notes and a member, a node of createNode shares its syncs af
   });
 });
 
-test('H123: a node that has never heard the member that is down learns from its peers that all read the order', async (t) => {
-  const cluster = await Object.assign(new CountingCluster(['a', 'b', 'c', 'd', 'e']), { hasNotes: true }).found();
-  for (const id of ['e', 'a']) await cluster.stop(id);
-  cluster.disks.delete('a');
-  const node = await cluster.start('a');
-  await cluster.clock.until(() => node.participation.type === 'active');
-  await cluster.assertShared(t);
-});
-
-for (const ending of ['stop', 'kill'] as const)
-  test(`H123: a member that has lowered its formats and is down gets no ordered entry after a ${ending}`, async (t) => {
-    const cluster = await new CountingCluster().found();
-    await cluster.restart('c', member, { formatVersionMax: 8 });
-    await cluster.stop('c');
-    // Node b stays, so that it could vouch for c.
-    await cluster.restartAll(['a'], ending);
-    await cluster.clock.pass(3_000);
-    for (const _ of upTo(2)) {
-      t.true((await cluster.burst(t, 10)) >= 10);
-      t.false(cluster.hasStoredOrder);
-    }
-    t.is(cluster.slowWarnings.length, 1);
-    t.regex(cluster.slowWarnings[0] as string, /"c".*members\.remove/);
-  });
-
-test('H123: a member that runs, and has not named its formats since its rollback, gets no ordered entry', async (t) => {
-  const cluster = await new CountingCluster().found();
-  for (const id of ['a', 'b', 'c']) await cluster.stop(id);
-  const transport = cluster.network.transport('c');
-  const send = transport.send.bind(transport);
-  // An early release answers no question about its formats.
-  transport.send = (to, frame) => {
-    if (!Buffer.from(frame).includes('paxakos/tickets')) send(to, frame);
-  };
-  await cluster.start('c', member, { formatVersionMax: 8, transport });
-  for (const id of ['a', 'b']) await cluster.start(id);
-  await cluster.clock.pass(500);
-  await cluster.burst(t, 10);
-  t.false(cluster.hasStoredOrder);
-});
-
 /** Returns a maker of transports that all receive each frame for `id`, as on a broker. `onFormats` can drop a frame that names formats. */
 function sharedId(cluster: MemberCluster, id: string, onFormats: () => boolean): () => Transport {
   const inner = cluster.network.transport(id);
@@ -235,7 +190,9 @@ test('H123: two processes with one id and different formats cause no endless exc
   let frames = 0;
   // Ends a loop, so that the test fails instead of running out of memory.
   const transport = sharedId(cluster, 'c', () => ++frames <= framesMax);
-  await cluster.restart('c', member, { formatVersionMax: 8, transport: transport() });
+  const state = { ...parts.state, formats: { journal: 2 } };
+  await cluster.stop('c');
+  await cluster.start('c', member, { member: defineMember({ ...parts, state }), transport: transport() });
   const { records, notes } = cluster.disks.get('c') as TestDisk;
   const storage = Object.assign(new TestDisk(), { records: [...records], notes: new Map(notes) }).storage();
   // The other messages of the second process are lost. Otherwise, the members would stop one of the two at once.

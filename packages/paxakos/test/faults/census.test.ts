@@ -1,6 +1,6 @@
 // Goal: the log uses only what each possible host of a machine reads, and a process that could not host knows it at its start. Method: real
 // directories and threads, and real processes where one is paused or killed.
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeStatus } from '@paxakos/admin';
 import { memoryNetwork } from '@paxakos/core/memory';
@@ -107,13 +107,11 @@ test('H106: the first keepTtl works although a member has been down since before
   await t.notThrowsAsync(a.maps.m.set('key', 2, { keepTtl: true }));
 });
 
-test('H115: an older process that was only assumed, long ago, does not keep the names of 0.5', async (t) => {
+test('H106: the census and the id of a replica have the marks that a process of release 0.10 needs', async (t) => {
   const storage = dataFolder(t);
-  await (await start(t, storage)).stop();
-  const cardless = { pids: [], oldest: '0.3', assumedSince: Date.now() - 60_000 };
-  writeFileSync(join(storage, 'replicas/census.note'), JSON.stringify({ unfit: {}, cardless }));
-  await start(t, storage);
-  t.regex(readdirSync(storage).join(), /snapshot-\d+\.state/);
+  t.regex((await start(t, storage)).id, /^replica-\d+-ca7d00[0-9a-f]{10}$/);
+  const census = JSON.parse(readFileSync(join(storage, 'replicas/census.note'), 'utf8'));
+  t.deepEqual(census, { unfit: {}, cardless: { pids: [] } });
 });
 
 test.serial('H126: a census misses neither a process nor a change of its card for a lack of descriptors', async (t) => {
@@ -124,7 +122,7 @@ test.serial('H126: a census misses neither a process nor a change of its card fo
     hostname: 'h',
     release: '0.9.0',
     role,
-    hasPlace: false,
+    versions: [1],
     formats: {},
     hasOwnState: false,
   });

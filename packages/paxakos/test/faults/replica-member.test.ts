@@ -149,7 +149,7 @@ for (const [end, more] of [
     const script = await start(t, storage, { canHost: false });
     await script.append(pay('ada', 5));
     await script.append(fee('ada'));
-    // The host cannot write its verdicts, so the others find out only when they take over, as beside a host of 0.4.
+    // The host cannot write its verdicts, so the others find out only when they take over.
     mkdirSync(join(storage, 'replicas/census.note.new'));
     const others = [await start(t, storage, { member: bank }), await start(t, storage)];
     if ('isKilled' in more) await t.throwsAsync(host.query('die'));

@@ -101,7 +101,7 @@ test('startReplica: a host deletes its socket, but not that of a later host', as
   const listen = async () => {
     const bus = new MachineBus(undefined);
     await bus.open({ id: 'a' }, () => {}, 'paxakos');
-    await publish(storage, { id: 'a' }, 'none');
+    await publish(storage, { id: 'a' });
     await bus.admit(storage, {});
     return bus;
   };

@@ -113,7 +113,7 @@ const onNewNode = skipUnless(isNewNode, 'Node.js 24.23', test.serial);
 const fee = "(await import('#fee')).default";
 const paid = { nodeOptions: { conditions: ['paid'] } };
 
-onNewNode('H107 the thread has the flags of node.config.json', async (t) => {
+onNewNode('H107 with a configuration file, the member runs on the main thread, and has its flags', async (t) => {
   for (const [flag, name] of [
     ['--experimental-default-config-file', 'node.config.json'],
     ['--experimental-config-file=paid.json', 'paid.json'],
@@ -121,25 +121,11 @@ onNewNode('H107 the thread has the flags of node.config.json', async (t) => {
     ['--config-file=paid.json', 'paid.json'],
   ] as const) {
     const files = { ...fees, [name]: JSON.stringify(paid) };
-    t.like(await run(t, { files, flags: [flag], seen: fee }), { seen: 5, own: 5, isMainThread: false }, flag);
+    const result = await run(t, { files, flags: [flag], seen: fee });
+    t.like(result, { seen: 5, own: 5, isMainThread: true }, flag);
+    t.regex(result.log, /config-file.*on the command line/);
   }
 });
-
-onNewNode(
-  'H107 if Node.js may have ignored a configuration, the member runs on the main thread, with a warning',
-  async (t) => {
-    const files = { ...fees, 'free.json': '{}', 'paid.json': JSON.stringify(paid) };
-    for (const program of [
-      { flags: ['--config-file=paid.json', '--config-file=free.json'] },
-      { flags: ['--config-file=paid.json'], env: { NODE_OPTIONS: '--max-old-space-size=512' } },
-      { flags: ['--config-file=paid.json'], before: "fs.writeFileSync('paid.json', '{}')" },
-    ]) {
-      const { seen, own, isMainThread, log } = await run(t, { ...program, files, seen: fee });
-      t.deepEqual([seen, isMainThread], [own, true]);
-      t.regex(log, /paid\.json.*on the command line/);
-    }
-  },
-);
 
 if (isVerifying)
   skipUnless(

@@ -30,8 +30,6 @@ export interface HeirGroup {
 const statuses: readonly HeirStatus[] = ['loading', 'ready', 'stuck'];
 const heirName = /^heir-([0-9a-f]{12})-(\d{1,15})\.sock$/;
 
-export const isHeirSocket = (name: string): boolean => heirName.test(name);
-
 /**
  * Names a group by its options and its module file. After a deployment, the new module needs its own heirs, because the old heirs may be
  * unable to read the log.
@@ -71,10 +69,6 @@ export class HeirSockets implements HeirGroup {
     this.#directory = directory;
     this.#folder = folderOf(directory);
     this.#name = stampOf(moduleUrl).then((stamp) => groupNameOf(options, stamp));
-  }
-
-  get isListening(): boolean {
-    return this.#server !== undefined;
   }
 
   async survey(onEvent: (event: HeirEvent) => void): Promise<void> {

@@ -65,8 +65,7 @@ export class Candidacy {
       abilities ??= abilitiesOf(definition);
       const role = this.standby.state.name;
       const startingSince = this.standby.stage === 'running' ? undefined : begunAt;
-      const current = { role, startingSince, hasPlace: group?.isListening === true };
-      return { pid: process.pid, hostname: hostname(), release, ...current, ...abilities };
+      return { pid: process.pid, hostname: hostname(), release, role, startingSince, ...abilities };
     };
     const onUnfit = (lack: string): void => this.standby.feed({ type: 'unfit', error: unfitError(lack) });
     this.card = new OwnCard(task.directory, content, onUnfit);

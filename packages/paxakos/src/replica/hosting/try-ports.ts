@@ -23,12 +23,12 @@ export function busNotice(member: MemberOptions, bus: Transport | undefined): Pi
 
 /**
  * Briefly opens the bus and the admin port, if they differ from those of the running host. Rejects with the error that a real start would
- * get. Skips the check if the host has an older release, whose notice lacks the data.
+ * get.
  */
 export async function tryPorts(directory: string, member: MemberOptions, signal: AbortSignal): Promise<void> {
   for (let attempt = 1; !signal.aborted; attempt += 1) {
     const notice = await noticeIn(directory).catch(() => undefined);
-    if (notice?.pid === undefined) return;
+    if (notice === undefined) return;
     const { port = 0, host = '127.0.0.1' } = (member.admin || {}) as { readonly port?: number; readonly host?: string };
     const isNewPort = port !== 0 && port !== portOf(notice.adminUrl) && member.flags?.['admin'] !== false;
     const isNewBus = isAddress(member.transport) && notice.bus !== digestOf(member);

@@ -1,7 +1,7 @@
 // What the member's thread must know to load a member module as its process did.
 import { isAbsolute, join } from 'node:path';
 import { currentProcessContext, moduleLoads, type ProcessContext } from '../../member/process-context.ts';
-import { configuredFlags, givenFlags, ownLaunch } from './process-flags.ts';
+import { givenFlags, ownLaunch } from './process-flags.ts';
 
 export interface ThreadModule {
   readonly url: string;
@@ -19,8 +19,7 @@ export interface ThreadModule {
  * deployment may have replaced its files.
  */
 export function threadModule(url: string, isLate: boolean): ThreadModule {
-  const launch = ownLaunch();
-  const flags = /\.[cm]?tsx?$/.test(url) ? [...(configuredFlags(launch).flags ?? []), ...givenFlags(launch)] : [];
+  const flags = /\.[cm]?tsx?$/.test(url) ? givenFlags(ownLaunch()) : [];
   const tsx = flags.map((flag) => flag.replace(/^--?[a-z-]+=/, '')).find((value) => /(^|\/)tsx(\/|$)/.test(value));
   const isFile = tsx !== undefined && (tsx.startsWith('file:') || isAbsolute(tsx));
   const load = moduleLoads.get(url);

@@ -3,7 +3,7 @@
 import dns from 'node:dns';
 import net from 'node:net';
 import tls from 'node:tls';
-import { configuredFlags, givenFlags, type Launch, ownLaunch } from './process-flags.ts';
+import { configFileFlag, givenFlags, type Launch, ownLaunch } from './process-flags.ts';
 
 const words = (text: string): readonly string[] => text.split(/\s+/);
 
@@ -19,17 +19,12 @@ const switches =
   transform-types detect-module require-module wasm-modules addon-modules vm-modules import-meta-resolve sqlite webstorage websocket
   eventsource fetch global-navigator global-webcrypto global-customevent enable-source-maps import-text strip-private-modules stream-iter
   ffi vfs quic dtls bench web-worker async-context-frame`);
-/** Matches the flags that change only what a thread prints, so that it does no harm if the thread gets them wrong. */
-const cosmetic = /^--(no-)?(disable-warning|warnings|deprecation|enable-source-maps)\b/;
 
 /** Returns the flags for the thread. Throws `UNLIKE_PROCESS` if they may differ from those of the process. */
 export function threadFlags(launch: Launch = ownLaunch()): string[] {
-  const { flags, uncertainty } = configuredFlags(launch);
-  const configured = flags && keptFlags(flags);
-  if (configured !== undefined && (uncertainty === undefined || configured.every((flag) => cosmetic.test(flag))))
-    return [...configured, ...keptFlags(givenFlags(launch))];
-  const remedy = `pass ${configured?.join(' ') ?? 'the flags of that file'} on the command line instead`;
-  const reason = `its thread could get other flags than the process, because ${uncertainty}; ${remedy}`;
+  const flag = configFileFlag(launch);
+  if (flag === undefined) return keptFlags(givenFlags(launch));
+  const reason = `its thread would lack the flags that ${flag} has set; pass them on the command line or in NODE_OPTIONS instead`;
   throw Object.assign(new Error(reason), { code: 'UNLIKE_PROCESS' });
 }
 
