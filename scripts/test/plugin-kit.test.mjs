@@ -1,29 +1,18 @@
-// Goal: each export of the plugin kit is documented for plugins or marked as not for them, and the marked ones do not grow. The page of the
-// contracts shows true signatures. Method: compare the sources with the pages.
+// Goal: the plugin kit exports only what its page explains, and the page of the contracts shows true signatures. Method: compare the
+// sources with the pages.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { root } from '../bootstrap.mjs';
 
 const textOf = (...path) => readFileSync(join(root, ...path), 'utf8');
-const kit = 'packages/core/src/plugin-kit';
 
-/** Never raise this number: see decision 16. */
-const markedMax = 80;
-
-test('plugin kit: each export is either documented or marked, and no further one is marked', (t) => {
+test('plugin kit: exports exactly the names that its page explains', (t) => {
   const uses = textOf('docs/plugin-kit.md').match(/^\|[^|]*\|[^|]*/gm);
   const documented = [...uses.join().matchAll(/`(\w+)`/g)].map(([, name]) => name);
-  const unmarked = [];
-  let marked = 0;
-  for (const [, list, path] of textOf(kit, 'index.ts').matchAll(/export \{([^}]*)\} from '(.*)'/g))
-    for (const name of list.replaceAll('type ', '').match(/\w+/g)) {
-      const mark = new RegExp(`Not for plugins\\.(?:(?!\\*/).)*\\*/\\nexport [a-z* ]+ ${name}\\b`, 's');
-      if (mark.test(textOf(kit, path))) marked += 1;
-      else unmarked.push(name);
-    }
-  t.deepEqual(unmarked.sort(), documented.sort());
-  t.is(marked, markedMax);
+  const lists = textOf('packages/core/src/plugin-kit/index.ts').match(/(?<=\{)[^}]*/g);
+  const exported = lists.join().replaceAll('type ', '').match(/\w+/g);
+  t.deepEqual(exported.sort(), documented.sort());
 });
 
 test('contracts: each member on the page has the signature of the API', (t) => {
