@@ -31,22 +31,16 @@ export const censusMutants = [
     formats,
   ),
   ...mutantsOf(
-    `${members}/order-readers.ts`,
+    `${members}/member-formats.ts`,
     [
-      ['H123 the mark of the order outlasts a rollback', 'else this.#context.replaceRecords();', ''],
       [
-        'H123 a node vouches for a member after its rollback',
-        'else exchange.revise(new Map([[readByAllName, 1]]));',
-        '',
+        'H41 a member below the floor causes no problem',
+        ': isBelowFloor(declared)',
+        ': isBelowFloor(declared) && id === ""',
       ],
-      [
-        'H123 a member that runs counts with its former answer',
-        '&& !this.#isDown(member)) return',
-        "&& member === '') return",
-      ],
-      ['H123 a snapshot takes the mark of the order away', '    this.#isMarked = false;', ''],
+      ['H41 a member that cannot hear counts as too old', '&& hasAnswered(id) :', '&& (hasAnswered(id) || true) :'],
     ],
-    ['paxakos', 'campaigns/order-readers'],
+    ['core', 'node/formats'],
   ),
   ...mutantsOf(
     'packages/core/src/internal/format-exchange.ts',

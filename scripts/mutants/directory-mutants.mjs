@@ -48,13 +48,10 @@ export const directoryMutants = [
   ...mutantsOf(
     'packages/core/src/node/members/member-formats.ts',
     [
-      ['H115 the storage does not wait for a silent member', '(versions.includes(undefined)', '(versions.includes(0)'],
-      ['H115 code that fails closes the way back', ' || !this.#canApply()', ''],
-      ['H115 the storage ignores a new standby', 'revise();\n      this.updateStorageFormat();', 'revise();'],
       [
-        'H115 the storage ignores the other members',
-        ', ...this.#versions.started].map((id) => this.#versionOf(id, storageFormat',
-        '].map((id) => this.#versionOf(id, storageFormat',
+        'H115 code that fails closes the way back',
+        'if (this.#canApply()) await',
+        'if (this.#canApply() || true) await',
       ],
     ],
     ['core', 'node/storage-format'],

@@ -126,16 +126,4 @@ export const identityMutants = [
       'if (behind',
     ],
   ]),
-  ...mutantsOf('packages/core/src/node/early/early-members.ts', [
-    [
-      'P9 each node derives the members from its own state.cluster()',
-      'this.#want(after, ids, isResized);',
-      'if (ids.length > 0) context.setMembers(after.members);',
-    ],
-    [
-      'P9 an edited constant in a restored state counts as a change',
-      'differingIds(initial.members, named.members).filter((id) => ids.includes(id))',
-      'ids',
-    ],
-  ]),
 ];

@@ -176,14 +176,6 @@ export const newcomerMutants = [
     advance,
   ),
   ...mutantsOf(
-    `${core}/node/early/early-members.ts`,
-    [
-      ['P10 an early state waits for a member that it has dropped', 'aborting.abort()', 'aborting'],
-      ['P10 an early state removes its new member last', 'newcomers.isAdvanceVoter(id)', 'id === ""'],
-    ],
-    ['core', 'node/early-members'],
-  ),
-  ...mutantsOf(
     `${core}/protocol/terms/catch-up-passes.ts`,
     [['P10 a new member votes after its first pass', 'ms <= retransmitMs * this.#shortFactor', 'ms > -retransmitMs']],
     joins,

@@ -48,17 +48,6 @@ export const orderMutants = [
     ['core', 'plugin-kit/send-queue'],
   ),
   ...mutantsOf(
-    `${core}/node/append/append-call.ts`,
-    [
-      [
-        'H123 an older member gets a ticket with a predecessor',
-        'if (!isRead) this.ticket = withoutPredecessor(this.ticket);',
-        'void withoutPredecessor;',
-      ],
-    ],
-    order,
-  ),
-  ...mutantsOf(
     `${core}/internal/kept-place.ts`,
     [
       [
@@ -176,17 +165,6 @@ export const orderMutants = [
         'H124 each refused append of a canary holds its queue',
         'if (!this.#types.has(type) || !place.hasEntered)',
         'if (type !== undefined)',
-      ],
-    ],
-    costs,
-  ),
-  ...mutantsOf(
-    `${core}/node/members/order-readers.ts`,
-    [
-      [
-        'H124 appends go one at a time after a restart',
-        'return this.#readers.has(member) || this.#isVouchedFor(members);',
-        'return this.#isVouchedFor(members) && false;',
       ],
     ],
     costs,

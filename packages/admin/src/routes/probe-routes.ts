@@ -15,6 +15,7 @@ const warned: ReadonlySet<string> = new Set([
   'busyPool',
   'memberJoining',
   'memberStranded',
+  'memberTooOld',
   'gapOpen',
   'stateEdited',
   'statesDiffer',

@@ -4,7 +4,7 @@ import { tableOf } from '../terminal/output.ts';
 /** The codes of the problems that each member finds in the replicated state. Their figures differ if a member lags. */
 const ofSharedState: ReadonlySet<string> = new Set(['jobsFailed', 'jobsPaused', 'mapsNearlyFull']);
 /** The codes of the problems that concern the cluster if several members report them in the same words. */
-const ofCluster: ReadonlySet<string> = new Set(['memberJoining', 'memberStranded', 'workOverdue']);
+const ofCluster: ReadonlySet<string> = new Set(['memberJoining', 'memberStranded', 'memberTooOld', 'workOverdue']);
 
 /** Returns the lines that show a cluster: one table of all members, one of their processes, a summary, and the problems. */
 export function statusLines(cluster: ClusterStatus): string[] {

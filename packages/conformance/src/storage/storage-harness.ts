@@ -36,10 +36,6 @@ export class StorageHarness implements AsyncDisposable {
   async make(): Promise<Storage> {
     const storage = await this.fixture.storage();
     this.#storages.push(storage);
-    expect(
-      typeof storage.openSnapshot === 'function',
-      'a storage with openSnapshot(), as docs/guides/write-a-storage.md explains',
-    );
     return storage;
   }
 

@@ -2,8 +2,7 @@ const known = new WeakSet<object>();
 
 /**
  * Lets the default codec store a long list of byte arrays in a snapshot as bytes, and not as base64. The list must be inside an object that was
- * passed to `markImmutable`. Releases up to 0.5 cannot read such a snapshot, and all members must mark the same lists. So a state may call this
- * function only if it already uses a format that those releases cannot read.
+ * passed to `markImmutable`. All members must mark the same lists.
  *
  * @returns The list itself.
  */

@@ -221,7 +221,7 @@ export interface ProgressMessage {
   readonly reply: boolean;
   /**
    * In an answer: some entries up to `committed` may be missing from the sender's storage. In a request (`reply`): the sender does not vote, and
-   * its code cannot apply the entry after `committed`. Releases up to 0.9 neither set nor read the flag in a request.
+   * its code cannot apply the entry after `committed`.
    */
   readonly partial?: true;
   readonly seen?: SeenVote;

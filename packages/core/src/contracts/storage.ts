@@ -163,7 +163,7 @@ export interface Storage {
   /**
    * Stores a note under `name`, which consists of lower-case letters and hyphens. A note is a few bytes outside the log, which a power cut may lose
    * or damage. A failed write does not poison the storage. The node uses notes to remember which format versions the members can read. Without this
-   * method, a restarted node forgets these versions for members that are offline, except for the format that keeps the order of appends.
+   * method, a restarted node forgets these versions for members that are offline.
    */
   writeNote?(name: string, bytes: Uint8Array): Promise<void>;
   /** Resolves to the note that was written last under this name, or to `undefined`. */

@@ -77,8 +77,7 @@ export function encodeSnapshot(image: SnapshotImage, parts: Iterable<Uint8Array>
 function* sectionsOf(image: SnapshotImage, parts: Iterable<Uint8Array>): Generator<Section> {
   const { accepted, committed } = image;
   yield { type: 'image', bytes: bytesOf(head, { ...image, version: image.version ?? 1 }) };
-  // An empty `accepted` section encodes `isCopy`. Earlier releases never write such a section, and ignore it, so they can still install and open
-  // the snapshot.
+  // An empty `accepted` section encodes `isCopy`. No snapshot has such a section for another reason.
   if (image.isCopy === true) yield { type: 'accepted', bytes: bytesOf(proposals, []) };
   for (const group of groupsOf(accepted)) yield { type: 'accepted', bytes: bytesOf(proposals, group) };
   const numbers = new Map(accepted.map((proposal) => [proposal.round, proposal.number]));

@@ -3,7 +3,7 @@ import { ByteWriter } from '../bytes/byte-writer.ts';
 import type { Clock, LifeId, NodeId, Sender } from '../contracts/index.ts';
 
 /**
- * The channel on which processes exchange their format versions. Older releases ignore it. It cannot clash with the channel of a decoration, because
+ * The channel on which processes exchange their format versions. It cannot clash with the channel of a decoration, because
  * the name of such a channel always contains a slash.
  */
 export const formatsChannel = 'formats';
@@ -13,29 +13,22 @@ export const formatsMax = 64;
 export const formatNameBytesMax = 64;
 
 /**
- * The format that determines how a storage may lay out its data. Its only versions are 1 and 8. The second version is 8, not 2, because
- * `formatVersionMax` limits all formats with one number, and a limit of 7 must still allow a rollback to release 0.5.
+ * The format that determines how a storage may lay out its data. A member of 0.10 converts its directory to an earlier layout unless every member
+ * declares version 8.
  */
 export const storageFormat = { name: 'paxakos/storage', version: 8 } as const;
 
 /**
- * The format of tickets, in entries and in messages. Its only versions are 1 and 9. In version 9, a ticket can name its
- * predecessor.
+ * The format of tickets, in entries and in messages. In version 9, a ticket can name its predecessor. A member of 0.10 writes such tickets only if
+ * every member declares this version.
  */
 export const ticketFormat = { name: 'paxakos/tickets', version: 9 } as const;
 
-/**
- * The first and the longest delay before a peer is asked for its formats again, in milliseconds. The delay doubles, because a
- * peer with an old release never answers.
- */
+/** The first and the longest delay before a peer is asked for its formats again, in milliseconds. The delay doubles with each question. */
 const askMsMin = 150;
 const askMsMax = 10_000;
-/**
- * A peer that keeps sending messages, but leaves more than this many questions about its formats unanswered, is assumed to run
- * an old release that reads only version 1.
- */
+/** A peer that keeps sending messages, but leaves more than this many questions unanswered, seems to ignore them. */
 const unansweredMax = 4;
-const noVersions: ReadonlyMap<string, number> = /* @__PURE__ */ new Map();
 
 interface PeerFormats {
   readonly life: LifeId;
@@ -116,8 +109,12 @@ export class FormatExchange {
 
   /** Returns the formats that a peer has named; `undefined` if they are not known yet. */
   versionsOf(id: NodeId): ReadonlyMap<string, number> | undefined {
-    const peer = this.#peers.get(id);
-    return peer?.versions ?? ((peer?.unanswered ?? 0) > unansweredMax ? noVersions : undefined);
+    return this.#peers.get(id)?.versions;
+  }
+
+  /** Returns true if a peer keeps sending messages, but no answers to the questions for its formats. */
+  ignoresQuestions(id: NodeId): boolean {
+    return (this.#peers.get(id)?.unanswered ?? 0) > unansweredMax;
   }
 
   own(name: string): number {

@@ -30,7 +30,7 @@ export interface InstalledDecorations {
 
 /** The names that decorations must not use, because a node has properties with these names. */
 const reservedNames: ReadonlySet<string> = new Set(
-  'id incarnation clusterId waitingFor status participation round committed leader members versions failure append read session health events on setConcurrency takeSnapshot installSnapshot eject forceActive stop then constructor'.split(
+  'id incarnation clusterId waitingFor status participation storageStatus round committed leader members versions failure append read session health events on setConcurrency takeSnapshot installSnapshot eject forceActive stop then constructor'.split(
     ' ',
   ),
 );

@@ -6,19 +6,13 @@ import { InvalidError } from '../contracts/index.ts';
  * secrets.
  *
  * @param where - The function or the decoration that takes the options. Error messages begin with it.
- * @param deprecated - Further names that are accepted, but that no message recommends.
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if `options` is not an object or has an unknown property.
  */
-export function checkNames(
-  where: string,
-  options: unknown,
-  known: readonly string[],
-  deprecated: readonly string[] = [],
-): void {
+export function checkNames(where: string, options: unknown, known: readonly string[]): void {
   if (typeof options !== 'object' || options === null)
     throw new InvalidError(where, options, `pass an object with any of ${known.join(', ')}`);
   for (const name of Object.keys(options))
-    if (!known.includes(name) && !deprecated.includes(name))
+    if (!known.includes(name))
       throw new InvalidError(
         `${where}.${name}`,
         Reflect.get(options, name),

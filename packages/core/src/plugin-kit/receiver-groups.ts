@@ -4,8 +4,8 @@
 //   join VERSION GROUP SENDER       asks a receiver to subscribe to the group
 //   joined VERSION GROUP RECEIVER   answers that the subscription is in place
 //
-// VERSION is the newest version of a message for several nodes that the writer reads. A node that does not answer, such as one of an older
-// release, keeps getting its own copies. Older releases publish on a topic for all nodes, so every node still subscribes to that one.
+// VERSION is the newest version of a message for several nodes that the writer reads. A node that does not answer keeps getting its
+// own copies. Every node also subscribes to a topic for all nodes, which carries the greetings.
 
 import { encodeUtf8 } from '../bytes/utf8.ts';
 import type { NodeId } from '../contracts/index.ts';
@@ -102,9 +102,8 @@ export class ReceiverGroups {
       const unknown = `a message has version ${version}, and this node reads up to version ${multicastVersion}: upgrade this node`;
       this.#parts.onUnreadable(version > multicastVersion ? unknown : 'a message has an unknown format');
     } else if (decoded !== 'others') return decoded;
-    // A message without receivers is the greeting of a node that has just connected, so its `joined` answers are forgotten. The greeting of an older
-    // release does not name its sender, so the answers of all nodes are forgotten then.
-    else if (receivers === 0) this.forget(this.#decoder.decode(message.subarray(2, controlBytesMax)) || undefined);
+    // A message without receivers is the greeting of a node that has just connected, so its `joined` answers are forgotten.
+    else if (receivers === 0) this.forget(this.#decoder.decode(message.subarray(2, controlBytesMax)));
     return undefined;
   }
 

@@ -303,53 +303,6 @@ test('H64: poll: ends when the node stops, even during a call', async (t) => {
   await cluster.stopAll();
 });
 
-test("awaitCommitOf: resolves to the entry's round, and rejects if the signal is aborted or the node stops", async (t) => {
-  const { cluster, hosts } = await withHosts();
-  const c = hostOf(hosts, 2);
-  const entry = add();
-  const seen = c.awaitCommitOf(entry.id);
-  await cluster.append('a', add());
-  await cluster.append('a', entry);
-  t.is(await cluster.clock.run(seen), 2);
-  const controller = new AbortController();
-  const aborted = c.awaitCommitOf('never', controller.signal);
-  controller.abort('enough');
-  t.like(await cluster.clock.failure(aborted), { code: 'PAXAKOS_ABORTED', effect: 'unknown', cause: 'enough' });
-  t.like(await cluster.clock.failure(c.awaitCommitOf('never', AbortSignal.abort())), { code: 'PAXAKOS_ABORTED' });
-  const stopped = c.awaitCommitOf('never');
-  stopped.catch(() => {});
-  await cluster.stop('c');
-  t.like(await cluster.clock.failure(stopped), { code: 'PAXAKOS_STOPPED' });
-  t.like(await cluster.clock.failure(c.awaitCommitOf('never')), { code: 'PAXAKOS_STOPPED' });
-  await cluster.stopAll();
-});
-
-test('awaitCommitOf: an abort wins over a stop in the same turn', async (t) => {
-  const { cluster, hosts } = await withHosts();
-  const c = hostOf(hosts, 2);
-  const failure = c.awaitCommitOf('never', c.signal).catch((error: unknown) => error);
-  await cluster.stop('c');
-  t.like(await failure, { code: 'PAXAKOS_ABORTED' });
-  await cluster.stopAll();
-});
-
-test('awaitCommitOf: rejects if it is called while the node is stopping', async (t) => {
-  const cluster = new TestCluster({ ids: ['a'] });
-  const first = opened('first');
-  const second = opened('second');
-  await cluster.start('a', {
-    build: (builder) => second.options.build?.(first.options.build?.(builder) as never) as never,
-  });
-  const awaited: Promise<unknown>[] = [];
-  hostOf(first.hosts, 0).signal.addEventListener('abort', () =>
-    awaited.push(hostOf(second.hosts, 0).awaitCommitOf('never')),
-  );
-  await cluster.stop('a');
-  t.is(awaited.length, 1);
-  for (const wait of awaited) t.like(await cluster.clock.failure(wait), { code: 'PAXAKOS_STOPPED' });
-  await cluster.stopAll();
-});
-
 test('eject: discards the state with a reason, even from within an apply event', async (t) => {
   const { cluster, hosts } = await withHosts();
   hostOf(hosts, 2).onEvent('apply', ({ round }) => {

@@ -1,7 +1,14 @@
 // Goal: nodes learn which formats the others read, and report versions that they cannot read. Method: decorations that declare formats,
 // on a virtual network. A node that drops the messages of the exchange stands for a release without it.
 import test from 'ava';
-import { type Communicator, defineDecoration, type Format, type Message, overTransport } from '../../src/index.ts';
+import {
+  type Communicator,
+  createNode,
+  defineDecoration,
+  type Format,
+  type Message,
+  overTransport,
+} from '../../src/index.ts';
 import { SessionTable } from '../../src/node/apply/session-table.ts';
 import { type StartOptions, TestCluster } from './test-cluster.ts';
 
@@ -62,21 +69,50 @@ test('formats: a node writes a version only once every member reads it, and stop
   await cluster.stopAll();
 });
 
-test('formats: a release without the exchange counts as reading version 1, even directly after a newer one', async (t) => {
-  const cluster = new FormatCluster({ disks: true });
-  const format = await cluster.found((id) => cluster.reading(id, 2));
-  t.is(format.readByAll, 2);
-  await cluster.restart('c', cluster.withoutExchange('c'));
-  await cluster.clock.pass(100);
-  t.is(format.readByAll, 1);
-  t.true(format.refusalOf(2, 'a note')?.isRetryable, 'the answer may only be late');
-  for (let tries = 0; tries < 30; tries += 1) {
-    format.refusalOf(2, 'a note');
-    await cluster.clock.pass(200);
+const healthOf = async (cluster: TestCluster, id: string) => await cluster.clock.run(cluster.node(id).health());
+
+test('formats: members below the floor cause one problem, which names the way to upgrade, until they are upgraded', async (t) => {
+  const cluster = new FormatCluster({ disks: true, ids: ['a', 'b', 'c', 'd'] });
+  const old = { name: 'process 1', reads: () => 8, handles: () => true };
+  const belowFloor: Record<string, StartOptions> = {
+    b: { standbys: { all: [old], onChange: () => () => {} } },
+    c: cluster.withoutExchange('c'),
+  };
+  await cluster.found((id) => belowFloor[id] ?? {});
+  for (let checks = 0; checks < 10; checks += 1) {
+    await healthOf(cluster, 'a');
+    await cluster.clock.pass(1_000);
   }
-  t.like(format.refusalOf(2, 'a note'), { isRetryable: false, members: new Map([['c', 1]]) });
-  t.deepEqual(cluster.events('c', 'trouble'), []);
+  const { details, isHealthy } = await healthOf(cluster, 'a');
+  t.like(details, [{ code: 'memberTooOld' }]);
+  t.is(details.length, 1);
+  t.regex(`${details[0]?.message}: ${details[0]?.remedy}`, /read by b, c, .*upgrade every process to 0\.10\.2 first/);
+  t.true(isHealthy);
+  for (const id of ['b', 'c']) await cluster.restart(id);
+  await cluster.clock.pass(1_000);
+  t.deepEqual((await healthOf(cluster, 'a')).problems, []);
   await cluster.stopAll();
+});
+
+test('formats: a member that cannot hear this node does not count as too old', async (t) => {
+  const cluster = new FormatCluster({ disks: true });
+  await cluster.found(() => ({}));
+  cluster.network.link('a', 'c').set({ isCut: true });
+  await cluster.restart('c');
+  for (let checks = 0; checks < 10; checks += 1) {
+    await healthOf(cluster, 'c');
+    await cluster.clock.pass(1_000);
+  }
+  const { details } = await healthOf(cluster, 'a');
+  t.false(details.some(({ code }) => code === 'memberTooOld'));
+  await cluster.stopAll();
+});
+
+test('formatVersionMax: a value below 9 is invalid', (t) => {
+  const options = new FormatCluster().optionsOf('a');
+  const message = /formatVersionMax is 8: pass an integer, 9 or more/;
+  t.throws(() => createNode({ ...options, formatVersionMax: 8 }), { code: 'PAXAKOS_INVALID', message });
+  t.notThrows(() => createNode({ ...options, formatVersionMax: 9 }));
 });
 
 test('formats: a member that has been down since this node started counts as reading version 1', async (t) => {
@@ -103,12 +139,12 @@ test('formats: the exchange survives lost messages', async (t) => {
 
 test('formatVersionMax: one node keeps the whole cluster at an old version, and still reads the new one', async (t) => {
   const cluster = new FormatCluster();
-  await cluster.found((id) => ({ ...cluster.reading(id, 2), ...(id === 'b' && { formatVersionMax: 1 }) }));
+  await cluster.found((id) => ({ ...cluster.reading(id, 10), ...(id === 'b' && { formatVersionMax: 9 }) }));
   t.deepEqual(
     [...cluster.formats.values()].map(({ readByAll }) => readByAll),
-    [1, 1, 1],
+    [9, 9, 9],
   );
-  t.true(cluster.formats.get('b')?.accepts('a', 2));
+  t.true(cluster.formats.get('b')?.accepts('a', 10));
   await cluster.stopAll();
 });
 

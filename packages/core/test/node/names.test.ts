@@ -10,7 +10,7 @@ import {
 import { cleanNames } from '../../src/internal/index.ts';
 import { createNode, type StartOptions, startedCluster, TestCluster } from './test-cluster.ts';
 import { TestDisk } from './test-disk.ts';
-import { add, type Ledger, ledgers } from './test-state.ts';
+import { add } from './test-state.ts';
 
 const typed = (options: object): StartOptions => options;
 const idsOf = (cluster: TestCluster, id = 'a') => cluster.node(id).members.all.map((member) => member.id);
@@ -200,18 +200,6 @@ test('a node with data starts despite a misspelt field or an unusable address, a
   );
   t.is(await cluster.append('a', add()), 1);
   t.regex(warningsOf(cluster, 'a').join(), /write tcp:.*adress is misspelt/);
-  await cluster.stopAll();
-});
-
-test('an early state may name its members with white space', async (t) => {
-  const cluster = new TestCluster({ ids: ['a'] });
-  const naming = (ledger: Ledger) =>
-    Object.assign(ledger, { cluster: () => ['a\n', ...ledger.log].map((id) => ({ id })) });
-  await cluster.start('a', typed({ members: undefined, state: ledgers(naming) }));
-  await cluster.append('a', add(1, ' d'));
-  const { round } = cluster.node('a');
-  await cluster.clock.pass(10_000);
-  t.deepEqual([idsOf(cluster), cluster.node('a').round], [['a', 'd'], round]);
   await cluster.stopAll();
 });
 

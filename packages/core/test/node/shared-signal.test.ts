@@ -2,7 +2,6 @@
 // must share a listener. Method: count the listeners.
 import { getEventListeners } from 'node:events';
 import test from 'ava';
-import { type DecorationHost, defineDecoration } from '../../src/index.ts';
 import { startedCluster, TestCluster } from './test-cluster.ts';
 import { add } from './test-state.ts';
 
@@ -32,28 +31,19 @@ test('append: an aborted signal ends all appends that share it', async (t) => {
   await cluster.stopAll();
 });
 
-test('events, members and awaitCommitOf: calls that share a signal add only one listener', async (t) => {
+test('events and members: calls that share a signal add only one listener', async (t) => {
   const cluster = new TestCluster();
-  let host: DecorationHost | undefined;
-  const hosted = defineDecoration()({
-    name: 'hosted',
-    install: (given) => {
-      host = given;
-      return {};
-    },
-  });
-  await cluster.startAll({ build: (builder) => builder.with(hosted) as typeof builder });
+  await cluster.startAll();
   const controller = new AbortController();
   const { signal } = controller;
   const node = cluster.node('a');
   const streams = Array.from({ length: calls }, () => node.events({ signal }));
-  const commits = Array.from({ length: calls }, (_, index) => host?.awaitCommitOf(`none-${index}`, signal));
   const changes = Array.from({ length: calls }, () => node.members.setAddress('b', 'there', { signal }));
   t.is(listenersOf(signal), 1);
   controller.abort();
   t.is(listenersOf(signal), 0);
   for (const stream of streams) t.true((await stream.next()).done);
-  const results = await cluster.clock.run(Promise.allSettled([...commits, ...changes]));
+  const results = await cluster.clock.run(Promise.allSettled(changes));
   t.true(results.every(({ status }) => status === 'rejected'));
   await cluster.stopAll();
 });

@@ -1,7 +1,6 @@
 // Goal: a frame is shared only among receivers that have subscribed, and only while they are known to be subscribed. Method: nodes on a
 // broker of three lines, with a clock that the test moves.
 import test from 'ava';
-import { messageToNobody } from '../../src/internal/index.ts';
 import { ReceiverGroups } from '../../src/plugin-kit/index.ts';
 
 function broker(...ids: readonly string[]) {
@@ -47,7 +46,7 @@ test('routeOf: shares a message among the receivers that have answered, and no o
   t.is(node('client').groups.frameOf(Uint8Array.from([...list, 7])), undefined);
 });
 
-test('routeOf: an answer ends after 3 s, with the greeting of its node, and with the greeting of an older release', async (t) => {
+test('routeOf: an answer ends after 3 s, and with the greeting of its node', async (t) => {
   const { bus, node, busy } = broker('a', 'b', 'c', 'd');
   const [{ groups }, all] = [node('a'), ['b', 'c', 'd']];
   await busy(all);
@@ -56,8 +55,6 @@ test('routeOf: an answer ends after 3 s, with the greeting of its node, and with
   bus.now += 3_000;
   t.is(groups.routeOf(all, 1), undefined);
   t.deepEqual((await busy(all))?.ids, all);
-  groups.frameOf(messageToNobody);
-  t.is(groups.routeOf(all, 1), undefined);
 });
 
 test('pause: a node neither joins nor uses a group for a minute', async (t) => {

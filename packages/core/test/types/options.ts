@@ -51,19 +51,14 @@ export function options(snapshot: Snapshot): void {
   createNode({ ...needed, voter: { contemplateProposal: async () => ({ vote: 'yea' }) } });
 }
 
-class Early extends Ledger {
-  cluster = (): typeof members => members;
-}
-
 class Regional extends Ledger implements State<Op> {
   cluster = 'eu-west';
   concurrency = 4;
 }
 
-/** A state can stand in for `members` only if its `cluster` is the method of the early release. */
-export function earlyStates<S extends AnyState>(generic: NodeOptions<S>): void {
+/** A state may have any fields, and the options may be generic. */
+export function states<S extends AnyState>(generic: NodeOptions<S>): void {
   createNode(generic);
-  createNode({ id: 'a', state: { create: () => new Early(), thaw: () => new Early() }, transport });
   createNode({ id: 'a', members, state: { create: () => new Regional(), thaw: () => new Regional() }, transport });
   // @ts-expect-error: a node needs members
   createNode({ id: 'a', state: { create: () => new Regional(), thaw: () => new Regional() }, transport });

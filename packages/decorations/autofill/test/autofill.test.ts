@@ -158,8 +158,6 @@ test('autofill: after the leader has died, gaps are filled if the leadership opt
   for (const [leadership, options] of [
     ['check', { leadership: 'check' }],
     ['acquire', { leadership: 'acquire' }],
-    ['check', { importance: 'inquire' }],
-    ['acquire', { importance: 'gain' }],
   ] as const) {
     const nodes = await cluster({ delayMs, ...options }).startAll();
     await nodes.append('a', add());

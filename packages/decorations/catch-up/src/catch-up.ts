@@ -43,10 +43,8 @@ export interface CatchUp {
 
 /** The part of the `verify` decoration that `catchUp` uses. */
 interface Confirming {
-  /** Resolves to true if a majority has confirmed this node's state in this round or a later one. This may take a while. */
-  confirms(round: RoundNum): Promise<boolean>;
-  /** Resolves to true if a peer may get the snapshot of this round. Earlier releases lack this method. */
-  readonly mayServe?: ((round: RoundNum) => Promise<boolean>) | undefined;
+  /** Resolves to true if a peer may get the snapshot of this round. This may take a while. */
+  mayServe(round: RoundNum): Promise<boolean>;
 }
 
 /**
@@ -80,7 +78,7 @@ function install(host: Host, options: CheckedCatchUpOptions): CatchUp {
   const { verify } = uses;
   // Serve a snapshot only once `verify` has compared this node's state in a round after the snapshot's round. An earlier comparison is not enough,
   // because the state could have been damaged between that comparison and the snapshot.
-  if (verify !== undefined) exchange.vet(({ round }) => verify.mayServe?.(round) ?? verify.confirms(round + 1));
+  if (verify !== undefined) exchange.vet(({ round }) => verify.mayServe(round));
   return {
     get isCatchingUp() {
       return exchange.isRunning;

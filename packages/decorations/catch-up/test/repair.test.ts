@@ -111,26 +111,6 @@ test('catchUp: the only remaining member gets a snapshot from a removed member',
   await cluster.stopAll();
 });
 
-test('catchUp: a node neither serves nor fetches a snapshot above the deprecated snapshotBytesMax', async (t) => {
-  const small = { catchUp: { snapshotBytesMax: 1_000 } };
-  const cluster = await leftBehind({}, small);
-  const isRefused = (id: string) =>
-    cluster.events(id, 'hookError').some(({ error }) => /snapshotBytesMax is 1000/.test(String(error)));
-  cluster.network.heal();
-  await cluster.clock.until(() => isRefused('a') || isRefused('b'));
-  t.deepEqual(cluster.events('c', 'install'), []);
-  await cluster.stopAll();
-
-  const other = await leftBehind();
-  other.kill('c');
-  other.network.heal();
-  await other.start('c', small);
-  await other.clock.until(() => other.events('c', 'hookError').length > 0);
-  t.regex(String(other.events('c', 'hookError')[0]?.error), /snapshotBytesMax is 1000/);
-  t.deepEqual(other.events('c', 'install'), []);
-  await other.stopAll();
-});
-
 test('catchUp: a node that lags without progress serves the only state that is left', async (t) => {
   const cluster = new TestCluster({ retain: 65_536 });
   // `c` learns that entries are committed, but they come in a frame that is too large for it.

@@ -14,8 +14,8 @@ const user = () =>
     inert: { isBusy: () => false },
     install: ({ uses }) => ({ isBusy: (): boolean => uses.catchUp.isCatchingUp }),
   });
-const verify = (confirms: () => unknown) =>
-  defineDecoration()({ name: 'verify', inert: { confirms }, install: () => ({ confirms }) });
+const verify = (mayServe: () => unknown) =>
+  defineDecoration()({ name: 'verify', inert: { mayServe }, install: () => ({ mayServe }) });
 
 /**
  * Decorations that need `catchUp` come after it. `catchUp` needs the type of the state if one of its times depends on the state.
@@ -33,7 +33,7 @@ export async function inOrder(): Promise<CatchUpProgress | undefined> {
 }
 
 const goodVerify = () =>
-  defineDecoration()({ name: 'verify', install: () => ({ confirms: async (round: number) => round > 0 }) });
+  defineDecoration()({ name: 'verify', install: () => ({ mayServe: async (round: number) => round > 0 }) });
 
 /** Misuse that must not compile. */
 export function misuse(): void {
@@ -41,7 +41,7 @@ export function misuse(): void {
   builder.with(user()).with(catchUp());
   // @ts-expect-error: already installed
   builder.with(catchUp()).with(catchUp());
-  // @ts-expect-error: the `confirms` method of `verify` must return a promise
+  // @ts-expect-error: the `mayServe` method of `verify` must return a promise
   builder.with(verify(() => 5)).with(catchUp());
   // @ts-expect-error: unknown option
   catchUp({ retry: 3 });

@@ -94,10 +94,9 @@ export function delegation<S = unknown>(
       const times = { answerMs: () => Math.max(answerMs(), resendMs() * 3), cancelMs, resendMs };
       // `aroundRoute` calls its argument at once.
       let delegator!: Delegator;
-      // `keepOrder` does not exist in core 0.6.2 and earlier.
-      host.keepOrder?.(() => (delegator.inFlight > 0 ? queuedBytesMax : undefined));
+      host.keepOrder(() => (delegator.inFlight > 0 ? queuedBytesMax : undefined));
       const inSendQueue = (): { count: number; bytes: number } =>
-        (delegator.inFlight > 0 && host.waitingAppends) || { count: 0, bytes: 0 };
+        delegator.inFlight > 0 ? host.waitingAppends : { count: 0, bytes: 0 };
       host.aroundRoute((local) => {
         delegator = new Delegator({ host: host as never, channel, format, router, local, queuedBytesMax, times });
         return delegator;

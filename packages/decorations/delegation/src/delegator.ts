@@ -21,8 +21,6 @@ import { BulkGate } from './bulk-gate.ts';
 import { type AttemptContext, DelegatedAttempt, type ResultListener } from './delegated-attempt.ts';
 import { DelegateeSession, type DelegateeSessionTimes } from './delegatee-session.ts';
 import type { DelegationMessage } from './delegation-message.ts';
-import { changesVersion } from './encode-delegation-message.ts';
-import { relayVersion } from './relay.ts';
 import type { Request, RequestResult } from './request.ts';
 import { TicketFailures } from './ticket-failures.ts';
 
@@ -43,6 +41,8 @@ export interface DelegatorParts {
  */
 const payloadBytesMax = 32 * 1024 * 1024;
 const sessionsMax = 64;
+
+const fitsMessage = (append: RoutedAppend): boolean => append.entry.bytes.length <= payloadBytesMax;
 
 /** The route of this node's appends to their delegatees. */
 export class Delegator implements Route, AttemptContext {
@@ -70,9 +70,7 @@ export class Delegator implements Route, AttemptContext {
     this.failures = router.hasChooser ? new TicketFailures() : undefined;
     this.queuedBytesMax = parts.queuedBytesMax;
     const attempts: Route = { begin: (append, listener) => new DelegatedAttempt(this, append, listener) };
-    // `host.tuning` does not exist in core 0.6.0 and earlier. The fallback has the same proportions as core's defaults.
-    const { tuning = { queuedBytesMax: this.queuedBytesMax, openBytesMax: this.queuedBytesMax / 2 } } = parts.host;
-    this.gate = new BulkGate(attempts, { ...tuning, delegatedBytesMax: this.queuedBytesMax }, this);
+    this.gate = new BulkGate(attempts, { ...host.tuning, delegatedBytesMax: this.queuedBytesMax }, this);
     const close = (cause?: unknown): void => {
       this.#isOver = true;
       this.gate.close(() => new ShutDownError('none', cause));
@@ -96,23 +94,16 @@ export class Delegator implements Route, AttemptContext {
   }
 
   reaches(peer: NodeId, append: RoutedAppend): boolean {
-    return !this.#isOver && this.#sessions.get(peer)?.isGone !== true && this.#fits(peer, append);
+    return !this.#isOver && this.#sessions.get(peer)?.isGone !== true && fitsMessage(append);
   }
 
   sparesLeader(append: RoutedAppend): boolean {
     const { hasChooser, leader } = this.router;
     const { format, host } = this.#parts;
     if (hasChooser || leader === undefined) return !hasChooser;
-    return (
-      (host.likelyLeader.detour !== undefined || format.readBy(leader) >= relayVersion) && this.#fits(leader, append)
-    );
-  }
-
-  #fits(peer: NodeId, append: RoutedAppend): boolean {
-    const { format, host } = this.#parts;
-    if (append.kind === 'members')
-      return format.readBy(peer) >= changesVersion || host.likelyLeader.detour?.at(-1) === peer;
-    return append.entry.bytes.length <= payloadBytesMax;
+    // A leader that declares no format of this decoration lacks it, or has not answered yet.
+    const takesAppends = host.likelyLeader.detour !== undefined || format.readBy(leader) > 1;
+    return takesAppends && fitsMessage(append);
   }
 
   send(destination: Destination, append: RoutedAppend, listener: ResultListener): Attempt {

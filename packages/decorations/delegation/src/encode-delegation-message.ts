@@ -8,7 +8,7 @@ import type { AnswerItem, AppendItem, DelegationMessage, RequestItem } from './d
  * The version of the message format that added changes of the members. Every message begins with its version, which is 1 unless the message contains
  * such a change.
  */
-export const changesVersion = 2;
+const changesVersion = 2;
 /** The highest version that this release reads. */
 export const wireVersion = 2;
 

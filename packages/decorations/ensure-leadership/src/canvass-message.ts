@@ -5,7 +5,7 @@ import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit
  * The version of the message format `ensureLeadership` that added the messages in this file. Version 1 has only one message: an empty request for a
  * heartbeat.
  */
-export const canvassVersion = 2;
+const canvassVersion = 2;
 /** The maximum number of members on a path to the leader. */
 export const hopsMax = 8;
 export const idBytesMax = 1_024;

@@ -43,7 +43,7 @@ export class DetectorDriver {
   readonly #bids: GuardedBids;
   readonly #feed: LogFeed;
   readonly #timer: DueTimer;
-  /** Carries requests for a heartbeat, which every release understands. */
+  /** Carries requests for a heartbeat. */
   readonly #heartbeats: Channel;
   readonly #canvass: Channel;
   #lastId = 0;

@@ -34,10 +34,10 @@ export interface NodeView extends Timing {
   /** The voters of the last round that may be proposed now, so the newest known set of voters. They take turns to check the leader. */
   readonly latestVoters: readonly NodeInfo[];
   /**
-   * Returns true if a member may run an older release, which does not answer a `Question`. If such a member leads, it answers only with a heartbeat.
+   * Returns true if a member has not declared the format of this decoration. Without the decoration, it answers neither a `Question` nor a probe, and
+   * only its heartbeats show that it leads.
    */
-  isOlder(member: NodeId): boolean;
-  readsProbes(member: NodeId): boolean;
+  mayLackDecoration(member: NodeId): boolean;
 }
 
 /** The results of the `LinkSurvey`, which measures packet loss between the voters, as far as the failure detector uses them. */

@@ -25,7 +25,7 @@ export interface EnsureLeadership {
   /** The error of the last of these appends; `undefined` if it succeeded, or if there has been none yet. */
   readonly lastError: unknown;
   /** True from when this node finds that its links lose far more messages than those of another voter, until they are good again. */
-  readonly hasLossyLinks?: boolean;
+  readonly hasLossyLinks: boolean;
 }
 
 const intervalMsDefault = 500;

@@ -43,8 +43,8 @@ export class FailureDetector {
   #draw: number;
   /** The time of the last question. In a busy cluster, also the last time at which this node decided that no question was needed. */
   #askedAt = longAgo;
-  /** The last answer from a leader. `isOlder` marks a leader of an older release, which accepts no calls that a peer forwards. */
-  #reached: { readonly leader: NodeId; readonly at: number; readonly isOlder: boolean } | undefined;
+  /** The last answer from a leader. A leader that `lacksDecoration` accepts no calls that a peer forwards. */
+  #reached: { readonly leader: NodeId; readonly at: number; readonly lacksDecoration: boolean } | undefined;
   /**
    * The period in which other nodes have reported that the leader's answer is overdue. This node offers to relay their messages to the leader only if
    * the leader has answered this node during that period.
@@ -168,8 +168,8 @@ export class FailureDetector {
   }
 
   /**
-   * Returns true if a majority of the voters, this node among them, gets no answer from the leader. A voter of an older release cannot report that,
-   * so it counts towards the majority if `hasAnswered` shows that it is reachable.
+   * Returns true if a majority of the voters, this node among them, gets no answer from the leader. A voter without this decoration cannot report
+   * that, so it counts towards the majority if `hasAnswered` shows that it is reachable.
    */
   #isVacant(hasAnswered: (member: NodeId) => boolean): boolean {
     const node = this.#node;
@@ -180,7 +180,10 @@ export class FailureDetector {
     const needed = inquiry?.hadDetour ? questions : 1;
     const missing = voters.filter(({ id }) => {
       const answer = inquiry?.answers.get(id);
-      return id === node.id || (answer === undefined ? node.isOlder(id) && hasAnswered(id) : answer.misses >= needed);
+      return (
+        id === node.id ||
+        (answer === undefined ? node.mayLackDecoration(id) && hasAnswered(id) : answer.misses >= needed)
+      );
     });
     const isAlone = voters.length === 1 && voters[0]?.id === node.id;
     return isAlone || (missing.length * 2 > voters.length && this.#misses >= needed);
@@ -298,11 +301,11 @@ export class FailureDetector {
     this.contact = contact;
   }
 
-  #onReached(leader: NodeId, isOlder: boolean): void {
+  #onReached(leader: NodeId, lacksDecoration: boolean): void {
     // A leader sends a heartbeat with its answer. If that heartbeat has not updated `aliveAt`, the leader commits nothing or has been replaced, so
     // its answer does not count.
     if (this.#signs.aliveAt < this.#now - stepMs(this.#node)) return;
-    this.#reached = { leader, at: this.#now, isOlder };
+    this.#reached = { leader, at: this.#now, lacksDecoration };
     this.#follow();
   }
 
@@ -313,9 +316,9 @@ export class FailureDetector {
     const { inquiry, path } = this.contact;
     const isVacant = this.#isVacant(hasAnswered) && !this.#survey.isStandingAside(this.#now);
     if (inquiry !== undefined) this.#enter(inquiring(inquiry, path, isVacant));
-    // Both verdicts allow the bid, but `'vacant'` requires a majority that does not rely on voters of older releases. Such a voter cannot report that
-    // it misses the leader, and may still follow a working one. This node must then not promise its own bid early, which would make it reject that
-    // leader (H56).
+    // Both verdicts allow the bid, but `'vacant'` requires a majority that does not rely on voters without this decoration. Such a voter cannot
+    // report that it misses the leader, and may still follow a working one. This node must then not promise its own bid early, which would make it
+    // reject that leader (H56).
     if (isVacant) return this.#isVacant(nobody) ? 'vacant' : 'free';
     this.#inquire();
     const isLed = path !== undefined || (this.#signs.aliveAt >= since && node.leader !== node.id);
@@ -344,7 +347,7 @@ export class FailureDetector {
     const { turn } = this;
     this.#signs.note(directive);
     if (this.contact.name !== 'following') {
-      if (kind === 'lead' && this.#node.isOlder(leader)) this.#onReached(leader, true);
+      if (kind === 'lead' && this.#node.mayLackDecoration(leader)) this.#onReached(leader, true);
       this.#emit({ type: 'reconsider' });
     }
     if (turn.name !== 'checking' || this.#signs.aliveAt < turn.quiet.turnAt) return;
@@ -366,8 +369,8 @@ export class FailureDetector {
     if (via === node.id) this.#emit({ type: 'feed', to: from, committed, forMs: freshMs(node) });
     const reached = this.#unanswered < questions && now <= this.#doubted.until ? this.#reached : undefined;
     const isReached = reached !== undefined && reached.at >= this.#doubted.from;
-    // Offer no path if the leader has an older release, which accepts no forwarded calls, or if this node cannot ask for the leader.
-    if ((isReached && reached.isOlder) || !this.#mayAsk) return answer(questions, []);
+    // Offer no path if the leader lacks this decoration, and so accepts no forwarded calls, or if this node cannot ask for the leader.
+    if ((isReached && reached.lacksDecoration) || !this.#mayAsk) return answer(questions, []);
     const rest = isReached ? [reached.leader] : this.contact.path;
     answer(this.#missesFor(from.id), rest && rest.length < hopsMax ? [node.id, ...rest] : []);
   }

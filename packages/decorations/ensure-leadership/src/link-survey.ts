@@ -20,7 +20,7 @@ import { type Probe, probesCounted } from './probe-message.ts';
 /** The values that `LinkSurvey` reads from its node. */
 export type SurveyView = Pick<
   NodeView,
-  'id' | 'leader' | 'hasMandate' | 'mayAppend' | 'voters' | 'answerMs' | 'intervalMs' | 'commitMs' | 'readsProbes'
+  'id' | 'leader' | 'hasMandate' | 'mayAppend' | 'voters' | 'answerMs' | 'intervalMs' | 'commitMs' | 'mayLackDecoration'
 >;
 
 export type SurveyInput =
@@ -155,7 +155,7 @@ export class LinkSurvey {
     const verdict = this.#judge(probing, this.#losses.compare(node.id, ids, lost), now);
     probing.dueAt = now + probeMs;
     this.#number += 1;
-    const to = node.voters.filter(({ id }) => id !== node.id && (node.readsProbes(id) || this.#losses.has(id)));
+    const to = node.voters.filter(({ id }) => id !== node.id && (!node.mayLackDecoration(id) || this.#losses.has(id)));
     const probe = { number: this.#number, isInviting: now < probing.invitesUntil, lost };
     return [{ type: 'probe', to, probe }, ...verdict];
   }

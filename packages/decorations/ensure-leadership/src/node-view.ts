@@ -1,7 +1,5 @@
 import type { DecorationHost, Format, Status } from '@paxakos/core/contracts';
-import { canvassVersion } from './canvass-message.ts';
 import type { NodeView } from './detector-terms.ts';
-import { probeVersion } from './probe-message.ts';
 
 /** The times that depend on the options, in milliseconds. */
 export interface GivenTimes {
@@ -60,7 +58,6 @@ export function viewOf(host: DecorationHost, format: Format, times: GivenTimes):
     get latestVoters() {
       return openRounds().clusters.at(-1)?.members ?? [];
     },
-    isOlder: (member) => format.readBy(member) < canvassVersion,
-    readsProbes: (member) => format.readBy(member) >= probeVersion,
+    mayLackDecoration: (member) => format.readBy(member) === 1,
   };
 }

@@ -12,7 +12,7 @@ const ofLeader =
   (from, to) =>
     from === 'a' ? out : to === 'a' ? into : 0;
 
-function network(size: number, seed: number, older = '', answerMs = 0) {
+function network(size: number, seed: number, undecorated = '', answerMs = 0) {
   const random = seeded(seed);
   const voters = ['a', 'b', 'c', 'd', 'e'].slice(0, size).map((id) => ({ id }));
   const world = { leader: 'a', now: 0, yields: [] as number[], probes: 0, delayMs: (_from: string): number => 10 };
@@ -23,7 +23,7 @@ function network(size: number, seed: number, older = '', answerMs = 0) {
     answerMs,
     intervalMs: 500,
     commitMs: 0,
-    readsProbes: (member: string) => !older.includes(member),
+    mayLackDecoration: (member: string) => undecorated.includes(member),
     get leader() {
       return world.leader;
     },
@@ -32,7 +32,7 @@ function network(size: number, seed: number, older = '', answerMs = 0) {
     },
   });
   const surveys = new Map(
-    voters.filter(({ id }) => !older.includes(id)).map(({ id }) => [id, new LinkSurvey(viewOf(id))]),
+    voters.filter(({ id }) => !undecorated.includes(id)).map(({ id }) => [id, new LinkSurvey(viewOf(id))]),
   );
   let flights: { readonly at: number; readonly to: string; readonly input: SurveyInput }[] = [];
   const of = (id: string): LinkSurvey => surveys.get(id) as LinkSurvey;
@@ -100,7 +100,7 @@ test('survey: the leader stays if its probes wait behind large entries', (t) => 
   t.deepEqual(world.yields, []);
 });
 
-test('survey: sends nothing without a suspicion, nothing to an older member, and ends by itself', (t) => {
+test('survey: sends nothing without a suspicion, nothing to a member without the decoration, and ends by itself', (t) => {
   const { run, world } = network(5, 1, 'e');
   run(5_000, () => 0, false);
   t.is(world.probes, 0);

@@ -31,7 +31,7 @@ function textOf(effect: DetectorEffect): string | undefined {
 /** Stands in for the driver and for core, and writes down what happens. */
 class Player {
   readonly lines: string[] = [];
-  readonly #older = new Set<string>();
+  readonly #undecorated = new Set<string>();
   readonly #node: { -readonly [Name in keyof NodeView]: NodeView[Name] } = {
     id: 'c',
     leader: 'a',
@@ -47,8 +47,7 @@ class Player {
     mayAppend: true,
     voters,
     latestVoters: voters,
-    isOlder: (member) => this.#older.has(member),
-    readsProbes: (member) => !this.#older.has(member),
+    mayLackDecoration: (member) => this.#undecorated.has(member),
   };
   readonly #findings = { isStandingAside: false, lossMs: 0 };
   readonly #detector = new FailureDetector(
@@ -89,7 +88,7 @@ class Player {
     }
     if (verb === 'set')
       return void Object.assign(second in this.#node ? this.#node : this.#findings, { [second]: JSON.parse(from) });
-    if (text.endsWith('runs an older release')) return void this.#older.add(verb);
+    if (text.endsWith('lacks the decoration')) return void this.#undecorated.add(verb);
     if (text === 'the node starts') return this.#step({ type: 'started', draw: 0.5 });
     if (text === 'an entry is applied') return this.#step({ type: 'applied' });
     if (text === 'a call needs a leader') return this.#want();

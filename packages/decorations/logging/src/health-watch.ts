@@ -24,6 +24,7 @@ const watched: Readonly<Partial<Record<HealthProblemCode, Watched>>> = {
   stranded: { graceMs: 30_000, ended: 'this node no longer needs a snapshot' },
   memberStranded: { graceMs: 0, ended: 'no member needs a snapshot any more' },
   memberJoining: { graceMs: 60_000, ended: 'no member waits for its vote any more' },
+  memberTooOld: { graceMs: 4_000, ended: 'every member reads the formats of this release' },
   gapOpen: { graceMs: 0, ended: 'the gap in the log is closed' },
   memberDown: { graceMs: 60_000, ended: 'all members answer again' },
   notVoting: { graceMs: 30_000, ended: 'this node votes' },

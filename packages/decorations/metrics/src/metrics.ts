@@ -12,11 +12,10 @@ export interface Metrics {
 }
 
 /**
- * The decorations that `metrics` measures if they were added before it. Recipes, such as `schedules`, are measured even if they are added later, so
- * `schedules` is listed only for compatibility.
+ * The decorations that `metrics` measures if they were added before it. Recipes, such as `schedules`, are measured even if they are added later.
  */
 export type MetricsNeeds = Readonly<
-  Record<'appendMeter' | 'delegation' | 'clients' | 'locks' | 'maps' | 'schedules', Need<object, true>>
+  Record<'appendMeter' | 'delegation' | 'clients' | 'locks' | 'maps', Need<object, true>>
 >;
 
 /**
@@ -35,7 +34,7 @@ export function metrics(options: MetricsOptions = {}): Decoration<'metrics', Met
   const any = optional<object>();
   return defineDecoration()({
     name: 'metrics',
-    needs: { appendMeter: any, delegation: any, clients: any, locks: any, maps: any, schedules: any },
+    needs: { appendMeter: any, delegation: any, clients: any, locks: any, maps: any },
     inert: { registry: options.registry ?? new Registry() },
     install(host): Metrics {
       const { registry = new Registry(), labels } = options;

@@ -1,4 +1,4 @@
-import type { DecorationHost, Format, NodeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
+import type { DecorationHost, NodeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
 import { DivergedError } from '@paxakos/errors';
 import { CheckpointInitiator } from './checkpoint-initiator.ts';
 import { CheckpointSchedule } from './checkpoint-schedule.ts';
@@ -66,7 +66,6 @@ export class Verifier {
   readonly #options: CheckedVerifyOptions;
   readonly #settings: VerifierSettings;
   readonly #channel: ReturnType<DecorationHost['channel']>;
-  readonly #format: Format;
   readonly #origin: { isCopy: boolean };
   readonly #digestVotes: DigestVotes;
   readonly #differences = new Differences();
@@ -146,10 +145,10 @@ export class Verifier {
     host.onEvent('stranded', ({ round }) => {
       this.#stranded = round;
     });
-    this.#origin = host.stateOrigin ?? { isCopy: false };
-    this.#format = host.format('verify', messageVersion);
+    this.#origin = host.stateOrigin;
+    const format = host.format('verify', messageVersion);
     this.#channel.onMessage((sender, bytes) => {
-      if (this.#format.accepts(sender.id, bytes[0])) this.#receive(sender, bytes);
+      if (format.accepts(sender.id, bytes[0])) this.#receive(sender, bytes);
       else this.refused += 1;
     });
     host.signal.addEventListener('abort', () => this.#stop(), { once: true });
@@ -442,7 +441,7 @@ export class Verifier {
 
   async #answerBlank(to: NodeInfo, round: RoundNum): Promise<void> {
     this.#send({ type: 'blank', round }, [to]);
-    if (this.#format.readBy(to.id) < messageVersion || this.#awaitingHealth.has(to.id)) return;
+    if (this.#awaitingHealth.has(to.id)) return;
     this.#awaitingHealth.add(to.id);
     const health = await this.#host.node.health({ waitMs: this.#settings.answerMs() }).catch(() => undefined);
     this.#awaitingHealth.delete(to.id);
@@ -485,13 +484,7 @@ export class Verifier {
   }
 
   #sendDigest(to: readonly NodeInfo[], round: RoundNum, digest: Digest, asks: boolean): void {
-    if (!this.#origin.isCopy) return this.#send({ type: 'digest', round, digest, asks }, to);
-    const current = to.filter(({ id }) => this.#format.readBy(id) >= messageVersion);
-    const earlier = to.filter((peer) => !current.includes(peer));
-    this.#send({ type: 'copy', round, digest, asks }, current);
-    // Peers of older releases do not know the message `copy`. They get `blank` instead of `digest`, because they would count a digest as an
-    // independent vote.
-    this.#send({ type: 'blank', round }, earlier);
+    this.#send({ type: this.#origin.isCopy ? 'copy' : 'digest', round, digest, asks }, to);
   }
 
   #send(message: VerifyMessage, to: readonly NodeInfo[] = this.#others()): void {

@@ -40,7 +40,7 @@ export interface Verify {
    * Resolves to true if a peer may get this node's snapshot of `round`: a majority confirms the state, or no voter contradicts it in time.
    * This method is meant for `catchUp`.
    */
-  readonly mayServe?: ((round: RoundNum) => Promise<boolean>) | undefined;
+  mayServe(round: RoundNum): Promise<boolean>;
   /**
    * Calls `listener` with the result of each checkpoint. If the listener throws, the node emits a `hookError` event.
    *
@@ -73,7 +73,7 @@ export function verify<S = never, E extends AnyLogEntry = never>(
   return defineDecoration<E>()({
     name: 'verify',
     needs: { catchUp: optional<Vetting>() as Need<Vetting> },
-    inert: { lastConfirmed: undefined, refused: 0, mayServe: undefined, onCheck: () => () => {} },
+    inert: { lastConfirmed: undefined, refused: 0, onCheck: () => () => {} },
     install: (host) => install(host as unknown as Host, checked, options.answerMs === undefined),
   });
 }

@@ -73,7 +73,7 @@ test('verify: a state that another voter contradicts is not served', async (t) =
   await cluster.stopAll();
 });
 
-for (const event of ['nothing', 'a stop', 'a crash', 'a downgrade of that member'])
+for (const event of ['nothing', 'a stop', 'a crash'])
   test(`H61: a copy of a wrong state does not outvote the member that returns, after ${event}`, async (t) => {
     const { cluster, start, crash, eject } = await started();
     await cluster.stop('b');
@@ -87,7 +87,7 @@ for (const event of ['nothing', 'a stop', 'a crash', 'a downgrade of that member
       else crash('c');
       await start('c');
     }
-    await start('b', event.includes('downgrade') ? { node: { formatVersionMax: 1 } } : {});
+    await start('b');
     const warnings: unknown[] = [];
     cluster.node('b').on('trouble', ({ trouble }) => warnings.push(trouble.reason));
     await cluster.append('a', add());
@@ -108,7 +108,7 @@ async function complaining(cluster: TestCluster, ids: readonly string[] = cluste
   return ids.filter((_, at) => !all[at]?.isHealthy && all[at]?.details.some(({ code }) => code === 'statesDiffer'));
 }
 
-for (const event of ['nothing', 'a restart of each', 'a crash of the copy', 'a copy of the copy', 'an older member'])
+for (const event of ['nothing', 'a restart of each', 'a crash of the copy', 'a copy of the copy'])
   test(`H61: a copy does not confirm its source, and all members report the difference, after ${event}`, async (t) => {
     const { cluster, start, crash, eject } = await started();
     const replace = async (id: string): Promise<void> => {
@@ -123,7 +123,7 @@ for (const event of ['nothing', 'a restart of each', 'a crash of the copy', 'a c
     await cluster.clock.pass(70_000);
     t.false(await cluster.clock.run(cluster.node('a').verify.confirms()));
     t.deepEqual(await complaining(cluster, ['a', 'c']), []);
-    await start('b', event === 'an older member' ? { node: { formatVersionMax: 1 } } : {});
+    await start('b');
     await cluster.append('a', add());
     await cluster.level();
     await cluster.clock.pass(15_000);

@@ -29,7 +29,7 @@ export interface StartOptions {
   readonly starting?: Starting;
   readonly flags?: Readonly<Record<string, boolean>>;
   readonly disk?: TestDisk;
-  readonly node?: Pick<NodeOptions<Sum>, 'tuning' | 'storage' | 'formatVersionMax'>;
+  readonly node?: Pick<NodeOptions<Sum>, 'tuning' | 'storage'>;
   readonly verify?: VerifyOptions<Sum, Op>;
   /** Installs a fake decoration instead of `verify`, so that the test can send any message. */
   readonly fake?: (host: DecorationHost) => void;

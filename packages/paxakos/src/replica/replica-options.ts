@@ -3,7 +3,6 @@ import {
   type AnyState,
   flagsFromEnvironment,
   InvalidError,
-  type LenientOptions,
   type NodeOptions,
   type Transport,
 } from '@paxakos/core';
@@ -60,8 +59,10 @@ export interface ReplicaOptions<Values = object, Inputs = object>
       ClientOptions<Values, Inputs>,
       'id' | 'members' | 'transport' | 'locks' | 'clock' | 'random' | 'localMember'
     >,
-    Pick<NodeOptions<AnyState>, 'address' | 'concurrency' | 'formatVersionMax' | 'snapshotEveryBytes' | 'tuning'>,
-    Pick<LenientOptions<NodeOptions<AnyState>>, 'starting'> {
+    Pick<
+      NodeOptions<AnyState>,
+      'address' | 'concurrency' | 'formatVersionMax' | 'snapshotEveryBytes' | 'starting' | 'tuning'
+    > {
   /** The directory that the processes of this machine share, as a path or a `file:` URL. Another directory is another member. */
   readonly storage: string | URL;
   /**

@@ -83,8 +83,7 @@ export class BlockExchange {
   }
 
   /**
-   * Sends the parts of blocks that a peer requests. If a block is no longer in memory, answers with an empty part. Peers that run an earlier
-   * release ignore such a part.
+   * Sends the parts of blocks that a peer requests. If a block is no longer in memory, answers with an empty part.
    */
   answer(peer: NodeId, requests: ByteReader): void {
     let lacking: string | undefined;

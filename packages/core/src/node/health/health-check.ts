@@ -23,6 +23,8 @@ import type { Driver } from '../runtime/driver.ts';
 import { loopProblem, problem, remedies, removedProblem, seconds, tolerated } from '../runtime/health-problem.ts';
 import type { StopHooks } from '../runtime/stop-hooks.ts';
 import { absentVoters, forceRemedy } from './absent-voters.ts';
+import { floorProblem } from '../members/format-floor.ts';
+import type { MemberFormats } from '../members/member-formats.ts';
 import type { MissingDecorations } from './missing-decorations.ts';
 import {
   adviceOnWrites,
@@ -42,6 +44,7 @@ export interface HealthCheckParts extends SlownessParts {
   readonly applier: Applier;
   readonly contacts: Contacts;
   readonly driver: Driver;
+  readonly formats: MemberFormats;
   readonly missing: MissingDecorations;
   readonly moved: { readonly remedy: string | undefined };
   readonly newcomers: Newcomers;
@@ -252,6 +255,7 @@ export class HealthCheck {
       quorum,
       this.#votingProblem(hasQuorum),
       this.#storageProblem(),
+      floorProblem(this.#core.formats.membersBelowFloor((id) => answers.has(id))),
       ...(driver.halted
         ? []
         : [...this.#core.missing.lastingProblems, newcomers.problemOf(hasQuorum), ...slownessOf(this.#core)]),

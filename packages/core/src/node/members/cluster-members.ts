@@ -199,8 +199,8 @@ export class ClusterMembers implements Members {
       const refusal = this.#results.get(commit.round);
       if (refusal !== undefined) throw new MemberChangeError('node' in change ? change.node : undefined, refusal);
       // Waits until the change has taken effect. Polls the members meanwhile, because a node that does not lead may miss the
-      // last commits before that. An advance vote is part of the change, but the wait for it is limited, because an older release neither asks
-      // for one nor grants one.
+      // last commits before that. An advance vote is part of the change, but the wait for it is limited, because the new member may
+      // stop before it asks for one.
       const voteEnd = clock.now() + view.settings.tuning.attemptMs;
       const isVoteDue = (): boolean =>
         clock.now() < voteEnd && 'member' in change && this.#newcomers.isDue(change.member.id);

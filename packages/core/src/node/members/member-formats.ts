@@ -12,6 +12,7 @@ import {
 } from '../../internal/index.ts';
 import { checkedInteger } from '../../plugin-kit/index.ts';
 import type { NodeParts } from '../runtime/node-parts.ts';
+import { isBelowFloor, ticketsOfAllFormat } from './format-floor.ts';
 import { FormatMemory } from './format-memory.ts';
 import type { MemberVersions } from './member-versions.ts';
 
@@ -67,6 +68,7 @@ export class MemberFormats {
     this.keepsNotes = Object.keys(own).length > 0;
     this.#stored = Object.keys(stored);
     for (const [name, version] of Object.entries(stored)) this.declare(name, version);
+    this.declare(ticketsOfAllFormat.name, ticketsOfAllFormat.version);
     if (communicator.afterTransfers !== undefined) this.declare(overlapFormat.name, overlapFormat.version);
   }
 
@@ -81,10 +83,9 @@ export class MemberFormats {
     const revise = (): void => this.#exchange.revise(new Map(this.#stored.map((name) => [name, readByAll(name)])));
     await this.#memory.load();
     revise();
+    // If this code cannot continue the log, the node will be rolled back to other code, which must still find its format.
     if (this.#canApply()) await this.#parts.options.storage.useFormat?.(storageFormat.version);
-    return standbys.onChange(() => {
-      revise();
-    });
+    return standbys.onChange(revise);
   }
 
   /**
@@ -106,6 +107,18 @@ export class MemberFormats {
     return [this.#parts.view.self.id, ...this.#versions.started].every(
       (id) => (this.#versionOf(id, name) ?? version) >= version,
     );
+  }
+
+  /**
+   * Returns the other members that cannot read the floor. The first releases ignore the question for their formats. Lost messages look the same, so
+   * such a member counts only if `hasAnswered` shows that it hears this node.
+   */
+  membersBelowFloor(hasAnswered: (member: NodeId) => boolean): readonly NodeId[] {
+    const others = this.#parts.view.audience.map(({ id }) => id);
+    return others.filter((id) => {
+      const declared = this.#declaredBy(id);
+      return declared === undefined ? this.#exchange.ignoresQuestions(id) && hasAnswered(id) : isBelowFloor(declared);
+    });
   }
 
   /** Asks a member for its formats again after its next message. The message in which it declared a newer format may have been lost. */

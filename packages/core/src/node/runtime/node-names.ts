@@ -1,5 +1,5 @@
-// Decides which ids and which cluster name a node uses. White space and quotes around a name are normally removed ("cleaned"). Earlier releases kept
-// them, so stored data may exist under a name such as `"c\n"`.
+// Decides which ids and which cluster name a node uses. White space and quotes around a name are normally removed ("cleaned"). Stored data may
+// still exist under a name such as `"c\n"`.
 import type { CommunicatorTrouble, Member, NodeId, Transport } from '../../contracts/index.ts';
 import { cleanSetting, InvalidError, isPaxakosError, showText } from '../../contracts/index.ts';
 import { cleanName, literalRemedy, lookAlikeOf, withoutListQuotes } from '../../internal/clean-names.ts';
@@ -8,8 +8,6 @@ import type { CheckedOptions as Options } from './node-options.ts';
 
 /** The names in the data that a node already has. */
 export interface KnownNames {
-  /** True if the storage is not empty. */
-  readonly hasStarted?: boolean;
   readonly cluster?: string;
   /** Set only if the node has taken part in a cluster under this id. */
   readonly node?: NodeId;
@@ -127,6 +125,6 @@ export function literalNamesHint(typed: Options, used: Options): CommunicatorTro
   const at = given.findIndex((name, index) => name !== (read[index] ?? name));
   if (at < 0) return undefined;
   const reading = `reads ${showText(given[at] as string)} as ${showText(read[at] as string)}`;
-  const reason = `this node is no member yet, and ${reading}. An earlier release has not done so: ${literalRemedy}`;
+  const reason = `this node is no member yet, and ${reading}: ${literalRemedy}`;
   return { type: 'misspelled', reason };
 }

@@ -23,6 +23,7 @@ import { systemClock, systemRandom } from '../../platform/index.ts';
 import { checkNames } from '../../plugin-kit/index.ts';
 import { defaultTuning, type Tuning } from '../../protocol/index.ts';
 import { jsonCodec } from '../../values/json-codec.ts';
+import { formatFloor } from '../members/format-floor.ts';
 import { checkedConcurrency, checkedMembers, isNodeId } from './checked-members.ts';
 import { noStorage } from './no-storage.ts';
 
@@ -83,8 +84,8 @@ export interface NodeOptions<S extends AnyState> {
    */
   readonly entryVersions?: { readonly [Type in EntryOf<S>['type']]?: number };
   /**
-   * The highest version of the library's own formats that this node lets the cluster write. Set it during an upgrade of paxakos if you
-   * may want to go back to the previous release. Features that need a newer format then reject with an `UpgradeError`.
+   * The highest version of the library's own formats that this node lets the cluster write: 9 or more. Set it during an upgrade of paxakos
+   * if you may want to go back to the previous release. Features that need a newer format then reject with an `UpgradeError`.
    * @defaultValue no limit; the cluster writes a new format as soon as every member reads it
    */
   readonly formatVersionMax?: number;
@@ -159,11 +160,10 @@ export interface NodeOptions<S extends AnyState> {
   readonly tuning?: Partial<Tuning>;
 }
 
-/**
- * The options for which `createNode` accepts more than `NodeOptions` declares. `members` may contain plain ids, and may be absent if the
- * state has the deprecated method `cluster`.
- */
-export type LenientOptions<_S> = { readonly members: readonly (Member | NodeId)[]; readonly starting?: Starting };
+/** The argument of `createNode`. Unlike in `NodeOptions`, `members` may contain plain ids. */
+export type CreateNodeOptions<S extends AnyState> = Omit<NodeOptions<S>, 'members'> & {
+  readonly members: readonly (Member | NodeId)[];
+};
 
 type Given = NodeOptions<AnyState>;
 /** The options that have no default, or whose default only the log knows. */
@@ -290,7 +290,10 @@ const rules: { readonly [Name in keyof Given]-?: Rule } = {
     remedy: 'pass an object that maps each type of entry to the version that it needs',
     fits: (value) => isObject(value) && Object.values(value as object).every(isVersion),
   },
-  formatVersionMax: { remedy: 'pass an integer, 1 or more', fits: isVersion },
+  formatVersionMax: {
+    remedy: `pass an integer, ${formatFloor} or more, or leave it out; ${formatFloor} keeps the way back to 0.10`,
+    fits: (value) => isVersion(value) && (value as number) >= formatFloor,
+  },
   standbys: {
     remedy: 'pass an object with the array all and the method onChange',
     fits: (value) => Array.isArray(Object(value).all) && typeof Object(value).onChange === 'function',

@@ -33,7 +33,7 @@ const requestsMinToReplace = 10;
  * node, which would then never become a voter.
  */
 const grantsPerDeposal = 5;
-/** An advance vote is urgent, and its request does not reach a leader that the new member does not know, or that runs an older release. */
+/** An advance vote is urgent, and its request does not reach a leader that the new member does not know. */
 const advanceGrantsPerDeposal = 2;
 
 /** A node that wants to rejoin stops with an error if another process with its id keeps answering the members for this many milliseconds. */
@@ -219,7 +219,7 @@ export class Rejoining {
       return this.#askedInAdvance(sender.id, incarnation, receiver, attempt);
     if (since === undefined || receiver.since !== since || receiver.incarnation === incarnation) return;
     // Do not make a new member a voter if it lacks entries that this node has already discarded. A new member sends this request once it has caught
-    // up, but it may have fallen behind again. With an older release, it even asks before it has any state.
+    // up, but it may have fallen behind again.
     const lacked = (this.#shared.peers.get(sender.id)?.committed ?? 0) + 1;
     if (receiver.incarnation === undefined && lacked < this.#fetcher.retained) return;
     const request = this.#requestOf(sender.id, incarnation, since);

@@ -1,8 +1,8 @@
 import type { MemberFact, RejoinMessage, RoundNum } from '../../contracts/index.ts';
 
 /**
- * Returns the `since` of an advance `rejoin` request, whose sender has not caught up. The round is counted down from the greatest safe integer. So a
- * member with an older release, which would grant the request even if that raised the majority, takes it for an outdated one.
+ * Returns the `since` of an advance `rejoin` request, whose sender has not caught up. The round is counted down from the greatest safe integer, so
+ * that it cannot be taken for the `since` of an ordinary request, which a leader grants even if that raises the majority.
  */
 export function advanceSince({ since }: MemberFact): RoundNum {
   return Number.MAX_SAFE_INTEGER - since;
