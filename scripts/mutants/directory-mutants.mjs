@@ -46,17 +46,6 @@ export const directoryMutants = [
     conversion,
   ),
   ...mutantsOf(
-    'packages/core/src/node/members/member-formats.ts',
-    [
-      [
-        'H115 code that fails closes the way back',
-        'if (this.#canApply()) await',
-        'if (this.#canApply() || true) await',
-      ],
-    ],
-    ['core', 'node/storage-format'],
-  ),
-  ...mutantsOf(
     `${src}/lock/copied-claim.ts`,
     [['H116 a copy goes unnoticed', 'return true;', 'return false;']],
     ['storage-fs', 'copies'],

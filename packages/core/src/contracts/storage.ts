@@ -87,7 +87,7 @@ export interface StoredLog {
  * `saveSnapshot` reject with a `StorageError`, and nothing is acknowledged any more.
  *
  * A shortage that leaves no record in doubt, such as of file descriptors, need not poison the storage. `append` may wait for its end, but only until
- * `close` is called. `saveSnapshot`, `useFormat` and all reads may reject with a `StorageError` that has `isTransient`. The storage reports the
+ * `close` is called. `saveSnapshot` and all reads may reject with a `StorageError` that has `isTransient`. The storage reports the
  * shortage to `onTrouble`, and the node keeps running.
  */
 export interface Storage {
@@ -104,8 +104,8 @@ export interface Storage {
    */
   readonly shortage?: { readonly lack: string; readonly remedy: string } | undefined;
   /**
-   * Called before `open` by a caller that may still refuse the content. The storage then postpones all repairs until the first call of `append`,
-   * `saveSnapshot` or `useFormat`. If it is closed before such a call, it leaves everything as it found it. The content is not known to be durable
+   * Called before `open` by a caller that may still refuse the content. The storage then postpones all repairs until the first call of `append` or
+   * `saveSnapshot`. If it is closed before such a call, it leaves everything as it found it. The content is not known to be durable
    * until the first such call resolves, so the caller must await at least `append([])` before it acts on the content.
    */
   deferChanges?(): void;
@@ -168,12 +168,6 @@ export interface Storage {
   writeNote?(name: string, bytes: Uint8Array): Promise<void>;
   /** Resolves to the note that was written last under this name, or to `undefined`. */
   readNote?(name: string): Promise<Uint8Array | undefined>;
-  /**
-   * Limits the storage's on-disk format (`paxakos/storage`) to `versionMax`, because a process that may open the storage next can
-   * read no higher version. The storage upgrades or downgrades its data, even while it saves a snapshot. A failure poisons the
-   * storage, and is reported to `onFailure`. After a transient error, the storage completes the change by itself.
-   */
-  useFormat?(versionMax: number): Promise<void>;
   /** Makes all appended records durable and releases the storage. Idempotent. */
   close(): Promise<void>;
 }

@@ -23,8 +23,6 @@ export type DiskMode = 'works' | 'fails' | 'failsSnapshots' | 'isShort' | 'throw
 /** An in-memory disk that keeps all synced records if its node crashes, and that can fail or hang. */
 export class TestDisk {
   readonly notes: Map<string, Uint8Array> = new Map();
-  /** The arguments of `useFormat`. */
-  readonly formats: number[] = [];
   mode: DiskMode = 'works';
   /** The number of calls that were rejected with a transient error. */
   refusals = 0;
@@ -117,10 +115,6 @@ class DiskStorage implements Storage {
 
   async writeNote(name: string, bytes: Uint8Array): Promise<void> {
     if (!this.#isDead) this.#disk.notes.set(name, bytes);
-  }
-
-  async useFormat(versionMax: number): Promise<void> {
-    this.#disk.formats.push(versionMax);
   }
 
   async readNote(name: string): Promise<Uint8Array | undefined> {

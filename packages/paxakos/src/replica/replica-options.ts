@@ -1,11 +1,5 @@
 import type { ClientRecipe } from '@paxakos/coordination';
-import {
-  type AnyState,
-  flagsFromEnvironment,
-  InvalidError,
-  type NodeOptions,
-  type Transport,
-} from '@paxakos/core';
+import { type AnyState, flagsFromEnvironment, InvalidError, type NodeOptions, type Transport } from '@paxakos/core';
 import { cleanNames } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { fsStorage } from '@paxakos/storage-fs';

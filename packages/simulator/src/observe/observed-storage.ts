@@ -82,10 +82,6 @@ export class ObservedStorage implements Storage {
     if (bytes > 0) this.#onSnapshot(chunks);
   }
 
-  async useFormat(versionMax: number): Promise<void> {
-    await this.#inner.useFormat?.(versionMax);
-  }
-
   openSnapshot(): Promise<StoredSnapshot | undefined> {
     return this.#inner.openSnapshot();
   }

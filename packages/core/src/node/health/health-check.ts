@@ -17,14 +17,14 @@ import { type AttemptFailure, type Epoch, type Protocol, spareVotes } from '../.
 import { appendErrorOf } from '../append/append-errors.ts';
 import type { Appends } from '../append/appends.ts';
 import type { Applier } from '../apply/applier.ts';
+import { floorProblem } from '../members/format-floor.ts';
+import type { MemberFormats } from '../members/member-formats.ts';
 import type { Newcomers } from '../members/newcomers.ts';
 import type { Contacts } from '../runtime/contacts.ts';
 import type { Driver } from '../runtime/driver.ts';
 import { loopProblem, problem, remedies, removedProblem, seconds, tolerated } from '../runtime/health-problem.ts';
 import type { StopHooks } from '../runtime/stop-hooks.ts';
 import { absentVoters, forceRemedy } from './absent-voters.ts';
-import { floorProblem } from '../members/format-floor.ts';
-import type { MemberFormats } from '../members/member-formats.ts';
 import type { MissingDecorations } from './missing-decorations.ts';
 import {
   adviceOnWrites,

@@ -32,7 +32,6 @@ const overlapFormat = { name: 'paxakos/overlap', version: 2 } as const;
 export class MemberFormats {
   readonly #parts: NodeParts;
   readonly #versions: MemberVersions;
-  readonly #canApply: () => boolean;
   readonly #exchange: FormatExchange;
   readonly #memory: FormatMemory;
   /**
@@ -52,12 +51,10 @@ export class MemberFormats {
    */
   keepsNotes: boolean;
 
-  /** `canApply` returns false while the code of this node cannot continue its log. */
-  constructor(parts: NodeParts, versions: MemberVersions, canApply: () => boolean) {
+  constructor(parts: NodeParts, versions: MemberVersions) {
     const { communicator, options, view } = parts;
     this.#parts = parts;
     this.#versions = versions;
-    this.#canApply = canApply;
     this.#troubles = new TroubleCounter(parts.onTrouble);
     this.#exchange = new FormatExchange(options.clock, (id, bytes) =>
       communicator.send(view.addresses.resolve([view.nodeOf(id)]), { type: 'channel', channel: formatsChannel, bytes }),
@@ -73,7 +70,7 @@ export class MemberFormats {
   }
 
   /**
-   * Loads the stored versions of the peers, sets the storage format, and begins to watch the standbys. Call it once all formats are declared.
+   * Loads the stored versions of the peers and begins to watch the standbys. Call it once all formats are declared.
    * Resolves to a function that stops watching the standbys.
    */
   async start(): Promise<() => void> {
@@ -83,8 +80,6 @@ export class MemberFormats {
     const revise = (): void => this.#exchange.revise(new Map(this.#stored.map((name) => [name, readByAll(name)])));
     await this.#memory.load();
     revise();
-    // If this code cannot continue the log, the node will be rolled back to other code, which must still find its format.
-    if (this.#canApply()) await this.#parts.options.storage.useFormat?.(storageFormat.version);
     return standbys.onChange(revise);
   }
 
