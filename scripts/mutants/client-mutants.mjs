@@ -47,10 +47,9 @@ const ofCalls = [
     failover,
   ),
   ...mutantsOf(
-    `${connection}/request-sender.ts`,
+    `${connection}/loss-check.ts`,
     [
-      ['P14 a client ignores a digest that differs', 'this.#expected.digest === message.digest', 'message.digest >= 0'],
-      ['P14 an older member gets a tally', " && this.#versionRead(current?.id ?? '') >= tallyVersion", ''],
+      ['P14 a client ignores a digest that differs', 'this.#expected.digest !== digest', 'digest < 0'],
       ['P14 a client trusts digests for ever', 'this.#tallies + 1', 'this.#tallies'],
       ['P14 a client lists its requests after each answer', 'id <= this.#expected.last', 'id < 0'],
       ['P14 a tally names no withdrawn request', 'last, withdrawn }', 'last, withdrawn: [] }'],
@@ -354,10 +353,17 @@ const ofAttempts = [
       ],
       ['P14 a client moves without a pause between overloaded members', ' && !hasTriedAll', ''],
       ['H55 a client gives up while a version is not known yet', 'delayMs === undefined && !is', '!is'],
-      ['P16 an older member is asked for one attempt', 'version >= attemptVersion', 'true'],
-      ['H58 a withdrawn append is sent again', 'return false;\n    endPause(transmission);', 'return false;'],
-      ['P14 a probe cuts the pause of an append short', 'transmission.cancelPause !== undefined || ', ''],
+      [
+        'H58 a withdrawn append is sent again',
+        'return false;\n    transmission.endPause(this.#ticks);',
+        'return false;',
+      ],
     ],
+    attempts,
+  ),
+  ...mutantsOf(
+    `${connection}/transmission.ts`,
+    [['P14 a probe cuts the pause of an append short', 'this.#cancelPause !== undefined || ', '']],
     attempts,
   ),
   ...mutantsOf(

@@ -7,7 +7,7 @@ const narrowLinks = ['paxakos', 'campaigns/narrow-links'];
 
 export const flowMutants = [
   ...of('link/src/member/answer-windows', [
-    ['H113 answers do not wait their turn', 'weight === 0 || isExempt', 'weight >= 0 || isExempt'],
+    ['H113 answers do not wait their turn', 'if (weight === 0) return void', 'if (weight >= 0) return void'],
     ['H113 silent clients keep their room', 'const silenceMs = 1_500;', 'const silenceMs = 60_000;', 'hold up nobody'],
     [
       'H113 queries run although their answers cannot leave',

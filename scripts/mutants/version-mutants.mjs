@@ -99,8 +99,4 @@ export const versionMutants = [
     ],
     ['a new field reaches a member after its rollback', '    this.#known = new Map();\n', ''],
   ]),
-  ...of('link/connection/request-sender', fields, [
-    ['a host of an earlier release drops a new field', 'version < descriptionVersion &&', 'version < 0 &&'],
-    ['a new host gets an entry without its description', 'version === 0 &&', 'version < 0 &&'],
-  ]),
 ];

@@ -14,14 +14,14 @@ import {
   UnacceptableError,
   UpgradeError,
 } from '@paxakos/core';
-import { encodeClientMessage, MemberBus } from '@paxakos/link/wire';
+import { MemberBus } from '@paxakos/link/wire';
 import test from 'ava';
 import { type AddEntry, add, ClientCluster, collect, startedCluster } from './client-cluster.ts';
 
 /** Starts a cluster that a leads, and a client of c. At c, the attempts of the client fail with the errors in `failures`. */
 async function failing(
   prepare: (cluster: ClientCluster) => void = () => {},
-  options: Pick<NodeOptions<never>, 'codec' | 'formatVersionMax'> = {},
+  options: Pick<NodeOptions<never>, 'codec'> = {},
 ) {
   const cluster = new ClientCluster();
   const failures: AppendError[] = [];
@@ -120,19 +120,31 @@ for (const [what, errorOf] of Object.entries(setbacks))
     t.deepEqual([await commit.applied(), await cluster.sumAt('b')], [1, 1]);
   });
 
-test.serial('attempts: a member retries the append itself if the client cannot ask it for one attempt', async (t) => {
-  const { cluster, clock, client, failures, attempts } = await failing(undefined, { formatVersionMax: 3 });
-  const send = mock.method(MemberBus.prototype, 'send');
+test.serial('attempts: a member serves what a client of 0.10.2 sends until it has learnt the formats', async (t) => {
+  const { cluster, clock, client, failures, attempts } = await failing();
+  const { send: original } = MemberBus.prototype;
+  // Such a client asks for no single attempt, does not mark its watches, and sends no receipt.
+  const send = mock.method(
+    MemberBus.prototype,
+    'send',
+    function (this: MemberBus, ...[member, message]: Parameters<MemberBus['send']>) {
+      const plain = { ...message, isAttempt: false, watch: undefined };
+      if (message.type !== 'receipt') original.call(this, member, plain);
+    },
+  );
   t.teardown(() => send.mock.restore());
   failures.push(lost(), lost());
   await clock.run(client.append(add(1)));
-  const requests = send.mock.calls.map((call) => call.arguments[1]).filter((message) => 'payload' in message);
-  t.deepEqual(
-    requests.map((request) => encodeClientMessage(request)[0]),
-    [1],
-    'one request, of version 1',
-  );
   t.deepEqual([attempts, await cluster.sumAt('b')], [['c', 'c', 'c'], 1]);
+
+  const value = 'x'.repeat(100_000);
+  const { items } = collect(client.maps.config.watch('large'));
+  await clock.pass(100);
+  await clock.run(cluster.node('a').maps.config.set('large', value));
+  // Together, the answers exceed the member's window.
+  for (let read = 0; read < 50; read += 1)
+    t.true((await clock.run(client.maps.config.get('large'), 1_000))?.value === value);
+  t.is(items.length, 1);
 });
 
 test('attempts: an entry that waits for a majority keeps its round, and gets no second copy', async (t) => {

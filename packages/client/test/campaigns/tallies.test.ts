@@ -5,8 +5,8 @@ import { stepCounter } from '@paxakos/testing';
 import test from 'ava';
 import { collect, startedCluster } from '../client-cluster.ts';
 
-async function watching(count = 200, options = {}) {
-  const cluster = await startedCluster(undefined, options);
+async function watching(count = 200) {
+  const cluster = await startedCluster();
   const { clock, network } = cluster;
   const client = await cluster.connect('w', 'a');
   for (let at = 0; at < count; at += 1) collect(client.maps.stock.watch(`idle/${at}`));
@@ -78,18 +78,14 @@ test.serial(
   },
 );
 
-for (const [what, formatVersionMax, expected] of [
-  ['a member of version 2 gets only probes', 2, ['probe']],
-  ['a probe follows now and then, although every digest matches', 3, ['probe', 'tally']],
-] as const)
-  test.serial(`tallies: ${what}`, async (t) => {
-    const { clock } = await watching(40, { formatVersionMax });
-    const send = mock.method(MemberBus.prototype, 'send');
-    t.teardown(() => send.mock.restore());
-    await clock.pass(45_000);
-    const types = send.mock.calls.map((call) => call.arguments[1].type).filter((type) => type !== 'hello');
-    t.deepEqual([...new Set<string>(types)].sort(), [...expected]);
-  });
+test.serial('tallies: a probe follows now and then, although every digest matches', async (t) => {
+  const { clock } = await watching(40);
+  const send = mock.method(MemberBus.prototype, 'send');
+  t.teardown(() => send.mock.restore());
+  await clock.pass(45_000);
+  const types = send.mock.calls.map((call) => call.arguments[1].type).filter((type) => type !== 'hello');
+  t.deepEqual([...new Set<string>(types)].sort(), ['probe', 'tally']);
+});
 
 test('toggled: each id changes the lowest bit, so a single missing one always shows', (t) => {
   for (let id = 0; id < 1_000; id += 1) t.is(toggled(0, id) & 1, 1);

@@ -13,10 +13,10 @@ import { majorityOf, realTime, TimeLimit, whenAborted } from '@paxakos/core/plug
 import { ClusterReplacedError } from '@paxakos/errors';
 import type { Answer } from '../wire/member-message.ts';
 import type { ClientEvents, ClientStatus } from './client-events.ts';
+import { fastPollTicks, faultTicks, idleTicks, tickMs } from './client-ticks.ts';
 import type { CheckedConnectOptions } from './connect-options.ts';
 import type { MemberBus } from './member-bus.ts';
 import type { ClientProblem } from './member-reports.ts';
-import { fastPollTicks, faultTicks, idleTicks, tickMs } from './request-sender.ts';
 
 /** The time that `connect` waits for a member, in milliseconds. */
 const connectMsMax = 30_000;
@@ -401,11 +401,11 @@ export class ClusterMonitor {
 
 const isAnswered = ({ code }: ClientProblem): boolean => code === 'noMajority' || code === 'handlerThrew';
 
-/** Returns the problems that a member has listed. A member of an earlier release lists none. */
+/** Returns the problems that a member has listed. */
 function problemsIn(answer: Answer, member: NodeId): readonly DecorationProblem[] {
   try {
     if (answer.type !== 'value' || answer.value === undefined) return [];
-    return ((jsonCodec.decode(answer.value) ?? []) as DecorationProblem[]).map((problem) => ({
+    return (jsonCodec.decode(answer.value) as DecorationProblem[]).map((problem) => ({
       ...problem,
       message: escapeText(`the member ${member} reports: ${problem.message}`),
     }));

@@ -185,8 +185,8 @@ export function checkedConnectOptions(typed: LinkOptions): CheckedConnectOptions
 }
 
 /**
- * Returns a hint at the option `literalNames` if white space or quotes were removed from a name; otherwise ''. A cluster that an earlier release has
- * founded may really have the name as typed.
+ * Returns a hint at the option `literalNames` if white space or quotes were removed from a name; otherwise ''. A cluster may really have the
+ * name as typed.
  */
 function namesHint(typed: LinkOptions, cluster: string, members: readonly NodeInfo[]): string {
   const used = [cluster, ...members.map(({ id }) => id)];

@@ -80,5 +80,5 @@ export interface ClusterLink {
   reportTrouble?(trouble: CommunicatorTrouble): void;
 }
 
-/** Returns true if the error of a well-formed query says that the member lacks its service, because it is older or has that feature off. */
+/** Returns true if the error of a well-formed query says that the member lacks its service, because it has that feature off. */
 export const lacksService = (error: unknown): boolean => isPaxakosError(error, 'PAXAKOS_INVALID');

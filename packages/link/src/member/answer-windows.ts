@@ -1,7 +1,7 @@
 import type { Clock, DecorationHost, DueTimer } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { type Answer, valueBytesOf } from '../wire/member-message.ts';
-import { blockBytesMin, receiptWeight, weightOf, windowWeight } from '../wire/message-weight.ts';
+import { receiptWeight, weightOf, windowWeight } from '../wire/message-weight.ts';
 import type { KnownClient } from './client-table.ts';
 
 const mebibyte = 1_024 * 1_024;
@@ -36,12 +36,6 @@ const lostOutcome = {
     'the entry was applied, but its outcome was dropped, because 256 MiB of outcomes wait for their callers: return less, or append fewer entries at once',
 } as const;
 
-/** An answer that was sent: the bytes of its message, and the member's timestamp in that message. */
-export interface SentAnswer {
-  readonly bytes: Uint8Array;
-  readonly stamp: number;
-}
-
 /** A request whose answer is ready. */
 export interface DueRequest {
   readonly id: number;
@@ -63,7 +57,7 @@ interface InTransit {
   readonly weight: number;
   readonly at: number;
   /** The message that was sent; `undefined` while the query runs again because its first answer was discarded. */
-  readonly sent: SentAnswer | undefined;
+  readonly sent: Uint8Array | undefined;
 }
 
 interface Window {
@@ -85,7 +79,7 @@ interface Window {
 export class AnswerWindows {
   readonly #clock: Clock;
   readonly #timer: DueTimer;
-  readonly #send: (client: KnownClient, id: number, answer: Answer) => SentAnswer;
+  readonly #send: (client: KnownClient, id: number, answer: Answer) => Uint8Array;
   readonly #onDrained: () => void;
   readonly #windows = new Map<KnownClient, Window>();
   /** The windows that have waiting answers, in round-robin order. */
@@ -97,7 +91,7 @@ export class AnswerWindows {
   /** `onDrained` is called when `isBackedUp` becomes false. */
   constructor(
     { clock, dueTimer }: DecorationHost,
-    send: (client: KnownClient, id: number, answer: Answer) => SentAnswer,
+    send: (client: KnownClient, id: number, answer: Answer) => Uint8Array,
     onDrained: () => void,
   ) {
     this.#clock = clock;
@@ -122,10 +116,7 @@ export class AnswerWindows {
     const bytes = valueBytesOf(answer);
     const weight = weightOf(bytes);
     const hasReservation = this.confirm(client, request.id) !== undefined;
-    // An older client sends no receipts, and acknowledges only four times a second. The window would slow it down, so the answers to its queries
-    // bypass the window unless they are very large.
-    const isExempt = !client.sendsReceipts && request.service !== undefined && bytes < blockBytesMin;
-    if (weight === 0 || isExempt) return void this.#send(client, request.id, answer);
+    if (weight === 0) return void this.#send(client, request.id, answer);
     if (request.signal.aborted) return;
     const window = this.#windowOf(client);
     const isFirst =
@@ -139,7 +130,7 @@ export class AnswerWindows {
    * instead would queue its answer behind others that wait for this acknowledgement.
    */
   sentFor(client: KnownClient, id: number): Uint8Array | undefined {
-    return this.#windows.get(client)?.inTransit.get(id)?.sent?.bytes;
+    return this.#windows.get(client)?.inTransit.get(id)?.sent;
   }
 
   /** Removes an acknowledged answer from the window, and returns its weight. Call `advance` afterwards to send the waiting answers. */
@@ -155,15 +146,6 @@ export class AnswerWindows {
 
   confirmAll(client: KnownClient, isOver: (id: number) => boolean): void {
     for (const id of this.#windows.get(client)?.inTransit.keys() ?? []) if (isOver(id)) this.confirm(client, id);
-  }
-
-  /**
-   * Treats a new request as the acknowledgement of the oldest answer, for an older client that sends no receipts. That is usually right, because most
-   * callers and all watches send their next request as soon as they have an answer.
-   */
-  presumeReceipt(client: KnownClient, stamp: number): void {
-    const oldest = this.#windows.get(client)?.inTransit.entries().next().value;
-    if (oldest?.[1].sent !== undefined && oldest[1].sent.stamp <= stamp) this.confirm(client, oldest[0]);
   }
 
   /** Sends the waiting answers that fit into their windows. */

@@ -8,30 +8,23 @@ import type { Answer } from '../wire/member-message.ts';
 import { largeBytesMin } from '../wire/message-weight.ts';
 import type { ArrivalOrder } from './arrival-order.ts';
 import type { ClientPolicy } from './client-policy.ts';
+import { encodeOutcome } from './encode-outcome.ts';
 import { EntryContent } from './entry-content.ts';
-import type { OutcomeEncoder } from './outcome-encoder.ts';
 
 const retryDefault = backoff();
-
-/** What the attempts of all clients share. */
-export interface AttemptParts {
-  readonly host: DecorationHost;
-  readonly policy: ClientPolicy;
-  readonly outcomes: OutcomeEncoder;
-}
 
 /**
  * Checks the append of a client, and appends the bytes that the client has encoded. Normally, this member makes one attempt, and the client
  * retries. In an outage, and if the request is not marked `isAttempt`, the member retries.
  */
 export async function attemptFor(
-  { host, policy, outcomes }: AttemptParts,
+  host: DecorationHost,
+  policy: ClientPolicy,
   order: ArrivalOrder,
   { entryId, payload, ticket, isAttempt, isUnordered, description }: AppendRequest,
   caller: ClientCaller,
 ): Promise<Answer> {
   const { codec } = host;
-  const { excesses } = outcomes;
   // Decodes a copy, because the entry may contain views of the bytes, and may be changed in place.
   const sent = forwardedEntry(entryId, payload.slice(), codec);
   const content = new EntryContent(sent, payload);
@@ -58,7 +51,7 @@ export async function attemptFor(
     pass: (entry) =>
       content.isIn(entry) ? host.appendEncoded(entry, payload, options) : host.node.append(entry, options),
   });
-  // Makes the client's later appends wait for this large one. They could overtake it, and a leader with an older release does not restore the order.
+  // Makes the client's later appends wait for this large one. They could overtake it, and not every leader's communicator can restore the order.
   if (payload.length >= largeBytesMin && !host.overlapsLargeEntries) order.sendAlone(ticket, appending);
   let commit: Commit<unknown>;
   try {
@@ -69,7 +62,7 @@ export async function attemptFor(
   }
   const { round } = commit;
   try {
-    return { type: 'value', round, value: outcomes.encode(await commit.applied(), excesses) };
+    return { type: 'value', round, value: encodeOutcome(codec, await commit.applied()) };
   } catch (error) {
     return { type: 'noOutcome', round, error: wireErrorOf(error, codec) };
   }

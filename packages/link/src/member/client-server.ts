@@ -23,12 +23,11 @@ import {
   wireVersion,
 } from '../wire/client-message.ts';
 import { type Answer, encodeMemberMessage, forbiddenMark, type MemberStatement } from '../wire/member-message.ts';
-import { AnswerWindows, type SentAnswer } from './answer-windows.ts';
-import { type AttemptParts, attemptFor } from './client-attempt.ts';
+import { AnswerWindows } from './answer-windows.ts';
+import { attemptFor } from './client-attempt.ts';
 import type { ClientPolicy } from './client-policy.ts';
 import { ClientRegistry } from './client-registry.ts';
 import { type ClientTable, clientIdleMs, type KnownClient, type RunningRequest, watchesFull } from './client-table.ts';
-import { OutcomeEncoder } from './outcome-encoder.ts';
 import type { Asker, QueryRunner } from './query-runner.ts';
 
 const servingStatuses: readonly Status[] = ['leading', 'following', 'lagging'];
@@ -57,7 +56,6 @@ export class ClientServer {
   readonly #table: ClientTable;
   readonly #queries: QueryRunner;
   readonly #policy: ClientPolicy;
-  readonly #attempts: AttemptParts;
   readonly #resequencer: Resequencer;
   readonly #registry: ClientRegistry;
   readonly #answers: AnswerWindows;
@@ -83,10 +81,9 @@ export class ClientServer {
     this.#table = table;
     this.#queries = queries;
     this.#policy = policy;
-    this.#attempts = { host, policy, outcomes: new OutcomeEncoder(host.codec) };
     this.#resequencer = new Resequencer(host.afterTransfers);
     this.#registry = new ClientRegistry(host.clock);
-    const answerWith = (client: KnownClient, id: number, answer: Answer): SentAnswer => {
+    const answerWith = (client: KnownClient, id: number, answer: Answer): Uint8Array => {
       table.end(client, id, answer);
       return this.#send(client.id, { type: 'answer', id, answer });
     };
@@ -116,8 +113,7 @@ export class ClientServer {
   }
 
   /**
-   * Reports a failed `apply` handler to clients that may have no open request. It is sent as the answer to request 0, which never exists, so
-   * clients of earlier releases ignore it.
+   * Reports a failed `apply` handler to clients that may have no open request. It is sent as the answer to request 0, which never exists.
    */
   #reportFault(clients: Iterable<NodeId>): void {
     const { node } = this.#host;
@@ -178,11 +174,9 @@ export class ClientServer {
     const client = this.#table.hear(sender, message.floor);
     if (client === undefined) return void this.#send(sender.id, { type: 'status', missing: [] }, false);
     if ('payload' in message) this.#request(sender, client, message);
-    else if (message.type === 'receipt') {
-      client.sendsReceipts = true;
-      for (const id of message.received) this.#answers.confirm(client, id);
-    } else this.#send(sender.id, this.#check(client, message), this.#table.hasCapacityFor(sender));
-    if (!('payload' in message && client.sendsReceipts)) this.#answers.advance();
+    else if (message.type === 'receipt') for (const id of message.received) this.#answers.confirm(client, id);
+    else this.#send(sender.id, this.#check(client, message), this.#table.hasCapacityFor(sender));
+    if (!('payload' in message)) this.#answers.advance();
   }
 
   /**
@@ -223,7 +217,6 @@ export class ClientServer {
     if (state?.type === 'answered') this.#send(sender.id, { type: 'answer', id, answer: state.answer });
     if (client.running.has(id) || (state !== undefined && state.type !== 'missing')) return;
     const age = this.#stamp - message.stamp;
-    if (!client.sendsReceipts) this.#answers.presumeReceipt(client, message.stamp);
     const hasCapacity = this.#table.admits(client, message);
     if (!hasCapacity && isNewWatch(message)) this.#send(sender.id, { type: 'answer', id, answer: refusedWatch });
     else if (!hasCapacity) this.#send(sender.id, { type: 'status', missing: [] }, false);
@@ -254,7 +247,7 @@ export class ClientServer {
     const caller = this.#policy.callerOf(sender, signal);
     const running =
       message.type === 'append'
-        ? attemptFor(this.#attempts, client.order, message, caller)
+        ? attemptFor(this.#host, this.#policy, client.order, message, caller)
         : this.#queries.run(
             message,
             caller,
@@ -282,13 +275,12 @@ export class ClientServer {
     );
   }
 
-  #send(client: NodeId, statement: MemberStatement, hasCapacity = true): SentAnswer {
+  #send(client: NodeId, statement: MemberStatement, hasCapacity = true): Uint8Array {
     const { id, round, status, members } = this.#host.node;
     const isMember = members.all.some((member) => member.id === id);
     const isServing = hasCapacity && isMember && !this.#isStopping && servingStatuses.includes(status);
-    const stamp = this.#stamp;
-    const bytes = encodeMemberMessage({ applied: round, stamp, isServing, ...statement });
+    const bytes = encodeMemberMessage({ applied: round, stamp: this.#stamp, isServing, ...statement });
     this.#channel.send(client, bytes);
-    return { bytes, stamp };
+    return bytes;
   }
 }

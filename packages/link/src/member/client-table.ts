@@ -65,8 +65,6 @@ export interface KnownClient {
   readonly queues: Map<string, QueryQueue>;
   /** The number of running requests that are watches. */
   watches: number;
-  /** False until the first receipt. Clients of earlier releases send none. */
-  sendsReceipts: boolean;
 }
 
 /** The clients of a member and their requests. The table limits the memory that clients can take (rule P14). */
@@ -171,7 +169,6 @@ export class ClientTable {
       order: new ArrivalOrder(),
       queues: new Map(),
       watches: 0,
-      sendsReceipts: false,
     };
     this.#clients.delete(key);
     this.#clients.set(key, client);

@@ -4,26 +4,21 @@ import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit
 import { readCodeUnits, writeCodeUnits } from '@paxakos/errors/internal';
 import type { EntryDescription } from '../contracts/client-service.ts';
 
-/** The highest version of the message formats. Each message begins with the version that introduced its type. */
+/**
+ * The highest version of the messages. Every supported peer reads all versions up to 9, so a sender need not ask. A message begins with the version
+ * that introduced its layout, which is why the lower numbers still appear on the wire.
+ */
 export const wireVersion = 9;
-/** The version that introduced tallies, which check the open requests with a digest instead of a list. */
-export const tallyVersion = 3;
-/** The version in which a client can ask for a single attempt, and make the retries itself. */
-export const attemptVersion = 4;
-/** The version that introduced referrals to the leader. */
-export const referralVersion = 5;
-/** The version in which an append can carry an `EntryDescription`. The description is encoded after the payload. */
-export const descriptionVersion = 6;
-/** The version that introduced receipts, and that distinguishes watches from other queries. */
-export const flowVersion = 7;
-/** The version that lets the request of a query be as long as an entry. */
-export const longQueryVersion = 8;
-/** The version that introduced unordered appends. A member that reads this version also restores the order of appends that overtake a large entry. */
-export const orderVersion = 9;
+/** The first byte of an append with an `EntryDescription`, which is encoded after the payload. */
+const descriptionVersion = 6;
+/** The first byte of a query that exceeds `queryBytesMax`. */
+const longQueryVersion = 8;
+/** The first byte of an unordered append, with or without a description. */
+const unorderedVersion = 9;
 /** The name of the channel within the `clients` decoration. */
 export const channelName = 'calls';
 
-/** The maximum sizes of an encoded entry and of the request of a query before `longQueryVersion`, in bytes. */
+/** The maximum sizes of an encoded entry and of the request of a query, in bytes. A binary request may be as long as an entry. */
 export const entryBytesMax: number = 16 * 1024 * 1024;
 export const queryBytesMax: number = 1024 * 1024;
 /** The maximum number of requests that one client may have open. */
@@ -37,7 +32,7 @@ export interface AppendRequest {
   readonly payload: Uint8Array;
   /**
    * True if the member should make only one attempt, and leave the retries to the client. Otherwise, the member retries,
-   * because older clients would retry without pauses.
+   * so that a large entry is transferred only once.
    */
   readonly isAttempt?: boolean;
   readonly description?: EntryDescription | undefined;
@@ -161,11 +156,11 @@ const types = [
 const laterVersions: Partial<Record<(typeof types)[number], number>> = {
   goodbye: 2,
   present: 2,
-  tally: tallyVersion,
-  attempt: attemptVersion,
-  whoLeads: referralVersion,
-  receipt: flowVersion,
-  watch: flowVersion,
+  tally: 3,
+  attempt: 4,
+  whoLeads: 5,
+  receipt: 7,
+  watch: 7,
 };
 
 function typeOf(message: ClientMessage): (typeof types)[number] {
@@ -177,7 +172,7 @@ function typeOf(message: ClientMessage): (typeof types)[number] {
 function versionOf(message: ClientMessage): number | undefined {
   if (message.type === 'query') return message.payload.length > queryBytesMax ? longQueryVersion : undefined;
   if (message.type !== 'append') return undefined;
-  if (message.isUnordered === true) return orderVersion;
+  if (message.isUnordered === true) return unorderedVersion;
   return message.description === undefined ? undefined : descriptionVersion;
 }
 
@@ -278,11 +273,11 @@ function readMessage(reader: ByteReader, version: number): ClientMessage {
       entryId,
       payload,
     } as const;
-    if (version !== descriptionVersion && version !== orderVersion) return request;
+    if (version !== descriptionVersion && version !== unorderedVersion) return request;
     const description = (version === descriptionVersion || reader.remaining > 0) && {
       description: { version: reader.varint(), droppedFields: readAll(reader, () => readCodeUnits(reader)) },
     };
-    return { ...request, ...description, ...(version === orderVersion && { isUnordered: true }) };
+    return { ...request, ...description, ...(version === unorderedVersion && { isUnordered: true }) };
   }
   const [service, minRound, isLinearizable] = [readCodeUnits(reader), reader.varint(), reader.boolean()];
   const watch = type === 'watch' && { watch: { answers: reader.u8() } };

@@ -26,8 +26,8 @@ export type Answer =
 export const valueBytesOf = (answer: Answer): number => (answer.type === 'value' ? (answer.value?.length ?? 0) : 0);
 
 /**
- * A `ForbiddenError` is sent with the code `PAXAKOS_INVALID`, and with this value as its `entryType`. Clients of every release
- * know that code, and do not retry it.
+ * A `ForbiddenError` is sent with the code `PAXAKOS_INVALID`, and with this value as its `entryType`. The errors on the wire
+ * have no code of their own for it, and a client does not retry that code.
  */
 export const forbiddenMark = 'forbidden';
 
