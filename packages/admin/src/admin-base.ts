@@ -6,8 +6,11 @@ import { operatorServer } from './operator-server.ts';
 
 /** The API through which `startReplica` passes on the connections of `paxakos … --data`. */
 export interface OperatorApi {
-  /** Serves all routes on a paused connection, without a token. The caller must have proof that the peer is an operator. */
-  readonly serveOperator?: ((socket: Socket) => void) | undefined;
+  /**
+   * Serves all routes on a paused connection, without a token. The caller must have proof that the peer is an operator. It is `undefined` while the
+   * flag `admin` is off.
+   */
+  readonly serveOperator: ((socket: Socket) => void) | undefined;
 }
 
 export const adminBase = (): Omit<Decoration<'admin', object, AdminNeeds>, 'install' | 'inert'> => ({

@@ -39,8 +39,7 @@ export interface ProbeAnswer {
 }
 
 /**
- * One of the processes that call `startReplica` with the same data directory. One of them, the host, runs the member, and another may take over. A
- * process of paxakos 0.4 or older reports at most its id, and may be unable to become the host.
+ * One of the processes that call `startReplica` with the same data directory. One of them, the host, runs the member, and another may take over.
  */
 export interface ProcessStatus {
   readonly pid: number | null;
@@ -71,8 +70,8 @@ export interface NodeStatus {
   readonly appliedRound: number;
   /** The number of rounds that some member knows to be committed, and that this node has not applied. */
   readonly lagRounds: number;
-  /** The members that have just answered this node directly, and not through a third member. An older release omits this field. */
-  readonly hears?: readonly NodeId[];
+  /** The members that have just answered this node directly, and not through a third member. */
+  readonly hears: readonly NodeId[];
   /** Exists if `startReplica` runs this member: up to 128 processes that share its directory. The process that runs the member comes first. */
   readonly processes?: readonly ProcessStatus[];
   readonly problems: readonly Problem[];
@@ -86,8 +85,8 @@ export interface MemberStatus {
   readonly isReachable: boolean;
   /** True if the member is reachable, and its vote counts now. */
   readonly isVoting: boolean;
-  /** True if the member counts towards the majority, even if it is down or has not caught up. An older release omits this field. */
-  readonly isCounted?: boolean;
+  /** True if the member counts towards the majority, even if it is down or has not caught up. */
+  readonly isCounted: boolean;
   /** True if the member has a usable state, and lags by at most `concurrency` rounds, which is the number of rounds that may be open at once. */
   readonly isCaughtUp: boolean;
   /** True if this member can stop safely: the others that vote, have caught up and reach each other are still a majority. */
@@ -288,11 +287,11 @@ export interface LineWarning {
   readonly count: number;
 }
 
-/** What `/api/map/check-import` and `/api/map/import` report about the lines of a request. Release 0.7.3 sends neither field. */
+/** What `/api/map/check-import` and `/api/map/import` report about the lines of a request. */
 export interface ImportNotes {
   /** The number of lines that are skipped, because their `expiresAt` has passed. */
-  readonly expiredCount?: number;
-  readonly warnings?: readonly LineWarning[];
+  readonly expiredCount: number;
+  readonly warnings: readonly LineWarning[];
 }
 
 export interface MapCheckImportAnswer extends ImportNotes {
@@ -351,15 +350,15 @@ export interface RecentProblem {
 /** All that the status page shows. A part, such as `locks`, is `null` if the node runs without that feature, or if the part cannot be read now. */
 export interface Overview {
   readonly cluster: ClusterStatus;
-  /** The `cluster` option of the node. Absent in the answer of an older release. */
-  readonly clusterName?: string;
+  /** The `cluster` option of the node. */
+  readonly clusterName: string;
   /** Which of these four features the node runs. Whether it has maps shows in the field `maps` instead. */
   readonly parts: readonly ('locks' | 'elections' | 'schedules' | 'presence')[];
   /** The locks of the application. Those that elections and schedules use internally are left out. */
   readonly locks: LocksAnswer | null;
   readonly elections: ElectionsAnswer | null;
   /** Overdue schedules come first. `histories` has the runs of each schedule, in the same order. */
-  readonly schedules: (SchedulesAnswer & Page & { readonly histories?: readonly HistoryAnswer['runs'][] }) | null;
+  readonly schedules: (SchedulesAnswer & Page & { readonly histories: readonly HistoryAnswer['runs'][] }) | null;
   /** Absent if schedules are off. */
   readonly jobs?: JobSummaries | null;
   readonly presence: PresenceAnswer | null;
@@ -369,8 +368,8 @@ export interface Overview {
   readonly recentProblems: readonly RecentProblem[];
   /** True if the request had the token. */
   readonly showsValues: boolean;
-  /** False if no token is configured on the node. An older release omits this field. */
-  readonly takesToken?: boolean;
+  /** False if no token is configured on the node. */
+  readonly takesToken: boolean;
 }
 
 /** The lines that any stream can have. `alive` comes once a second, and `error` ends the stream. */

@@ -55,10 +55,7 @@ export interface HoldRequest {
 /** The body of `/api/locks/renew` and `/api/locks/release`. */
 export interface HoldIdRequest {
   readonly hold: string;
-  /**
-   * Must be true if the lock was requested with `portable`. A member that is too old for portable locks then refuses the request as invalid, instead
-   * of wrongly reporting the lock as lost.
-   */
+  /** Must be true if the lock was requested with `portable`. */
   readonly portable?: boolean;
 }
 

@@ -16,9 +16,8 @@ test('groupSize: finds the largest group of five members, even if only one side 
   }
 });
 
-test('apartFrom: reads the report of an older release, and needs none if two members lack an address', (t) => {
-  const message = 'no answer from b, c for 3.2 s, so no further member may fail';
-  const report: Partial<NodeStatus> = { problems: [{ code: 'memberDown', message, remedy: '' }] };
+test('apartFrom: reads one report, and needs none if two members lack an address', (t) => {
+  const report: Partial<NodeStatus> = { hears: ['d', 'e'] };
   const graph = new ContactGraph(new Map([['a', report as NodeStatus]]), ['d', 'e']);
   t.deepEqual(
     ids.map((id) => graph.apartFrom(id, ids).join('')),

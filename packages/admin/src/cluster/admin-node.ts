@@ -9,7 +9,7 @@ import type { AnyLogEntry, DecorationHost, Health, Need, NodeInfo } from '@paxak
 import { TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import type { Leadership } from '@paxakos/leadership';
 import { ProblemLog } from '@paxakos/logging';
-import type { Schedules } from '@paxakos/schedules';
+import type { SchedulesWithJobs } from '@paxakos/schedules';
 import type { NodeStatus, ProcessStatus } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
 import { CatchUpCheck } from './catch-up-check.ts';
@@ -31,7 +31,7 @@ export type AdminNeeds = {
   readonly metrics: Need<{ readonly registry: { readonly contentType: string; metrics(): Promise<string> } }, true>;
   readonly ownQueries: Need<QueryCalls, true>;
   readonly presence: Need<object, true>;
-  readonly schedules: Need<Schedules, true>;
+  readonly schedules: Need<SchedulesWithJobs, true>;
   /** Present only if `startReplica` runs this node. */
   readonly sharedMember: Need<{ readonly hasBus?: boolean; processes?(): readonly ProcessStatus[] }, true>;
 };

@@ -120,7 +120,7 @@ const isStatus = (value: unknown): value is NodeStatus =>
   typeof value.status === 'string' &&
   [value.isVoting, value.isStopping].every((flag) => typeof flag === 'boolean') &&
   [value.appliedRound, value.lagRounds].every(Number.isSafeInteger) &&
-  [value.hears, value.awaitedMembers].every((ids) => Array.isArray(ids ?? [])) &&
+  [value.hears, value.awaitedMembers ?? []].every(Array.isArray) &&
   (value.processes === undefined || (Array.isArray(value.processes) && value.processes.every(isPlain))) &&
   Array.isArray(value.problems) &&
   value.problems.every(isProblem);

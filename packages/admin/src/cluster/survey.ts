@@ -31,7 +31,7 @@ function problemsOf(report: NodeStatus | undefined, isVoter: boolean): readonly 
   if (report === undefined) return [];
   const isJoining = isVoter && !report.isVoting && report.clusterId !== null && report.status !== 'failed';
   // For a voter that does not vote yet, show the `notVoting` problem of this file instead of the one in its report. This text also has the remedy for
-  // lost disks, and the report of an earlier release has no such problem.
+  // lost disks.
   const others = report.problems.filter(({ code }) => !isJoining || code !== notVoting.code);
   return [...others, ...(isJoining ? [notVoting] : []), ...(report.isStopping ? [stopping] : [])];
 }

@@ -6,7 +6,6 @@ import type { JobBatchAnswer } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
 import { cursorIn, cursorTextOf, type JobCursor, type OpenGroup } from './job-cursor.ts';
-import { schedulesWith } from './schedule-routes.ts';
 
 type Change = 'cancel' | 'retry' | 'runNow';
 
@@ -129,7 +128,7 @@ class JobBatch {
     }
     const jobs = await this.#list({ group, after, limit: share });
     const { signal } = this.#call;
-    const anchor = after === '' ? undefined : await schedulesWith('job', this.#call).job(this.#kind, after, { signal });
+    const anchor = after === '' ? undefined : await this.#call.node.use('schedules').job(this.#kind, after, { signal });
     // `anchor` is the last job that the previous request processed. If its date has changed, it has run or was planned again, and may have moved
     // behind jobs that were not processed yet. Continuing after it would skip those, so restart at the head of the group.
     if (anchor !== undefined && anchor.at !== at) return [group, '', null];
@@ -140,7 +139,7 @@ class JobBatch {
 
   #list(range: ListJobsOptions): Promise<readonly JobStatus[]> {
     const { signal } = this.#call;
-    return schedulesWith('jobs', this.#call).jobs(this.#kind, { ...range, state: this.#state, signal });
+    return this.#call.node.use('schedules').jobs(this.#kind, { ...range, state: this.#state, signal });
   }
 
   /** Changes `width` jobs at a time. Resolves to those that have changed. */
@@ -157,7 +156,7 @@ class JobBatch {
     const change = this.#change;
     // The condition on the state keeps `cancel` from deleting a job that was planned again after the listing.
     const options = { ...(change === 'cancel' && { state: this.#state }), signal: this.#call.signal };
-    const schedules = schedulesWith(change, this.#call);
+    const schedules = this.#call.node.use('schedules');
     try {
       return await schedules[change](this.#kind, key, options);
     } catch (error) {
@@ -184,7 +183,7 @@ export const jobBatchRoutes: readonly Route[] = (['retry', 'cancel', 'runNow'] a
   access: 'token',
   fields: change === 'cancel' ? ['kind', 'state', 'group', 'after'] : ['kind', 'group', 'after'],
   async answer(call): Promise<JobBatchAnswer> {
-    schedulesWith(change, call);
+    call.node.use('schedules');
     const batch = new JobBatch(call, change);
     await call.node.demandMajority(call.signal);
     return batch.run();

@@ -18,7 +18,7 @@ export interface JobCursor {
 const prefix = 'paxakos/cursor:';
 
 /**
- * Encodes a cursor as text. If only `key` matters, the text is just that key, as in earlier releases. Returns `null` if no job is left, and never
+ * Encodes a cursor as text. If only `key` matters, the text is just that key. Returns `null` if no job is left, and never
  * returns an empty text.
  */
 export function cursorTextOf(cursor: JobCursor): string | null {

@@ -9,7 +9,6 @@ import type {
 } from '../answers.ts';
 import type { Call, Route } from '../http/route.ts';
 import { boundedPage } from './bounded-page.ts';
-import { schedulesWith } from './schedule-routes.ts';
 
 /** The overview shows this many running and this many failed jobs for each of the first `sampledKindsMax` kinds. */
 const samplesMax = 5;
@@ -18,7 +17,7 @@ const pageLengthMax = 500;
 
 /** Summarises the kinds of jobs. The keys of jobs often name a person, so sample jobs need the token, like the keys of maps. */
 export async function jobOverview(call: Call, limit: number, signal: AbortSignal): Promise<JobSummaries> {
-  const schedules = schedulesWith('jobKinds', call);
+  const schedules = call.node.use('schedules');
   const all = (await schedules.jobKinds({ signal })).toSorted(
     (one, other) =>
       Number(other.isOverdue) - Number(one.isOverdue) ||
@@ -35,8 +34,8 @@ export async function jobOverview(call: Call, limit: number, signal: AbortSignal
   return { kinds: await Promise.all(summaries), hasMore: all.length > limit, isStale: false };
 }
 
-async function schedulesOf(call: Call, method: keyof SchedulesWithJobs = 'jobKinds'): Promise<SchedulesWithJobs> {
-  const schedules = schedulesWith(method, call);
+async function schedulesOf(call: Call): Promise<SchedulesWithJobs> {
+  const schedules = call.node.use('schedules');
   await call.node.demandMajority(call.signal);
   return schedules;
 }
@@ -71,7 +70,7 @@ const changeRoute = (change: 'cancel' | 'retry' | 'runNow', verb: string = chang
   async answer(call): Promise<JobChangeAnswer> {
     const { fields, signal } = call;
     const [kind, key] = [fields.text('kind'), fields.text('key')];
-    const schedules = await schedulesOf(call, change);
+    const schedules = await schedulesOf(call);
     return { isChanged: await schedules[change](kind, key, { ...fields.some('state'), signal }) };
   },
 });
@@ -83,7 +82,7 @@ const pauseRoute = (change: 'pause' | 'resume'): Route => ({
   fields: ['kind'],
   async answer(call): Promise<JobPauseAnswer> {
     const [kind, method] = [call.fields.text('kind'), `${change}Kind` as const];
-    await (await schedulesOf(call, method))[method](kind, { signal: call.signal });
+    await (await schedulesOf(call))[method](kind, { signal: call.signal });
     return { isPaused: change === 'pause' };
   },
 });

@@ -38,7 +38,7 @@ export function remainingMsOf({ ttlMs, deadline }: LineExpiry, restartsTtl: bool
   return Math.min(ttlMs ?? longMsMax, deadline - Date.now());
 }
 
-/** Returns a warning for a time to live without a date. Such a line is still valid, because earlier releases exported no dates. */
+/** Returns a warning for a time to live without a date. Such a line is still valid, because other programs may export no dates. */
 export function expiryWarning(
   { ttlMs, deadline }: LineExpiry,
   restartsTtl: boolean,

@@ -91,9 +91,7 @@ async function overview(call: Call): Promise<Overview> {
   const [{ status }, isStale, schedules, jobs] = await Promise.all([
     node.survey(),
     isStaleNow(call),
-    partOf('schedules', () =>
-      node.within(2 * answerMs, signal, (bound) => scheduleOverview(call, overviewRange.limit, bound)),
-    ),
+    partOf('schedules', () => node.within(2 * answerMs, signal, (bound) => scheduleOverview(call, bound))),
     partOf('schedules', () =>
       node.within(2 * answerMs, signal, (bound) => jobOverview(call, overviewRange.limit, bound)),
     ),
@@ -106,7 +104,7 @@ async function overview(call: Call): Promise<Overview> {
     locks: await partOf('locks', () => ownLocksOf(call, isStale)),
     elections: await partOf('elections', () => electionsOf(call, overviewRange, isStale)),
     schedules,
-    ...('jobKinds' in Object(node.host.uses.schedules) && { jobs }),
+    ...(node.host.uses.schedules && { jobs }),
     presence: await partOf('presence', () => presenceOf(call, overviewRange, isStale)),
     ...(node.host.uses.maps && { maps: await mapSummaries(call, limit, isStale).catch(() => null) }),
     recentProblems: hasToken ? node.recent.all : node.recent.all.map(plainProblem),

@@ -64,11 +64,7 @@ const lost = (problem: string): Refusal =>
 const send = ({ reply }: Call, line: HoldLine): void => void reply.line(line);
 const ttlOf = ({ fields }: Call): number => fields.integer('ttlMs', 100, 60_000) ?? 10_000;
 
-function portableOf({ node }: Call): PortableLeases {
-  const portable = Reflect.get(node.use('locks'), Symbol.for('paxakos.portable')) as PortableLeases | undefined;
-  if (portable === undefined) throw new InvalidError('request.portable', true, 'upgrade @paxakos/coordination');
-  return portable;
-}
+const portableOf = ({ node }: Call): PortableLeases => Reflect.get(node.use('locks'), Symbol.for('paxakos.portable'));
 
 /** Begins the stream, and waits for the lock. Each change of the caller's position in the queue is sent as a line. */
 async function waitFor<Taken>(

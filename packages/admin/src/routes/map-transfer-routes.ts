@@ -55,7 +55,7 @@ function warningsOf(lines: readonly KeyLine[], restartsTtl: boolean): readonly L
 async function eachLine<Result>(
   call: Call,
   work: (line: KeyLine, ttlMs: number | undefined) => Promise<Result>,
-): Promise<Required<ImportNotes> & { readonly results: readonly Result[] }> {
+): Promise<ImportNotes & { readonly results: readonly Result[] }> {
   const { fields, node, signal } = call;
   const texts = fields.any('lines');
   if (!Array.isArray(texts) || texts.length > linesMax || !texts.every((text) => typeof text === 'string'))

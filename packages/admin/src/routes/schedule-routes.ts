@@ -1,16 +1,9 @@
-import { InvalidError, isPaxakosError, showText } from '@paxakos/core/contracts';
+import { isPaxakosError, showText } from '@paxakos/core/contracts';
 import type { OverviewSource, SchedulesWithJobs } from '@paxakos/schedules';
 import type { HistoryAnswer, Overview, RemoveScheduleAnswer, SchedulesAnswer } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
 import { plainRun, plainSchedule } from './without-values.ts';
-
-/** Returns the schedules API, or throws if it lacks the method `name`. The installed `@paxakos/schedules` may be older than this package. */
-export function schedulesWith(name: keyof SchedulesWithJobs, { node }: Call): SchedulesWithJobs {
-  const schedules = node.use('schedules');
-  if (name in schedules) return schedules as SchedulesWithJobs;
-  throw new InvalidError(`schedules.${name}`, undefined, 'upgrade @paxakos/schedules on this node', 'is missing');
-}
 
 async function schedulesOf({ hasToken, node }: Call, signal: AbortSignal): Promise<SchedulesAnswer> {
   const schedules = await node.use('schedules').list({ signal });
@@ -18,23 +11,15 @@ async function schedulesOf({ hasToken, node }: Call, signal: AbortSignal): Promi
 }
 
 async function runsOf(call: Call, name: string, signal: AbortSignal): Promise<HistoryAnswer['runs']> {
-  const runs = await schedulesWith('history', call).history(name, { signal });
+  const runs = await call.node.use('schedules').history(name, { signal });
   return call.hasToken ? runs : runs.map(plainRun);
 }
 
-export async function scheduleOverview(call: Call, limit: number, signal: AbortSignal): Promise<Overview['schedules']> {
-  const first = await (call.node.use('schedules') as Partial<OverviewSource>).overview?.({ signal });
-  if (first !== undefined && call.hasToken) return { ...first, isStale: false };
-  if (first !== undefined) {
-    const histories = first.histories.map((runs) => runs.map(plainRun));
-    return { schedules: first.schedules.map(plainSchedule), histories, hasMore: first.hasMore, isStale: false };
-  }
-  // An older @paxakos/schedules has no `overview`, so list all schedules, and keep the first.
-  const { schedules: all } = await schedulesOf(call, signal);
-  const schedules = all.toSorted((one, other) => Number(other.isOverdue) - Number(one.isOverdue)).slice(0, limit);
-  // A history that cannot be read is shown as empty, because its schedule may have been removed since the listing.
-  const histories = await Promise.all(schedules.map(({ name }) => runsOf(call, name, signal).catch(() => [])));
-  return { schedules, histories, hasMore: all.length > limit, isStale: false };
+export async function scheduleOverview(call: Call, signal: AbortSignal): Promise<Overview['schedules']> {
+  const first = await (call.node.use('schedules') as SchedulesWithJobs & OverviewSource).overview({ signal });
+  if (call.hasToken) return { ...first, isStale: false };
+  const histories = first.histories.map((runs) => runs.map(plainRun));
+  return { schedules: first.schedules.map(plainSchedule), histories, hasMore: first.hasMore, isStale: false };
 }
 
 async function demandSchedules({ node, signal }: Call): Promise<void> {
@@ -49,7 +34,7 @@ const controlRoute = (control: 'trigger' | 'pause' | 'resume'): Route => ({
   fields: ['name'],
   async answer(call) {
     const { fields, node, signal } = call;
-    const [schedules, name] = [schedulesWith(control, call), fields.text('name')];
+    const [schedules, name] = [node.use('schedules'), fields.text('name')];
     await node.demandMajority(signal);
     await schedules[control](name, { signal });
     return {};

@@ -119,7 +119,6 @@ test.serial('page: shows the status of a foreign answer, keeps its token, and re
   t.like(await node.maps.config.get('mode'), { value: 'live' });
 });
 
-// A member of 0.7.3 behind a load balancer ignores the header in the same way.
 for (const [caller, headers] of Object.entries({ this: {}, another: { 'x-forwarded-for': '192.0.2.1' } }))
   test.serial(`page: works on ${caller} machine if a proxy drops the header of its token`, async (t) => {
     const node = await startAlone(t, { token });

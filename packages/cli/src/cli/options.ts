@@ -65,7 +65,7 @@ function textOf(name: string, typed: string): string {
 
 /** Reads a path. `name` is its option, variable or argument. */
 export function pathOf(name: string, typed: string): string {
-  // An earlier release took each path literally, so data may exist under a name such as `~/x`. An existing path is therefore used as typed.
+  // Data may exist under a literal name such as `~/x`, so an existing path is used as typed.
   if (!existsSync(typed)) return expanded(name, textOf(name, typed));
   if (optionLike.test(typed) || /^(~\/|file:)/i.test(typed) || cleanSetting(typed) !== typed)
     console.error(`paxakos: ${name} is ${showText(typed)}, which exists and is used: rename it if it is a mistake`);

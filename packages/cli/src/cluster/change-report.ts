@@ -47,7 +47,7 @@ const canVote = ({ isCaughtUp, isVoting }: MemberStatus): boolean => isVoting &&
 function marginOf({ canLose }: ClusterStatus, voters: readonly MemberStatus[]): string {
   const now = `${countText(canLose)} may fail now`;
   // A member that is down is expected only if it is new, because the operator starts a new member after the change.
-  const expected = voters.filter((voter) => !canVote(voter) && (voter.isReachable || voter.isCounted === false));
+  const expected = voters.filter((voter) => !canVote(voter) && (voter.isReachable || !voter.isCounted));
   if (expected.length === 0) return now;
   const later = Math.max(0, voters.filter(canVote).length + expected.length - majorityOf(voters.length));
   const ids = expected.map(({ id }) => id).join(', ');
@@ -58,7 +58,7 @@ const countText = (count: number): string => (count === 0 ? 'no member' : countO
 
 function warningOf(voter: MemberStatus): string | undefined {
   const { id, isCounted, isReachable, status } = voter;
-  if (isCounted !== true || canVote(voter)) return undefined;
+  if (!isCounted || canVote(voter)) return undefined;
   let [cause, remedy] = ['has no state yet, or is catching up', 'stop no other member until it is ready'];
   if (!isReachable) [cause, remedy] = ['does not answer', 'start it'];
   else if (status === 'outdated') [cause, remedy] = ['cannot apply the log', 'restart it with the current code'];

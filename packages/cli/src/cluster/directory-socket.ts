@@ -77,7 +77,7 @@ export async function connectToHost(
     if (holder.isCommand === true) throw new NoHostError(`another command, ${who}, is changing it`, wait);
     if (isStarting) throw new NoHostError(`${who} is still reading its log`, wait);
     checkOfReplicas(directory, `${who} holds`);
-    const remedy = 'run the command on that machine; the host needs paxakos 0.4 or newer, and the flag admin on';
+    const remedy = 'run the command on that machine; the host needs the flag admin on';
     throw new NoHostError(`${who} holds it, but takes no commands`, remedy);
   }
 }

@@ -30,9 +30,7 @@ export function addStatusCommands(program: Command): void {
   );
   addSwitch(status, '--watch', 'Keep showing the members until Ctrl-C');
   addText(status, '--can-stop <ID>', 'Exit 0 only if the cluster keeps its majority without this member');
-  status.action(async ({ data, ...others }: StatusArguments) => {
-    // Unlike other commands, `status` accepts --url together with --data, as it did in earlier releases. --url then takes precedence.
-    const given = { ...others, ...(others.url === undefined && data !== undefined && { data }) };
+  status.action(async (given: StatusArguments) => {
     const { canStop, watch = false } = given;
     if (canStop !== undefined && watch)
       throw new UsageError('--can-stop and --watch cannot be combined: use one of them');
@@ -47,7 +45,9 @@ export function addStatusCommands(program: Command): void {
 async function printStatus(given: StatusArguments): Promise<void> {
   const { data, json = false } = given;
   const url = settingOf('--url', given.url);
-  if (data === undefined ? url === undefined && (await isDemoRunning()) : !isOfReplicas(data))
+  if (
+    data === undefined ? url === undefined && (await isDemoRunning()) : given.url === undefined && !isOfReplicas(data)
+  )
     return await printDemoStatus(await demoNodesIn(data), json);
   const client = await connect(given);
   try {

@@ -2,7 +2,7 @@
 import type { Duplex } from 'node:stream';
 import { localAdmin } from '@paxakos/admin/local';
 import { isPaxakosError } from '@paxakos/core';
-import { openStopped, type StoppedDirectory } from '@paxakos/storage-fs/shared';
+import { openStopped } from '@paxakos/storage-fs/shared';
 import { type DefinedMember, loadMember } from 'paxakos';
 import { startStandIn } from 'paxakos/stand-in';
 import { hasLog, noLog, withAdvice } from '../backup/inspect.ts';
@@ -24,11 +24,8 @@ import { socketPair } from './socket-pair.ts';
 import { ownerOf } from './stored-owner.ts';
 import { unreadableEntryIn } from './unreadable-entry.ts';
 
-/**
- * The formats that a change may use if a directory has at least this storage `version`, and its service has recorded no formats. Only release 0.6 and
- * later can open such a directory, and all those releases can read these formats.
- */
-const sinceDirectoryVersion = { version: 8, formats: { leases: 3, coordination: 2, maps: 8 } } as const;
+/** The formats that every supported release reads. A change uses them if the service has recorded none, as with a codec of its own. */
+const floorFormats = { leases: 3, coordination: 2, maps: 9 } as const;
 
 export class StoppedMember {
   readonly purpose: Purpose;
@@ -78,15 +75,6 @@ export class StoppedMember {
   }
 }
 
-/**
- * Returns the highest format versions that a change may use. A directory of a storage version below 8, such as version 1, may still be used by any
- * older release, so it allows no new format.
- */
-function usableFormats({ formats, version }: StoppedDirectory): Readonly<Record<string, number>> {
-  if (version < sinceDirectoryVersion.version) return {};
-  return formats ?? sinceDirectoryVersion.formats;
-}
-
 async function load(directory: string, purpose: Purpose, member: DefinedMember | undefined): Promise<LoadedDirectory> {
   const stopped = await openStopped(directory, purpose);
   let loaded: LoadedDirectory | undefined;
@@ -97,7 +85,7 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     const snapshot = await storage.openSnapshot();
     await snapshot?.close();
     const hasBackup = log.backup !== undefined;
-    const formats = purpose === 'change' ? usableFormats(stopped) : {};
+    const formats = purpose === 'change' ? (stopped.formats ?? floorFormats) : {};
     // A service records its formats in its directory only if it uses the default codec. So ignore recorded formats if the module has another codec.
     const declared = member?.codec === undefined ? stopped.formats : undefined;
     // Check the codec only for the entries after the snapshot. If another codec has written the snapshot, loading the snapshot fails anyway.

@@ -1,5 +1,4 @@
-// Goal: `--all` changes all failed jobs, with and without the routes for batches. Method: a real node, whose server can hide these routes
-// as a member of 0.6 does.
+// Goal: `--all` changes all failed jobs, and reports a failure after the first batch. Method: a real node, and a server that stops.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -9,34 +8,19 @@ import { startNode } from 'paxakos';
 import { AdminClient } from '../../src/cluster/admin-client.ts';
 import { changeAll } from '../../src/cluster/job-batches.ts';
 
-for (const [member, count] of [
-  ['new', 501],
-  ['old', 20],
-] as const)
-  test(`jobs --all: cancels each failed job, and no other, on a member that is ${member}`, async (t) => {
-    const options = { id: 'a', members: ['a'], transport: `memory:${member}`, logger: false } as const;
-    const node = await startNode({ ...options, schedules: true, admin: { token: 'secret' } });
-    const server = createServer((request, response) => {
-      if (member === 'old') request.url = request.url?.replace('-all', '-unknown');
-      node.admin.handler(request, response);
-    }).listen(0, '127.0.0.1');
-    t.teardown(async () => void (await node.stop()));
-    t.teardown(() => server.close().closeAllConnections());
-    await once(server, 'listening');
-    void node.schedules.handle('mail', () => Promise.reject(new Error('no paper')));
-    await Promise.all(Array.from({ length: count }, (_, at) => node.schedules.plan('mail', `${at}`)));
-    await node.schedules.plan('mail', 'later', { at: new Date('8000-01-01') });
-    await until('the failures', async () => (await node.schedules.jobKinds())[0]?.failed === count);
-    const client = new AdminClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, 'secret', 60_000);
-    if (member === 'old')
-      for (const call of [
-        () => changeAll(client, 'run-now', { kind: 'mail' }),
-        () => changeAll(client, 'cancel', { kind: 'mail', state: 'failed', group: 'ada' }),
-      ])
-        await t.throwsAsync(call, { code: 'PAXAKOS_UPGRADE' });
-    t.like(await changeAll(client, 'cancel', { kind: 'mail', state: 'failed' }), { count });
-    t.like(await node.schedules.jobKinds(), [{ failed: 0, waiting: 1 }]);
-  });
+test('jobs --all: cancels each failed job, and no other', async (t) => {
+  const count = 501;
+  const options = { id: 'a', members: ['a'], transport: 'memory:', logger: false } as const;
+  const node = await startNode({ ...options, schedules: true, admin: { port: 0, token: 'secret' } });
+  t.teardown(async () => void (await node.stop()));
+  void node.schedules.handle('mail', () => Promise.reject(new Error('no paper')));
+  await Promise.all(Array.from({ length: count }, (_, at) => node.schedules.plan('mail', `${at}`)));
+  await node.schedules.plan('mail', 'later', { at: new Date('8000-01-01') });
+  await until('the failures', async () => (await node.schedules.jobKinds())[0]?.failed === count);
+  const client = new AdminClient(`${node.admin.url}`, 'secret', 60_000);
+  t.like(await changeAll(client, 'cancel', { kind: 'mail', state: 'failed' }), { count });
+  t.like(await node.schedules.jobKinds(), [{ failed: 0, waiting: 1 }]);
+});
 
 test('jobs --all: a failure after the first batch does not say that nothing has changed', async (t) => {
   const server = createServer((request, response) => {

@@ -18,7 +18,6 @@ test('command line: prints help, and reports unknown commands, unknown options a
   t.like(cli(), { status: 2 });
   t.like(cli('frobnicate'), { status: 2, stderr: 'paxakos: unknown command frobnicate: see paxakos --help\n' });
   t.like(cli('demo', '--onec'), { status: 2, stderr: 'paxakos: unknown option --onec: see paxakos --help\n' });
-  t.regex(cli('simulate', '--decorated').stderr, /--decorated needs an upgrade step: pass --state/);
   t.like(cli('demo', '--operations', 'many'), { status: 2 });
   t.like(cli('demo', '--once', '--input', '/nonexistent/file'), { status: 1 });
   t.regex(cli('demo', '--input', '/nonexistent/file').stderr, /cannot read \/nonexistent\/file: ENOENT/);

@@ -199,7 +199,7 @@ test('H105: after a handler has thrown, the backup ends before that entry, and n
 test('H106: a service without maps gets no entry of a map, and can read its backup', async (t) => {
   const file = moduleWith(t, seats);
   const plain = { maps: undefined, schedules: false };
-  // With a codec of its own, a service declares no formats, like a release up to 0.6.
+  // With a codec of its own, a service declares no formats.
   for (const options of [plain, { ...plain, codec: { ...jsonCodec } }]) {
     const directory = dataFolder(t);
     const shop = await startShop(t, directory, file, options);
@@ -226,8 +226,8 @@ test('--data: a service with maps that has stored nothing yet can be read and ch
   t.like(await (await startService(t, directory)).maps.config.get('limit'), { value: 2 });
 });
 
-for (const options of [{ formatVersionMax: 8 }, { formatVersionMax: 7 }, { codec: { ...jsonCodec } }])
-  test(`H106: a change raises no format beyond that of a service with ${JSON.stringify(options)}`, async (t) => {
+for (const options of [{ formatVersionMax: 9 }, { codec: { ...jsonCodec } }])
+  test(`H106: a change works, and stores no snapshot, in a service with ${JSON.stringify(options)}`, async (t) => {
     const directory = dataFolder(t);
     const node = await startService(t, directory, options);
     await fill(node);
@@ -235,10 +235,7 @@ for (const options of [{ formatVersionMax: 8 }, { formatVersionMax: 7 }, { codec
     const snapshots = filesIn(directory, /^snapshot/);
     // The second command gets the limit from the first one.
     for (const value of [2, 3]) {
-      await t.throwsAsync(post(directory, '/api/jobs/pause', { kind: 'mail' }), {
-        code: 'PAXAKOS_UPGRADE',
-        message: /format that the stopped service/,
-      });
+      t.like(await post(directory, '/api/jobs/pause', { kind: 'mail' }), { isPaused: true });
       await setTo(directory, value);
     }
     t.deepEqual(filesIn(directory, /^snapshot/), snapshots);

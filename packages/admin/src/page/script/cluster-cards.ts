@@ -43,7 +43,7 @@ function failedJobsLink({ jobs }: Overview): Content {
 }
 
 function showSummary(overview: Overview): void {
-  const { cluster, clusterName = 'paxakos' } = overview;
+  const { cluster, clusterName } = overview;
   const { clusterId, leader, members, node } = cluster;
   const voters = members.filter(({ role }) => role !== 'learner');
   const [tone, title, detail] = headlineOf(cluster);
@@ -99,7 +99,7 @@ function showProcesses({ members }: ClusterStatus): void {
         [pid ?? '?', hostname && soft(` on ${hostname}`)],
         id,
         [chip(role, roleTones[role]), lacks && soft(` lacks ${lacks}`)],
-        release ?? '0.4 or older',
+        release ?? soft('–'),
         version ?? soft('–'),
       ]),
     ),

@@ -88,7 +88,7 @@ export function showParts(overview: Overview): void {
     columns: ['Schedule', 'When', 'Next', 'Last run', 'Runs'],
     empty: 'No schedule exists.',
     itemsOf: ({ schedules }) => schedules,
-    cellsOf: (schedule, at, { histories }) => scheduleCells(schedule, histories?.[at]),
+    cellsOf: (schedule, at, { histories }) => scheduleCells(schedule, histories[at]),
     buttonsOf: scheduleButtons,
   });
   showPart(overview, 'jobs', {

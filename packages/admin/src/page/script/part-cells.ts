@@ -30,19 +30,7 @@ const jobItem = ({ error, key, running }: KindSummary['first'][number]): HTMLEle
   h('div.brief', key, soft(running ? runningOn(running) : error && `: ${oneLine(error)}`));
 
 export function kindCells(summary: KindSummary): Content[] {
-  // Behind a load balancer, a member of paxakos 0.7.3 or older may answer, which counts all waiting jobs as one number.
-  const {
-    blocked,
-    waiting,
-    due = waiting,
-    delayed = 0,
-    first,
-    isOverdue,
-    isPaused,
-    kind,
-    nextAt,
-    oldestDueAt,
-  } = summary;
+  const { blocked, due = 0, delayed = 0, first, isOverdue, isPaused, kind, nextAt, oldestDueAt } = summary;
   const isAhead = nextAt !== null && Date.parse(nextAt) > Date.now();
   const linked = (state: JobState, content: Content): Content => (canAct() ? link({ kind, state }, content) : content);
   const jobsIn = (state: JobState, tone: Tone): Content =>

@@ -47,8 +47,7 @@ const isError = ({ json }: Reply): boolean => typeof json?.code === 'string' && 
 
 /** Returns true if the node has not seen the `paxakos-token` header. Otherwise, it would have accepted the token or answered 403. */
 const hasMissedToken = ({ json, status }: Reply): boolean =>
-  (status === 401 && json?.code === 'PAXAKOS_ADMIN_TOKEN') ||
-  (json?.showsValues === false && json.takesToken !== false);
+  (status === 401 && json?.code === 'PAXAKOS_ADMIN_TOKEN') || (json?.showsValues === false && json.takesToken === true);
 
 function foreignFailure(status: number): Failure {
   const answer = status === 0 ? 'a redirect' : `the HTTP status ${status}`;
@@ -80,7 +79,7 @@ export async function request<Answer>(path: string, timeoutMs: number, body?: st
   // `Authorization` is left for the password of a proxy. Our header is sent even if empty: the node then answers 403 and not 401, after which
   // the browser would forget that password.
   let reply = await sendWith({ 'paxakos-token': secret ?? '' });
-  // A proxy may drop the header, and a load balancer may choose a member of paxakos 0.7.3 or older, which ignores it.
+  // A proxy may drop the header.
   if (secret !== null && reply !== undefined && hasMissedToken(reply))
     reply = await sendWith({ authorization: `Bearer ${secret}` });
   if (reply?.status === 200 && reply.json !== undefined) return reply.json as Answer;
