@@ -1,7 +1,7 @@
 // Goal: a failing function, an ended loop and a misspelt flag are visible at each entrance, unless the program has asked for silence.
 // Method: single members on a virtual clock, with a console that collects its lines.
 import { connect as connectPlain } from '@paxakos/client';
-import { createNode, type DecorationHost, defineDecoration, flagsFromEnvironment } from '@paxakos/core';
+import { createNode, type DecorationHost, defineDecoration, flagsFromEnvironment, StoppedError } from '@paxakos/core';
 import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
 import { add, printed, TestClock, testStates } from '@paxakos/testing';
 import test from 'ava';
