@@ -55,14 +55,8 @@ export const storageMutants = [
     `${src}/stable-storage.ts`,
     [
       ['H126 a shortage during a snapshot poisons the storage', ' && !isShortageOrFull(error);', ';'],
-      [
-        'H126 a shortage during a conversion poisons the storage',
-        "if (failures.repeats('convert the directory', error)) throw error;",
-        '',
-      ],
       ['H126 a shortage during a read passes for damage', 'if (!isShortageOrFull(cause)) return', 'if (cause) return'],
       ['H126 close waits for the end of a shortage', 'log.failures.endWaits();', ''],
-      ['H126 drafts pile up', 'this.#draft ??=', 'this.#draft ='],
     ],
     shortage,
   ),
@@ -86,22 +80,6 @@ export const storageMutants = [
   ...mutantsOf(
     `${src}/log/segment-preallocator.ts`,
     [['H126 a late retry replaces the current segment', 'this.#prepared > this.#taken && ', '']],
-    shortage,
-  ),
-  ...mutantsOf(
-    `${src}/log/fence.ts`,
-    [['H126 a failed sync of the first segment is repeated', 'this.#hasRecords && isShortageOrFull(error)', 'false']],
-    shortage,
-  ),
-  ...mutantsOf(
-    `${src}/snapshots/snapshot-store.ts`,
-    [
-      [
-        'H126 a name is used in the middle of a conversion',
-        'if (this.#unfinished !== undefined) await this.#rename(this.#unfinished);',
-        '',
-      ],
-    ],
     shortage,
   ),
   ...mutantsOf(
@@ -216,7 +194,7 @@ export const storageMutants = [
     ['H39 a snapshot gets its name before it is durable', '    await file.sync();\n', ''],
   ]),
   ...mutantsOf(`${src}/snapshots/snapshot-store.ts`, [
-    ['H48 the name of a snapshot is not synced', '        await this.#files.syncDirectory(this.#directory);', ''],
+    ['H48 the name of a snapshot is not synced', '      await this.#files.syncDirectory(this.#directory);', ''],
   ]),
   ...mutantsOf(`${src}/log/make-segment.ts`, [
     ['H48 the name of a segment is not synced', '      await files.syncDirectory(directory);\n', ''],

@@ -7,7 +7,6 @@ import { isFull, isShortage, isShortageOrFull, reasonOf, remedyOf } from './stor
 /** Work whose failure loses no data, so that it can be tried again. */
 export type BackgroundWork =
   | 'continue the log'
-  | 'convert the directory'
   | 'delete an old file'
   | 'prepare the next log file'
   | 'read a file'
@@ -16,7 +15,7 @@ export type BackgroundWork =
   | 'write a note';
 
 /** The work that is also repeated while the disk is full. It writes next to nothing, so it cannot take the space that the log needs. */
-const waitsForSpace: ReadonlySet<BackgroundWork> = new Set(['convert the directory', 'delete an old file']);
+const waitsForSpace: ReadonlySet<BackgroundWork> = new Set(['delete an old file']);
 
 /** The pause between two attempts, in milliseconds. The log begins with `firstPauseMs`, and doubles that, because appends wait for it. */
 const pauseMs = 500;

@@ -1,9 +1,10 @@
 import { StorageError } from '@paxakos/core/contracts';
-import { refuseEarlyFormat } from './directory/early-format.ts';
 import { nodeFileSystem } from './files/node-file-system.ts';
 import { probeSocket } from './lock/holder-socket.ts';
 import { readRecords } from './log/read-records.ts';
 import { recoverLog } from './log/recover-log.ts';
+import { refuseEarlyFormat } from './old-formats/early-format.ts';
+import { currentViewOf } from './old-formats/version-1.ts';
 import { readPlacedBackup } from './snapshots/placed-backup.ts';
 import { SnapshotStore } from './snapshots/snapshot-store.ts';
 import { storageErrors } from './storage-errors.ts';
@@ -32,15 +33,16 @@ export async function inspectDirectory(directory: string): Promise<InspectedDire
   if ((await probeSocket(directory)) === 'answers')
     throw new StorageError('PAXAKOS_STORAGE_LOCKED', `${directory} is in use by a running node: stop the node first`);
   await refuseEarlyFormat(nodeFileSystem, directory);
-  const { hasBackup, isClean, segments, snapshot, tornEnd, version } = await recoverLog(nodeFileSystem, directory, 0);
+  const { files } = await currentViewOf(nodeFileSystem, directory);
+  const { hasBackup, isClean, segments, snapshot, tornEnd } = await recoverLog(files, directory, 0);
   const captured = segments.map((segment) => ({ segment, blocks: segment.blocks() }));
   const nothing = async (): Promise<void> => {};
   const errors = { delete: nothing, ofRead: (cause: unknown) => storageErrors.failed(directory, cause) };
   return {
     isClean,
     tornBytes: Math.max(0, tornEnd - (segments.at(-1)?.endOffset ?? 0)),
-    snapshot: new SnapshotStore(nodeFileSystem, directory, snapshot, version, errors).open()?.read(),
-    ...(hasBackup && snapshot === undefined && { backup: readPlacedBackup(nodeFileSystem, directory, version) }),
-    records: readRecords(nodeFileSystem, captured, { position: snapshot?.position ?? 1 }, () => {}, nothing),
+    snapshot: new SnapshotStore(files, directory, snapshot, errors).open()?.read(),
+    ...(hasBackup && snapshot === undefined && { backup: readPlacedBackup(files, directory) }),
+    records: readRecords(files, captured, { position: snapshot?.position ?? 1 }, () => {}, nothing),
   };
 }

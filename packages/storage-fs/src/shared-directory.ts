@@ -1,12 +1,12 @@
 // Helpers for the replicas that share one member's directory, and for the command line. Applications use `startReplica` instead.
 import type { Storage } from '@paxakos/core/contracts';
 import { DirectorySetting } from './directory/directory-setting.ts';
-import { refuseEarlyFormat } from './directory/early-format.ts';
 import type * as calls from './files/file-calls.ts';
 import { chmod, lstat, mkdir, readdir, readText, rename, stat, unlink, writeFile } from './files/file-calls.ts';
 import { makeDirectories } from './files/make-directories.ts';
 import { nodeFileSystem } from './files/node-file-system.ts';
 import { segmentNumber } from './log/segment.ts';
+import { refuseEarlyFormat } from './old-formats/early-format.ts';
 import type { Located } from './stable-storage.ts';
 import { isShortage, storageErrors } from './storage-errors.ts';
 

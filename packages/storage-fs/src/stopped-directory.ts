@@ -1,12 +1,14 @@
 // Opens the directory of a stopped service for the command line.
 import { type Storage, StorageError, type StoredLog } from '@paxakos/core/contracts';
 import { useNativeBytes } from '@paxakos/core/internal';
-import { refuseEarlyFormat } from './directory/early-format.ts';
 import type { FileSystem } from './files/file-system.ts';
 import { nodeFileSystem } from './files/node-file-system.ts';
 import { claimsIn } from './lock/claim-file.ts';
 import { formatsIn } from './lock/claimed-formats.ts';
 import { probeSocket } from './lock/holder-socket.ts';
+import { directoryVersion } from './log/format.ts';
+import { refuseEarlyFormat } from './old-formats/early-format.ts';
+import { currentViewOf } from './old-formats/version-1.ts';
 import { StableStorage } from './stable-storage.ts';
 import { checkedOptions } from './storage-options.ts';
 
@@ -16,7 +18,7 @@ export interface StoppedDirectory {
   readonly log: StoredLog;
   /** The version of the format `paxakos/storage` that the directory has. */
   readonly version: number;
-  /** What the service passed to `declareFormats` at its last start; `undefined` up to release 0.6, and if the claim files do not agree. */
+  /** What the service passed to `declareFormats` at its last start; `undefined` if the claim files state nothing, or do not agree. */
   readonly formats: Readonly<Record<string, number>> | undefined;
 }
 
@@ -47,7 +49,8 @@ export async function openStopped(directory: string, purpose: 'read' | 'change')
   storage.deferChanges();
   const log = await storage.open();
   try {
-    return { storage, log, version: storage.version, formats: formatsIn(await claimsIn(directory)) };
+    const { isOld } = await currentViewOf(files, directory);
+    return { storage, log, version: isOld ? 1 : directoryVersion, formats: formatsIn(await claimsIn(directory)) };
   } catch (error) {
     await storage.close();
     throw error;

@@ -11,10 +11,9 @@ import { temporaryDirectory } from './temporary-directory.ts';
 const withGit = skipUnless(spawnSync('git', ['--version']).status === 0, 'git', test);
 
 /** Resolves to the trouble that the storage has reported. */
-async function filled(directory: string, version = 8): Promise<string> {
+async function filled(directory: string): Promise<string> {
   const storage = fsStorage({ directory, segmentBytes: 4_096 });
   await storage.open();
-  await storage.useFormat?.(version);
   await storage.append([{ parts: [bytesOf(1, 5_000)] }]);
   await storage.saveSnapshot(snapshotOf(1, bytesOf(1, 10)));
   await storage.writeNote?.('sample', Uint8Array.of(1));
@@ -24,16 +23,12 @@ async function filled(directory: string, version = 8): Promise<string> {
   return found.join();
 }
 
-for (const [path, version] of [
-  ['data/a', 8],
-  ['data/a', 1],
-  ['.', 8],
-] as const)
-  withGit(`H115 git skips a storage of version ${version} in ${path}, but not the files of its user`, async (t) => {
+for (const path of ['data/a', '.'])
+  withGit(`H115 git skips a storage in ${path}, but not the files of its user`, async (t) => {
     const cwd = await temporaryDirectory(t);
     const git = (...args: string[]): string => execFileSync('git', args, { cwd, encoding: 'utf8', stdio: 'pipe' });
     git('init');
-    await filled(join(cwd, path), version);
+    await filled(join(cwd, path));
     const names = await readdir(join(cwd, path));
     await writeFile(join(cwd, path, 'log-in.js'), '');
     t.is(git('ls-files', '--others', '--exclude-standard'), `${join(path, 'log-in.js')}\n`);

@@ -46,17 +46,11 @@ for (const version of [2, 8])
     await storage.close();
   });
 
-for (const [from, to] of [
-  [1, 8],
-  [8, 1],
-] as const)
-  test(`H41 a directory of version ${from} is converted to exactly that of version ${to}`, async (t) => {
-    const disk = await diskWith(samplesIn(`version-${from}.json`), inflateSync);
-    const storage = storageOver(disk);
-    await storage.open();
-    await storage.useFormat(to);
-    t.deepEqual(await filesOn(disk), await filesOn(await diskWith(samplesIn(`version-${to}.json`), inflateSync)));
-  });
+test('H41 a directory of version 1 is converted to exactly that of version 8', async (t) => {
+  const disk = await diskWith(samplesIn('version-1.json'), inflateSync);
+  await storageOver(disk).open();
+  t.deepEqual(await filesOn(disk), await filesOn(await diskWith(samplesIn('version-8.json'), inflateSync)));
+});
 
 for (const version of [1, 8])
   test(`H41 a log in format version ${version} can be opened`, async (t) => {

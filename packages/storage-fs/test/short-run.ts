@@ -28,7 +28,6 @@ export class ShortRun {
   /** The time on the clock of the disk, in milliseconds. */
   now = 0;
   #note = 0;
-  #version = 8;
 
   constructor(model: Model, disk: SimulatedDisk = new SimulatedDisk()) {
     this.disk = disk;
@@ -53,17 +52,15 @@ export class ShortRun {
     await this.disk.pass(ms);
   }
 
-  /** Appends, saves, reads, converts and writes notes. Like a node, it goes on after a transient error. */
+  /** Appends, saves, reads and writes notes. Like a node, it goes on after a transient error. */
   async work(rounds: number, steps: number): Promise<void> {
     const { model, storage } = this;
     for (let round = 0; round < rounds; round += 1) {
       const reader = await storage.openSnapshot();
       this.#note += 1;
-      this.#version = round % 2 === 0 ? 7 : 8;
       await model.work(storage, steps);
       await Promise.all([
         model.save(storage),
-        storage.useFormat(this.#version).catch(unlessTransient),
         storage.writeNote('note', Uint8Array.of(this.#note)).catch(() => {}),
         countOf(storage.read({ from: storage.retainedFrom, to: model.round })).catch(unlessTransient),
       ]);
@@ -85,15 +82,21 @@ export class ShortRun {
     const found = {
       snapshots: snapshots.length,
       hasOldSegments: names.filter((name) => name.endsWith('.seg')).length > 6,
-      // The draft of a stub has 512 bytes. If its deletion fails just before a downgrade, it stays until the next start.
+      // The draft of a stub has 512 bytes. If its deletion fails on a full disk, it stays until the next start.
       drafts: names.filter((name) => name.endsWith('.tmp') && !name.startsWith(firstSegment)),
       note: (await storage.readNote('note'))?.[0] ?? 0,
       older: await verdictOfOlder(disk),
       trouble: this.troubles.at(-1)?.type ?? 'recovered',
       timers: disk.timers.size,
     };
-    const older = this.#version === 7 ? 'opens' : 'refuses';
-    const right = { snapshots: 1, hasOldSegments: false, drafts: [], note: this.#note, older, trouble: 'recovered' };
+    const right = {
+      snapshots: 1,
+      hasOldSegments: false,
+      drafts: [],
+      note: this.#note,
+      older: 'refuses',
+      trouble: 'recovered',
+    };
     if (!isDeepStrictEqual(found, { ...right, timers: 0 })) throw new Error(`${JSON.stringify(found)} ${names.join()}`);
   }
 

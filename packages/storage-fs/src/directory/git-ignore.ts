@@ -24,7 +24,6 @@ const text = `# These files belong to paxakos, and may be the only copy of its d
 /outcomes
 /outcomes.tmp
 /replicas/
-/snapshot-*.snap*
 /snapshot-*.state*
 /synced-*
 /*.note

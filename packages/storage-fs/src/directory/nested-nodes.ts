@@ -2,15 +2,16 @@
 import { basename, dirname, join } from 'node:path';
 import { readdir } from '../files/file-calls.ts';
 import { segmentNumber } from '../log/segment.ts';
+import { currentNameOf } from '../old-formats/version-1.ts';
+import { backupNumber, snapshotsAmong } from '../snapshots/snapshot-names.ts';
 import { unlessShortage } from '../storage-errors.ts';
-import { backupNumber, snapshotsAmong } from './directory-version.ts';
 
 /** The search below a directory ends after this many levels, or after this many names on one level. */
 const depthMax = 3;
 const namesMax = 500;
 
 export function isData(name: string): boolean {
-  return segmentNumber(name) !== undefined || snapshotsAmong([name]).length > 0;
+  return segmentNumber(name) !== undefined || snapshotsAmong([currentNameOf(name)]).length > 0;
 }
 
 const namesIn = (path: string): Promise<readonly string[]> => readdir(path).catch(unlessShortage([]));
@@ -43,5 +44,5 @@ export async function nodeAbove(directory: string): Promise<string | undefined> 
 
 /** Resolves to true if `directory` contains a restored backup that no snapshot has replaced yet. */
 export async function holdsBackup(directory: string): Promise<boolean> {
-  return snapshotsAmong(await namesIn(directory)).some(({ number }) => number === backupNumber);
+  return snapshotsAmong((await namesIn(directory)).map(currentNameOf)).includes(backupNumber);
 }

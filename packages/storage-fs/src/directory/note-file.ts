@@ -1,4 +1,4 @@
-// A note is a small named value that the storage keeps beside the log, in a file of its own. Earlier releases ignore these files.
+// A note is a small named value that the storage keeps beside the log, in a file of its own.
 import { join } from 'node:path';
 import { InvalidError } from '@paxakos/core/contracts';
 import type { FileSystem } from '../files/file-system.ts';

@@ -62,8 +62,7 @@ export class ClaimFile {
       await writeFile(draft, '');
       await writeFile(draft, encodeClaimant({ ...self, file: fileIdOf(await lstat(draft)) }));
       await shareFile(draft);
-      // Earlier releases expect a claim to appear atomically, which the hard link ensures. On a volume without hard links, write the claim directly.
-      // That is safe, because the earlier releases cannot run on such a volume.
+      // The hard link makes the claim appear at once, complete and with its own identity. On a volume without hard links, write the claim directly.
       await link(draft, path).catch(async (error: unknown) => {
         if (!isUnsupported(error)) throw error;
         await writeFile(path, encodeClaimant(self), { flag: 'wx' });

@@ -10,7 +10,7 @@ export interface Claimant extends HolderTraits {
   readonly hasSocket: boolean;
   /** The identity of its socket file (see `fileIdOf`). Empty if it is unknown. */
   readonly socketFile?: string;
-  /** The identity of its claim file (see `fileIdOf`). Absent up to release 0.5, and on a volume without hard links. */
+  /** The identity of its claim file (see `fileIdOf`). Absent in an old claim, and on a volume without hard links. */
   readonly file?: string;
   readonly pid: number;
   /** The Linux PID namespace in which `pid` is valid. Empty if it is unknown. */

@@ -4,6 +4,10 @@ import { crc32 } from 'node:zlib';
 
 /** The format version of all files except the first segment, whose header has the version of the directory. */
 export const formatVersion = 1;
+/** The version of a directory. It follows version 1, because the option `formatVersionMax` limits all formats of paxakos with one number. */
+export const directoryVersion = 8;
+/** The versions that the header of a segment can have. */
+export const segmentVersions: readonly number[] = [formatVersion, directoryVersion];
 /** The offset of the version in the header of a segment or a snapshot. */
 export const versionOffset = 8;
 
@@ -100,11 +104,11 @@ export function seedOf({ logId, number }: SegmentHeader): number {
   return crc32(bytes);
 }
 
-export function encodeSegmentHeader(header: SegmentHeader, version: number = formatVersion): Uint8Array {
+export function encodeSegmentHeader(header: SegmentHeader): Uint8Array {
   const bytes = new Uint8Array(segmentHeaderBytes);
   const view = viewOf(bytes);
   bytes.set(segmentMagic);
-  view.setUint32(versionOffset, version, true);
+  view.setUint32(versionOffset, header.number === 1 ? directoryVersion : formatVersion, true);
   putInteger(view, 16, header.number);
   putInteger(view, 24, header.capacityBytes);
   bytes.set(header.logId, 32);

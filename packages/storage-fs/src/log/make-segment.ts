@@ -15,13 +15,12 @@ export async function makeSegment(
   directory: string,
   header: SegmentHeader,
   shallStop: () => boolean,
-  version?: number,
 ): Promise<OpenFile | undefined> {
   const path = segmentPath(directory, header.number);
   const temporary = `${path}.tmp`;
   const file = await files.open(temporary, 'create');
   try {
-    await writeAll(file, [encodeSegmentHeader(header, version)], 0);
+    await writeAll(file, [encodeSegmentHeader(header)], 0);
     await writeZeros(file, segmentHeaderBytes, header.capacityBytes, shallStop);
     if (!shallStop()) {
       await file.sync();

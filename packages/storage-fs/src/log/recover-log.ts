@@ -1,20 +1,14 @@
 import { join } from 'node:path';
-import {
-  backupNumber,
-  type DirectoryVersion,
-  directoryVersions,
-  latestVersion,
-  snapshotPath,
-  snapshotsAmong,
-} from '../directory/directory-version.ts';
 import type { FileSystem, OpenFile } from '../files/file-system.ts';
 import { syncPath } from '../files/make-directories.ts';
 import { readFully } from '../files/read-fully.ts';
+import { removeIfThere } from '../files/remove-if-there.ts';
 import { writeAll } from '../files/write-all.ts';
 import { readSnapshotHeader } from '../snapshots/snapshot-file.ts';
+import { backupNumber, snapshotPath, snapshotsAmong } from '../snapshots/snapshot-names.ts';
 import { storageErrors } from '../storage-errors.ts';
-import { Fence, type FirstSegment, readFirstSegment } from './fence.ts';
-import { frameKinds, type SnapshotHeader } from './format.ts';
+import { dropFirstSegment, readFirstSegment } from './fence.ts';
+import { frameKinds, type SnapshotHeader, segmentVersions } from './format.ts';
 import { makeSegment, writeZeros } from './make-segment.ts';
 import { beginning, type ScannedLog, scanLog } from './scan-log.ts';
 import type { LastFrame } from './scan-segment.ts';
@@ -28,12 +22,6 @@ export interface RecoveredLog extends Pick<ScannedLog, 'retainedFrom' | 'segment
   readonly snapshot: SnapshotHeader | undefined;
   /** True if the directory has a backup that `paxakos restore --data` has placed. The first snapshot replaces it. */
   readonly hasBackup: boolean;
-  /**
-   * The format version of the directory. The file extension of the newest snapshot determines it, or else the header of the first segment. `repair`
-   * writes the version into that header.
-   */
-  readonly version: DirectoryVersion;
-  readonly fence: Fence;
   /** True if the log ends with a `close` or `seal` frame, or has no frames. Unless more is appended, it needs no `close` frame. */
   readonly isClean: boolean;
   /** The number N in the name of the file `synced-N` (see `SyncMark`): at least this many records were durable. */
@@ -57,32 +45,28 @@ export async function recoverLog(
   const stored = snapshotsAmong(names);
   const newest = stored.at(-1);
   const snapshot =
-    newest === undefined || newest.number === backupNumber
+    newest === undefined || newest === backupNumber
       ? undefined
-      : await readSnapshotHeader(files, snapshotPath(directory, newest.number, newest.version), newest.number);
-  const hasBackup = stored[0]?.number === backupNumber;
+      : await readSnapshotHeader(files, snapshotPath(directory, newest), newest);
+  const hasBackup = stored[0] === backupNumber;
   const numbers = names.flatMap((name) => segmentNumber(name) ?? []).sort((a, b) => a - b);
-  const hasFirst = numbers[0] === 1;
-  const first = hasFirst ? await readFirstSegment(files, directory) : undefined;
-  if (first?.isStub && !directoryVersions.includes(first.version))
-    throw storageErrors.unknownVersion(segmentPath(directory, 1), first.version, directoryVersions);
+  const first = numbers[0] === 1 ? await readFirstSegment(files, directory) : undefined;
+  if (first?.isStub && !segmentVersions.includes(first.version))
+    throw storageErrors.unknownVersion(segmentPath(directory, 1), first.version, segmentVersions);
   if (first?.isStub) numbers.shift();
-  const version = newest?.version ?? (first?.version === 1 ? 1 : latestVersion);
   const markedRecords = readSyncMark(names);
   const isEmpty = numbers.length === 0 && snapshot === undefined && markedRecords === 0;
   if (first?.isStub && snapshot === undefined && !(isEmpty && hasBackup))
     throw storageErrors.corrupt(segmentPath(directory, 1), 0, 'the snapshot that has replaced this segment is missing');
-  if (isEmpty) return { ...newLog(files, directory, names, capacityBytes, version), hasBackup };
+  if (isEmpty) return { ...newLog(files, directory, names, capacityBytes), hasBackup };
   const found = await scanLog(files, directory, numbers, snapshot, markedRecords, skipsCovered, onSegment);
   const { last, retainedFrom, segments, spare, tornEnd } = found;
   const { logId, number } = (segments[0] as Segment).header;
-  const fenced = hasFirst ? durableVersion(first, number === 1, newest !== undefined) : 1;
-  const fence = new Fence(files, directory, number === 1, fenced);
   const repair = async (): Promise<OpenFile> => {
     const file = await repairEnd(files, found);
     try {
       await removeLeftovers(files, directory, names, snapshot);
-      await fence.set(version);
+      if (number > 1 && first?.isStub !== true) await dropFirstSegment(files, directory);
       return file;
     } catch (error) {
       await file.close().catch(() => {});
@@ -91,18 +75,7 @@ export async function recoverLog(
   };
   const isClean = last === undefined || last.frame.kind !== frameKinds.records;
   const log = { logId, segments, spare, isClean, markedRecords, retainedFrom, tornEnd };
-  return { ...log, snapshot, hasBackup, version, fence, repair };
-}
-
-/**
- * Returns the directory version that is certainly durable in the header of segment 1, or `undefined` if that header must be written again. `isNeeded`
- * is true if the log still needs the records of segment 1.
- */
-function durableVersion(first: FirstSegment | undefined, isNeeded: boolean, hasSnapshot: boolean): number | undefined {
-  if (!isNeeded) return first?.isStub ? first.version : undefined;
-  // Version 8 in the header may not be durable, because a process may have died before syncing it. A snapshot settles that doubt: snapshot files are
-  // renamed to version 8 only after that sync.
-  return hasSnapshot || first?.version === 1 ? first?.version : undefined;
+  return { ...log, snapshot, hasBackup, repair };
 }
 
 function newLog(
@@ -110,22 +83,19 @@ function newLog(
   directory: string,
   names: readonly string[],
   capacityBytes: number,
-  version: DirectoryVersion,
 ): Omit<RecoveredLog, 'hasBackup'> {
   const header = { logId: files.uniqueId(), number: 1, capacityBytes };
   const repair = async (): Promise<OpenFile> => {
     // The name of the directory must be durable before anything is stored in it.
     await syncPath(files, directory);
     await removeLeftovers(files, directory, names, undefined);
-    return (await makeSegment(files, directory, header, () => false, version)) as OpenFile;
+    return (await makeSegment(files, directory, header, () => false)) as OpenFile;
   };
   const segments = [new Segment(directory, header, beginning)];
   const { logId } = header;
   return {
     logId,
     snapshot: undefined,
-    version,
-    fence: new Fence(files, directory, true, version),
     segments,
     repair,
     spare: undefined,
@@ -172,7 +142,7 @@ async function writeAgain(file: OpenFile, { offset, bytesLength }: LastFrame): P
   }
 }
 
-/** Deletes files that a crash has left incomplete, and files that the newest snapshot has replaced, except for segment 1, which `Fence` manages. */
+/** Deletes files that a crash has left incomplete, and files that the newest snapshot has replaced, except for segment 1, which is the fence. */
 async function removeLeftovers(
   files: FileSystem,
   directory: string,
@@ -183,11 +153,11 @@ async function removeLeftovers(
   // that the snapshot replaces are still needed.
   await files.syncDirectory(directory);
   for (const name of names) {
-    const isDraft = /^(log|snapshot)-\d{16}\.(seg|snap|state)\.tmp$/.test(name);
+    const isDraft = /^(log|snapshot)-\d{16}\.(seg|state)\.tmp$/.test(name);
     const segment = segmentNumber(name) ?? 0;
     const isOldSegment = segment > 1 && segment < (newest?.firstSegment ?? 1);
-    const isOldSnapshot = snapshotsAmong([name]).some(({ number }) => number < (newest?.number ?? 0));
-    if (isDraft || isOldSegment || isOldSnapshot) await files.remove(join(directory, name));
+    const isOldSnapshot = snapshotsAmong([name]).some((number) => number < (newest?.number ?? 0));
+    if (isDraft || isOldSegment || isOldSnapshot) await removeIfThere(files, join(directory, name));
   }
   await files.syncDirectory(directory);
 }

@@ -1,5 +1,4 @@
 import { type RoundNum, StorageError } from '@paxakos/core/contracts';
-import { directoryVersions } from '../directory/directory-version.ts';
 import type { FileSystem, OpenFile } from '../files/file-system.ts';
 import { readFully } from '../files/read-fully.ts';
 import { codeOf, storageErrors } from '../storage-errors.ts';
@@ -9,6 +8,7 @@ import {
   type SnapshotHeader,
   segmentHeaderBytes,
   segmentMagic,
+  segmentVersions,
   startsWith,
   versionOffset,
   viewOf,
@@ -196,7 +196,7 @@ async function readHeader(
     throw storageErrors.corrupt(path, bytes.length, 'the segment ends within its header');
   if (!startsWith(bytes, segmentMagic)) throw storageErrors.corrupt(path, 0, 'this file is not a segment of a log');
   const version = viewOf(bytes).getUint32(versionOffset, true);
-  if (!directoryVersions.includes(version)) throw storageErrors.unknownVersion(path, version, directoryVersions);
+  if (!segmentVersions.includes(version)) throw storageErrors.unknownVersion(path, version, segmentVersions);
   const header = decodeSegmentHeader(bytes);
   if (header === undefined) throw storageErrors.corrupt(path, 16, 'the header checksum does not match');
   if (header.number !== number)

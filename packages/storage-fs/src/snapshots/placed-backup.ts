@@ -1,17 +1,11 @@
 // A backup that `paxakos restore --data` has put into an empty directory. The node founds its cluster from it at its next start.
 import { basename } from 'node:path';
-import {
-  backupNumber,
-  type DirectoryVersion,
-  latestVersion,
-  snapshotNameOf,
-  snapshotPath,
-} from '../directory/directory-version.ts';
 import type { FileSystem } from '../files/file-system.ts';
 import { readFully } from '../files/read-fully.ts';
 import { stubHeader } from '../log/fence.ts';
 import { encodeSegmentHeader, snapshotMagic } from '../log/format.ts';
 import { segmentPath } from '../log/segment.ts';
+import { backupNumber, snapshotNameOf, snapshotPath } from './snapshot-names.ts';
 
 /** A file whose content begins with `header`. */
 export interface PlacedFile {
@@ -19,33 +13,23 @@ export interface PlacedFile {
   readonly header: Uint8Array;
 }
 
-/**
- * The name and the header of the file into which `paxakos restore --data` writes a backup. The header is that of a snapshot of version 2. Releases up
- * to 0.3 cannot start from such a backup, and refuse that version.
- */
+/** The name and the header of the file into which `paxakos restore --data` writes a backup. The header is that of a snapshot of version 2. */
 export const placedBackup: PlacedFile = {
-  name: snapshotNameOf(backupNumber, latestVersion),
+  name: snapshotNameOf(backupNumber),
   header: Uint8Array.of(...snapshotMagic, 2, 0, 0, 0),
 };
 
-/**
- * An empty first log file whose version makes older releases refuse the directory (see `Fence`). Write it before the backup: releases up to 0.5 do
- * not see the backup, and would otherwise found an empty cluster.
- */
+/** The fence of a directory with a backup. Write it first: a release that does not see the backup would otherwise found an empty cluster. */
 export const placedFence: PlacedFile = {
   name: basename(segmentPath('', 1)),
-  header: encodeSegmentHeader(stubHeader, latestVersion),
+  header: encodeSegmentHeader(stubHeader),
 };
 
 const chunkBytes = 1_048_576;
 
 /** Yields the bytes of the backup without verifying them, because a backup contains its own checksums. */
-export async function* readPlacedBackup(
-  files: FileSystem,
-  directory: string,
-  version: DirectoryVersion,
-): AsyncGenerator<Uint8Array> {
-  const file = await files.open(snapshotPath(directory, backupNumber, version), 'read');
+export async function* readPlacedBackup(files: FileSystem, directory: string): AsyncGenerator<Uint8Array> {
+  const file = await files.open(snapshotPath(directory, backupNumber), 'read');
   try {
     const length = await file.length();
     for (let at = placedBackup.header.length; at < length; at += chunkBytes)

@@ -1,46 +1,105 @@
-// Goal: a directory changes its version in both directions without a loss, and a release that knows only version 1 either sees its newest
-// snapshot or refuses it (H115). Method: a simulated disk whose power fails at each call of a conversion.
+// Goal: a directory of version 1 is converted without a loss, and a release that knows only version 1 either sees its newest snapshot or refuses
+// it (H115). Method: a simulated disk whose power fails at each call of a conversion.
 import test from 'ava';
 import { placedBackup, placedFence } from '../../src/snapshots/placed-backup.ts';
 import type { StableStorage } from '../../src/stable-storage.ts';
-import { bytesOf, directory, Model, numberOf, randomOf, snapshotOf, storageOver } from '../model.ts';
-import { firstSegment, verdictOfOlder } from '../older-release.ts';
+import { directory, Model, numberOf, randomOf, storageOver } from '../model.ts';
+import { firstSegment, toVersion1, verdictOfOlder } from '../older-release.ts';
 import { SimulatedDisk } from '../simulated-disk.ts';
 
-/** Converts with and without a snapshot, with the first segment and its stub, and beside an older snapshot that is still being read. */
-async function convertOften(model: Model, storage: StableStorage): Promise<void> {
+/** Returns a directory of version 1. It has up to three snapshots, because the older ones were being read when its process ended. */
+async function oldDirectory(steps: number, saves: number): Promise<[SimulatedDisk, Model]> {
+  const [disk, model] = [new SimulatedDisk(), new Model(2)];
+  const storage = storageOver(disk);
   await storage.open();
-  for (const steps of [0, 0, 4, 4, 12, 12]) {
-    const reader = await storage.openSnapshot();
-    await Promise.all([model.work(storage, steps), storage.useFormat(steps === 4 ? 8 : 7)]);
-    for (const version of steps === 12 ? [8, 7, 8] : [7, 8, 7]) await storage.useFormat(version);
-    await reader?.close();
+  await model.work(storage, steps);
+  await model.appendOften(storage, 2);
+  for (let count = 0; count < saves; count += 1) {
+    await storage.openSnapshot();
+    await model.save(storage);
   }
+  await storage.close();
+  await toVersion1(disk);
+  return [disk, model];
 }
 
-for (const keptOfFour of [0, 2, 4])
-  test(`H115 a power cut during a conversion loses nothing, if ${keptOfFour} of 4 changes reach the disk`, async (t) => {
-    const whole = new SimulatedDisk();
-    await convertOften(new Model(2), storageOver(whole));
-    t.true(whole.calls.includes(`remove ${firstSegment}`), 'the first segment has become a stub');
+for (const [what, steps, saves, hasFirst] of [
+  ['without a snapshot', 0, 0, true],
+  ['with its first segment', 0, 3, true],
+  ['without its first segment', 60, 2, false],
+] as const)
+  test(`H115 a power cut during the conversion of a directory ${what} loses nothing`, async (t) => {
+    const [disk, model] = await oldDirectory(steps, saves);
+    t.is((await disk.list(directory)).includes(firstSegment), hasFirst);
+    const cuts: SimulatedDisk[] = [];
+    disk.onCall = () => {
+      for (let seed = 0; seed < 12; seed += 1) {
+        const random = randomOf(seed);
+        cuts.push(disk.copy(() => seed > 0 && random(2) === 0));
+      }
+    };
+    await storageOver(disk).open();
+    t.is(await verdictOfOlder(disk.copy(() => false)), 'refuses');
     const verdicts = new Set<string>();
-    for (let cutAt = 0; cutAt < whole.calls.length; cutAt += 1) {
-      const [disk, model, random] = [new SimulatedDisk(), new Model(2), randomOf(cutAt)];
-      const left = await new Promise<SimulatedDisk>((resolve, reject) => {
-        disk.onCall = (index) => index === cutAt && resolve(disk.cut(() => random(4) < keptOfFour));
-        convertOften(model, storageOver(disk)).catch(reject);
-      });
-      const where = `cut before call ${cutAt}, ${whole.calls[cutAt]}`;
+    for (const left of cuts) {
       verdicts.add(await verdictOfOlder(left));
-      t.false(verdicts.has('misreads'), where);
-      const storage = storageOver(left);
-      await t.notThrowsAsync(model.check(storage), where);
-      const version = cutAt % 2 === 0 ? 7 : 8;
-      await storage.useFormat(version);
-      t.is(await verdictOfOlder(left.cut(() => false)), version === 7 ? 'opens' : 'refuses', where);
+      await model.copy().check(storageOver(left));
+      const converted = left.copy(() => false);
+      t.is(await verdictOfOlder(converted), 'refuses');
+      t.notRegex((await converted.list(directory)).join(), /\.snap\b/);
     }
     t.deepEqual([...verdicts].sort(), ['opens', 'refuses']);
   });
+
+test('H115 a power cut during a conversion does not bring back a deleted snapshot for an older release', async (t) => {
+  const [disk] = await oldDirectory(0, 2);
+  await disk.remove(`${directory}/snapshot-0000000000000001.snap`);
+  const cuts: SimulatedDisk[] = [];
+  disk.onCall = () => {
+    for (let seed = 0; seed < 20; seed += 1) {
+      const random = randomOf(seed);
+      cuts.push(disk.copy(() => random(2) === 0));
+    }
+  };
+  await storageOver(disk).open();
+  for (const left of cuts) t.not(await verdictOfOlder(left), 'misreads');
+});
+
+test('H115 a start that is refused reads a directory of version 1, and leaves it as it is', async (t) => {
+  const [disk, model] = await oldDirectory(60, 1);
+  const storage = storageOver(disk);
+  disk.calls = [];
+  storage.deferChanges();
+  await model.check(storage);
+  await storage.close();
+  t.deepEqual(disk.calls, ['makeDirectory log']);
+});
+
+test('H115 a snapshot can be read while its name changes', async (t) => {
+  const [disk] = await oldDirectory(60, 1);
+  const storage = storageOver(disk);
+  storage.deferChanges();
+  await storage.open();
+  const reader = await storage.openSnapshot();
+  disk.isSlow = true;
+  let isDone = false;
+  const converted = storage.append([]).then(() => (isDone = true));
+  for (; !isDone; await new Promise(setImmediate))
+    for await (const chunk of reader?.read() ?? []) t.is(numberOf(chunk), reader?.round as number);
+  await converted;
+  t.is(await verdictOfOlder(disk), 'refuses');
+});
+
+test('a conversion that fails rejects the start, and the next start completes it', async (t) => {
+  const [disk, model] = await oldDirectory(0, 2);
+  disk.onCall = (_, name) => {
+    if (name === 'rename') throw Object.assign(new Error('EIO'), { code: 'EIO' });
+  };
+  await t.throwsAsync(storageOver(disk).open(), { message: /EIO/ });
+  disk.onCall = () => {};
+  await model.check(storageOver(disk));
+  t.notRegex((await disk.list(directory)).join(), /\.snap\b/);
+});
 
 async function worked(): Promise<[SimulatedDisk, StableStorage]> {
   const disk = new SimulatedDisk();
@@ -49,55 +108,6 @@ async function worked(): Promise<[SimulatedDisk, StableStorage]> {
   await new Model(1).work(storage, 60);
   return [disk, storage];
 }
-
-test('H115 a power cut during a conversion shows an older release neither a deleted snapshot nor a missing one', async (t) => {
-  // The first segment still has its records, so that no stub is made, whose creation would sync the directory.
-  const disk = new SimulatedDisk();
-  const storage = storageOver(disk);
-  await storage.open();
-  await storage.useFormat(7);
-  await storage.saveSnapshot(snapshotOf(900, bytesOf(900, 50)));
-  await storage.saveSnapshot(snapshotOf(901, bytesOf(901, 50)));
-  const cuts: SimulatedDisk[] = [];
-  disk.onCall = () => {
-    for (let seed = 0; seed < 20; seed += 1) {
-      const random = randomOf(seed);
-      cuts.push(disk.copy(() => random(2) === 0));
-    }
-  };
-  for (const version of [8, 7]) await storage.useFormat(version);
-  for (const left of cuts) t.not(await verdictOfOlder(left), 'misreads');
-});
-
-test('H115 a snapshot can be read while its name changes', async (t) => {
-  const [disk, storage] = await worked();
-  const reader = await storage.openSnapshot();
-  await storage.saveSnapshot(snapshotOf(900, bytesOf(900, 50)));
-  disk.isSlow = true;
-  for (const version of [7, 8]) {
-    let isDone = false;
-    const converted = storage.useFormat(version).then(() => (isDone = true));
-    for (; !isDone; await new Promise(setImmediate))
-      for await (const chunk of reader?.read() ?? []) t.is(numberOf(chunk), reader?.round as number);
-    await converted;
-  }
-  await reader?.close();
-  t.is((await disk.list(directory)).filter((name) => name.startsWith('snapshot-')).length, 1);
-});
-
-test('H115 a conversion does not wait for a snapshot, which then gets the name of the new version', async (t) => {
-  const [disk, storage] = await worked();
-  for (const version of [7, 8]) {
-    await storage.saveSnapshot({
-      round: 900 + version,
-      async *[Symbol.asyncIterator]() {
-        await storage.useFormat(version);
-        yield bytesOf(900, 50);
-      },
-    });
-    t.is(await verdictOfOlder(disk), version === 7 ? 'opens' : 'refuses');
-  }
-});
 
 test('H115 the stub of a later version is refused, and stays as it is', async (t) => {
   const [disk, storage] = await worked();
@@ -144,33 +154,12 @@ test('H115 a directory without its snapshot is refused, even if only the fence r
   }
 });
 
-test('H115 a placed backup keeps older releases out, until the directory is converted back', async (t) => {
+test('H115 a placed backup keeps older releases out', async (t) => {
   const disk = new SimulatedDisk();
   for (const path of ['/data', directory]) await disk.makeDirectory(path);
   for (const { name, header } of [placedFence, placedBackup])
     await (await disk.open(`${directory}/${name}`, 'create')).write([header], 0);
   t.is(await verdictOfOlder(disk), 'refuses');
-  for (const [version, verdict] of [
-    [8, 'refuses'],
-    [7, 'opens'],
-    [8, 'refuses'],
-  ] as const) {
-    const storage = storageOver(disk);
-    t.truthy((await storage.open()).backup);
-    await storage.useFormat(version);
-    await storage.close();
-    t.is(await verdictOfOlder(disk), verdict);
-  }
-});
-
-test('a conversion that fails poisons the storage, and is reported', async (t) => {
-  const [disk, storage] = await worked();
-  const reported: string[] = [];
-  storage.onFailure(({ code }) => reported.push(code));
-  disk.onCall = (_, name) => {
-    if (name === 'rename') throw Object.assign(new Error('EIO'), { code: 'EIO' });
-  };
-  await t.throwsAsync(storage.useFormat(7), { code: 'PAXAKOS_STORAGE_POISONED' });
-  await t.throwsAsync(storage.append([]), { code: 'PAXAKOS_STORAGE_POISONED' });
-  t.deepEqual(reported, ['PAXAKOS_STORAGE_POISONED']);
+  t.truthy((await storageOver(disk).open()).backup);
+  t.is(await verdictOfOlder(disk), 'refuses');
 });

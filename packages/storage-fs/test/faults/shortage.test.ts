@@ -65,7 +65,7 @@ for (const [code, forMs] of cases(
       t.is(run.disk.openFiles, 0, textOf(first, at));
       for (const { reason } of run.troubles) reported.add(/could not ([a-z ]+) \(/.exec(reason)?.[1] ?? 'recovered');
     }
-    const ofSnapshots = ['convert the directory', 'delete an old file', 'recovered', 'store a snapshot'];
+    const ofSnapshots = ['delete an old file', 'recovered', 'store a snapshot'];
     const others = ['continue the log', 'prepare the next log file', 'read a file', 'record the length of the log'];
     for (const each of code === 'ENOSPC' ? ofSnapshots : [...ofSnapshots, ...others, 'write a note'])
       t.true(reported.has(each), each);
@@ -105,10 +105,7 @@ test('H46 H126 the storage goes on if the disk is full from any call of a snapsh
 
 test('H45 H126 a write or sync of the log that fails with ENOMEM poisons the storage', async (t) => {
   const calls = await allCalls();
-  t.true(
-    calls.some(({ name, path }) => name === 'sync' && path.endsWith('1.seg')),
-    'a conversion syncs the first segment',
-  );
+  t.true(calls.some(({ name, writesLog }) => name === 'sync' && writesLog));
   for (const [at, call] of calls.entries()) {
     if (!call.writesLog) continue;
     const run = await opened();

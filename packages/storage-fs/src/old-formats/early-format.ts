@@ -16,8 +16,9 @@ import {
 } from '../log/format.ts';
 import { isWhole } from '../log/scan-segment.ts';
 import { segmentPath } from '../log/segment.ts';
+import { backupNumber, snapshotPath, snapshotsAmong } from '../snapshots/snapshot-names.ts';
 import { storageErrors, unlessShortage } from '../storage-errors.ts';
-import { backupNumber, snapshotPath, snapshotsAmong } from './directory-version.ts';
+import { currentViewOf } from './version-1.ts';
 
 /**
  * The bytes with which core begins a snapshot's data. In the format of the early release, these bytes directly follow the file's header. The current
@@ -36,9 +37,10 @@ export async function refuseEarlyFormat(files: FileSystem, directory: string): P
   if (await isEarly(files, directory).catch(unlessShortage(false))) throw storageErrors.earlyFormat(directory);
 }
 
-async function isEarly(files: FileSystem, directory: string): Promise<boolean> {
-  const newest = snapshotsAmong(await files.list(directory)).findLast(({ number }) => number !== backupNumber);
-  const path = newest ? snapshotPath(directory, newest.number, newest.version) : segmentPath(directory, 1);
+async function isEarly(stored: FileSystem, directory: string): Promise<boolean> {
+  const { files } = await currentViewOf(stored, directory);
+  const newest = snapshotsAmong(await files.list(directory)).findLast((number) => number !== backupNumber);
+  const path = newest ? snapshotPath(directory, newest) : segmentPath(directory, 1);
   const file = await files.open(path, 'read');
   let head: Uint8Array;
   try {
