@@ -39,10 +39,6 @@ export const handlerJobMutants = [
     ['an invalid job leaves no record', 'this.#operations.push(failedPlan(', 'void (failedPlan('],
     ['a late plan is lost', '      this.#isApplying = false;', ''],
   ]),
-  ...of('coordination/application-state/handler-job-watch', handlers, [
-    ['an older member lacks a job in silence', 'isRetryable === false', 'isRetryable === true'],
-    ['no snapshot follows the first job', 'raisesFormat !== true', 'raisesFormat !== false'],
-  ]),
   ...of('coordination/state/table/map-table', handlers, [
     ['a job shifts the versions of other keys', '++this.#lastJobVersion', '(++this.#version, ++this.#lastJobVersion)'],
     [

@@ -1,7 +1,7 @@
 // Goal: a new type of entry neither stops nor changes a member with older code, although nobody has set `entryVersions`. Method: nodes on a
 // virtual clock restart with another definition.
 import test from 'ava';
-import { type ClusterMaps, defineMember, type LogEntry } from '../src/index.ts';
+import { defineMember, type LogEntry } from '../src/index.ts';
 import { bankWithFees, fee, member, newer, pay, schemaOf, state } from './bank.ts';
 import { collect, MemberCluster } from './member-cluster.ts';
 
@@ -108,20 +108,6 @@ test('a hand-written apply handles the types of its schemas, and warns if it has
   t.deepEqual(cluster.warnings, []);
   await cluster.restart('a', defineMember({ state: factory }));
   t.regex(cluster.warnings.join(), /the state does not list its types of entries/);
-});
-
-test('a type that finds no room for its record is refused, because older code would not know to stay away', async (t) => {
-  // Before version 4 of the maps, the library has no room of its own.
-  const cluster = await new MemberCluster(['a']).startAll(newer, { maps: { filler: true }, formatVersionMax: 3 });
-  const a = cluster.node('a');
-  const { filler } = Reflect.get(a, 'maps') as ClusterMaps<{ filler: string }>;
-  const sizes = [500_000, 10_000, 100, 0];
-  for (const [at, size] of sizes.entries())
-    for (let key = 0; await cluster.clock.run(filler.set(`${at}${key}`, 'x'.repeat(size)).catch(() => false)); )
-      key += 1;
-  t.like(await cluster.clock.failure(a.append(fee('ada'))), { code: 'PAXAKOS_MAP_FULL', effect: 'none' });
-  await cluster.clock.run(filler.delete('00'));
-  await cluster.clock.run(a.append(fee('ada')));
 });
 
 test('H106: a new type waits for a standby of any member, until that standby has gone', async (t) => {

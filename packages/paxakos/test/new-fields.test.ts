@@ -54,12 +54,12 @@ for (const [path, fields] of Object.entries(entries)) {
   });
 }
 
-test('H109 fields: a host that reads no descriptions gets no new field, also if it takes over during the call', async (t) => {
+test('H109 fields: an older host gets no new field, also if it takes over during the call', async (t) => {
   const cluster = await new MemberCluster(['a']).startAll(older);
   const client = await cluster.connect(edited(newer, { version: 2, previous: older }));
   await cluster.stop('a');
   const interrupted = outcomeOf(client, entries.note);
-  await cluster.start('a', older, { formatVersionMax: 5 });
+  await cluster.start('a', older);
   t.like(await cluster.clock.failure(interrupted), refusal);
   t.deepEqual(await cluster.clock.run(outcomeOf(client, { count: 2 })), { count: 2 });
 });

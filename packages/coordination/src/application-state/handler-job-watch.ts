@@ -4,18 +4,14 @@ import { warnOnce } from '../shared/warn-once.ts';
 import { currentState } from '../state/combined/coordinated.ts';
 import { type HandlerJobs, invalidKind } from '../state/combined/handler-jobs.ts';
 
-/**
- * Watches the jobs that the application's handlers plan. Warns if such a job cannot run, and stores a snapshot so that an older release cannot
- * replay the entry without its jobs (H112).
- */
+/** Warns if a job that one of the application's handlers has planned cannot run (H112). */
 export function watchHandlerJobs(host: DecorationHost, hasSchedules: boolean): void {
   const warn = (reason: string): void => host.reportTrouble({ type: 'warning', reason });
   const doubt = warnOnce((reason) => void Promise.resolve(reason).then(warn));
   let jobs: HandlerJobs | undefined;
 
   const problem = (): DecorationProblem | undefined => {
-    if (jobs?.first === undefined) return undefined;
-    if (hasSchedules) return undefined;
+    if (hasSchedules || jobs?.first === undefined) return undefined;
     const message = 'a handler has planned a job, but this member has no schedules to run it';
     return { code: 'workOverdue', message, remedy: 'start it with schedules: true', isTolerated: true };
   };
@@ -28,7 +24,7 @@ export function watchHandlerJobs(host: DecorationHost, hasSchedules: boolean): v
   const follow = (): void => {
     jobs = currentState(host)?.handlerJobs;
     if (jobs === undefined) return;
-    // Defer these callbacks, because neither a snapshot nor a listener may see the state in the middle of an entry.
+    // Defer these callbacks, because no listener may see the state in the middle of an entry.
     jobs.onFirst = () => void Promise.resolve().then(onFirst);
     jobs.onInvalid = ({ message }) =>
       void Promise.resolve(`a handler's job is invalid, see "paxakos jobs list ${invalidKind}": ${message}`).then(warn);

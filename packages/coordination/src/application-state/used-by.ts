@@ -2,7 +2,7 @@ import { mapOutlineIn } from '../maps/member/map-listing.ts';
 import { CombinedState, coordinationVersion } from '../state/combined/combined-state.ts';
 import { VersionedState } from '../state/combined/versioned-state.ts';
 
-/** This map has a key for each type that the log may contain. It is an ordinary map, so every release reads it, and snapshots keep it. */
+/** This map has a key for each type that the log may contain. It is an ordinary map, so snapshots keep it. */
 export const usedTypesMap = 'paxakos/entry-types';
 
 /** What a process must read to continue a log. */

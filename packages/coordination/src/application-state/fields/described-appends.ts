@@ -34,9 +34,7 @@ export function describedAppends(
   const describe = (entry: AnyLogEntry): EntryDescription | Promise<EntryDescription> =>
     andThen(
       () => droppedBy(newest.checks.get(entry?.type), entry),
-      (dropped = []) => {
-        return { version: newest.version, droppedFields: dropped };
-      },
+      (dropped = []) => ({ version: newest.version, droppedFields: dropped }),
     );
   return async (given, options = {}) => {
     warnInTransaction('', 'append');
