@@ -6,9 +6,7 @@ import { nodeFileSystem } from './files/node-file-system.ts';
 import { claimsIn } from './lock/claim-file.ts';
 import { formatsIn } from './lock/claimed-formats.ts';
 import { probeSocket } from './lock/holder-socket.ts';
-import { directoryVersion } from './log/format.ts';
 import { refuseEarlyFormat } from './old-formats/early-format.ts';
-import { currentViewOf } from './old-formats/version-1.ts';
 import { StableStorage } from './stable-storage.ts';
 import { checkedOptions } from './storage-options.ts';
 
@@ -16,8 +14,6 @@ export interface StoppedDirectory {
   /** The open storage. It changes no file before its first `append`. */
   readonly storage: Storage;
   readonly log: StoredLog;
-  /** The version of the format `paxakos/storage` that the directory has. */
-  readonly version: number;
   /** What the service passed to `declareFormats` at its last start; `undefined` if the claim files state nothing, or do not agree. */
   readonly formats: Readonly<Record<string, number>> | undefined;
 }
@@ -49,8 +45,7 @@ export async function openStopped(directory: string, purpose: 'read' | 'change')
   storage.deferChanges();
   const log = await storage.open();
   try {
-    const { isOld } = await currentViewOf(files, directory);
-    return { storage, log, version: isOld ? 1 : directoryVersion, formats: formatsIn(await claimsIn(directory)) };
+    return { storage, log, formats: formatsIn(await claimsIn(directory)) };
   } catch (error) {
     await storage.close();
     throw error;

@@ -11,8 +11,6 @@ import { snapshotNameOf, snapshotsAmong } from '../snapshots/snapshot-names.ts';
 
 /** A directory as it looks in the current version. */
 export interface CurrentView {
-  /** True if the directory had version 1, wholly or in part, when it was opened. */
-  readonly isOld: boolean;
   /** Lists and opens each file under its current name, both before and after `convert`. */
   readonly files: FileSystem;
   /** Gives the directory the current version. Call it once, before any other change. After a crash, the next call completes the work. */
@@ -32,7 +30,7 @@ export async function currentViewOf(files: FileSystem, directory: string): Promi
   // The names of version 1 that remain to be changed, by the current name.
   const oldNames = new Map(names.map((name) => [currentNameOf(name), name]));
   for (const name of names) oldNames.delete(name);
-  if (oldNames.size === 0 && first?.version !== 1) return { isOld: false, files, convert: async () => {} };
+  if (oldNames.size === 0 && first?.version !== 1) return { files, convert: async () => {} };
 
   // A snapshot may be opened during the conversion, and must not be renamed between the lookup of its name and that call.
   const naming = new SerialQueue();
@@ -48,7 +46,7 @@ export async function currentViewOf(files: FileSystem, directory: string): Promi
     open: (path, how) =>
       oldNames.size === 0 ? files.open(path, how) : naming.run(() => files.open(storedPath(path), how)),
   };
-  return { isOld: true, files: view, convert: () => naming.run(convert) };
+  return { files: view, convert: () => naming.run(convert) };
 }
 
 /** Changes the version in place. That is safe, because the header's checksum does not cover the version, and no frame shares the header's sector. */
