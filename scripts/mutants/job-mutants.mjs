@@ -123,11 +123,6 @@ export const jobMutants = [
     'this.#token = 0;',
     '',
   ]),
-  ...of('schedules/src/jobs/job-services', 'job-sharing', [
-    'H121 runs share a lock beside a member of 0.5',
-    '>= runsVersion',
-    '>= runsVersion - 2',
-  ]),
   ...mutantsOf(
     'packages/coordination/src/maps/member/packing.ts',
     [

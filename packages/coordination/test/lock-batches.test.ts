@@ -28,7 +28,7 @@ for (const others of [0, 50])
 test('locks: a client uses version 1 while a member reads no more, and again if a member is downgraded', async (t) => {
   const cluster = new ClientCluster();
   const { clock } = cluster;
-  await Promise.all(['a', 'b'].map((id) => cluster.start(id)).concat(cluster.start('c', { formatVersionMax: 1 })));
+  await Promise.all(['a', 'b'].map((id) => cluster.start(id)).concat(cluster.start('c', withoutBatches)));
   const types = entryTypesAt(cluster, 'a');
   const { locks } = await warmClient(cluster);
   const restart = async (options: object): Promise<void> => {
@@ -41,7 +41,7 @@ test('locks: a client uses version 1 while a member reads no more, and again if 
   await restart({});
   // A renewal tells the client that all members read batches, but has no later version itself.
   await clock.pass(durationMs / 3);
-  await restart({ formatVersionMax: 1 });
+  await restart(withoutBatches);
   await use();
   await clock.run(held.release());
   t.false(types.includes('lease/batch'));
@@ -126,7 +126,7 @@ test('H26: a client cannot use a batch on the claims of another process', async 
 
 test('locks: a member refuses the batch of a client while another member reads only version 1', async (t) => {
   const cluster = new ClientCluster();
-  await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', { formatVersionMax: 1 })]);
+  await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', withoutBatches)]);
   const batch = appendBatch(await warmClient(cluster), batchOf('w', 'w/life/1', [], ['w/life/2']));
   t.like(await cluster.clock.failure(batch), { code: 'PAXAKOS_UPGRADE' });
 });

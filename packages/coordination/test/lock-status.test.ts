@@ -124,7 +124,7 @@ test('list: labels and ages outlast a restart of all members', async (t) => {
 test('H41: beside a member that reads only version 1, locks have labels and ages, and no entry has a later version', async (t) => {
   const cluster = new ClientCluster();
   const { clock } = cluster;
-  await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', { formatVersionMax: 1 })]);
+  await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', withoutBatches)]);
   const versions = new Set<unknown>();
   cluster.node('a').on('apply', ({ entry }) => entry && versions.add((entry as { version?: number }).version));
   const client = await cluster.connect('w', 'a');

@@ -269,8 +269,8 @@ test('presence: a refused update keeps the value, and a refused return is report
   t.is(await listAt(cluster), 'w=1');
 });
 
-test('presence: a client works through members that have only locks and the first formats', async (t) => {
-  const cluster = await startedCluster(7, { flags: { presence: false }, formatVersionMax: 1 });
+test('presence: a client works through members that have locks but no presence', async (t) => {
+  const cluster = await startedCluster(7, { flags: { presence: false } });
   const { clock } = cluster;
   const { presence } = await cluster.connect('w');
   const types = entryTypesAt(cluster, 'a');
@@ -280,7 +280,7 @@ test('presence: a client works through members that have only locks and the firs
   for (const change of [() => entry.update(2), entry.leave, async () => {}])
     await clock.pass(2_100).then(() => clock.run(change()));
   t.deepEqual(items.map(textOf), ['', 'w=1', 'w=2', '']);
-  t.deepEqual(new Set(types), new Set(['lease/take', 'lease/extend', 'lease/release', 'lease/end']));
+  t.deepEqual(new Set(types), new Set(['lease/batch', 'lease/extend', 'lease/end']));
   await t.throwsAsync(cluster.node('a').presence.join('api'), { code: 'PAXAKOS_DECORATION_DISABLED' });
 });
 

@@ -46,7 +46,7 @@ export interface ScheduleOptions {
    */
   readonly overlap?: 'wait' | 'skip' | 'allow';
   /**
-   * Decides what happens if the process of a run dies, or if the job throws after its signal was aborted. With `'skip'`, each tick starts
+   * Decides what happens if the process of a run dies, or if the abort of its signal ends the job. With `'skip'`, each tick starts
    * at most once. `'retry'` runs it again.
    * @defaultValue `'skip'`
    */
@@ -69,8 +69,8 @@ export interface ScheduleOptions {
    */
   readonly jitter?: number;
   /**
-   * Aborts the signal of a run with a `TimeoutError` after this many milliseconds. Unless the job returns within `graceMs`, the run has
-   * failed, and the schedule goes on without it.
+   * Aborts the signal of a run with a `TimeoutError` after this many milliseconds. The run has then failed, unless the job never takes
+   * its signal, and returns within `graceMs`. After that time, the schedule goes on without it.
    * @defaultValue no limit
    */
   readonly timeoutMs?: number;
@@ -133,11 +133,11 @@ export interface ScheduleStatus {
   /** The runs of all processes by their outcome, and the ticks that got no run. For a gap of over 1,000 days, `missed` is a lower bound. */
   readonly counts: Readonly<Record<RunResult['outcome'] | 'missed', number>>;
   /** True from `pause` until `resume`. */
-  readonly isPaused?: boolean;
+  readonly isPaused: boolean;
   /** True if a run lasts much longer than expected, or if no process has taken a tick that is a minute late. */
-  readonly isOverdue?: boolean;
+  readonly isOverdue: boolean;
   /** The number of due ticks that wait for an overdue run. When that run ends, the option `missed` decides which of them run. */
-  readonly blockedTicks?: number;
+  readonly blockedTicks: number;
 }
 
 /** The result of `overview`. */

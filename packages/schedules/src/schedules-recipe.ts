@@ -149,7 +149,7 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
   const store = ScheduleStore.of(data);
   const totals = ScheduleTotals.of(context);
   const hanging = new HangingRuns(context);
-  const index = new JobIndex(context, wallClock, new JobProblems(context, hanging));
+  const index = new JobIndex(context, wallClock, new JobProblems(context));
   const metrics = new JobKindMetrics(context.clock, index);
   indexes.set(data, index);
   kindMetrics.set(data, metrics);
@@ -169,7 +169,7 @@ function servicesOf(context: MemberContext, wallClock: () => number): Record<str
     return request;
   };
   return {
-    ...jobServices(index, host.format('maps'), (kind) => metrics.note(kind)),
+    ...jobServices(index, (kind) => metrics.note(kind)),
     // Every client may ask for the time.
     time: { answer: time, authorize: async () => null },
     has: {

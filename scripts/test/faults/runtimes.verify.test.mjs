@@ -25,21 +25,23 @@ const program = `
     listens: ({ signal }) => signal.aborted || once(signal, 'abort'),
     fetches: ({ signal }) => fetch('http://127.0.0.1:' + silent.address().port, { signal }).catch(() => {}),
   };
+  const failed = [];
   for (const [kind, handler] of Object.entries(handlers)) {
     void node.schedules.handle(kind, handler, { timeoutMs: 50, graceMs: 600_000 });
     await node.schedules.plan(kind, '1');
-    while (await node.schedules.job(kind, '1')) await sleep(10);
+    while (['waiting', 'running'].includes((await node.schedules.job(kind, '1'))?.state)) await sleep(10);
+    if (await node.schedules.job(kind, '1')) failed.push(kind);
   }
-  console.log('blamed: ' + Object.keys(handlers).filter((kind) => hasWarning(kind, 'as a success')));
+  console.log('failed: ' + failed);
   await node.stop();
   process.exit();`;
 
-for (const { name, args, blamed } of [
-  { name: 'node', args: [], blamed: 'listens,fetches' },
-  { name: 'bun', args: ['--no-install'], blamed: 'listens' },
-  { name: 'deno', args: ['run', '-A'], blamed: 'listens' },
+for (const { name, args } of [
+  { name: 'node', args: [] },
+  { name: 'bun', args: ['--no-install'] },
+  { name: 'deno', args: ['run', '-A'] },
 ])
-  test.serial(`${name}: only a handler that uses its signal is blamed for a return after the abort`, async (t) => {
+  test.serial(`${name}: only a handler that takes its signal fails if it returns after a timeout`, async (t) => {
     const cwd = new ApplicationFolder(
       t,
       publicPackages.map(({ folder }) => folder),
@@ -47,5 +49,5 @@ for (const { name, args, blamed } of [
     writeFileSync(join(cwd, 'jobs.mjs'), program);
     const command = name === 'node' ? process.execPath : await ensureRuntime(name);
     const env = { DENO_DIR: join(cwd, 'cache'), DENO_NO_UPDATE_CHECK: '1', DO_NOT_TRACK: '1', NO_PROXY: '127.0.0.1' };
-    t.is(/blamed: (.*)/.exec(await succeeds(t, command, [...args, 'jobs.mjs'], { cwd, env }))[1], blamed);
+    t.is(/failed: (.*)/.exec(await succeeds(t, command, [...args, 'jobs.mjs'], { cwd, env }))[1], 'listens,fetches');
   });

@@ -100,7 +100,7 @@ async function checkedRevocation(
   if (version !== 3) throw tooNew(version);
   checkRequest(entry, typeof name === 'string');
   if (groupOf(name) !== undefined) throw new ForbiddenError('revoke entries of presence', 'let their processes leave');
-  // Demand `lock` too, because an older `authorize` function may protect a lock without knowing the operation `revoke`.
+  // Demand `lock` too, so that an `authorize` function that protects a lock need not name the operation `revoke`.
   if (caller.isRestricted)
     await caller.demand([
       { operation: 'revoke', name },

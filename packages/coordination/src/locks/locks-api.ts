@@ -59,11 +59,11 @@ export interface Locks {
 export interface LockClaim {
   /** The id of the member or client. */
   readonly node: NodeId;
-  /** The label of the call or of its process. For a process of the first release, it is the id. */
+  /** The label of the call or of its process. If there is none, it is the id. */
   readonly label: string;
   /**
    * The time for which the call has been holding or waiting, in milliseconds on the wall clocks of the members. It may be too high or
-   * absent if a member was too old at the time.
+   * absent if the formats of a member were unknown at the time.
    */
   readonly ageMs?: number;
   /** The value that the call has published. */
@@ -135,7 +135,7 @@ export interface ManagedLocks extends Locks {
    * A holder hands the lock over when its function has ended, or after its `graceMs`. If it does not answer, the lock is freed after its
    * `durationMs`, when it can no longer believe that it holds the lock.
    *
-   * @throws `UpgradeError` (`PAXAKOS_UPGRADE`) while a member is too old, `ForbiddenError` (`PAXAKOS_FORBIDDEN`) if the members do not let this
+   * @throws `UpgradeError` (`PAXAKOS_UPGRADE`) until each member of a new cluster has started, `ForbiddenError` (`PAXAKOS_FORBIDDEN`) if the members do not let this
    * client revoke the lock, `AbortedError` (`PAXAKOS_ABORTED`), and the errors of `node.read` and `node.append`.
    * @example
    * ```ts

@@ -26,7 +26,7 @@ export interface ClusterTime {
 export interface MemberClocks {
   /** Returns this member's own time. */
   wallClock: () => number;
-  /** Returns the reason why the cluster's time cannot be read yet, such as a member that is too old. Until it returns `undefined`, `read` waits. */
+  /** Returns the reason why the cluster's time cannot be read yet, such as a member without maps. Until it returns `undefined`, `read` waits. */
   refusal: () => UpgradeError | undefined;
   /** If true, only this member's clock counts. The command line sets it for a stopped member, which reaches no other one. */
   isAlone?: boolean;
@@ -85,7 +85,7 @@ class ClockPoll implements MemberClocks {
   constructor(host: DecorationHost) {
     this.#host = host;
     this.wallClock = () => host.clock.wallNow?.() ?? Date.now();
-    // Older members answer only on this channel, and only if they have schedules.
+    // The name of the channel is part of the format, although recipes use it too.
     this.#channel = host.channel('time', 'schedules');
     const format = host.format('scheduleTime');
     this.#channel.onMessage((sender, bytes) => {

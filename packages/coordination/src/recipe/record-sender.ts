@@ -83,7 +83,7 @@ export class RecordSender {
       this.#batch = undefined;
       this.#failures = 0;
     };
-    // An older member lacks the service, and so does one without metrics.
+    // A member without metrics lacks the service.
     const fail = (error: unknown): void => {
       this.#failures += lacksService(error) ? failuresMax : 1;
     };

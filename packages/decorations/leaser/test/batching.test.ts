@@ -41,7 +41,6 @@ const textCodec: Codec = {
 for (const [what, all, last] of [
   ['the state does not ask for batches', {}, {}],
   ['one member reads only version 1', batching, {}],
-  ['one member keeps the way back open', batching, { ...batching, formatVersionMax: 1 }],
   ['the codec does not support bytes', { ...batching, codec: textCodec }, { ...batching, codec: textCodec }],
 ] as [string, StartOptions, StartOptions][])
   test(`leaser: appends entries of version 1, and keeps the frozen form, if ${what}`, async (t) => {

@@ -10,7 +10,6 @@ export type ObservedOperation =
       readonly attempt: number;
       readonly isTriggered: boolean;
       readonly token: number;
-      readonly signal: AbortSignal;
     };
 
 /** A function that times or traces an operation. It must call `work` exactly once, without delay, and settle as `work` does. */

@@ -6,13 +6,14 @@ import { dataFolder, withoutSlowness } from '@paxakos/testing';
 import test from 'ava';
 
 const program = `
-import { once } from 'node:events';
 import { startReplica } from 'paxakos';
 const [storage, date] = process.argv.slice(1);
 const replica = await startReplica({ storage, schedules: true, stopOnSignals: true, locks: { durationMs: 120_000 } });
-async function job({ signal }) {
+// A watch ends when the stop begins. The job does not take its signal, so that it may finish.
+const stopping = (async () => { for await (const _ of replica.locks.watch('none')); })();
+async function job() {
   process.kill(process.pid, 'SIGTERM');
-  await once(signal, 'abort');
+  await stopping;
   await replica.locks.using('inner', () => console.log('has the lock'));
 }
 await replica.schedules.run('report', new Date(date), job, { graceMs: 60_000 });
@@ -22,14 +23,9 @@ await replica.stop();
 
 test('grace: the job of a replica takes a lock after SIGTERM, and its success outlasts the restart', async (t) => {
   const args = ['--input-type=module', '--eval', program, dataFolder(t), new Date().toISOString()];
-  // The job has listened to its signal, and returns after the abort.
-  const warning = /^paxakos warn .* counts the tick .* as a success.*check\(\).*\n$/;
-  for (const [expected, log] of [
-    ['has the lock\n', warning],
-    ['succeeded\n', /^$/],
-  ] as const) {
+  for (const expected of ['has the lock\n', 'succeeded\n']) {
     const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { timeout: 60_000 });
     t.is(stdout, expected);
-    t.regex(withoutSlowness(stderr), log);
+    t.is(withoutSlowness(stderr), '');
   }
 });

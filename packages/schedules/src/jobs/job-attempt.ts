@@ -34,7 +34,7 @@ export interface AttemptOwner {
   readonly ending: AbortSignal;
   /** True if the member's last answer said that the storage quota for jobs is nearly full. Failed runs must then store only shortened errors. */
   readonly isNearLimit: boolean;
-  /** Takes the lock for a run. Returns `undefined` if another process has the job, or if no majority is reachable. */
+  /** Takes the lock for a run. Returns `undefined` if no majority is reachable. */
   hold(id: string): RunHold | Promise<RunHold | undefined>;
   /** Frees the concurrency slot of a job that may have crashed a worker. Such jobs run one at a time, and this one has to wait for another. */
   quarantine(attempt: JobAttempt): void;
@@ -78,7 +78,6 @@ export class JobAttempt {
   readonly #record: JobRecord;
   readonly #plan: number;
   #own: OwnRun | undefined;
-  #ended: JobCall | undefined;
   /** Resolves when the handler really ends. It is set if the handler has outlived `graceMs` after a stop, and `handle` must still wait for it. */
   #lateEnd: Promise<void> | undefined;
   #isReplaced = false;
@@ -155,7 +154,6 @@ export class JobAttempt {
         : this.#fail(hold, this.#record, this.#offer.version, run, unreported));
     } finally {
       await hold.release();
-      this.#ended?.release();
     }
   }
 
@@ -189,7 +187,6 @@ export class JobAttempt {
     this.call = call;
     const end = await call.outcome;
     this.call = undefined;
-    this.#ended = call;
     if (own.hasReplanned && own.state === 'planned' && record.group !== undefined)
       void this.#warnIfOvertaken(record.group);
     this.#parts.countRun(owner.handling.name, end.outcome);
@@ -238,7 +235,7 @@ export class JobAttempt {
     const { key } = this.#offer;
     const answer = await link
       .query<string | null>('schedules/front', { kind: handling.name, group }, { mode: 'linearizable', signal })
-      // Ignore errors: a member of release 0.7.3 lacks this service, and the job does not depend on the warning.
+      // Ignore errors, because the job does not depend on the warning.
       .catch(() => undefined);
     if ((answer?.value ?? key) !== key) reports.overtaken(handling, key, group);
   }
@@ -249,7 +246,8 @@ export class JobAttempt {
     // Decode the record again, so that the handler gets its own copy of `data`. The next attempt must not see what the handler changes in it.
     const { data, group } = recordIn(this.#offer);
     const { slicer } = this.#parts;
-    const job: ScheduledJob = ({ name: kind, scheduledAt, attempt, token, signal, check }) => {
+    const job: ScheduledJob = (given) => {
+      const { name: kind, scheduledAt, attempt, token, check } = given;
       void slicer.begin().then((blockedMs) => this.#owner.onRunBegun(this, blockedMs));
       const call = (data: unknown): unknown =>
         handling.handler({
@@ -260,8 +258,10 @@ export class JobAttempt {
           scheduledAt,
           attempt,
           token,
-          signal,
           check,
+          get signal() {
+            return given.signal;
+          },
         });
       // After the asynchronous validation, ask the slicer again, because other handlers may have used up the time slice meanwhile.
       return handling.checkData?.(data).then((checked) => slicer.take(() => call(checked))) ?? call(data);

@@ -31,7 +31,7 @@ export interface JobRecord extends JobPlan {
 /** A job as a member sends it. */
 export interface StoredJob extends Omit<StoredKey, 'map'> {
   readonly state: JobStatus['state'];
-  /** The number of jobs that wait behind this one in its group. Members up to release 0.7.3 omit it. */
+  /** The number of jobs that wait behind this one in its group. Absent if there are none. */
   readonly blocked?: number;
 }
 
@@ -88,7 +88,7 @@ export function claimedJob(
   return Object.assign({}, holding(record), { at, plan, run, finishes: replaced === 'finish' || undefined });
 }
 
-/** A permanently failed job stores its error only once, in `error`, and has this text in `last.error` instead. Only older releases show this text. */
+/** A permanently failed job stores its error only once, in `error`, and has this text in `last.error` instead. */
 const errorPointer = "see the job's error";
 
 /** Returns the record after a run that has not succeeded. */
@@ -102,7 +102,7 @@ export function endedJob(record: JobRecord, run: ClaimedRun, policy: RunPolicy, 
 
 /**
  * Returns the number of bytes by which a job's errors and stack exceed twice `briefErrorBytes`. The allowance is doubled because
- * older releases store the error twice.
+ * `error` and `last.error` can both have a text.
  */
 export function longErrorBytesOf({ error = '', last }: JobRecord): number {
   if (last === undefined) return 0;

@@ -38,10 +38,10 @@ export interface FetchRequest {
    * A different number tells the member that the job was replaced.
    */
   readonly own: readonly (readonly [key: string, plan: number])[];
-  /** True if the worker wants no more jobs that are suspected of crashes. A member of 0.6 ignores it. */
+  /** True if the worker wants no more jobs that are suspected of crashes. */
   readonly skipsSuspects?: boolean;
-  /** True if the worker can run jobs that have a group. A worker of release 0.6 omits it, and gets no such job. */
-  readonly takesGroups?: boolean;
+  /** Only a member of release 0.10 reads it. Without it, such a member offers no job that has a group. */
+  readonly takesGroups: true;
 }
 
 /** Tells a worker when to ask again. */
@@ -49,20 +49,22 @@ export interface NextPoll {
   readonly nextAt: number | null;
   /** True if another worker holds a due job. That worker may die, so this one must poll. */
   readonly isShared: boolean;
-  /** True if the quota for jobs is nearly full, so that failed runs must store shortened errors. Members and workers up to release 0.7.3 omit it. */
-  readonly isNearLimit?: boolean;
+  /** True if the quota for jobs is nearly full, so that failed runs must store shortened errors. */
+  readonly isNearLimit: boolean;
 }
 
-export interface FetchResponse<Job = StoredJob> extends NextPoll {
-  readonly offers: readonly Job[];
-  /** True if the runs of a process may share one lock. A member of 0.5 omits it. */
-  readonly sharesLocks?: boolean;
+export interface FetchResponse extends NextPoll {
+  readonly offers: readonly StoredJob[];
+  /** Only a worker of release 0.10 reads it. Without it, such a worker takes a lock for each run. */
+  readonly sharesLocks: true;
   /**
    * The worker's running jobs that were replaced or deleted since it last saw them. `plan` is the number of the new job, or 0 after a deletion. `by`
    * is the token of the run that has enqueued the new job, or 0.
    */
   readonly changed: readonly (readonly [key: string, plan: number, by: number])[];
 }
+
+type DueJobs = Pick<FetchResponse, 'changed' | 'isShared' | 'nextAt'> & { readonly offers: readonly QueuedJob[] };
 
 export interface JobRange {
   readonly kind: string;
@@ -81,7 +83,7 @@ export interface OrphanedRun {
   readonly group: string | undefined;
   readonly token: number;
   readonly isCancelled: boolean;
-  /** True if the worker has `replaced: 'finish'`. For a worker of release 0.7.3 or older, it is always false. */
+  /** True if the worker has `replaced: 'finish'`. */
   readonly finishes: boolean;
   /** The id (`node`) and the label of the process that executes the run. */
   readonly node: string;
@@ -123,29 +125,25 @@ export class JobView {
     return this.#time.wall;
   }
 
-  /**
-   * Returns the due jobs for a worker, and marks them as offered. `isReadByAll` is true if all members can read the format in which runs share a
-   * lock.
-   */
-  offer(request: FetchRequest, isReadByAll: boolean): FetchResponse {
+  /** Returns the due jobs for a worker, and marks them as offered. */
+  offer(request: FetchRequest): FetchResponse {
     const response = this.#responseFor(request);
     for (const job of response.offers) job.offeredAt = this.#time.monotonic;
     const last = response.offers.at(-1);
     if (last !== undefined) (this.#queues.get(request.kind) as JobQueue).areGroupsNext = last.position === undefined;
-    const sharesLocks = isReadByAll || mapsIn(this.#state).runs !== undefined;
     const offers = response.offers.map((job) => this.#stored(request.kind, job));
-    return { ...response, sharesLocks, isNearLimit: this.#isNearLimit, offers };
+    return { ...response, sharesLocks: true, isNearLimit: this.#isNearLimit, offers };
   }
 
   /** Returns true if the worker should fetch jobs again now. `known` has the worker's request, and what the last answer told it about the next poll. */
   hasNews(known: FetchRequest & NextPoll): boolean {
-    if (this.#isNearLimit && known.isNearLimit === false && known.own.length > 0) return true;
+    if (this.#isNearLimit && !known.isNearLimit && known.own.length > 0) return true;
     const { offers, changed, nextAt, isShared } = this.#responseFor(known);
     const isSooner = nextAt !== null && (known.nextAt === null || nextAt < known.nextAt);
     return offers.length + changed.length > 0 || isSooner || (isShared && !known.isShared);
   }
 
-  #responseFor({ kind, now, count, own, skipsSuspects, takesGroups }: FetchRequest): FetchResponse<QueuedJob> {
+  #responseFor({ kind, now, count, own, skipsSuspects }: FetchRequest): DueJobs {
     const queue = this.#queues.get(kind);
     const changed = own.flatMap(([key, seen]) => {
       const { plan = 0, by = 0 } = queue?.byKey.get(key) ?? {};
@@ -159,8 +157,7 @@ export class JobView {
     let nextAt = Number.POSITIVE_INFINITY;
     // Alternate between the jobs without a group and the groups: take from the first source, and swap the sources after each offer.
     const sources = [queue.dueAt(now)];
-    if (takesGroups && !queue.groups.isEmpty)
-      sources[queue.areGroupsNext ? 'unshift' : 'push'](queue.groups.dueAt(now));
+    if (!queue.groups.isEmpty) sources[queue.areGroupsNext ? 'unshift' : 'push'](queue.groups.dueAt(now));
     while (sources[0] !== undefined && offers.length < count) {
       const { done, value: job } = sources[0].next();
       if (done) {
@@ -239,11 +236,6 @@ export class JobView {
     }
   }
 
-  /** Returns the tokens of all runs that have started and not ended. */
-  runTokens(): ReadonlySet<number> {
-    return new Set((mapsIn(this.#state).runs?.freeze() ?? []).map(([, , , token]) => token));
-  }
-
   /** Returns the status of the first `count` kinds after the name `after` that have jobs or are paused, by name. */
   kinds(after = '', count: number = kindsMax): readonly JobKindStatus[] {
     const kinds: string[] = [];
@@ -316,7 +308,10 @@ export class JobView {
     return job.position !== undefined && mapsIn(this.#state).runs?.hasRunIn(`${kind}\n${job.position.group}`) === true;
   }
 
-  /** Returns the token of the run that holds this key. That run may belong to an earlier job with the same key. */
+  /**
+   * Returns the token of the run that holds this key. That run may belong to an earlier job with the same key. A worker of release
+   * 0.10 can hold a key by a lock of its own.
+   */
   #holderOf(kind: string, { key }: QueuedJob): number | undefined {
     const id = `${kind}\n${key}`;
     return mapsIn(this.#state).runs?.tokenOf(id) ?? leasesIn(this.#state).holderOf(jobLockOf(id))?.token;

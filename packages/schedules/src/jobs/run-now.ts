@@ -18,8 +18,8 @@ function dueRecord(job: StoredJob, now: number): JobRecord | undefined {
 }
 
 /**
- * Implements `runNow`. Each call reads its job, and writes it back with compare-and-set, so it also works with members and workers of earlier
- * releases. That write puts a delayed job at the end of its group. The calls of one process therefore write in the order in which they were made,
+ * Implements `runNow`. Each call reads its job, and writes it back with compare-and-set.
+ * That write puts a delayed job at the end of its group. The calls of one process therefore write in the order in which they were made,
  * although they read concurrently.
  */
 export class RunNowWriter {

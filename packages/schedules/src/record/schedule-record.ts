@@ -10,7 +10,7 @@ export interface WaitingRun {
   readonly notBefore?: number;
   /**
    * The time from the start of the failed attempt until `notBefore`, in milliseconds. It is set only if a `RetryAfterError` or `jitter` has chosen
-   * the time of the retry. Releases up to 0.7.3 ignore it.
+   * the time of the retry.
    */
   readonly waitMs?: number;
   /** For `overlap: 'skip'`: the start time of the first failed attempt. Ticks from then until the end of the last retry are dropped. */
@@ -90,7 +90,7 @@ export interface ScheduleRecord extends Pick<ScheduleStatus, 'expression' | 'tim
   readonly rival?: Pick<ScheduleStatus, 'expression' | 'timeZone'> & { readonly at: number };
 }
 
-/** A pause is stored as a span that covers all ticks, so that processes of releases without `pause` obey it too. */
+/** A pause is stored as a span that covers all ticks, so that no tick is due. */
 export const pauseSpan: Span = [0, 221_845_392_000_000];
 export const isPauseSpan = ([, last]: Span): boolean => last === pauseSpan[1];
 export const isPaused = ({ spans }: ScheduleRecord): boolean => spans.some(isPauseSpan);

@@ -138,7 +138,7 @@ export class ScheduleStore {
     return storedIn({ get: (key) => (key === item?.key ? item.value : undefined) }, name).record;
   }
 
-  /** Resolves to whether a schedule exists, or to `'ended'` if it runs only once and its date is over. An older client reads `'ended'` as true. */
+  /** Resolves to whether a schedule exists, or to `'ended'` if it runs only once and its date is over. */
   async has(name: string, signal: AbortSignal | undefined): Promise<boolean | 'ended'> {
     const item = await this.#data.map.get(recordKeyOf(name), signal && { signal });
     return isRecord(item?.value) && hasEnded(item.value) ? 'ended' : item !== undefined;

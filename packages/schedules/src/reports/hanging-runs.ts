@@ -31,14 +31,12 @@ const problemText = (count: number): string =>
 
 /**
  * Reports runs that continue after their jobs were cancelled or replaced. No listing shows such a run, but it blocks its key and its group. The
- * member finds these runs in its state, so it also reports those of older workers, and those that began before the member started.
+ * member finds these runs in its state, so it also reports those that began before the member started.
  */
 export class HangingRuns {
   readonly #context: MemberContext;
   /** The runs that the last scan found still in progress after their jobs were cancelled or replaced, by token. */
   #sightings = new Map<number, Sighting>();
-  /** The tokens of runs whose jobs were replaced, but that may go on because of `replaced: 'finish'`. They are not reported as hanging. */
-  #finishing = new Set<number>();
   #scanAt = Number.NEGATIVE_INFINITY;
 
   constructor(context: MemberContext) {
@@ -46,33 +44,21 @@ export class HangingRuns {
     context.host.problems?.add(() => this.#problem());
   }
 
-  /**
-   * Notes that a run may go on although its job was replaced, because it has `replaced: 'finish'`. This is needed for workers of release 0.7.3 or
-   * older. They store that flag only in the job's record, which the new job overwrites.
-   */
-  letFinish(token: number): void {
-    this.#finishing.add(token);
-  }
-
   /** Returns true if it is time to call `scan`: at most once in `scanMs` milliseconds, and only if there are runs to check. */
   isScanDue(maps: MapContent): boolean {
     const now = this.#context.clock.now();
     if (now < this.#scanAt) return false;
     this.#scanAt = now + scanMs;
-    return this.#sightings.size + this.#finishing.size + (maps.runs?.freeze().length ?? 0) > 0;
+    return this.#sightings.size + (maps.runs?.freeze().length ?? 0) > 0;
   }
 
   scan(view: JobView): void {
     const now = this.#context.clock.now();
-    const [former, finishing] = [this.#sightings, this.#finishing];
+    const former = this.#sightings;
     this.#sightings = new Map();
-    // Forget a token in `#finishing` only once its run has ended, and not just because the run is not orphaned now. A run that has enqueued its own
-    // key is not orphaned, but becomes so if a later `plan` replaces that new job.
-    const running = view.runTokens();
-    this.#finishing = new Set([...finishing].filter((token) => running.has(token)));
     const newlyHanging: OrphanedRun[] = [];
     for (const run of view.orphanedRuns()) {
-      if (!run.isCancelled && (run.finishes || finishing.has(run.token))) continue;
+      if (!run.isCancelled && run.finishes) continue;
       const { since = now, isHanging: wasHanging = false } = former.get(run.token) ?? {};
       const isHanging = now >= since + hangingAfterMs;
       this.#sightings.set(run.token, { run, since, isHanging });

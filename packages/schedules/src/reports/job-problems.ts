@@ -3,7 +3,6 @@ import { currentMaps } from '@paxakos/coordination/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
 import type { JobQueue } from '../jobs/job-queue.ts';
 import type { QueuedJob } from '../jobs/queued-job.ts';
-import type { HangingRuns } from './hanging-runs.ts';
 import { hidesNames, listOf } from './problem-text.ts';
 
 /** A key is reported once `plan` has aborted this many of its runs in a row, each within `replacedMs` of the previous one. */
@@ -27,7 +26,6 @@ interface Replaced {
  */
 export class JobProblems {
   readonly #context: MemberContext;
-  readonly #hanging: HangingRuns;
   /** For each kind with failed jobs, their number, and the number of jobs that wait behind them in their groups. */
   readonly #failed = new Map<string, readonly [failed: number, blocked: number]>();
   #failedCount = 0;
@@ -35,9 +33,8 @@ export class JobProblems {
   /** The jobs whose runs `plan` has aborted, by id. The most recently aborted job comes last. */
   readonly #replaced = new Map<string, Replaced>();
 
-  constructor(context: MemberContext, hanging: HangingRuns) {
+  constructor(context: MemberContext) {
     this.#context = context;
-    this.#hanging = hanging;
   }
 
   /** Registers the problems with the node's health. Each health check calls `catchUp` first. */
@@ -69,8 +66,6 @@ export class JobProblems {
     if (failedCount > 0) this.#failed.set(kind, [failedCount, groups.blockedCount]);
     else this.#failed.delete(kind);
     if (before === undefined) return;
-    if (before.token !== undefined && !before.isAbortable && after !== undefined && after.plan !== before.plan)
-      this.#hanging.letFinish(before.token);
     const isReplaced =
       before.isAbortable && after !== undefined && after.plan !== before.plan && after.by !== before.token;
     if (isReplaced) this.#noteReplaced(kind, before.key);

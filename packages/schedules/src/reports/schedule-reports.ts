@@ -186,16 +186,6 @@ export class ScheduleReports {
     this.#warn(task, `${problem}. ${next}. Find out why the job hangs, or raise timeoutMs`, false, { error }, problem);
   }
 
-  /**
-   * Warns of a handler that has returned normally although its signal was aborted. It has probably caught the abort
-   * error, and left its work incomplete.
-   */
-  returnedAfterAbort(task: Task, run: ClaimedRun, reason: unknown): void {
-    const problem = `counts ${nameOfRun(task, run)} as a success, because the handler has returned, although its signal was aborted (${textOf(reason, briefBytes)})`;
-    const remedy = 'If the handler catches errors, call check() in its catch block, so that an aborted run throws';
-    this.#warn(task, `${problem}. Its work may be incomplete, and is not repeated. ${remedy}`);
-  }
-
   abandoned(task: Task, run: ClaimedRun, reason: unknown): void {
     const problem = `has abandoned attempt ${run.attempt} of ${nameOfRun(task, run)} (${textOf(reason, briefBytes)})`;
     const remedy = 'Pass signal to each slow call, and send token with each write';

@@ -4,11 +4,11 @@ import type { Clock } from '@paxakos/core/contracts';
 
 /** The cluster time as a member reports it, together with facts that schedules need. */
 export interface ClusterTime extends MembersTime {
-  /** The number of schedules in the cluster. It is sent with the time, because each claim reads the time anyway. An older member omits it. */
-  readonly scheduleCount?: number;
+  /** The number of schedules in the cluster. It is sent with the time, because each claim reads the time anyway. */
+  readonly scheduleCount: number;
   /** True if the quota allows no further schedule with a date. */
-  readonly isFull?: boolean;
-  /** Whether the quota for jobs, and the quota for schedules, is so full that runs must store shortened errors. An older member omits it. */
+  readonly isFull: boolean;
+  /** Whether the quota for jobs, and the quota for schedules, is so full that runs must store shortened errors. Absent if the member has no state. */
   readonly nearLimit?: { readonly jobs: boolean; readonly schedules: boolean } | undefined;
 }
 

@@ -7,10 +7,11 @@ import { nextAttemptOf } from '../record/run-transitions.ts';
 import type { ClaimedRun, RunEnd } from '../record/schedule-record.ts';
 import type { AbandonedRuns } from '../reports/abandoned-runs.ts';
 import type { ScheduleReports, Sequel } from '../reports/schedule-reports.ts';
+import type { ScheduledRun } from '../schedules-api.ts';
 import type { ClusterClock } from './cluster-clock.ts';
 import { errorBytesMax, stackOf, textOf } from './error-text.ts';
 import { ownWaitMsOf, type Task } from './run-arguments.ts';
-import { isAborted, unwatched, wasUsed, watchSignal } from './watch-signal.ts';
+import { RunSignal } from './run-signal.ts';
 
 /** The parts of a member or a client that the call of a job uses. */
 export interface CallParts extends Pick<RecipeContext, 'record'> {
@@ -26,13 +27,8 @@ export interface CallParts extends Pick<RecipeContext, 'record'> {
 const beatMs = 250;
 
 /**
- * The error with which the signal of a finished run is aborted, by lock. All runs under one lock share the error object, because creating its stack
- * costs as much as running an empty job.
- */
-const releasedErrors = new WeakMap<Lock, Error>();
-
-/**
- * One call of the function of a job or a schedule. Its signal is aborted after `timeoutMs`, when its lock ends, or by `interrupt`.
+ * One call of the function of a job or a schedule. Its signal is aborted after `timeoutMs`, when its lock ends, or by `interrupt`. A function
+ * that may have seen the abort has not succeeded, even if it returns: it counts as if it had thrown the reason of the abort.
  *
  * JavaScript cannot kill a function. So if the function still runs `graceMs` after a timeout, a revocation or a stop, the run is *given up*:
  * `outcome` resolves, and the cluster continues without it. `end` resolves only when the function really returns or throws.
@@ -49,8 +45,7 @@ export class JobCall {
   readonly #run: ClaimedRun;
   readonly #lock: Lock;
   readonly #ending: AbortSignal;
-  readonly #aborting = new AbortController();
-  readonly #abort = (reason: unknown): void => unwatched(this.#aborting.signal, () => this.#aborting.abort(reason));
+  readonly #signal = new RunSignal();
   readonly #unwatchLock: () => void;
   readonly #startedAt: number;
   readonly #timers = new Map<'beat' | 'timeout' | 'grace', () => void>();
@@ -60,8 +55,7 @@ export class JobCall {
   #blockedMs = 0;
   #warnAfterMs: number;
   #hasCheckThrown = false;
-  /** True if the job was cancelled or replaced, so that its outcome does not matter. */
-  #isObsolete = false;
+  #hasEnded = false;
   /** After the lock is lost, other processes may run the job. If the function still runs here at this time, the run is reported as abandoned. */
   #abandonAt = Number.POSITIVE_INFINITY;
   #isAbandoned = false;
@@ -89,8 +83,7 @@ export class JobCall {
 
   /** Aborts the signal of the job. The job keeps its lock until it ends, so that no other run overlaps it. */
   interrupt(reason: Error): void {
-    this.#isObsolete = true;
-    this.#abort(reason);
+    this.#signal.abort(reason);
   }
 
   /**
@@ -109,17 +102,6 @@ export class JobCall {
     if (lock === this.#lock) this.#giveUp();
   }
 
-  /** Aborts the signal of a finished run. The release of the lock would normally do that, but a lock that several runs share stays held. */
-  release(): void {
-    this.#unwatchLock();
-    const { name, token } = this.#lock;
-    const error =
-      releasedErrors.get(this.#lock) ??
-      new LeaseLostError(name, token, 'the run is over', { subject: 'the right to run' }, 'released');
-    releasedErrors.set(this.#lock, error);
-    this.#abort(error);
-  }
-
   /** True if the process is stopping, or the caller has aborted the `signal` of `run` or `handle`, and the lock was not lost or revoked before that. */
   get #isStopped(): boolean {
     return this.#ending.aborted && reasonOf(this.#lock.signal.reason) === 'ended';
@@ -129,34 +111,60 @@ export class JobCall {
     return Math.max(0, this.#parts.clock.now() - this.#startedAt);
   }
 
+  readonly #check = (): void => {
+    // Check the timeout here too, because its timer cannot fire while the job blocks the event loop.
+    if (this.#elapsedMs >= this.#task.timeoutMs) this.#timeOut();
+    try {
+      this.#lock.check();
+      if (this.#signal.isAborted) throw this.#signal.reason;
+    } catch (error) {
+      this.#hasCheckThrown = true;
+      throw error;
+    }
+    // A lock that several runs share stays held after this run.
+    if (!this.#hasEnded) return;
+    const { name, token } = this.#lock;
+    throw new LeaseLostError(name, token, 'the run is over', { subject: 'the right to run' }, 'released');
+  };
+
+  async #callFunction(): Promise<void> {
+    const { name, job, run } = this.#task;
+    const { token, attempt, isTriggered } = this.#run;
+    const scheduledAt = new Date(this.#run.scheduledAt);
+    const signal = this.#signal;
+    const given: ScheduledRun = {
+      name,
+      scheduledAt,
+      attempt,
+      isTriggered,
+      token,
+      check: this.#check,
+      get signal() {
+        return signal.take();
+      },
+    };
+    try {
+      await runPlannedJob(this.#lock, run, () => job(given));
+    } finally {
+      this.#hasEnded = true;
+      this.#unwatchLock();
+      signal.close();
+    }
+    if (signal.isAborted && (signal.isTaken || this.#hasCheckThrown)) throw signal.reason;
+  }
+
   async #call(): Promise<RunEnd> {
     const { probe, reports } = this.#parts;
-    const { name, job, timeoutMs } = this.#task;
     const { token, attempt, isTriggered } = this.#run;
-    const { signal } = this.#aborting;
-    const check = (): void => {
-      // Check the timeout here too, because its timer cannot fire while the job blocks the event loop.
-      if (this.#elapsedMs >= timeoutMs) this.#timeOut();
-      try {
-        this.#lock.check();
-        if (isAborted(signal)) throw signal.reason;
-      } catch (error) {
-        this.#hasCheckThrown = true;
-        throw error;
-      }
-    };
-    watchSignal(signal);
+    const scheduledAt = new Date(this.#run.scheduledAt);
+    const operation = { type: 'run', name: this.#task.name, scheduledAt, attempt, isTriggered, token } as const;
     try {
-      const given = { name, scheduledAt: new Date(this.#run.scheduledAt), attempt, isTriggered, token, signal, check };
-      await probe.observe({ type: 'run', ...given }, () => runPlannedJob(this.#lock, this.#task.run, () => job(given)));
-      // The job has returned despite an abort. Warn only if it has used its signal or `check`, because otherwise it cannot have cut its work short.
-      if (isAborted(signal) && (wasUsed(signal) || this.#hasCheckThrown) && !this.#isObsolete)
-        reports.returnedAfterAbort(this.#task, this.#run, signal.reason);
+      await probe.observe(operation, () => this.#callFunction());
       return this.#conclude('succeeded', { error: null });
     } catch (thrown) {
       const error = readable(thrown);
       const { isHeld } = this.#lock;
-      const isExpected = signal.aborted && (error === signal.reason || isInterruption(error));
+      const isExpected = this.#signal.isAborted && (error === this.#signal.reason || isInterruption(error));
       const isGivenUp = this.#settle === undefined;
       const end = this.#concludeWith(error, isHeld, isExpected ? undefined : stackOf(error));
       if (!isExpected) reports.jobFailed(this.#task, this.#run, error, isGivenUp ? 'givenUp' : this.#sequelOf(end));
@@ -170,9 +178,8 @@ export class JobCall {
       return this.#conclude('failed', { ...thrown, isUnrecoverable: true });
     if (isPaxakosError(error, 'PAXAKOS_RETRY_AFTER')) return this.#conclude('failed', thrown, error.delayMs);
     if (this.#timeout !== undefined) return this.#conclude('failed', { error: textOf(this.#timeout) });
-    if (!this.#isStopped)
-      return this.#conclude(isHeld && !this.#aborting.signal.aborted ? 'failed' : 'interrupted', thrown);
-    const text = `a stop has interrupted the job, which threw within graceMs: ${textOf(error, errorBytesMax - 100)}`;
+    if (!this.#isStopped) return this.#conclude(isHeld && !this.#signal.isAborted ? 'failed' : 'interrupted', thrown);
+    const text = `a stop has interrupted the job, which ended within graceMs: ${textOf(error, errorBytesMax - 100)}`;
     return this.#conclude('interrupted', { ...thrown, error: text, isStopped: true });
   }
 
@@ -236,13 +243,13 @@ export class JobCall {
     const sequel = this.#sequelOf({ outcome: 'failed', durationMs: 0, error: message });
     this.#parts.reports.timedOut(this.#task, this.#run, this.#timeout, sequel);
     this.#giveUpAfterGrace();
-    this.#abort(this.#timeout);
+    this.#signal.abort(this.#timeout);
   }
 
   #onLockEnd(error: unknown): void {
     if (reasonOf(error) === 'revoked') this.#giveUpAfterGrace();
     if (reasonOf(error) === 'lost') this.#abandonAt = this.#parts.clock.now() + this.#task.graceMs;
-    this.#abort(error);
+    this.#signal.abort(error);
   }
 
   /**
@@ -269,7 +276,7 @@ export class JobCall {
     this.#isAbandoned = true;
     const { abandoned, reports } = this.#parts;
     const forget = abandoned.add(this.#task, this.#run);
-    reports.abandoned(this.#task, this.#run, this.#aborting.signal.reason);
+    reports.abandoned(this.#task, this.#run, this.#signal.reason);
     void this.end.then((end) => {
       forget();
       reports.abandonedEnded(this.#task, this.#run, end);

@@ -1,4 +1,4 @@
-// Goal: no run ends in silent doubt, whether its handler swallows the abort or ignores it. Method: a cluster on a virtual clock.
+// Goal: a run that an abort has cut short is no success, and a run that ignores the abort is reported. Method: a cluster on a virtual clock.
 import test from 'ava';
 import type { HandleOptions, ScheduledRun } from '../../src/index.ts';
 import { JobCluster, jobCluster } from './job-cluster.ts';
@@ -26,7 +26,7 @@ const works = {
     name: 'the job "created"',
     start(cluster: JobCluster, fn: (run: Run) => unknown, options: Options): void {
       const { schedules } = cluster.worker(cluster.workers[0]);
-      void schedules.handle('mail', fn, options);
+      void schedules.handle('mail', fn, { interrupted: 'skip', ...options });
       void schedules.plan('mail', 'created', { group: 'ada', at: dateAt(1) });
     },
   },
@@ -59,16 +59,20 @@ async function abort(kind: Kind, work: keyof typeof works, cause: string, handle
   return cluster;
 }
 
+/** Resolves to the outcome of the first attempt. A job that has succeeded is deleted. */
+async function outcomeOf(cluster: JobCluster, work: keyof typeof works): Promise<string | undefined> {
+  if (work === 'tick') return (await cluster.history(cluster.workers[2])).at(-1)?.outcome;
+  const [job] = await cluster.jobs();
+  return job === undefined ? 'succeeded' : job.last?.outcome;
+}
+
 for (const work of ['job', 'tick'] as const) {
   const { name } = works[work];
   for (const kind of kinds)
     for (const cause of kind === 'clients' ? Object.keys(causes) : ['timeout', 'stop']) {
-      test(`${kind}: a ${work} that swallows the abort after a ${cause} causes a warning`, async (t) => {
+      test(`${kind}: a ${work} that returns because of a ${cause} has not succeeded`, async (t) => {
         const cluster = await abort(kind, work, cause, ({ signal }) => aborted(signal));
-        t.deepEqual(
-          said(cluster, /check\(\)|abandoned/).map((line) => line.includes(name) && line.includes('check()')),
-          [true],
-        );
+        t.is(await outcomeOf(cluster, work), cause === 'timeout' ? 'failed' : 'interrupted');
       });
 
       if (cause === 'stop') continue;
@@ -84,22 +88,60 @@ for (const work of ['job', 'tick'] as const) {
           said(cluster, /abandoned.* has ended after 9 s/).map((line) => line.includes(name)),
           [true],
         );
-        t.deepEqual(said(cluster, /check\(\)/), []);
       });
     }
 
-  test(`a ${work} causes that warning if it swallows the error of check(), but not if it throws or ignores its signal`, async (t) => {
+  test(`a ${work} that returns after the abort succeeds only if it cannot have seen that abort`, async (t) => {
     const handlers: Handler[] = [
       ({ check }, cluster) => sleep(cluster, 1_500).then(check).catch(String),
-      ({ signal, check }) => aborted(signal).then(check),
-      ({ ...copy }, cluster) => Promise.resolve(copy.check()).then(() => sleep(cluster, 1_500)),
+      (run, cluster) => sleep(cluster, 1_500).then(() => run.signal.aborted),
+      ({ ...copy }) => aborted(copy.signal),
+      ({ check }, cluster) => Promise.resolve(check()).then(() => sleep(cluster, 1_500)),
     ];
-    const counts: number[] = [];
-    for (const handler of handlers)
-      counts.push(said(await abort('clients', work, 'withdrawal', handler), /check\(\)|abandoned/).length);
-    t.deepEqual(counts, [1, 0, 0]);
+    const outcomes: unknown[] = [];
+    for (const handler of handlers) outcomes.push(await outcomeOf(await abort('clients', work, 'stop', handler), work));
+    t.deepEqual(outcomes, ['interrupted', 'interrupted', 'interrupted', 'succeeded']);
+  });
+
+  test(`the signal of a ${work} that has ended is never aborted, but check() throws`, async (t) => {
+    for (const end of [() => {}, () => Promise.reject(new Error('failed'))]) {
+      const runs: Run[] = [];
+      await abort('clients', work, 'stop', (run) => runs.push({ ...run }) && end());
+      t.is(runs[0]?.signal.aborted, false);
+      t.is(Object.getPrototypeOf(runs[0]?.signal), AbortSignal.prototype);
+      t.throws(() => runs[0]?.check(), { code: 'PAXAKOS_LEASE_LOST' });
+    }
   });
 }
+
+test('another worker finishes a job that has returned from its loop in a deployment', async (t) => {
+  const cluster = await new JobCluster('clients', 7, ['a']).begin();
+  const sent = new Set<number>();
+  async function send({ signal }: Run): Promise<void> {
+    for (let mail = 0; mail < 40; mail += 1) {
+      if (signal.aborted) return;
+      await sleep(cluster, 100);
+      sent.add(mail);
+    }
+  }
+  void cluster.worker('x').schedules.handle('mail', send);
+  await cluster.plan('newsletter');
+  await cluster.clock.until(() => sent.size === 5);
+  void cluster.worker('y').schedules.handle('mail', send);
+  await cluster.clock.run(cluster.worker('x').stop());
+  await cluster.clock.pass(5_000);
+  t.deepEqual([sent.size, await cluster.jobs()], [40, []]);
+});
+
+test('the reason of a signal tells a cancellation, a timeout and a stop apart', async (t) => {
+  const reasons: unknown[] = [];
+  const note: Handler = ({ signal }) => aborted(signal).then(() => reasons.push(signal.reason));
+  for (const cause of ['timeout', 'stop', 'lost lock']) await abort('clients', 'job', cause, note);
+  const cluster = await abort('clients', 'job', 'none', note);
+  await cluster.clock.run(cluster.api.cancel('mail', 'created'));
+  await cluster.passTo(9);
+  t.like(reasons, [{ name: 'TimeoutError' }, { reason: 'ended' }, { reason: 'lost' }, { name: 'AbortError' }]);
+});
 
 test('a cancelled job may return after the abort', async (t) => {
   const cluster = await new JobCluster('clients', 7, ['a']).begin();
@@ -193,19 +235,4 @@ test('a member that starts after the cancellation of the last job reports its ru
   await cluster.restartAs('c', {});
   await cluster.passTo(15);
   t.regex((await problemOf(cluster, 'c', 'jobsHanging')) ?? '', /"created" of the kind "mail" blocks its key/);
-});
-
-test('a long run that may finish is no problem if its lock does not say so, as with a worker of 0.7.3', async (t) => {
-  const cluster = await new JobCluster('clients', 7, ['a']).begin();
-  const { locks } = cluster.worker('x');
-  const take = locks.take.bind(locks);
-  const names: string[] = [];
-  locks.take = (name: string, options) => {
-    names.push(name);
-    return take(name.replace(/\/finish$/, ''), options);
-  };
-  await hang(cluster, 'replaced', { replaced: 'finish' });
-  await cluster.passTo(15);
-  t.regex(names.join(), /\/finish$/);
-  t.deepEqual([await problemOf(cluster, 'a', 'jobsHanging'), cluster.warnings], [undefined, []]);
 });

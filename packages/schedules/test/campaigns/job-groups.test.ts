@@ -279,22 +279,3 @@ test('plan and jobs name a bad group, and a group may be any text', async (t) =>
   void cluster.handle('x');
   t.like(await cluster.started(1), { group });
 });
-
-for (const kind of kinds)
-  test(`H121 on ${kind}: beside a member of 0.6, a plan with a group rejects, and changes nothing`, async (t) => {
-    const cluster = await new JobCluster(kind).begin(0, { formatVersionMax: 8 });
-    const { clock } = cluster;
-    for (const id of 'bc') await cluster.restartAs(id, {});
-    const refusal = { code: 'PAXAKOS_UPGRADE', effect: 'none' };
-    t.like(await clock.failure(cluster.api.plan('mail', 'a1', { group: 'a' })), refusal);
-    const { maps } = cluster.worker(cluster.workers[2]);
-    const changing = maps.transaction(({ holds }, { plan }) => {
-      holds.set('k', 1);
-      plan('mail', 'a1', { group: 'a' });
-    });
-    t.like(await clock.failure(changing), refusal);
-    await plan(cluster, '1');
-    t.deepEqual([keysOf(await cluster.jobs()), await clock.run(maps.holds.get('k'))], ['1', undefined]);
-    await cluster.restartAs('a', {});
-    await t.notThrowsAsync(plan(cluster, 'a1'));
-  });

@@ -84,22 +84,6 @@ test('H111 a client plans, handles and sees only the kinds that authorize allows
   t.deepEqual(await clock.run(api.jobs('mail')), []);
 });
 
-test('H111 beside an older member, a plan is refused with its whole transaction, and handle waits', async (t) => {
-  const cluster = new JobCluster('members');
-  await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', { formatVersionMax: 4 })]);
-  const { maps } = cluster.worker('a');
-  void cluster.handle('b');
-  const order = (): Promise<unknown> =>
-    maps.transaction(({ holds }, { plan }) => [holds.set('a', 1), plan('mail', 'a')]);
-  t.like(await cluster.clock.failure(order()), { code: 'PAXAKOS_UPGRADE', effect: 'none' });
-  t.is(await cluster.clock.run(maps.holds.get('a')), undefined);
-  await cluster.clock.run(cluster.worker('c').stop());
-  await cluster.start('c');
-  await cluster.clock.pass(3_000);
-  await cluster.clock.run(order());
-  t.like(await cluster.started(1), { key: 'a' });
-});
-
 test('a restore runs the open jobs of its backup, and thousands that wait cost no timer and no entry', async (t) => {
   const lost = await jobCluster('members');
   await lost.clock.run(

@@ -75,19 +75,6 @@ test('H111: health and jobKinds show a pause, and neither it nor its end raises 
   t.deepEqual([await problemsOf(cluster), cluster.warnings], [[], []]);
 });
 
-for (const kind of kinds)
-  test(`H111 on ${kind}: beside a member of 0.6, a pause rejects, and the jobs go on`, async (t) => {
-    const cluster = await new JobCluster(kind).begin(0, { formatVersionMax: 8 });
-    for (const id of 'bc') await cluster.restartAs(id, {});
-    for (const call of ['pauseKind', 'resumeKind'] as const)
-      t.like(await cluster.clock.failure(cluster.api[call]('mail')), { code: 'PAXAKOS_UPGRADE', effect: 'none' });
-    void cluster.handle(cluster.workers[2]);
-    await cluster.plan('a');
-    await cluster.started(1);
-    await cluster.restartAs('a', {});
-    await t.notThrowsAsync(cluster.clock.run(cluster.api.pauseKind('mail')));
-  });
-
 test('H111: a backup has the pause', async (t) => {
   const lost = await jobCluster('members');
   await lost.clock.run(lost.api.pauseKind('mail'));

@@ -1,8 +1,7 @@
-// Goal: the runs of a process share a lock and their entries, and keep every guarantee, also beside a member of 0.5 (H121). Method: a
-// cluster on a virtual clock.
+// Goal: the runs of a process share a lock and their entries, and keep every guarantee (H121). Method: a cluster on a virtual clock.
 import { isVerifying } from '@paxakos/testing';
 import test from 'ava';
-import { JobCluster, jobCluster } from './job-cluster.ts';
+import { type JobCluster, jobCluster } from './job-cluster.ts';
 import { kinds, range } from './schedule-cluster.ts';
 
 const planAll = (cluster: JobCluster, count: number) =>
@@ -30,7 +29,7 @@ for (const kind of kinds)
         [most, cluster.runs.map(({ key }) => Number(key)), await cluster.jobs()],
         [concurrency, range(1, count), []],
       );
-      t.true(cluster.runs.every(({ signal }) => signal.aborted));
+      t.false(cluster.runs.some(({ signal }) => signal.aborted));
       const idle = node.round;
       await cluster.clock.pass(20_000);
       t.deepEqual([node.round, await cluster.clock.run(node.locks.list())], [idle, []]);
@@ -78,16 +77,6 @@ if (isVerifying)
     t.deepEqual([await cluster.jobs(), cluster.warnings.filter((text) => !text.includes('in a row'))], [[], []]);
   });
 
-test('a member says that there is no way back if it is limited after the first shared lock', async (t) => {
-  const cluster = await jobCluster('clients');
-  void cluster.handle('x');
-  await cluster.plan('a');
-  await cluster.started(1);
-  await cluster.restartAs('c', { formatVersionMax: 7 });
-  await cluster.clock.pass(5_000);
-  t.is(cluster.warnings.filter((text) => text.includes('already have format 8')).length, 1);
-});
-
 test('H121: the status of a job has the token of its run, even if its data looks like a token', async (t) => {
   const cluster = await jobCluster('clients');
   void cluster.handle('x', { jobMs: 1_000 });
@@ -114,21 +103,3 @@ test('H121: a claim whose answer is lost does not block its job while the lock s
   await cluster.clock.pass(20_000);
   t.deepEqual([cluster.trace, cluster.runs[0]?.signal.aborted], ['long#1 lost#2', false]);
 });
-
-for (const kind of kinds)
-  test(`H121 on ${kind}: across the upgrade of the last member, the runs of a key stay apart, and their tokens rise`, async (t) => {
-    const cluster = await new JobCluster(kind).begin(0, { formatVersionMax: 7 });
-    const [one, other] = cluster.workers;
-    const locks = async () => (await cluster.clock.run(cluster.node('a').locks.list())).map(({ name }) => name);
-    await cluster.restartAs('a', {});
-    await cluster.restartAs('b', {});
-    for (const id of [one, other]) void cluster.handle(id, { jobMs: 20_000 });
-    await cluster.plan('a');
-    const first = await cluster.started(1);
-    t.deepEqual(await locks(), ['paxakos/schedule/job/mail\na']);
-    await cluster.plan('a');
-    await cluster.restartAs('c', {});
-    const second = await cluster.started(2);
-    t.true(second.startedAt >= first.startedAt + 20 && second.token > first.token);
-    t.notDeepEqual(await locks(), ['paxakos/schedule/job/mail\na']);
-  });

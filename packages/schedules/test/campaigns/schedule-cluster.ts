@@ -193,7 +193,7 @@ export class ScheduleCluster extends RunningCluster<
     const { name = 'report', expression = '* * * * * *', jobMs, obeys, job, ...options } = plan;
     const { schedules, clock } = this.worker(id);
     const work = async (run: ScheduledRun): Promise<void> => {
-      const call: Call = { ...run, id, tick: (Number(run.scheduledAt) - epochMs) / 1_000, startedAt: this.seconds };
+      const call: Call = Object.assign(run, { id, tick: (Number(run.scheduledAt) - epochMs) / 1_000, startedAt: this.seconds });
       this.calls.push(call);
       if (jobMs !== undefined)
         await new Promise<void>((resolve, reject) => {

@@ -1,6 +1,7 @@
 // Goal: schedules keep their guarantees during an outage, a deployment and an upgrade, and after a restore. Method: members and clients on
 // a virtual clock.
 import type { Snapshot } from '@paxakos/core';
+import { coordinated } from '@paxakos/coordination';
 import test from 'ava';
 import { kinds, range, ScheduleCluster, scheduleCluster } from './schedule-cluster.ts';
 
@@ -76,10 +77,10 @@ for (const kind of kinds) {
     });
 }
 
-test('rolling upgrade: schedules append nothing while a member could not apply their entries', async (t) => {
+test('schedules append nothing while a member could not apply their entries', async (t) => {
   const cluster = new ScheduleCluster('members');
-  // A member of the first release does not tell whether its state is coordinated.
-  const old = { without: 'schedules', formatVersionMax: 1 } as const;
+  // This member does not tell that its state is coordinated.
+  const old = { without: 'schedules', state: { ...coordinated(), formats: {} } } as const;
   await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', old)]);
   const types: string[] = [];
   cluster.node('c').on('apply', ({ entry }) => entry && types.push(entry.type));

@@ -17,7 +17,7 @@ import { SessionTimer } from './session-timer.ts';
  * The lease tables that a `releaser` decoration watches. The `leaser` decoration clears no sessions in these tables, so that a node with both
  * decorations clears each session only once.
  */
-export const releasersTables: WeakSet<LeaseTable> = new WeakSet();
+const releasersTables: WeakSet<LeaseTable> = new WeakSet();
 
 /**
  * Returns the `install` function of a decoration that only clears expired sessions. `@paxakos/releaser` is built on it.

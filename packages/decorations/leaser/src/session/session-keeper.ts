@@ -225,7 +225,7 @@ export class SessionKeeper implements HandleSession {
     const onFailed = (error: unknown): void => {
       if (this.#taking !== id) return;
       this.#taking = undefined;
-      // The batch has failed because a member was downgraded to a release without batches. `renew` sends the claims again in the older format.
+      // The batch has failed because a member is no longer known to read batches. `renew` sends the claims again in version 1.
       if (isBatch && !this.#parts.isBatching()) return this.renew();
       if (!isPermanent(error)) return;
       const handle = this.#handles.get(claims[0]?.claim ?? '');

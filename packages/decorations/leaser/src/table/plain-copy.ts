@@ -29,7 +29,7 @@ export function hasLostProperty(value: object): boolean {
 /**
  * Returns true if the lease table can store a value without losing any part of it. The value must be one that `plainCopy` accepts. The key
  * `__proto__` is not allowed: the default codec refuses it, so no snapshot could be stored while a claim has it. Only `takeLease` checks this, and
- * not the table, which must apply an entry as older releases do.
+ * not the table, which must apply a stored entry as it always has.
  */
 export function isKeptWhole(value: unknown): boolean {
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return true;
