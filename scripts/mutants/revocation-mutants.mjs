@@ -37,7 +37,7 @@ export const revocationMutants = [
     revocation,
   ),
   ...mutantsOf(
-    `${coordination}/locks/managed-locks.ts`,
+    `${coordination}/locks/cluster-locks.ts`,
     [['H26 a revocation ignores its token', 'token === (options.token ?? token)', 'token > 0']],
     revocation,
   ),

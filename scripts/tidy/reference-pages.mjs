@@ -42,8 +42,8 @@ const apis = {
     [undefined, 'coordination', 'JobPlanner'],
   ],
   jobs: [['schedules', 'schedules', 'JobCalls']],
-  schedules: [['schedules', 'schedules', 'ManagedSchedules']],
-  locks: [['locks', 'coordination', 'ManagedLocks']],
+  schedules: [['schedules', 'schedules', 'Schedules']],
+  locks: [['locks', 'coordination', 'Locks']],
   elections: [['elections', 'coordination', 'Elections']],
   presence: [['presence', 'coordination', 'Presence']],
   state: [

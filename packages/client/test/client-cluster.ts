@@ -5,8 +5,8 @@ import {
   coordinated,
   type Elections,
   elections,
+  type Locks,
   locks,
-  type ManagedLocks,
   maps,
   type Presence,
   presence,
@@ -34,7 +34,7 @@ export type TestClient = Client<Values, AddEntry>;
 
 interface Apis {
   readonly clients: Clients;
-  readonly locks: ManagedLocks;
+  readonly locks: Locks;
   readonly elections: Elections;
   readonly maps: ClusterMaps<Values>;
   readonly presence: Presence;

@@ -22,8 +22,8 @@ import {
   defineRecipe,
   type Elections,
   elections,
+  type Locks,
   locks,
-  type ManagedLocks,
   maps,
   type Presence,
   presence,
@@ -37,7 +37,7 @@ export type TestClient = CoordinatedClient<Values, AddEntry> & Pick<Apis, 'elect
 
 interface Apis {
   readonly clients: Clients;
-  readonly locks: ManagedLocks;
+  readonly locks: Locks;
   readonly elections: Elections;
   readonly maps: ClusterMaps<Values>;
   readonly presence: Presence;
@@ -45,6 +45,10 @@ interface Apis {
 
 export const durationMs = 6_000;
 const mapNames = { config: true, stock: true } as const;
+
+const summing = coordinated({ create: () => new Sum(), thaw: (sum: number) => new Sum(sum) });
+/** The options of a member that reads only version 1 of the entries of locks. */
+export const withoutBatches = { state: { ...summing, formats: { ...summing.formats, leases: 1 } } };
 
 /** Three members and any number of clients, on one virtual clock. */
 export class ClientCluster extends ClusterWithClients<State, Apis, TestClient, CoordinatedClientOptions<Values>> {
@@ -54,8 +58,7 @@ export class ClientCluster extends ClusterWithClients<State, Apis, TestClient, C
   schemas: Readonly<Record<string, object>> = {};
 
   protected override startMember(placement: MemberPlacement, given: Partial<NodeOptions<State>>) {
-    const state = coordinated({ create: () => new Sum(), thaw: (sum: number) => new Sum(sum) });
-    return createNode({ ...placement, state, ...given })
+    return createNode({ ...placement, state: summing, ...given })
       .with(trackLeadership())
       .with(heartbeats())
       .with(autofill())

@@ -2,7 +2,14 @@
 import { ByteWriter } from '@paxakos/core/plugin-kit';
 import { writeCodeUnits } from '@paxakos/errors/internal';
 import test from 'ava';
-import { ClientCluster, durationMs, entryTypesAt, startedCluster, type TestClient } from './client-cluster.ts';
+import {
+  ClientCluster,
+  durationMs,
+  entryTypesAt,
+  startedCluster,
+  type TestClient,
+  withoutBatches,
+} from './client-cluster.ts';
 
 /** Connects a client that has learned which formats the members read. */
 async function warmClient(cluster: ClientCluster): Promise<TestClient> {

@@ -2,14 +2,14 @@
 
 import type { ClientRequest } from '@paxakos/link';
 import test from 'ava';
-import type { Lock, ManagedLocks } from '../src/index.ts';
+import type { Lock, Locks } from '../src/index.ts';
 import { ClientCluster, collect, durationMs, startedCluster } from './client-cluster.ts';
 import { aborted, kinds, lockUser } from './lock-user.ts';
 
 const hang = (): Promise<never> => new Promise(() => {});
 
 /** Waits for the lock x. Resolves to the time of the grant, and to whether `former` was held at that moment. */
-async function succeed({ clock }: ClientCluster, locks: ManagedLocks, former: () => Lock) {
+async function succeed({ clock }: ClientCluster, locks: Locks, former: () => Lock) {
   const lock = await locks.take('x');
   return { lock, at: clock.now, overlaps: former().isHeld };
 }

@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
 import type { LockStatus } from '../src/index.ts';
-import { add, ClientCluster, collect, entryTypesAt, startedCluster } from './client-cluster.ts';
+import { add, ClientCluster, collect, entryTypesAt, startedCluster, withoutBatches } from './client-cluster.ts';
 import { kinds, lockUser } from './lock-user.ts';
 
 const here = `${hostname()}:${process.pid}`;

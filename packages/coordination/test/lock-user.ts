@@ -1,5 +1,5 @@
 import type { CommunicatorTrouble } from '@paxakos/core';
-import type { ClusterMaps, Elections, ManagedLocks, Presence } from '../src/index.ts';
+import type { ClusterMaps, Elections, Locks, Presence } from '../src/index.ts';
 import { type ClientCluster, startedCluster } from './client-cluster.ts';
 
 export const kinds = ['member', 'client'] as const;
@@ -8,7 +8,7 @@ export const kinds = ['member', 'client'] as const;
 export interface LockUser {
   readonly cluster: ClientCluster;
   readonly id: string;
-  readonly locks: ManagedLocks;
+  readonly locks: Locks;
   readonly elections: Elections;
   readonly presence: Presence;
   readonly maps: ClusterMaps<{ readonly config: unknown }>;

@@ -1,6 +1,6 @@
 // Goal: the jobs of a handler commit with its entry, run until they have finished once, and never stop a member. Method: nodes on a virtual
 // clock, whose entries say what the handler does.
-import type { JobRun, SchedulesWithJobs } from '@paxakos/schedules';
+import type { JobRun, Schedules } from '@paxakos/schedules';
 import '@paxakos/schedules';
 import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
@@ -37,7 +37,7 @@ class Planning extends MemberCluster {
     return await this.clock.run(commit.applied());
   }
 
-  schedules(id = 'a'): SchedulesWithJobs {
+  schedules(id = 'a'): Schedules {
     return Reflect.get(this.node(id), 'schedules');
   }
 

@@ -3,16 +3,13 @@ export type {
   CancelJobOptions,
   HandleOptions,
   JobCalls,
-  JobKindCalls,
   JobKindStatus,
   JobRun,
   JobStatus,
   ListJobsOptions,
-  RunNowCalls,
-  SchedulesWithJobs,
 } from './jobs-api.ts';
+export type { Schedules, Schedules as SchedulesWithJobs } from './schedules.ts';
 export type {
-  ManagedSchedules,
   OverviewSource,
   RunResult,
   RunStatus,
@@ -21,6 +18,5 @@ export type {
   ScheduleOptions,
   ScheduleOverview,
   ScheduleStatus,
-  Schedules,
 } from './schedules-api.ts';
-export { clientSchedules, type SchedulesNeeds, type SchedulesOptions, schedules } from './schedules-recipe.ts';
+export { type SchedulesNeeds, type SchedulesOptions, schedules } from './schedules-recipe.ts';

@@ -13,7 +13,7 @@ import { endWithin, pause } from '@paxakos/core/plugin-kit';
 import { HandlerTimeSlicer } from './jobs/handler-time-slicer.ts';
 import type { JobParts } from './jobs/job-attempt.ts';
 import { jobCalls } from './jobs/job-calls.ts';
-import type { JobCalls, JobKindCalls, RunNowCalls } from './jobs-api.ts';
+import type { JobCalls } from './jobs-api.ts';
 import { historyOf } from './record/schedule-history.ts';
 import { type ClaimedRun, dateOf, type ScheduleRecord } from './record/schedule-record.ts';
 import { lockOf, ScheduleStore } from './record/schedule-store.ts';
@@ -27,8 +27,8 @@ import { ClaimLoop, type LoopParts } from './runs/claim-loop.ts';
 import { ClusterClock, type ClusterTime } from './runs/cluster-clock.ts';
 import { checkedSchedule, checkName } from './runs/run-arguments.ts';
 import { abortable, Semaphore } from './runs/waiting.ts';
+import type { Schedules } from './schedules.ts';
 import type {
-  ManagedSchedules,
   OverviewSource,
   RunResult,
   ScheduledJob,
@@ -64,7 +64,7 @@ const stillRun = (name: string): InvalidError =>
   );
 
 /** The schedules of a member or a client. */
-export class ScheduleCalls implements ManagedSchedules, OverviewSource {
+export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewSource {
   readonly #parts: RecipeContext & LoopParts;
   readonly #loops = new Map<string, ClaimLoop>();
   readonly #totals: ScheduleTotals | undefined;
@@ -106,7 +106,7 @@ export class ScheduleCalls implements ManagedSchedules, OverviewSource {
   }
 
   /** Adds the calls for jobs, which share the time, the reports and the probe with the schedules. */
-  withJobs(): this & JobCalls & JobKindCalls & RunNowCalls {
+  withJobs(): this & JobCalls {
     const parts = this.#parts;
     const { map: jobs, runs } = jobsBeside(parts.data);
     const slicer = new HandlerTimeSlicer(parts.clock, parts.stopping);

@@ -2,8 +2,6 @@ import {
   type AsyncService,
   type ClientService,
   type ClientsNeeds,
-  type ClusterLink,
-  coordinationRefusal,
   defineRecipe,
   type Locks,
   type MemberContext,
@@ -20,7 +18,6 @@ import { InvalidError, type Need } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { JobIndex } from './jobs/job-index.ts';
 import { jobServices } from './jobs/job-services.ts';
-import type { JobCalls, JobKindCalls, RunNowCalls, SchedulesWithJobs } from './jobs-api.ts';
 import { areJobsNearLimit, areSchedulesNearLimit } from './record/error-quota.ts';
 import { ScheduleStore } from './record/schedule-store.ts';
 import { HangingRuns } from './reports/hanging-runs.ts';
@@ -32,7 +29,7 @@ import { ScheduleTotals } from './reports/schedule-totals.ts';
 import type { ClusterTime } from './runs/cluster-clock.ts';
 import { checkName } from './runs/run-arguments.ts';
 import { ScheduleCalls } from './schedule-calls.ts';
-import type { ManagedSchedules } from './schedules-api.ts';
+import type { Schedules } from './schedules.ts';
 
 /** The options of `schedules`. */
 export interface SchedulesOptions {
@@ -45,8 +42,6 @@ export interface SchedulesOptions {
 
 /** Schedules use locks and maps, so both must be added first. */
 export type SchedulesNeeds = ClientsNeeds & { readonly locks: Need<Locks, false>; readonly maps: Need<object, false> };
-
-type AllCalls = ManagedSchedules & JobCalls & JobKindCalls & RunNowCalls;
 
 /** The in-memory index of jobs for each member in this process. The gauges below read it. */
 const indexes = new WeakMap<RecipeData, JobIndex>();
@@ -79,13 +74,13 @@ const jobGauges = {
  * await node.schedules.run('report', '0 3 * * *', ({ scheduledAt }) => writeReport(scheduledAt));
  * ```
  */
-export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', SchedulesWithJobs, SchedulesNeeds> {
+export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', Schedules, SchedulesNeeds> {
   checkNames('schedules', options, ['wallClock']);
   const { wallClock } = options;
   if (wallClock !== undefined && typeof wallClock !== 'function')
     throw new InvalidError('schedules.wallClock', wallClock, 'pass a function such as Date.now');
   const nowOf = ({ clock }: MemberContext): number => wallClock?.() ?? clock.wallNow?.() ?? Date.now();
-  return defineRecipe<'schedules', AllCalls, RecipeLocks, RecipeMapName>({
+  return defineRecipe<'schedules', Schedules, RecipeLocks, RecipeMapName>({
     name: 'schedules',
     ...reservedNames.schedules,
     create: (context) =>
@@ -136,16 +131,9 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', S
   });
 }
 
-/** Creates the schedules of a client. Applications use `connect` from `@paxakos/client`. */
-export function clientSchedules(link: ClusterLink, locks: Locks, maps: object): SchedulesWithJobs {
-  return schedules().onClient({ link, locks, maps, stopping: link.signal, beforeStop: () => {} });
-}
-
 function servicesOf(context: MemberContext, wallClock: () => number): Record<string, AsyncService | ClientService> {
   const { host, data } = context;
-  // With `refusal`, the member tells the time only once all members can apply the entries of schedules. Processes read the time before they write,
-  // so no such entry is appended earlier.
-  const clocks = Object.assign(memberClocksOf(host), { wallClock, refusal: coordinationRefusal(host, 'a schedule') });
+  const clocks = Object.assign(memberClocksOf(host), { wallClock });
   const store = ScheduleStore.of(data);
   const totals = ScheduleTotals.of(context);
   const hanging = new HangingRuns(context);

@@ -12,7 +12,7 @@ import {
 import { queryCalls } from '../application-state/query-calls.ts';
 import { clientLocks } from '../locks/client-locks.ts';
 import type { LocksOptions } from '../locks/locks.ts';
-import type { ManagedLocks } from '../locks/locks-api.ts';
+import type { Locks } from '../locks/locks-api.ts';
 import { ReadCache } from '../maps/cache/read-cache.ts';
 import { type ClusterMaps, checkedSchemas, type MapInputs, type MapsOptions, mapsOver } from '../maps/maps.ts';
 import { RemoteMapStore } from '../maps/remote/remote-map-store.ts';
@@ -40,7 +40,7 @@ export interface CoordinatedClientOptions<Values = object, Inputs = object> exte
 
 /** The result of `connectCoordinated`, without its recipes. */
 export interface CoordinatedClient<Values = object, E extends AnyLogEntry = AnyLogEntry> extends LinkedClient<E> {
-  readonly locks: ManagedLocks;
+  readonly locks: Locks;
   readonly maps: ClusterMaps<Values>;
 }
 
@@ -79,7 +79,7 @@ export async function connectCoordinated<Values extends object, const D extends 
 }
 
 /** Builds the locks, the maps and the recipes of a client. */
-export function clientFeatures(
+function clientFeatures(
   link: ClusterLink,
   options: { readonly locks: LocksOptions; readonly maps: object; readonly local?: LocalMember | undefined },
   recipes: readonly ClientRecipe[],

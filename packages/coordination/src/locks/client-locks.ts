@@ -2,22 +2,22 @@ import type { AnyLogEntry, Commit } from '@paxakos/core/contracts';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { RemoteLeaser, type RemoteTable, type SessionReport } from '@paxakos/leaser';
 import type { ClusterLink } from '@paxakos/link';
+import { ClusterLocks } from './cluster-locks.ts';
 import { defaultLabel } from './default-label.ts';
 import { checkFreeOnDeath, type LocksOptions } from './locks.ts';
-import type { ManagedLocks } from './locks-api.ts';
-import { ManagedLeaseLocks } from './managed-locks.ts';
+import type { Locks } from './locks-api.ts';
 /** Creates the locks of a client. `close` ends them, and waits for a limited time until the members have removed them. */
 export function clientLocks(
   link: ClusterLink,
   options: LocksOptions,
   lifeMark?: string,
-): { readonly locks: ManagedLocks; close(this: void): Promise<void> } {
+): { readonly locks: Locks; close(this: void): Promise<void> } {
   checkNames('locks', options, ['durationMs', 'label', 'freeOnDeath']);
   checkFreeOnDeath(options);
   const { durationMs, label = defaultLabel() } = options;
   const leaser = new RemoteLeaser(remoteTable(link), link.random, durationMs, label, lifeMark);
   link.onLoss?.((error) => leaser.abandon(error));
-  return { locks: new ManagedLeaseLocks({ leaser, link }, link.createAppender()), close: () => leaser.close() };
+  return { locks: new ClusterLocks({ leaser, link }, link.createAppender()), close: () => leaser.close() };
 }
 
 function remoteTable(link: ClusterLink): RemoteTable {

@@ -26,8 +26,8 @@ const durationOptions = ['waitMs', 'holdMsMax', 'durationMs'] as const;
 export const warningsOf = (link: ClusterLink): WarnOnce =>
   warnOnce((reason) => link.reportTrouble?.({ type: 'warning', reason }));
 
-/** The locks of a member or a client. */
-export class LeaseLocks implements Locks {
+/** The calls with which a member or a client takes locks. */
+export class LeaseLocks implements Pick<Locks, 'using' | 'take' | 'holdersOf'> {
   readonly #parts: LeaseLocksParts;
   readonly #probe: Probe;
   readonly #warn: WarnOnce;

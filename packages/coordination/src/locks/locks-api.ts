@@ -13,48 +13,6 @@ export interface LockHolder {
   readonly value: unknown;
 }
 
-/** The calls that take locks. */
-export interface Locks {
-  /**
-   * Takes a lock, calls `fn`, and releases the lock when `fn` has returned or thrown. With several names, takes all these locks at
-   * once, and a repeated name counts once. If the lock is lost meanwhile, `lock.signal` is aborted. `fn` may release the lock early.
-   *
-   * @returns The result of `fn`.
-   * @throws `LeaseLostError` (`PAXAKOS_LEASE_LOST`) if the lock was lost before `fn` ended, and any error from `fn` or `take`.
-   * @example
-   * ```ts
-   * await replica.locks.using('report', ({ token, signal }) => writeReport({ token, signal }), { waitMs: 5_000 });
-   * ```
-   */
-  using<Result>(
-    name: string | readonly string[],
-    fn: (lock: Lock) => Result | Promise<Result>,
-    options?: TakeLockOptions,
-  ): Promise<Result>;
-  /**
-   * Takes a lock, or several locks at once. The lock is held until it is released or lost, or until the node stops. `await using`
-   * releases it at the end of the block.
-   *
-   * @throws `LeaseTimeoutError` (`PAXAKOS_LEASE_TIMEOUT`) if the lock was not free within `waitMs`, or if the cluster did not answer. Its
-   * `reason` tells the two apart. Also throws any other error from `takeLease` in `@paxakos/leaser`.
-   * @example
-   * ```ts
-   * await using lock = await replica.locks.take('report');
-   * await writeReport({ token: lock.token });
-   * ```
-   */
-  take(name: string | readonly string[], options?: TakeLockOptions): Promise<Lock>;
-  /**
-   * Resolves to the current holders of a lock. Rejects with the errors of `node.read`.
-   *
-   * @example
-   * ```ts
-   * const isFree = (await replica.locks.holdersOf('report')).length === 0;
-   * ```
-   */
-  holdersOf(name: string, options?: SignalOptions): Promise<readonly LockHolder[]>;
-}
-
 /** A call that holds a lock or waits for it. */
 export interface LockClaim {
   /** The id of the member or client. */
@@ -106,10 +64,46 @@ export interface RevokeOptions extends SignalOptions {
   readonly token?: number;
 }
 
-/**
- * The API of this decoration: `node.locks`. Its further calls are not declared in `Locks`, so that a test double of `Locks` needs only three calls.
- */
-export interface ManagedLocks extends Locks {
+/** The API of this decoration: `node.locks`. */
+export interface Locks {
+  /**
+   * Takes a lock, calls `fn`, and releases the lock when `fn` has returned or thrown. With several names, takes all these locks at
+   * once, and a repeated name counts once. If the lock is lost meanwhile, `lock.signal` is aborted. `fn` may release the lock early.
+   *
+   * @returns The result of `fn`.
+   * @throws `LeaseLostError` (`PAXAKOS_LEASE_LOST`) if the lock was lost before `fn` ended, and any error from `fn` or `take`.
+   * @example
+   * ```ts
+   * await replica.locks.using('report', ({ token, signal }) => writeReport({ token, signal }), { waitMs: 5_000 });
+   * ```
+   */
+  using<Result>(
+    name: string | readonly string[],
+    fn: (lock: Lock) => Result | Promise<Result>,
+    options?: TakeLockOptions,
+  ): Promise<Result>;
+  /**
+   * Takes a lock, or several locks at once. The lock is held until it is released or lost, or until the node stops. `await using`
+   * releases it at the end of the block.
+   *
+   * @throws `LeaseTimeoutError` (`PAXAKOS_LEASE_TIMEOUT`) if the lock was not free within `waitMs`, or if the cluster did not answer. Its
+   * `reason` tells the two apart. Also throws any other error from `takeLease` in `@paxakos/leaser`.
+   * @example
+   * ```ts
+   * await using lock = await replica.locks.take('report');
+   * await writeReport({ token: lock.token });
+   * ```
+   */
+  take(name: string | readonly string[], options?: TakeLockOptions): Promise<Lock>;
+  /**
+   * Resolves to the current holders of a lock. Rejects with the errors of `node.read`.
+   *
+   * @example
+   * ```ts
+   * const isFree = (await replica.locks.holdersOf('report')).length === 0;
+   * ```
+   */
+  holdersOf(name: string, options?: SignalOptions): Promise<readonly LockHolder[]>;
   /**
    * Resolves to the locks that have a holder or a waiter, in the order of their names. The result reflects every earlier change. It is read
    * in pages of about 1,000 holders and waiters, so a longer list is no snapshot. Rejects with the errors of `node.read`.
@@ -144,3 +138,6 @@ export interface ManagedLocks extends Locks {
    */
   revoke(name: string, options?: RevokeOptions): Promise<readonly HoldingClaim[]>;
 }
+
+/** Another name of `Locks`. */
+export type ManagedLocks = Locks;

@@ -12,10 +12,10 @@ import { type ClientServices, type ClientsNeeds, LocalLink, Probe } from '@paxak
 import { disabledWatch } from '../shared/disabled-watch.ts';
 import { type CoordinatedState, currentState, leasesIn } from '../state/combined/coordinated.ts';
 import { gatedHost } from '../state/combined/restore-gate.ts';
+import { ClusterLocks } from './cluster-locks.ts';
 import { defaultLabel } from './default-label.ts';
 import { guardLocks } from './lock-guard.ts';
-import type { ManagedLocks } from './locks-api.ts';
-import { ManagedLeaseLocks } from './managed-locks.ts';
+import type { Locks } from './locks-api.ts';
 import { serveLockReads, serveSessions } from './serve-locks.ts';
 
 /** The options of `locks`. */
@@ -56,7 +56,7 @@ export function checkFreeOnDeath({ freeOnDeath = false }: LocksOptions): void {
  */
 export function locks(
   options: LocksOptions = {},
-): Decoration<'locks', ManagedLocks, ClientsNeeds, LeaseEntry> & ReadsState<CoordinatedState<unknown>> {
+): Decoration<'locks', Locks, ClientsNeeds, LeaseEntry> & ReadsState<CoordinatedState<unknown>> {
   checkNames('locks', options, ['durationMs', 'label', 'freeOnDeath']);
   checkFreeOnDeath(options);
   if (options.durationMs !== undefined) checkedMs('locks.durationMs', options.durationMs);
@@ -70,7 +70,7 @@ export function locks(
     name: 'locks',
     needs: { clients: optional<ClientServices>() },
     inert: { watch: disabledWatch('locks') },
-    install: async (host): Promise<ManagedLocks> => {
+    install: async (host): Promise<Locks> => {
       const link = LocalLink.of(host);
       serveLockReads(link, host.uses.clients);
       if (host.uses.clients !== undefined) {
@@ -83,7 +83,7 @@ export function locks(
       const gated = gatedHost(host, (entry) => format.stamped(entry, current));
       const probe = new Probe(async () => ({ limits: current()?.limits ?? {} }));
       const parts = { leaser: await taking.install(gated), link, probe };
-      const api = new ManagedLeaseLocks(parts, async (entry, signal) => {
+      const api = new ClusterLocks(parts, async (entry, signal) => {
         const refusal = format.revokeRefusal(currentState(host)?.leases);
         if (refusal !== undefined) throw refusal;
         return gated.node.append(entry as AnyLogEntry, { ...(signal && { signal }) });

@@ -7,14 +7,13 @@ import {
 } from '@paxakos/core/contracts';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { type InstalledRecipe, LocalLink } from '@paxakos/link';
-import type { ManagedLocks } from '../locks/locks-api.ts';
 import { serveLockReads } from '../locks/serve-locks.ts';
 import { pluginMap } from '../maps/plugin-map.ts';
 import { meaningsOf, type RecipeLocks, type RecipeMapName } from '../state/entries/reserved-names.ts';
 import { checkNameConflicts } from './check-definition.ts';
 import { askClusterTime, serveClusterTime } from './cluster-time.ts';
 import { memberClocksOf } from './member-clocks.ts';
-import type { Recipe, RecipeBase, RecipeContext, RecipeDefinition, RecipeNeeds, WithClusterTime } from './recipe.ts';
+import type { Recipe, RecipeBase, RecipeContext, RecipeDefinition, RecipeNeeds } from './recipe.ts';
 import { recipeOf } from './recipe-of.ts';
 import { RecordSender } from './record-sender.ts';
 
@@ -98,7 +97,7 @@ function contextOf(
   { name, locks, map, metrics }: RecipeDefinition,
   base: RecipeBase,
   recorders: InstalledRecipe['recorders'],
-): RecipeContext & WithClusterTime {
+): RecipeContext {
   const { link, stopping, beforeStop } = base;
   const { id, clock, random } = link;
   const undeclared = (field: string): never => {
@@ -115,7 +114,7 @@ function contextOf(
     random,
     stopping,
     beforeStop,
-    locks: locks === undefined ? standIn('locks') : (base.locks as ManagedLocks),
+    locks: locks === undefined ? standIn('locks') : base.locks,
     data: map === undefined ? standIn('map') : pluginMap(base.maps, map.name),
     record(metric, amount, label) {
       const declared = metrics?.[metric];

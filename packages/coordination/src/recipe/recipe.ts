@@ -19,7 +19,7 @@ import type {
   RecipeMetric,
 } from '@paxakos/link';
 import type { SignalOptions } from '../locks/lock-options.ts';
-import type { Locks, ManagedLocks } from '../locks/locks-api.ts';
+import type { Locks } from '../locks/locks-api.ts';
 import type { RecipeData } from '../maps/plugin-map.ts';
 import type { RecipeLocks, RecipeMapName, RecipeNames } from '../state/entries/reserved-names.ts';
 /** What a recipe gets on a member and on a client. */
@@ -28,7 +28,7 @@ export interface RecipeContext {
   /** Sends queries to the services of a member. The recipe's own services have the names `RECIPE/SERVICE`. */
   readonly link: ClusterLink;
   /** The locks of the process, if the recipe declares `locks`. Pass whole names, with the prefix. */
-  readonly locks: ManagedLocks;
+  readonly locks: Locks;
   /** The map that the recipe declares, and transactions on it. Its values are JSON. */
   readonly data: RecipeData;
   /** For timers and durations. Its `now` begins anew in each process, so never store it, and use `clusterTime` for a time of day. */
@@ -41,10 +41,6 @@ export interface RecipeContext {
   /** Adds to a counter or a histogram of the recipe. A client or a replica sends the sums to its member, which needs metrics. */
   record(this: void, metric: string, amount: number, label?: string): void;
   reportTrouble(this: void, trouble: CommunicatorTrouble): void;
-}
-
-/** The part of a recipe's context that tells the time. It is separate, so that a fake of `RecipeContext` does not need it. */
-export interface WithClusterTime {
   /**
    * Resolves to the time that the wall clocks of a majority of the voting members have reached, in milliseconds since 1970. Schedules use
    * the same time. Each call asks the members. The time goes back if most of their clocks do.
@@ -69,13 +65,13 @@ export interface RecipeDefinition<Name extends string = string, Api extends obje
    */
   readonly stability?: Stability;
   /** Returns the API. It runs before the process has reached its cluster. */
-  create(context: RecipeContext & WithClusterTime): Api;
+  create(context: RecipeContext): Api;
   /** Returns the services, by name. */
-  services?(context: MemberContext & WithClusterTime): Readonly<Record<string, ClientService | AsyncService>>;
+  services?(context: MemberContext): Readonly<Record<string, ClientService | AsyncService>>;
   /** The metrics, by their names without `paxakos_`. */
-  readonly metrics?: Readonly<Record<string, RecipeMetric<MemberContext & WithClusterTime>>>;
+  readonly metrics?: Readonly<Record<string, RecipeMetric<MemberContext>>>;
   /** Resolves to a page of the listing for operators. */
-  list?(context: MemberContext & WithClusterTime, range: ListingRange): Promise<readonly ListedItem[]>;
+  list?(context: MemberContext, range: ListingRange): Promise<readonly ListedItem[]>;
 }
 
 /** The parts of a process from which the context of a recipe is made. */

@@ -3,7 +3,7 @@
 
 import { seedCount, seeded } from '@paxakos/testing';
 import test from 'ava';
-import type { Lock, ManagedLocks } from '../../src/index.ts';
+import type { Lock, Locks } from '../../src/index.ts';
 import { durationMs, startedCluster } from '../client-cluster.ts';
 
 const names = ['x', 'y', 'z'];
@@ -34,7 +34,7 @@ async function run(seed: number): Promise<{ violations: readonly string[]; holds
     await sleep(pick([0, 10, 300, 2 * durationMs * random()]));
     holding.delete(lock);
   };
-  const work = async (locks: ManagedLocks): Promise<void> => {
+  const work = async (locks: Locks): Promise<void> => {
     const expected = ['PAXAKOS_LEASE_LOST', 'PAXAKOS_LEASE_TIMEOUT'];
     const onError = (error: Error & { code: string }): void =>
       void (expected.includes(error.code) || violations.push(String(error)));

@@ -1,13 +1,6 @@
-import type {
-  ClusterMaps,
-  CoordinatedState,
-  Elections,
-  LocksOptions,
-  ManagedLocks,
-  Presence,
-} from '@paxakos/coordination';
+import type { ClusterMaps, CoordinatedState, Elections, Locks, LocksOptions, Presence } from '@paxakos/coordination';
 import type { AnyState } from '@paxakos/core';
-import type { SchedulesWithJobs } from '@paxakos/schedules';
+import type { Schedules } from '@paxakos/schedules';
 import type { OffByDefault } from './features.ts';
 
 /**
@@ -43,13 +36,13 @@ export type StateOf<S extends AnyState, L, E, V> = StateWith<[V] extends [never]
 export type CoordinationApis<L, E, V, I = object> = OffByDefault<
   { readonly locks: LocksSetting<L, E> },
   'locks',
-  ManagedLocks
+  Locks
 > &
   OffByDefault<{ readonly elections: E }, 'elections', Elections> &
   ([V] extends [never] ? unknown : { readonly maps: ClusterMaps<V, I> });
 
 /** The API that the `schedules` option adds to a node. */
-export type SchedulesApi<C> = OffByDefault<{ readonly schedules: C }, 'schedules', SchedulesWithJobs>;
+export type SchedulesApi<C> = OffByDefault<{ readonly schedules: C }, 'schedules', Schedules>;
 
 /** The API that the `presence` option adds to a node. */
 export type PresenceApi<P> = OffByDefault<{ readonly presence: P }, 'presence', Presence>;

@@ -2,7 +2,7 @@
 // program. Method: nodes and clients with their defaults, on a virtual clock.
 import { seedCount } from '@paxakos/testing';
 import test from 'ava';
-import type { Elections, Locks, Presence, SchedulesWithJobs } from '../../src/index.ts';
+import type { Elections, Locks, Presence, Schedules } from '../../src/index.ts';
 import { collect, MemberCluster } from '../member-cluster.ts';
 
 import '@paxakos/schedules';
@@ -11,7 +11,7 @@ type Process = {
   readonly locks: Locks;
   readonly presence: Presence;
   readonly elections: Elections;
-  readonly schedules: SchedulesWithJobs;
+  readonly schedules: Schedules;
 };
 
 const features = { presence: true, elections: true, schedules: true };

@@ -1,11 +1,11 @@
 // Goal: what a handler plans is a part of its result, and a replay repeats no finished job. Method: that of `edits.test.ts`.
-import type { SchedulesWithJobs } from '@paxakos/schedules';
+import type { Schedules } from '@paxakos/schedules';
 import test from 'ava';
 import { book, type Edit, EditedShop, type ShopNode } from './edited-shop.ts';
 
 const calling = (calls: string): Edit => ({ book: `const { plan, cancel } = arguments[1]; ${calls}; return true` });
 const mail = calling("plan('mail', String(count), { at: new Date(5), data: { count } })");
-const schedulesOf = (node: ShopNode): SchedulesWithJobs => Reflect.get(node, 'schedules');
+const schedulesOf = (node: ShopNode): Schedules => Reflect.get(node, 'schedules');
 
 test('H112 an edit of what a handler plans is refused after a crash, and another edit is not', async (t) => {
   const shop = await new EditedShop(t, { schedules: true }).run(mail, 1, 'crash');

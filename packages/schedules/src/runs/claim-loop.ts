@@ -207,7 +207,7 @@ export class ClaimLoop extends WorkLoop {
   }
 
   async #watch(): Promise<void> {
-    // Read the cluster time first. A member answers only once all members can apply the entries of schedules, so this also waits for that.
+    // Read the cluster time first, because each step estimates the time from an earlier reading.
     await this.readTime();
     this.#isWatching = true;
     const onChange = (stored: Stored): void => {

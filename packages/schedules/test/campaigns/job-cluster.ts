@@ -1,4 +1,4 @@
-import type { HandleOptions, JobRun, JobStatus, SchedulesWithJobs } from '../../src/index.ts';
+import type { HandleOptions, JobRun, JobStatus, Schedules } from '../../src/index.ts';
 import { dateAt, type Kind, ScheduleCluster } from './schedule-cluster.ts';
 
 export interface Run extends JobRun {
@@ -17,7 +17,7 @@ interface Work extends HandleOptions {
 export class JobCluster extends ScheduleCluster {
   readonly runs: Run[] = [];
 
-  get api(): SchedulesWithJobs {
+  get api(): Schedules {
     return this.worker(this.workers[2]).schedules;
   }
 

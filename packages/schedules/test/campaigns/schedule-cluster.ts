@@ -4,8 +4,8 @@ import {
   type CoordinatedState,
   connectCoordinated,
   coordinated,
+  type Locks,
   locks,
-  type ManagedLocks,
   maps,
 } from '@paxakos/coordination';
 import { type Clock, createNode, type NodeOptions } from '@paxakos/core';
@@ -16,7 +16,7 @@ import { heartbeats } from '@paxakos/heartbeats';
 import { type ClientsOptions, clients } from '@paxakos/link';
 import { type NodeClock, RunningCluster, TestDisk } from '@paxakos/testing';
 import { trackLeadership } from '@paxakos/track-leadership';
-import { type ScheduledRun, type ScheduleOptions, type SchedulesWithJobs, schedules } from '../../src/index.ts';
+import { type ScheduledRun, type ScheduleOptions, type Schedules, schedules } from '../../src/index.ts';
 
 type State = CoordinatedState<undefined>;
 type Given = Partial<NodeOptions<State>> & { readonly without?: 'schedules' };
@@ -50,8 +50,8 @@ export interface Plan extends ScheduleOptions {
 }
 
 interface Worker {
-  readonly schedules: SchedulesWithJobs;
-  readonly locks: ManagedLocks;
+  readonly schedules: Schedules;
+  readonly locks: Locks;
   readonly maps: ClusterMaps<{ holds: unknown }>;
   readonly clock: NodeClock;
   stop(this: void): Promise<unknown>;
@@ -62,11 +62,7 @@ export const range = (first: number, last: number, step = 1): number[] =>
   Array.from({ length: Math.floor((last - first) / step) + 1 }, (_, at) => first + at * step);
 
 /** Three members with disks, and three workers: these members, or clients. */
-export class ScheduleCluster extends RunningCluster<
-  State,
-  { schedules: SchedulesWithJobs; locks: ManagedLocks },
-  Given
-> {
+export class ScheduleCluster extends RunningCluster<State, { schedules: Schedules; locks: Locks }, Given> {
   readonly workers: readonly [string, string, string];
   readonly calls: Call[] = [];
   readonly warnings: string[] = [];
@@ -193,7 +189,11 @@ export class ScheduleCluster extends RunningCluster<
     const { name = 'report', expression = '* * * * * *', jobMs, obeys, job, ...options } = plan;
     const { schedules, clock } = this.worker(id);
     const work = async (run: ScheduledRun): Promise<void> => {
-      const call: Call = Object.assign(run, { id, tick: (Number(run.scheduledAt) - epochMs) / 1_000, startedAt: this.seconds });
+      const call: Call = Object.assign(run, {
+        id,
+        tick: (Number(run.scheduledAt) - epochMs) / 1_000,
+        startedAt: this.seconds,
+      });
       this.calls.push(call);
       if (jobMs !== undefined)
         await new Promise<void>((resolve, reject) => {
@@ -224,11 +224,11 @@ export class ScheduleCluster extends RunningCluster<
     return this.clock.pass(Math.round((seconds - this.seconds) * 1_000));
   }
 
-  list(id = this.workers[0]): ReturnType<SchedulesWithJobs['list']> {
+  list(id = this.workers[0]): ReturnType<Schedules['list']> {
     return this.clock.run(this.worker(id).schedules.list());
   }
 
-  history(id = this.workers[0]): ReturnType<SchedulesWithJobs['history']> {
+  history(id = this.workers[0]): ReturnType<Schedules['history']> {
     return this.clock.run(this.worker(id).schedules.history('report'));
   }
 

@@ -1,7 +1,7 @@
 // Goal: schedules keep their guarantees during an outage, a deployment and an upgrade, and after a restore. Method: members and clients on
 // a virtual clock.
+
 import type { Snapshot } from '@paxakos/core';
-import { coordinated } from '@paxakos/coordination';
 import test from 'ava';
 import { kinds, range, ScheduleCluster, scheduleCluster } from './schedule-cluster.ts';
 
@@ -76,22 +76,6 @@ for (const kind of kinds) {
       t.true((cluster.calls[0]?.token as number) > lost.lastCall.token);
     });
 }
-
-test('schedules append nothing while a member could not apply their entries', async (t) => {
-  const cluster = new ScheduleCluster('members');
-  // This member does not tell that its state is coordinated.
-  const old = { without: 'schedules', state: { ...coordinated(), formats: {} } } as const;
-  await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', old)]);
-  const types: string[] = [];
-  cluster.node('c').on('apply', ({ entry }) => entry && types.push(entry.type));
-  for (const id of ['a', 'b']) void cluster.join(id);
-  await cluster.clock.pass(11_000);
-  t.deepEqual([cluster.ticks, types], [[], []]);
-  t.regex(cluster.warnings[0] as string, /^schedules and recipes wait for the time, because .*"c"/);
-  await cluster.clock.run(cluster.worker('c').stop());
-  await cluster.start('c', { without: 'schedules' });
-  await cluster.clock.until(() => cluster.calls.length === 2);
-});
 
 test('schedules cost nothing while they are unused: no entry and no timer', async (t) => {
   const costs = [];

@@ -1,10 +1,10 @@
 // Dates: no attempt at a date starts twice, however often the processes restart, withdraw, move the date or call `run` again. After the
 // faults, each call resolves, and each date with retries has had a job that has returned.
-import type { ManagedSchedules, ScheduledRun } from '@paxakos/schedules';
+import type { ScheduledRun, Schedules } from '@paxakos/schedules';
 import type { Participant } from '../workload.ts';
 import { impatience, outcomeOf, pass, repeat } from './steps.ts';
 
-type User = Participant<{ readonly schedules: ManagedSchedules }>;
+type User = Participant<{ readonly schedules: Schedules }>;
 
 const plans = [
   { name: 'task once', dates: [2_000], isRetried: false },

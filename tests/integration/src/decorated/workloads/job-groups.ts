@@ -2,13 +2,13 @@
 // A job that has started stays the first until it succeeds, is cancelled or is replaced. After the faults, each job runs.
 import assert from 'node:assert/strict';
 import type { ClusterMaps } from '@paxakos/coordination';
-import type { JobRun, SchedulesWithJobs } from '@paxakos/schedules';
+import type { JobRun, Schedules } from '@paxakos/schedules';
 import { type DecoratedState, tablesOf } from '../decorated-state.ts';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { MapHistory } from './map-history.ts';
 import { impatience, outcomeOf, pass, repeat } from './steps.ts';
 
-type Apis = { readonly schedules: SchedulesWithJobs };
+type Apis = { readonly schedules: Schedules };
 
 const kind = 'ordered';
 const groups = ['red', 'green', 'blue'];

@@ -2,13 +2,13 @@
 // moves or cancels it. No run begins after that, or during a pause. A stop never passes for a crash. After the faults, each job runs.
 import assert from 'node:assert/strict';
 import type { ClusterMaps } from '@paxakos/coordination';
-import type { JobRun, SchedulesWithJobs } from '@paxakos/schedules';
+import type { JobRun, Schedules } from '@paxakos/schedules';
 import { carryOut, type DecoratedState, jobKind, type Order, tablesOf } from '../decorated-state.ts';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { MapHistory } from './map-history.ts';
 import { impatience, type Outcome, outcomeOf, pass, repeat } from './steps.ts';
 
-type Apis = { readonly schedules: SchedulesWithJobs };
+type Apis = { readonly schedules: Schedules };
 
 const refusal = new Error('the function changes its mind');
 

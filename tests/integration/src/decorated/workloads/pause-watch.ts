@@ -1,9 +1,9 @@
 import type { Locks } from '@paxakos/coordination';
-import type { ManagedSchedules } from '@paxakos/schedules';
+import type { Schedules } from '@paxakos/schedules';
 import type { Participant } from '../workload.ts';
 import { outcomeOf, pass } from './steps.ts';
 
-type Process = Participant<{ readonly schedules: ManagedSchedules }>;
+type Process = Participant<{ readonly schedules: Schedules }>;
 
 /** The time for which a pause outlasts the faults, and the age that a reading of the time may then have, in milliseconds. */
 const calmMs = 5_000;

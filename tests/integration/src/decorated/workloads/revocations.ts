@@ -2,7 +2,7 @@
 // was named is revoked, and `list` no longer shows it afterwards. `list` and `watch` show each call under its label, and never an earlier
 // holder after a later one. After the faults, `holdMsMax` alone hands the lock from one hung job to the next.
 import assert from 'node:assert/strict';
-import type { Lock, LockStatus, ManagedLocks } from '@paxakos/coordination';
+import type { Lock, LockStatus, Locks } from '@paxakos/coordination';
 import type { LeaseLostError } from '@paxakos/leaser';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { HolderWatch } from './holder-watch.ts';
@@ -10,7 +10,7 @@ import { impatience, outcomeOf, pass, repeat } from './steps.ts';
 
 const name = 'hung/job';
 const labelOf = (node: string): string => `job/${node}`;
-const locksOf = ({ apis }: Participant): ManagedLocks => apis.locks as ManagedLocks;
+const locksOf = ({ apis }: Participant): Locks => apis.locks as Locks;
 
 /** Checks a status, and returns the token of its holder, or 0. */
 function tokenIn(status: LockStatus | undefined): number {

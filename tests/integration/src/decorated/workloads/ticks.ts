@@ -1,7 +1,7 @@
 // Ticks: no attempt at a tick of a schedule starts twice or early, and only the options for retries repeat a tick, up to `attemptsMax`. Runs
 // overlap only if they may. After the faults, the schedule continues, although some jobs never end, and each tick without a run is counted.
 // The history tells the truth, and a success in it ends the attempts. One member has a wrong clock, and in some runs all clocks step back.
-import type { ManagedSchedules, ScheduledRun, ScheduleOptions } from '@paxakos/schedules';
+import type { ScheduledRun, ScheduleOptions, Schedules } from '@paxakos/schedules';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { DateWatch } from './date-watch.ts';
 import { HolderWatch } from './holder-watch.ts';
@@ -9,7 +9,7 @@ import { fenceOf, PauseWatch } from './pause-watch.ts';
 import { outcomeOf, pass, repeat } from './steps.ts';
 import { simulatedSchedules, wallClocks } from './wall-clocks.ts';
 
-type Apis = { readonly schedules: ManagedSchedules };
+type Apis = { readonly schedules: Schedules };
 
 const name = 'report';
 const intervalMs = 700;

@@ -8,14 +8,14 @@ import { LeaseLocks, type LeaseLocksParts, warningsOf } from './lease-locks.ts';
 import { checkedSignal, type SignalOptions } from './lock-options.ts';
 import type { LockPage } from './lock-page.ts';
 import { statusOf, watchStatus } from './lock-reads.ts';
-import type { HoldingClaim, ListLocksOptions, LockStatus, ManagedLocks, RevokeOptions } from './locks-api.ts';
+import type { HoldingClaim, ListLocksOptions, LockStatus, Locks, RevokeOptions } from './locks-api.ts';
 
 type AppendRevocation = (entry: RevokeEntry, signal: AbortSignal | undefined) => Promise<unknown>;
 
 const nameLengthMax = 1_024;
 
 /** The locks of a member or a client, with the calls that concern the locks of all processes. */
-export class ManagedLeaseLocks extends LeaseLocks implements ManagedLocks {
+export class ClusterLocks extends LeaseLocks implements Locks {
   readonly #link: ClusterLink;
   readonly #append: AppendRevocation;
   readonly #warn: WarnOnce;
