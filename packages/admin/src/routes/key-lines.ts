@@ -62,7 +62,6 @@ export function keyLineOf(given: string, line: number): KeyLine | undefined {
 }
 
 function fieldsOf(text: string, line: number): Readonly<Record<string, unknown>> {
-  if (text.includes('\0')) throw lineError(line, 'has zero bytes, as UTF-16 has', 'convert the file to UTF-8');
   if (!text.startsWith('{') || !text.endsWith('}')) {
     const remedy = /^[[{]/.test(text) ? `${example}; jq -c converts indented JSON, and jq -c '.[]' an array` : example;
     throw lineError(line, `is ${showText(text, 60)}, which is no complete JSON object`, remedy);

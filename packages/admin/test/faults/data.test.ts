@@ -86,7 +86,6 @@ test('import: both routes name the line of each kind of mistake, and change noth
     ['{"key":"a","value":1,"expiresAt":"2040-02-30T10:00:00Z"}', /"expiresAt" "2040-02-30/],
     ['{"key":"a","value":1,"expiresAt":2208988800}', /"expiresAt" 2208988800/],
     ['{"key":"a","value":1,"expiresAt":"9999-12-31T00:00:00Z"}', /more than 100 years/],
-    ['{\0"\0k\0e\0y\0"\0', /UTF-16/],
     ['{"key":"a","value":1e999}', /Infinity/],
     ['{"key":"a","value":{"$bytes":"not base64"}}', /valid base64/],
     ['{"key":"a","value":{"\\u005f_proto__":1}}', /__proto__/],

@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { sourceNameOf, streamOf } from '../backup/backup-source.ts';
 import { InputFile } from '../backup/input-file.ts';
 import { UsageError } from '../command-error.ts';
@@ -20,28 +21,16 @@ const batchBytesMax = 96_000;
 const batchLinesMax = 1_024;
 
 const tooLong = 'exceeds 4 MiB: write each key in a line of its own, with a value of up to 1 MiB';
-/** The byte order marks, in hex. The mark of UTF-32LE begins like that of UTF-16LE, and must not match. */
-const encodingsByMark = { 'utf-16le': /^fffe(?!0000)/, 'utf-16be': /^feff/ } as const;
-/** Matches a UTF-8 line that was decoded as UTF-16: its opening `{"` becomes one of these characters, depending on the byte order. */
-const utf8AsUtf16 = /^[\u227b\u7b22]/;
+const notUtf8 =
+  'is not UTF-8: unpack the file if it is compressed, or save all of it as UTF-8, and write bytes as {"$bytes":"BASE64"}';
 
-/**
- * Returns the error text for a line that is not UTF-8 text, with a guess of its encoding. An ASCII character has one zero byte in UTF-16, and three
- * in UTF-32. An empty line is recognized by its byte order mark or its CR.
- */
-function encodingProblemOf(bytes: Buffer): string {
-  const text = bytes.toString('latin1').replaceAll('\0', '\u2400');
-  const remedy = 'save the whole file as UTF-8. In Windows PowerShell, > and >> write UTF-16';
-  if (/(?:[ -~]\u2400{3}){3}|^\xff\xfe\u2400{2}|\r\u2400{3}$/.test(text)) return 'is UTF-32: save the file as UTF-8';
-  if (/(?:[ -~]\u2400){4}|^(?:\xff\xfe|\xfe\xff)|^\u2400?(?:\r\u2400)?$/.test(text)) return `is UTF-16: ${remedy}`;
-  if (isUtf8(bytes)) return 'has zero bytes, which JSON does not allow: use an intact copy of the file, in UTF-8';
-  return 'is not UTF-8: unpack the file if it is compressed, or save it as UTF-8, and write bytes as {"$bytes":"BASE64"}';
-}
+/** A zero byte is valid UTF-8, but never occurs in JSON, so it also points to another encoding. */
+const textOf = (bytes: Buffer): string | { readonly problem: string } =>
+  isUtf8(bytes) && !bytes.includes(0) ? bytes.toString() : { problem: notUtf8 };
 
 /** The input of an import, which is read once for the check and once for the changes. */
 export class MapFile extends InputFile {
   readonly name: string;
-  #isUtf16 = false;
 
   constructor(path: string) {
     super(path, 'paxakos map export');
@@ -66,7 +55,7 @@ export class MapFile extends InputFile {
 
   /** Yields at least one batch. Empty lines are included, so that the member reports correct line numbers. */
   async *batches(): AsyncGenerator<LineBatch> {
-    const splitter = new LineSplitter(lineBytesMax, (bytes) => this.#textOf(bytes));
+    const splitter = new LineSplitter(lineBytesMax, textOf);
     let [firstLine, bytes] = [1, 0];
     let lines: string[] = [];
     for await (const some of linesOf(this.#asUtf8(), splitter))
@@ -84,32 +73,20 @@ export class MapFile extends InputFile {
     yield { firstLine, lines };
   }
 
-  #textOf(bytes: Buffer): string | { readonly problem: string } {
-    // A zero byte is valid UTF-8, but never occurs in JSON, so it also points to another encoding.
-    if (!isUtf8(bytes) || bytes.includes(0)) return { problem: encodingProblemOf(bytes) };
-    const text = bytes.toString();
-    if (!this.#isUtf16 || !utf8AsUtf16.test(text)) return text;
-    return { problem: 'is UTF-8, but the file begins as UTF-16: save all its parts as UTF-8' };
-  }
-
-  /** Yields the input, converted to UTF-8 if it begins with the byte order mark of UTF-16. Windows PowerShell redirects output in that encoding. */
+  /** Yields the input as UTF-8. Windows PowerShell redirects output as UTF-16, with a byte order mark. */
   async *#asUtf8(): AsyncGenerator<Uint8Array> {
-    let decoder: InstanceType<typeof TextDecoder> | false | undefined;
-    const decode = (chunk?: Uint8Array): Uint8Array => {
-      if (!decoder) return chunk ?? new Uint8Array();
-      try {
-        return Buffer.from(decoder.decode(chunk, { stream: chunk !== undefined }));
-      } catch (cause) {
-        throw new UsageError('the file begins as UTF-16, but is not valid as that: save it as UTF-8', { cause });
-      }
-    };
-    for await (const chunk of this.chunks(64 * 1_024)) {
-      const head = Buffer.from(chunk.subarray(0, 4)).toString('hex');
-      const [encoding] = Object.entries(encodingsByMark).find(([, mark]) => mark.test(head)) ?? [];
-      decoder ??= encoding !== undefined && new TextDecoder(encoding, { fatal: true });
-      this.#isUtf16 = decoder !== false;
-      yield decode(chunk);
+    const [head = new Uint8Array()] = this.chunksAtOnce(2);
+    const encoding = getBOMEncoding(head) ?? 'utf-8';
+    const chunks = this.chunks(64 * 1_024);
+    // UTF-8 stays as it is, so that the error for an invalid byte can name its line.
+    if (encoding === 'utf-8') return yield* chunks;
+    const decoder = new TextDecoder(encoding, { fatal: true });
+    try {
+      for await (const chunk of chunks) yield Buffer.from(decoder.decode(chunk, { stream: true }));
+      yield Buffer.from(decoder.decode());
+    } catch (cause) {
+      if (!(cause instanceof TypeError)) throw cause;
+      throw new UsageError('the file begins as UTF-16, but is not valid as that: save it as UTF-8', { cause });
     }
-    yield decode();
   }
 }

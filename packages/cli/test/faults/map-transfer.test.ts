@@ -98,27 +98,33 @@ test('map import: a key whose deadline has passed since the export does not come
   t.is(await hoursOf('k1099'), 1);
 });
 
-test('map import: names the encoding of lines that are UTF-16 or UTF-32 without a mark', async (t) => {
+test('map import: reads UTF-16 with a byte order mark, and names the first line in any other encoding', async (t) => {
   const file = join(dataFolder(t), 'keys.jsonl');
   const [plain, accented] = ['{"key":"a","value":1}\r\n', '{"key":"é","value":"ü"}\n'];
   const [utf8, utf16] = [(text: string) => Buffer.from(text), (text: string) => Buffer.from(text, 'utf16le')];
   const utf32 = (text: string) => Buffer.from(Uint32Array.from(text, (each) => each.charCodeAt(0)).buffer);
   const inputs: [Buffer[], RegExp][] = [
-    [[utf16(plain)], /^line 1 is UTF-16/],
-    [[utf16(accented).swap16()], /^line 1 is UTF-16/],
-    [[utf16(`\r\n${plain}`)], /^line 1 is UTF-16/],
-    [[utf8(plain), utf16(accented)], /^line 2 is UTF-16/],
-    [[utf8(plain), utf16(`\ufeff${plain}`)], /^line 2 is UTF-16/],
-    [[utf8(plain.trim()), utf16(plain)], /^line 1 is UTF-16/],
-    [[utf16(`\ufeff${plain}`), utf8(`${plain}\n`)], /^line 2 is UTF-8, but the file begins as UTF-16/],
-    [[utf32(plain)], /^line 1 is UTF-32/],
-    [[utf32(`\ufeff${plain}`)], /^line 1 is UTF-32/],
-    [[utf8(plain), Buffer.alloc(512)], /^line 2 has zero bytes/],
+    [[utf16(plain)], /^line 1 is not UTF-8/],
+    [[utf16(accented).swap16()], /^line 1 is not UTF-8/],
+    [[utf16(`\r\n${plain}`)], /^line 1 is not UTF-8/],
+    [[utf8(plain), utf16(accented)], /^line 2 is not UTF-8/],
+    [[utf8(plain), utf16(`\ufeff${plain}`)], /^line 2 is not UTF-8/],
+    [[utf8(plain.trim()), utf16(plain)], /^line 1 is not UTF-8/],
+    [[utf16(`\ufeff${plain}`), Buffer.of(0x7b)], /^the file begins as UTF-16, but is not valid/],
+    [[utf32(plain)], /^line 1 is not UTF-8/],
+    [[utf32(`\ufeff${plain}`)], /^line 1 is not UTF-8/],
+    [[utf8(plain), Buffer.alloc(512)], /^line 2 is not UTF-8/],
   ];
   for (const [parts, message] of inputs) {
     writeFileSync(file, Buffer.concat(parts));
     const input = new MapFile(file);
     await t.throwsAsync(Readable.from(input.batches()).toArray(), { message });
+    input.close();
+  }
+  for (const marked of [utf16(`\ufeff${accented}`), utf16(`\ufeff${accented}`).swap16()]) {
+    writeFileSync(file, marked);
+    const input = new MapFile(file);
+    t.deepEqual(await Readable.from(input.batches()).toArray(), [{ firstLine: 1, lines: [accented.trim()] }]);
     input.close();
   }
 });
