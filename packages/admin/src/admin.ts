@@ -1,4 +1,5 @@
 import { type Decoration, InvalidError } from '@paxakos/core/contracts';
+import { internalHost } from '@paxakos/core/internal';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { appendMeter, metrics, timedStorage } from '@paxakos/metrics';
 import { adminBase, type OperatorApi, operatorApi } from './admin-base.ts';
@@ -59,7 +60,7 @@ export function admin(options: AdminOptions = {}): AdminDecoration {
         throw new InvalidError('admin', undefined, 'call admin() once for each node', 'belongs to another node');
       whenAborted(host.signal, () => void listener.close());
       const url = await listener.listen();
-      endpoint.node = await AdminNode.install(host);
+      endpoint.node = await AdminNode.install(internalHost(host));
       return { url, handler, ...operatorApi(endpoint.node) };
     },
   };

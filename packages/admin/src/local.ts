@@ -1,5 +1,7 @@
 // A reduced `admin`, which `startReplica` adds to its member even without the option `admin`. Applications get it through that function.
+
 import type { Decoration } from '@paxakos/core/contracts';
+import { internalHost } from '@paxakos/core/internal';
 import { adminBase, type OperatorApi, operatorApi } from './admin-base.ts';
 import { type AdminNeeds, AdminNode } from './cluster/admin-node.ts';
 
@@ -8,6 +10,6 @@ export function localAdmin(): Decoration<'admin', OperatorApi, AdminNeeds> {
   return {
     ...adminBase(),
     inert: { serveOperator: undefined },
-    install: async (host) => operatorApi(await AdminNode.install(host)),
+    install: async (host) => operatorApi(await AdminNode.install(internalHost(host))),
   };
 }

@@ -1,7 +1,9 @@
 // A stand-in is a member that the command line runs in its own process, on the directory of a stopped service. It sends no messages, and
 // runs no jobs.
+
 import { memberClocksOf } from '@paxakos/coordination';
-import { type AnyState, type DecorationHost, defineDecoration, type PaxakosNode, type Storage } from '@paxakos/core';
+import type { AnyState, PaxakosNode, Storage } from '@paxakos/core';
+import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { realTime } from '@paxakos/core/plugin-kit';
 import type { DefinedMember } from './member/member-definition.ts';
@@ -59,7 +61,7 @@ const frozenState = (frozen?: unknown): AnyState => ({ entryTypes: [], apply: ()
  * This decoration's name makes the admin routes also serve maps that the member module does not declare. That is needed because the stopped service
  * may have added such maps in its options.
  */
-const sharedMember = defineDecoration()({
+const sharedMember = defineInternalDecoration()({
   name: 'sharedMember',
   install(host): object {
     memberClocksOf(host).isAlone = true;
@@ -72,20 +74,20 @@ const sharedMember = defineDecoration()({
  * committed without asking other members.
  */
 export async function startStandIn(options: StandInOptions): Promise<StandIn> {
-  let host!: DecorationHost;
+  let host!: InternalHost;
   let isJustRestored = false;
   const isSole = (): boolean => {
     const all = [host.node.members.all, ...host.openRounds().clusters.map(({ members }) => members)].flat();
     return host.node.clusterId !== undefined && all.every(({ id }) => id === host.node.id);
   };
-  const install = async (given: DecorationHost): Promise<object> => {
+  const install = async (given: InternalHost): Promise<object> => {
     host = given;
     const raisedIn = await host.node.read((state) => (state as Combined).raisedIn, stale).catch(() => undefined);
     isJustRestored = host.restoredRound !== undefined && raisedIn !== host.node.clusterId;
     host.aroundRead((next) => (fn, how) => next(fn, isSole() ? how : stale));
     return {};
   };
-  const standIn = [defineDecoration()({ name: 'standIn', install })];
+  const standIn = [defineInternalDecoration()({ name: 'standIn', install })];
   const node = await startMember(nodeOptions(options), { wait: undefined, standIn, operatorAdmin: options.admin });
   const end = realTime.now() + foundingMsMax;
   if (options.hasBackup) await until(() => node.clusterId !== undefined || realTime.now() > end);

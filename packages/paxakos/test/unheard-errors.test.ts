@@ -1,7 +1,9 @@
 // Goal: a failing function, an ended loop and a misspelt flag are visible at each entrance, unless the program has asked for silence.
 // Method: single members on a virtual clock, with a console that collects its lines.
+
 import { connect as connectPlain } from '@paxakos/client';
-import { createNode, type DecorationHost, defineDecoration, flagsFromEnvironment, StoppedError } from '@paxakos/core';
+import { createNode, flagsFromEnvironment, StoppedError } from '@paxakos/core';
+import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
 import { add, printed, TestClock, testStates } from '@paxakos/testing';
 import test from 'ava';
@@ -11,8 +13,8 @@ const thrower = (text: string) => (): never => {
   throw new Error(text);
 };
 
-const audit = (install: (host: DecorationHost) => unknown = () => {}, name = 'audit') =>
-  defineDecoration()({
+const audit = (install: (host: InternalHost) => unknown = () => {}, name = 'audit') =>
+  defineInternalDecoration()({
     name,
     install(host): object {
       install(host);
@@ -29,8 +31,8 @@ async function bare(decoration = audit(), more: object = {}) {
 }
 
 const loops = {
-  poll: (host: DecorationHost) => host.poll(async () => thrower('boom')()),
-  dueTimer: (host: DecorationHost) => host.dueTimer(() => 5, thrower('boom')).arm(),
+  poll: (host: InternalHost) => host.poll(async () => thrower('boom')()),
+  dueTimer: (host: InternalHost) => host.dueTimer(() => 5, thrower('boom')).arm(),
 };
 
 test.serial('createNode: prints an unheard error of a listener once a minute, as text with its stack', async (t) => {
@@ -52,7 +54,7 @@ test.serial('createNode: prints an unheard error of a listener once a minute, as
 
 test.serial('createNode: prints at most ten hooks a minute, also those of the installation', async (t) => {
   const lines = printed(t);
-  const report = (host: DecorationHost) => Array.from({ length: 99 }, (_, at) => host.reportError(`hook${at}`, at));
+  const report = (host: InternalHost) => Array.from({ length: 99 }, (_, at) => host.reportError(`hook${at}`, at));
   const { clock, node } = await bare(audit(report));
   t.is(lines.length, 10);
   await clock.run(node.stop());

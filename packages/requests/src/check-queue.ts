@@ -1,15 +1,9 @@
-import {
-  AbortedError,
-  type AppendOptions,
-  type Clock,
-  type DecorationHost,
-  ShutDownError,
-} from '@paxakos/core/contracts';
-import { type LongestWait, QueueWatch, usesSendQueue } from '@paxakos/core/internal';
+import { AbortedError, type AppendOptions, type Clock, ShutDownError } from '@paxakos/core/contracts';
+import { type InternalHost, type LongestWait, QueueWatch, usesSendQueue } from '@paxakos/core/internal';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 
 /** The parts of a node or a client that a queue needs to end its waits, and to report long ones. */
-export interface CheckQueueParts extends Pick<DecorationHost, 'problems'> {
+export interface CheckQueueParts extends Partial<Pick<InternalHost, 'problems'>> {
   readonly clock: Clock;
   /** Aborted when the node or the client stops. */
   readonly signal: AbortSignal;

@@ -15,6 +15,7 @@ import {
 } from '@paxakos/coordination';
 import { checkWithMaps, mapsIn } from '@paxakos/coordination/jobs';
 import { InvalidError, type Need } from '@paxakos/core/contracts';
+import { internalHost } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { JobIndex } from './jobs/job-index.ts';
 import { jobServices } from './jobs/job-services.ts';
@@ -132,7 +133,8 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', S
 }
 
 function servicesOf(context: MemberContext, wallClock: () => number): Record<string, AsyncService | ClientService> {
-  const { host, data } = context;
+  const { data } = context;
+  const host = internalHost(context.host);
   const clocks = Object.assign(memberClocksOf(host), { wallClock });
   const store = ScheduleStore.of(data);
   const totals = ScheduleTotals.of(context);

@@ -1,11 +1,5 @@
-import {
-  createNode,
-  type DecorationHost,
-  defineDecoration,
-  type PaxakosEvent,
-  type Starting,
-  type Tuning,
-} from '@paxakos/core';
+import { createNode, type PaxakosEvent, type Starting, type Tuning } from '@paxakos/core';
+import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import type { Logger } from '@paxakos/logging';
 import {
   eventTypes,
@@ -40,7 +34,7 @@ export interface Process {
   readonly id: NodeId;
   readonly life: Life;
   readonly node: DecoratedNode;
-  readonly host: DecorationHost;
+  readonly host: InternalHost;
   lock?: { readonly view: () => LockView; readonly release: () => void } | undefined;
   check?: NodeView['check'];
 }
@@ -86,7 +80,7 @@ export class Machine {
     const as = !founders.includes(id) ? 'join' : world.referee.log.founding === undefined ? 'founder' : 'recover';
     const members = as === 'founder' ? [] : (world.referee.log.model?.members ?? []).map((member) => member.id);
     observe({ type: 'started', life, as });
-    let host!: DecorationHost;
+    let host!: InternalHost;
     const builder = createNode({
       id,
       members: [...new Set([...founders, ...members])].map((each) => ({ id: each })),
@@ -104,7 +98,7 @@ export class Machine {
       snapshotEveryBytes,
       tuning,
     });
-    const observer = defineDecoration()({
+    const observer = defineInternalDecoration()({
       name: 'playground',
       install: (given) => {
         host = given;
@@ -129,7 +123,7 @@ export class Machine {
   }
 
   /** Reports to the checkers what only a decoration can see. */
-  #watch({ aroundRoute, node, onEvent }: DecorationHost, life: Life, observe: (seen: Observation) => void): void {
+  #watch({ aroundRoute, node, onEvent }: InternalHost, life: Life, observe: (seen: Observation) => void): void {
     aroundRoute((next) => ({
       begin(append, listener) {
         if (append.value !== undefined) observe({ type: 'offered', life, entry: append.value });
@@ -231,7 +225,7 @@ export class Machine {
     };
   }
 
-  #stateView({ node }: DecorationHost): StateView | undefined {
+  #stateView({ node }: InternalHost): StateView | undefined {
     if (node.status === 'disoriented' || node.status === 'stopped') return undefined;
     let view: StateView | undefined;
     const look = (given: unknown, round: number): void => {

@@ -5,7 +5,8 @@ import {
   type QueryCalls,
   recipesOf,
 } from '@paxakos/coordination';
-import type { AnyLogEntry, DecorationHost, Health, Need, NodeInfo } from '@paxakos/core/contracts';
+import type { Health, Need, NodeInfo } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import type { Leadership } from '@paxakos/leadership';
 import { ProblemLog } from '@paxakos/logging';
@@ -36,7 +37,7 @@ export type AdminNeeds = {
   readonly sharedMember: Need<{ readonly hasBus?: boolean; processes?(): readonly ProcessStatus[] }, true>;
 };
 
-type AdminHost = DecorationHost<AnyLogEntry, AdminNeeds>;
+type AdminHost = InternalHost<AdminNeeds>;
 
 /**
  * The time for which a status request waits for the other members to answer the node's health check, in milliseconds. It waits twice as long for the

@@ -1,4 +1,4 @@
-import type { DecorationHost } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 
 /** The time for which a probe waits for a majority, in milliseconds. A kubelet gives up after one second by default. */
 export const confirmMs = 700;
@@ -14,7 +14,7 @@ const slowMsMax = 15_000;
  */
 const keptMs = 15_000;
 
-type Host = Pick<DecorationHost, 'clock' | 'pace' | 'signal'> & { readonly node: { readonly status: string } };
+type Host = Pick<InternalHost, 'clock' | 'pace' | 'signal'> & { readonly node: { readonly status: string } };
 type Confirm = (waitMs: number, signal: AbortSignal) => Promise<boolean>;
 
 /**

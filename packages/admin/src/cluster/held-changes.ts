@@ -1,5 +1,5 @@
 // Explains a change of the members that the node holds back until another member has caught up.
-import type { DecorationHost } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import type { Problem } from '../answers.ts';
 import { command } from './member-conflicts.ts';
 
@@ -7,7 +7,7 @@ import { command } from './member-conflicts.ts';
 export function heldChange({
   awaitedMembers = [],
   node,
-}: Pick<DecorationHost, 'awaitedMembers' | 'node'>): Problem | undefined {
+}: Pick<InternalHost, 'awaitedMembers' | 'node'>): Problem | undefined {
   if (awaitedMembers.length === 0) return undefined;
   const causes = awaitedMembers.map(({ condition, id }) => `${id}, which ${condition}`);
   const remedies = awaitedMembers.map(({ id }) =>

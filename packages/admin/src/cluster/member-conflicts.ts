@@ -1,18 +1,19 @@
 // Refuses changes of members that conflict with an existing member. The log itself ignores the addition of a known id, and accepts a duplicate
 // address. The operator gets an error in both cases, with a command that helps.
+
 import {
   cleanSetting,
-  type DecorationHost,
   isPaxakosError,
   type Member,
   type NodeId,
   type NodeInfo,
   placeOf,
 } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import type { Problem } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
 
-type Host = Pick<DecorationHost, 'checkedAddress' | 'node'>;
+type Host = Pick<InternalHost, 'checkedAddress' | 'node'>;
 
 /** Returns a command that can be pasted into a shell. */
 export const command = (...words: readonly string[]): string =>

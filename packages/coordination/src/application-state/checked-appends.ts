@@ -4,13 +4,12 @@ import {
   type AppendFunction,
   type AppendOptions,
   type Commit,
-  type DecorationHost,
   InvalidError,
   isPaxakosError,
   showText,
   UnknownEntryError,
 } from '@paxakos/core/contracts';
-import { KeptPlace, usesSendQueue } from '@paxakos/core/internal';
+import { type InternalHost, KeptPlace, usesSendQueue } from '@paxakos/core/internal';
 import { unlessAborted } from '@paxakos/core/plugin-kit';
 import type { EntryDescription } from '@paxakos/link';
 import { CheckQueue } from '@paxakos/requests';
@@ -35,7 +34,7 @@ export class CheckedAppends {
   readonly descriptions: WeakMap<AbortSignal, EntryDescription | undefined> = new WeakMap();
   /** False while the flag `schemas` is off. */
   usesSchemas = false;
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #versions: readonly MemberVersion[];
   readonly #newest: MemberVersion;
   readonly #switch: VersionSwitch | undefined;
@@ -43,7 +42,7 @@ export class CheckedAppends {
   readonly #queue: CheckQueue;
   readonly #library = new CombinedState(undefined);
 
-  constructor(host: DecorationHost, versions: readonly MemberVersion[], versionSwitch: VersionSwitch | undefined) {
+  constructor(host: InternalHost, versions: readonly MemberVersion[], versionSwitch: VersionSwitch | undefined) {
     this.#host = host;
     this.#versions = versions;
     this.#newest = versions.at(-1) as MemberVersion;

@@ -1,11 +1,13 @@
 // A job that a handler plans cannot be checked in advance, because it is unknown until its entry has committed. So the member reacts afterwards.
-import type { DecorationHost, DecorationProblem } from '@paxakos/core/contracts';
+
+import type { DecorationProblem } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { warnOnce } from '../shared/warn-once.ts';
 import { currentState } from '../state/combined/coordinated.ts';
 import { type HandlerJobs, invalidKind } from '../state/combined/handler-jobs.ts';
 
 /** Warns if a job that one of the application's handlers has planned cannot run (H112). */
-export function watchHandlerJobs(host: DecorationHost, hasSchedules: boolean): void {
+export function watchHandlerJobs(host: InternalHost, hasSchedules: boolean): void {
   const warn = (reason: string): void => host.reportTrouble({ type: 'warning', reason });
   const doubt = warnOnce((reason) => void Promise.resolve(reason).then(warn));
   let jobs: HandlerJobs | undefined;

@@ -1,4 +1,5 @@
-import type { Channel, DecorationHost, NodeId } from '@paxakos/core/contracts';
+import type { Channel, NodeId } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { ByteReader, ByteWriter, endWithin, MalformedError, whenAborted } from '@paxakos/core/plugin-kit';
 
 /** A question is sent this many times, at least this many milliseconds apart, before a member counts as silent. */
@@ -34,14 +35,14 @@ export function decodePeerMessage(bytes: Uint8Array): PeerMessage | undefined {
 
 /** Asks the other members something that only their running code can answer. A question may arrive twice. */
 export class PeerQuestions<Answer extends object> {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #channel: Channel;
   readonly #open = new Map<number, (member: NodeId, answer: Answer) => void>();
   #lastId: number | undefined;
 
   /** `answer` computes this member's reply to another member's question. If it resolves to `undefined`, no reply is sent. */
   constructor(
-    host: DecorationHost,
+    host: InternalHost,
     name: string,
     answer: (question: Uint8Array, member: NodeId) => Promise<Answer | undefined>,
   ) {

@@ -1,5 +1,5 @@
-import type { Channel, DecorationHost, NodeId, NodeInfo } from '@paxakos/core/contracts';
-import { WorkPauses } from '@paxakos/core/internal';
+import type { Channel, NodeId, NodeInfo } from '@paxakos/core/contracts';
+import { type InternalHost, WorkPauses } from '@paxakos/core/internal';
 import { ByteReader, ByteWriter, MalformedError, whenAborted } from '@paxakos/core/plugin-kit';
 import { readCodeUnits, writeCodeUnits } from '@paxakos/errors/internal';
 
@@ -43,14 +43,14 @@ export function decodeTypesMessage(bytes: Uint8Array): TypesMessage | undefined 
  * handle it too (H106). Each member tells the others its types when it starts, when they change, and whenever it is asked.
  */
 export class PeerTypes {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   #own: HandledTypes;
   readonly #channel: Channel;
   readonly #pauses: WorkPauses;
   /** The last answer of each member. It is kept while that member is down, because the member may return with the same code. */
   readonly #heard = new Map<NodeId, HandledTypes>();
 
-  constructor(host: DecorationHost, ofCode: HandledTypes) {
+  constructor(host: InternalHost, ofCode: HandledTypes) {
     this.#host = host;
     const { standbys } = host;
     const common = (): HandledTypes => ofCode?.filter((type) => standbys.all.every((each) => each.handles(type)));

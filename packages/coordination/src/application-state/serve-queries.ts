@@ -1,11 +1,5 @@
-import {
-  type Decoration,
-  type DecorationHost,
-  defineDecoration,
-  optional,
-  type StateFactory,
-  showText,
-} from '@paxakos/core/contracts';
+import { type Decoration, optional, type StateFactory, showText } from '@paxakos/core/contracts';
+import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { type ClientService, type ClientServices, type ClientsNeeds, checkRequest, LocalLink } from '@paxakos/link';
 import { disabledWatch } from '../shared/disabled-watch.ts';
 import { CombinedState, type OwnState } from '../state/combined/combined-state.ts';
@@ -53,7 +47,7 @@ export function versionedQueries<Q>(
   mayCopy: boolean,
   startupWait: StartupWait,
 ): Decoration<'ownQueries', QueryCalls<Q>, ClientsNeeds> {
-  return defineDecoration()({
+  return defineInternalDecoration()({
     name: 'ownQueries',
     needs: { clients: optional<ClientServices>() },
     inert: { watch: disabledWatch('ownQueries') },
@@ -83,7 +77,7 @@ export function versionedQueries<Q>(
 const forgottenText = (query: string): string =>
   `freeze or thaw forgets a part of the state: the query ${showText(query)} has another result after a restart. Let freeze return all that the handlers change, and let thaw restore it`;
 
-function stepsOf(host: DecorationHost, queriesOf: (state: unknown) => Queries, startupWait: StartupWait): QuerySteps {
+function stepsOf(host: InternalHost, queriesOf: (state: unknown) => Queries, startupWait: StartupWait): QuerySteps {
   // If a query has mutated the state, a restored copy replaces it. This maps the old object to that copy, because the queries of a batch share one
   // read, so the later ones still receive the old object.
   const successors = new WeakMap<object, OwnState>();

@@ -2,8 +2,6 @@
 import {
   type AppendOptions,
   type Commit,
-  type DecorationHost,
-  defineDecoration,
   InvalidError,
   isPaxakosError,
   type NodeId,
@@ -12,7 +10,7 @@ import {
   showText,
   UpgradeError,
 } from '@paxakos/core/contracts';
-import { afterThaw } from '@paxakos/core/internal';
+import { afterThaw, defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { backoff, isAppendError, pause } from '@paxakos/core/plugin-kit';
 import { CheckQueue } from '@paxakos/requests';
 import { coordinationRefusal, pluginMap } from '../maps/plugin-map.ts';
@@ -33,7 +31,7 @@ export interface TypeGate {
 /** Creates the gate of a member whose own state handles `types`. Applications use `defineMember`. */
 export function typeGate(types: HandledTypes): TypeGate {
   let record = async (_type: string): Promise<void> => {};
-  const below = defineDecoration()({
+  const below = defineInternalDecoration()({
     name: 'entryTypes',
     install(host): object {
       const peers = new PeerTypes(host, types);
@@ -43,7 +41,7 @@ export function typeGate(types: HandledTypes): TypeGate {
       return {};
     },
   });
-  const above = defineDecoration()({
+  const above = defineInternalDecoration()({
     name: 'usedEntryTypes',
     needs: { maps: optional<object>() },
     install(host): object {
@@ -75,7 +73,7 @@ export function typeGate(types: HandledTypes): TypeGate {
 const unlisted =
   'the state does not list its types of entries, so a member with older code would apply a new type wrongly: use applyWith(), set its entryTypes, or give each type a schema';
 
-function recorderOf(host: DecorationHost, maps: object): (type: string) => Promise<void> {
+function recorderOf(host: InternalHost, maps: object): (type: string) => Promise<void> {
   const { map } = pluginMap(maps, usedTypesMap);
   const refusal = coordinationRefusal(host, 'a record of types');
   return async (type) => {
@@ -93,7 +91,7 @@ function recorderOf(host: DecorationHost, maps: object): (type: string) => Promi
 
 /** Resolves once entries of this type may be appended. */
 async function admitType(
-  host: DecorationHost,
+  host: InternalHost,
   peers: PeerTypes,
   type: string,
   record: (type: string) => Promise<void>,
@@ -111,11 +109,7 @@ async function admitType(
   await record(type);
 }
 
-function tooOld(
-  type: string,
-  older: readonly NodeId[],
-  { node: { versions }, standbys }: DecorationHost,
-): UpgradeError {
+function tooOld(type: string, older: readonly NodeId[], { node: { versions }, standbys }: InternalHost): UpgradeError {
   const error = new UpgradeError(type, versions.own, new Map(older.map((id) => [id, versions.members.get(id) ?? 1])));
   const names = older.map((id) => showText(id)).join(', ');
   error.message = `entries of type ${showText(type)} need every member, but the code of ${names} does not handle them: reload these members with the new member definition, or remove those that are gone`;
@@ -132,7 +126,7 @@ const retryDefault = backoff();
  * allows.
  */
 async function afterFounding(
-  host: DecorationHost,
+  host: InternalHost,
   work: () => Promise<void> | 'admitted',
   options: AppendOptions,
 ): Promise<unknown> {
@@ -155,7 +149,7 @@ async function afterFounding(
  * Holds the entries of a type back until `admit` has confirmed that all members handle that type. The application's later entries keep their order
  * behind them.
  */
-function holdBack(host: DecorationHost, types: readonly string[], admit: (type: string) => Promise<void>): void {
+function holdBack(host: InternalHost, types: readonly string[], admit: (type: string) => Promise<void>): void {
   const admissions = new Map<string, Promise<void> | 'admitted' | undefined>(types.map((type) => [type, undefined]));
   const admissionOf = (type: string): Promise<void> | 'admitted' => {
     const admission =

@@ -1,4 +1,5 @@
-import { defineDecoration, optional } from '@paxakos/core/contracts';
+import { optional } from '@paxakos/core/contracts';
+import { defineInternalDecoration } from '@paxakos/core/internal';
 import type { ClientServices } from '@paxakos/link';
 import { CheckedAppends } from './checked-appends.ts';
 import { watchHandlerJobs } from './handler-job-watch.ts';
@@ -29,7 +30,7 @@ export function versionLayers(versions: readonly MemberVersion[], mayCopy = true
   let appends: CheckedAppends | undefined;
   const isVersioned = versions.some(({ version }) => version > 1);
   const hasSchemas = versions.some(({ checks }) => checks.size > 0);
-  const lowest = defineDecoration()({
+  const lowest = defineInternalDecoration()({
     name: 'memberVersion',
     inert: { status: async () => undefined, tryMigrations: () => {} },
     install(host): MemberVersionApi {
@@ -41,7 +42,7 @@ export function versionLayers(versions: readonly MemberVersion[], mayCopy = true
       };
     },
   });
-  const checks = defineDecoration()({
+  const checks = defineInternalDecoration()({
     name: 'entryChecks',
     install(host): object {
       const made = new CheckedAppends(host, versions, versionSwitch);
@@ -52,14 +53,14 @@ export function versionLayers(versions: readonly MemberVersion[], mayCopy = true
     },
   });
   // This decoration exists for its flag: `schemas: false` switches the schemas off, but not the versions.
-  const schemas = defineDecoration()({
+  const schemas = defineInternalDecoration()({
     name: 'schemas',
     install(): object {
       if (appends !== undefined) appends.usesSchemas = true;
       return {};
     },
   });
-  const above = defineDecoration()({
+  const above = defineInternalDecoration()({
     name: 'versionRecords',
     needs: { maps: optional<object>(), schedules: optional<object>(), clients: optional<ClientServices>() },
     install(host): object {
@@ -70,7 +71,7 @@ export function versionLayers(versions: readonly MemberVersion[], mayCopy = true
       return {};
     },
   });
-  const highest = defineDecoration()({
+  const highest = defineInternalDecoration()({
     name: 'newestReads',
     install(host): object {
       host.aroundRead((next) => newestReads(host, next));

@@ -1,4 +1,5 @@
-import type { DecorationHost, DecorationProblem, DueTimer, RoundNum } from '@paxakos/core/contracts';
+import type { DecorationProblem, DueTimer, RoundNum } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import type { QueryWait } from '@paxakos/link';
 import { digestOf } from '../state/combined/bytes-digest.ts';
 import { CombinedState } from '../state/combined/combined-state.ts';
@@ -54,7 +55,7 @@ interface Group {
  * member's time. So more watches make results arrive later, but do not slow appends down further.
  */
 export class WatchSweeper {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #groups = new Map<string, Group>();
   /** The groups whose query must run, in the order in which they became due. */
   readonly #due = new Set<Group>();
@@ -76,7 +77,7 @@ export class WatchSweeper {
   #unlisten: (() => void) | undefined;
   #isOfCoordination: (type: string) => boolean = () => false;
 
-  constructor(host: DecorationHost) {
+  constructor(host: InternalHost) {
     this.#host = host;
     host.problems?.add(() => (this.#groups.size >= groupsMax ? watchesFull : undefined));
     for (const type of ['install', 'eject'] as const) host.onEvent(type, () => this.#forgetResults());

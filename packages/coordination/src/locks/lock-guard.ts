@@ -1,4 +1,5 @@
-import type { AnyLogEntry, DecorationHost } from '@paxakos/core/contracts';
+import type { AnyLogEntry } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { ForbiddenError } from '@paxakos/errors';
 import {
   decodeLeaseBatch,
@@ -15,7 +16,7 @@ import { guardEntries, ofFirstVersion, onlyMembers, tooNew } from '../shared/gua
 import { combinedState, currentState } from '../state/combined/coordinated.ts';
 import { blocksGroup, groupOf } from '../state/entries/reserved-names.ts';
 
-type Host = DecorationHost<AnyLogEntry, ClientsNeeds>;
+type Host = InternalHost<ClientsNeeds>;
 
 /** Validates and authorizes every lock entry that a client sends. */
 export function guardLocks(host: Host, format: LeaseFormat): void {

@@ -1,11 +1,5 @@
-import {
-  type AnyLogEntry,
-  type Decoration,
-  defineDecoration,
-  InvalidError,
-  optional,
-  type ReadsState,
-} from '@paxakos/core/contracts';
+import { type AnyLogEntry, type Decoration, InvalidError, optional, type ReadsState } from '@paxakos/core/contracts';
+import { defineInternalDecoration } from '@paxakos/core/internal';
 import { checkedMs, checkNames } from '@paxakos/core/plugin-kit';
 import { checkedLabel, type LeaseEntry, LeaseFormat, type LeaseTable, leaser, SessionFeeds } from '@paxakos/leaser';
 import { type ClientServices, type ClientsNeeds, LocalLink, Probe } from '@paxakos/link';
@@ -66,7 +60,7 @@ export function locks(
     table: leasesIn,
     ...(label !== undefined && { label: checkedLabel('locks.label', label) }),
   });
-  return defineDecoration<LeaseEntry>()({
+  return defineInternalDecoration<LeaseEntry>()({
     name: 'locks',
     needs: { clients: optional<ClientServices>() },
     inert: { watch: disabledWatch('locks') },

@@ -1,4 +1,5 @@
-import { type DecorationHost, InvalidError, type UpgradeError } from '@paxakos/core/contracts';
+import { InvalidError, type UpgradeError } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { currentState } from '../state/combined/coordinated.ts';
 import { jobsMap } from '../state/entries/map-entry.ts';
 import { recipeCodec } from '../state/entries/recipe-codec.ts';
@@ -50,7 +51,7 @@ export function jobsBeside(data: RecipeData): RecipeData & { readonly runs: RunC
  * Returns a check for a plugin that appends lock or map entries. The check returns `undefined` once every member is known to apply such entries,
  * and until then an error that names the remaining members. Call `coordinationRefusal` while a decoration is installed.
  */
-export function coordinationRefusal(host: DecorationHost, what: string): () => UpgradeError | undefined {
+export function coordinationRefusal(host: InternalHost, what: string): () => UpgradeError | undefined {
   // A member that declares the format `coordination` has a state from `coordinated()`, and so applies lock and map entries. The first release
   // declares no formats. So a log that already contains such entries also counts as proof.
   const format = host.format('coordination');

@@ -1,10 +1,5 @@
-import {
-  type AnyLogEntry,
-  type DecorationDefinition,
-  type DecorationHost,
-  InvalidError,
-  type Needs,
-} from '@paxakos/core/contracts';
+import { type DecorationDefinition, InvalidError, type Needs } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { type InstalledRecipe, LocalLink } from '@paxakos/link';
 import { serveLockReads } from '../locks/serve-locks.ts';
@@ -48,14 +43,11 @@ export function defineRecipe<
 }
 
 /** Returns the recipes of a node, for a decoration that shows them. Call it during `install`. Later recipes join the same array. */
-export function recipesOf(host: DecorationHost): readonly InstalledRecipe[] {
+export function recipesOf(host: InternalHost): readonly InstalledRecipe[] {
   return LocalLink.of(host).recipes;
 }
 
-function install<Api extends object>(
-  definition: RecipeDefinition<string, Api>,
-  host: DecorationHost<AnyLogEntry, RecipeNeeds>,
-): Api {
+function install<Api extends object>(definition: RecipeDefinition<string, Api>, host: InternalHost<RecipeNeeds>): Api {
   const { name, metrics = {} } = definition;
   const { clients, locks, maps } = host.uses;
   const link = LocalLink.of(host);

@@ -1,7 +1,6 @@
 import {
   type Channel,
   type ClusterId,
-  type DecorationHost,
   ExiledError,
   type NodeId,
   type NodeInfo,
@@ -9,6 +8,7 @@ import {
   StoppedError,
   type UpgradeError,
 } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { majorityOf, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import { LocalLink } from '@paxakos/link';
 import { freshReads } from '../shared/fresh-reads.ts';
@@ -37,7 +37,7 @@ export interface MemberClocks {
 const byMember = new WeakMap<LocalLink, MemberClocks>();
 
 /** Returns the clocks of a member. The first call must happen during an `install`. */
-export function memberClocksOf(host: DecorationHost): MemberClocks {
+export function memberClocksOf(host: InternalHost): MemberClocks {
   const link = LocalLink.of(host);
   const clocks = byMember.get(link) ?? new ClockPoll(host);
   byMember.set(link, clocks);
@@ -69,7 +69,7 @@ class ClockPoll implements MemberClocks {
   wallClock: () => number;
   refusal: MemberClocks['refusal'] = () => undefined;
   isAlone = false;
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #channel: Channel;
   /**
    * For each voter, its last reported time minus this node's monotonic clock. While that voter is down, this offset gives an estimate of its clock,
@@ -82,7 +82,7 @@ class ClockPoll implements MemberClocks {
   #hasBeenMember = false;
   #cancelRepeat: (() => void) | undefined;
 
-  constructor(host: DecorationHost) {
+  constructor(host: InternalHost) {
     this.#host = host;
     this.wallClock = () => host.clock.wallNow?.() ?? Date.now();
     // The name of the channel is part of the format, although recipes use it too.

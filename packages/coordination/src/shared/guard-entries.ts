@@ -1,4 +1,5 @@
-import { type AnyLogEntry, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
+import { type AnyLogEntry, InvalidError } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { ForbiddenError } from '@paxakos/errors';
 import type { ClientCaller, ClientsNeeds } from '@paxakos/link';
 import { CombinedState } from '../state/combined/combined-state.ts';
@@ -9,7 +10,7 @@ import { jobNames, meaningsOf, reservedNames } from '../state/entries/reserved-n
  * is appended.
  */
 export function guardEntries(
-  host: DecorationHost<AnyLogEntry, ClientsNeeds>,
+  host: InternalHost<ClientsNeeds>,
   isOwn: (type: string) => boolean,
   check: (entry: never, caller: ClientCaller) => Promise<AnyLogEntry>,
   finish: (entry: AnyLogEntry) => AnyLogEntry = (entry) => entry,

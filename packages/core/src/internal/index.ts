@@ -5,6 +5,7 @@ export { encodeWithin, exceedsAsJson, writingJson } from '../bytes/encode-within
 export { block, boolean, type Layout, list, omitted, optional, record, storedAs, varint } from '../bytes/layout.ts';
 export { readTicket, writeTicket } from '../bytes/ticket.ts';
 export { markBinary } from '../contracts/binary-mark.ts';
+export { defineInternalDecoration, type InternalHost, internalHost } from '../contracts/internal-host.ts';
 export { type FakeClock, type FakeTime, fakeTime } from '../platform/fake-time.ts';
 export { longMsMax } from '../plugin-kit/checked-ms.ts';
 export { type DecodedMulticast, messageToNobody, ReceiverLists, readMulticast } from '../plugin-kit/receiver-lists.ts';

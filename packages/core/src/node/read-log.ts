@@ -3,14 +3,14 @@ import { typeOf } from '../formats/entry.ts';
 import type { NodeCore } from './node-core.ts';
 import { readHistory } from './runtime/read-history.ts';
 
-/** Returns the first round whose entry this node still has, in memory or in its storage. See `DecorationHost.retainedFrom`. */
+/** Returns the first round whose entry this node still has, in memory or in its storage. See `InternalHost.retainedFrom`. */
 export function retainedFrom({ driver, options, protocol }: NodeCore): RoundNum {
   const { founding, learner } = protocol.view;
   const afterBackup = (founding?.snapshot?.round ?? 0) + 1;
   return Math.min(learner.inMemoryFrom, Math.max(options.storage.retainedFrom, driver.readableFrom, afterBackup));
 }
 
-/** Reads the committed entries of these rounds, from memory or else from the storage, up to about `bytesMax` bytes. See `DecorationHost.readLog`. */
+/** Reads the committed entries of these rounds, from memory or else from the storage, up to about `bytesMax` bytes. See `InternalHost.readLog`. */
 export async function readLog(core: NodeCore, rounds: RoundRange, bytesMax: number): Promise<readonly LoggedEntry[]> {
   const { learner } = core.protocol.view;
   const { clock, storage } = core.options;

@@ -1,7 +1,9 @@
 // Goal: a linearizable read sees every entry that was acknowledged before the read began (H19 to H22). Method: whole nodes on a
 // virtual clock. Most tests first use a stale read to show that the node lacks such an entry.
+
 import test from 'ava';
-import { type Commit, defineDecoration, isPaxakosError } from '../../src/index.ts';
+import { type Commit, isPaxakosError } from '../../src/index.ts';
+import { defineInternalDecoration } from '../../src/internal/index.ts';
 import { startedCluster, type TestCluster } from '../node/test-cluster.ts';
 import { add } from '../node/test-state.ts';
 
@@ -204,7 +206,10 @@ for (const seed of [1, 2, 3, 4]) {
 }
 
 test('H20: a no-op append is not confirmed by a no-op that another node proposed', async (t) => {
-  const noops = defineDecoration()({ name: 'noops', install: ({ appendNoop }) => ({ append: () => appendNoop() }) });
+  const noops = defineInternalDecoration()({
+    name: 'noops',
+    install: ({ appendNoop }) => ({ append: () => appendNoop() }),
+  });
   const cluster = await startedCluster(
     { tuning: { messageEntryBytesMax: 1 } },
     { build: (builder) => builder.with(noops) },

@@ -1,15 +1,17 @@
-// Tests of `DecorationHost`, the object through which a decoration uses its node: events, votes, channels, timers and commits.
+// Tests of `InternalHost`, the object through which a decoration uses its node: events, votes, channels, timers and commits.
 // Everything that a decoration starts through its host ends when the node stops.
+
 import test from 'ava';
-import { type DecorationHost, defineDecoration, jsonCodec, type VoteSeen } from '../../src/index.ts';
+import { jsonCodec, type VoteSeen } from '../../src/index.ts';
+import { defineInternalDecoration, type InternalHost } from '../../src/internal/index.ts';
 import { flushMicrotasks } from './test-clock.ts';
 import { type StartOptions, TestCluster } from './test-cluster.ts';
 import { add, setMembers } from './test-state.ts';
 
 /** Returns a decoration that only exposes its host. */
-function opened(name = 'opened'): { readonly hosts: DecorationHost[]; readonly options: StartOptions } {
-  const hosts: DecorationHost[] = [];
-  const decoration = defineDecoration()({
+function opened(name = 'opened'): { readonly hosts: InternalHost[]; readonly options: StartOptions } {
+  const hosts: InternalHost[] = [];
+  const decoration = defineInternalDecoration()({
     name,
     install(host) {
       hosts.push(host);
@@ -19,14 +21,14 @@ function opened(name = 'opened'): { readonly hosts: DecorationHost[]; readonly o
   return { hosts, options: { build: (builder) => builder.with(decoration) } };
 }
 
-async function withHosts(): Promise<{ cluster: TestCluster; hosts: readonly DecorationHost[] }> {
+async function withHosts(): Promise<{ cluster: TestCluster; hosts: readonly InternalHost[] }> {
   const cluster = new TestCluster();
   const { hosts, options } = opened();
   await cluster.startAll(options);
   return { cluster, hosts };
 }
 
-const hostOf = (hosts: readonly DecorationHost[], index: number): DecorationHost => {
+const hostOf = (hosts: readonly InternalHost[], index: number): InternalHost => {
   const host = hosts[index];
   if (host === undefined) throw new Error(`no decoration was installed at node ${index}`);
   return host;
@@ -161,7 +163,7 @@ test('poll: calls the function after startup and after each returned delay, unti
   const at: number[] = [];
   let release = (): void => {};
   let status: string | undefined;
-  const polling = defineDecoration()({
+  const polling = defineInternalDecoration()({
     name: 'polling',
     install({ node, poll, clock }) {
       poll(async () => {
@@ -333,7 +335,7 @@ test('aroundVoter: asks the last decoration first, and skips decorations that la
   const cluster = new TestCluster({ ids: ['a'] });
   const asked: string[] = [];
   const layer = (name: string, passes: boolean) =>
-    defineDecoration()({
+    defineInternalDecoration()({
       name,
       install({ aroundVoter }) {
         aroundVoter((next) =>
@@ -408,7 +410,7 @@ test('openRounds and mandate: return the open rounds, their clusters and the cur
 test('an append made while a decoration is being installed waits until the node has started', async (t) => {
   const cluster = new TestCluster({ ids: ['a'], disks: true });
   const committed: number[] = [];
-  const eager = defineDecoration()({
+  const eager = defineInternalDecoration()({
     name: 'eager',
     install({ appendNoop }) {
       void appendNoop().then(({ round }) => committed.push(round));

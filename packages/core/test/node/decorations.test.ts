@@ -1,20 +1,13 @@
 // Tests of how decorations are installed: their order, needs, flags and names, and the order in which appends pass through them.
+
 import test from 'ava';
-import {
-  type AppendFunction,
-  DecorationError,
-  type DecorationHost,
-  defineDecoration,
-  isPaxakosError,
-  later,
-  optional,
-  required,
-} from '../../src/index.ts';
+import { type AppendFunction, DecorationError, isPaxakosError, later, optional, required } from '../../src/index.ts';
+import { defineInternalDecoration, type InternalHost } from '../../src/internal/index.ts';
 import { createNode, startedCluster, TestCluster } from './test-cluster.ts';
 import { add, type Op } from './test-state.ts';
 
 const noted = (name: string, notes: string[]) =>
-  defineDecoration()({
+  defineInternalDecoration()({
     name,
     install({ aroundAppend }) {
       notes.push(`install ${name}`);
@@ -55,7 +48,7 @@ test('with: installs decorations in order, and appends pass through the last one
 });
 
 test("a decoration's API is available by name to the application and to other decorations", async (t) => {
-  const counter = defineDecoration()({
+  const counter = defineInternalDecoration()({
     name: 'counter',
     inert: { next: () => 0 },
     install() {
@@ -68,7 +61,7 @@ test("a decoration's API is available by name to the application and to other de
       };
     },
   });
-  const user = defineDecoration()({
+  const user = defineInternalDecoration()({
     name: 'user',
     needs: { counter: required<{ next(): number }>(), other: optional<{ value: number }>() },
     inert: { hasOther: false, twice: () => [] },
@@ -88,7 +81,7 @@ test("a decoration's API is available by name to the application and to other de
 test("a decoration's own append passes only through the layers below that decoration", async (t) => {
   const cluster = single();
   const notes: string[] = [];
-  const appender = defineDecoration<Op>()({
+  const appender = defineInternalDecoration<Op>()({
     name: 'appender',
     install({ node, aroundAppend, appendNoop }) {
       aroundAppend((next) => (entry, options) => {
@@ -117,7 +110,7 @@ test("a decoration's own append passes only through the layers below that decora
 
 test("aroundAppend: a decoration can handle an append itself or change the append's options", async (t) => {
   const cluster = single();
-  const canned = defineDecoration()({
+  const canned = defineInternalDecoration()({
     name: 'canned',
     install({ aroundAppend }) {
       const answer: (next: AppendFunction) => AppendFunction = (next) => async (entry, options) => {
@@ -146,7 +139,7 @@ test('aroundAppend: if a decoration throws, the append fails with an unknown eff
     () => Promise.reject(new DecorationError('PAXAKOS_DECORATION_DISABLED', 'off')),
   ];
   for (const layer of layers) {
-    const breaking = defineDecoration()({
+    const breaking = defineInternalDecoration()({
       name: 'breaking',
       install({ aroundAppend }) {
         aroundAppend((next) => (entry, options) => (entry.id === 'pass' ? next(entry, options) : (layer() as never)));
@@ -170,7 +163,7 @@ test('aroundAppend: if a decoration throws, the append fails with an unknown eff
   await cluster.stopAll();
 });
 
-const plain = (name: string, needs = {}) => defineDecoration()({ name, needs, install: () => ({}) });
+const plain = (name: string, needs = {}) => defineInternalDecoration()({ name, needs, install: () => ({}) });
 
 test('start: refuses duplicate, missing and misordered decorations, and reserved names, before it opens anything', async (t) => {
   const cluster = single();
@@ -209,7 +202,7 @@ test('start: refuses duplicate, missing and misordered decorations, and reserved
 
 test('append: refuses invalid options before any decoration sees them', async (t) => {
   const cluster = single();
-  const looking = defineDecoration()({
+  const looking = defineInternalDecoration()({
     name: 'looking',
     install({ aroundAppend }) {
       aroundAppend((next) => (entry, options) => next(entry, { leadership: options.leadership ?? 'acquire' }));
@@ -232,7 +225,7 @@ test('with: does not change the builder that it is called on', async (t) => {
 });
 
 const clocked = (ticks: string[], given: { stability?: 'experimental' } = {}) =>
-  defineDecoration()({
+  defineInternalDecoration()({
     name: 'clocked',
     ...given,
     inert: { leader: undefined, resume: () => {} },
@@ -265,7 +258,7 @@ test('a decoration that is off does nothing: its asynchronous calls reject, and 
 
 test('a call to a decoration that is off causes no unhandled rejection if the caller ignores the result', async (t) => {
   const cluster = single();
-  const forgetful = defineDecoration()({ name: 'forgetful', install: () => ({ resume() {} }) } as never);
+  const forgetful = defineInternalDecoration()({ name: 'forgetful', install: () => ({ resume() {} }) } as never);
   const node = await createNode({ ...cluster.optionsOf('a'), flags: { forgetful: false } })
     .with(forgetful)
     .start();
@@ -296,7 +289,7 @@ test('an experimental decoration is off, and a stable one on, unless a flag says
 
 test('flags: ignores inherited property names', async (t) => {
   const cluster = single();
-  const odd = defineDecoration()({
+  const odd = defineInternalDecoration()({
     name: 'toString',
     stability: 'experimental',
     install: () => ({ on: true }),
@@ -310,9 +303,9 @@ test('flags: ignores inherited property names', async (t) => {
 });
 
 test('a decoration that is off is undefined as an optional dependency, and inert as a required one', async (t) => {
-  const base = defineDecoration()({ name: 'base', inert: { value: 0 }, install: () => ({ value: 1 }) });
+  const base = defineInternalDecoration()({ name: 'base', inert: { value: 0 }, install: () => ({ value: 1 }) });
   const user = (name: string, need: typeof required<{ value: number }>) =>
-    defineDecoration()({
+    defineInternalDecoration()({
       name,
       needs: { base: need() },
       inert: { value: undefined },
@@ -337,8 +330,8 @@ test('a decoration that is off is undefined as an optional dependency, and inert
 test('start: rejects if a decoration cannot be installed, and leaves nothing open', async (t) => {
   const cluster = new TestCluster({ ids: ['a'], disks: true });
   const ticks: string[] = [];
-  let host: DecorationHost | undefined;
-  const before = defineDecoration()({
+  let host: InternalHost | undefined;
+  const before = defineInternalDecoration()({
     name: 'before',
     install(given) {
       host = given;
@@ -351,7 +344,7 @@ test('start: rejects if a decoration cannot be installed, and leaves nothing ope
     },
   });
   const cause = new Error('install broke');
-  const failing = defineDecoration()({
+  const failing = defineInternalDecoration()({
     name: 'failing',
     install: async () => {
       throw cause;
@@ -377,7 +370,7 @@ test('many decorations can listen to their signals without a warning from Node.j
   const cluster = single();
   const ended: number[] = [];
   const listening = (index: number) =>
-    defineDecoration()({
+    defineInternalDecoration()({
       name: `listening${index}`,
       install({ poll, signal }) {
         poll(() => 1_000);

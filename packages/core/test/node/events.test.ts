@@ -1,6 +1,8 @@
 // Events reach listeners and iterators, and a faulty listener or a slow reader does not disturb the node.
+
 import test from 'ava';
-import { defineDecoration, SlowConsumerError, type Transport } from '../../src/index.ts';
+import { SlowConsumerError, type Transport } from '../../src/index.ts';
+import { defineInternalDecoration } from '../../src/internal/index.ts';
 import { flushMicrotasks } from './test-clock.ts';
 import { createNode, startedCluster, TestCluster, type TestNode } from './test-cluster.ts';
 import { add, breakIt, setMembers } from './test-state.ts';
@@ -42,7 +44,7 @@ test('statusChange: reports each status change, including the final change to st
 });
 
 test('commit and apply: report each round in order, with entry, outcome and change', async (t) => {
-  const noops = defineDecoration()({
+  const noops = defineInternalDecoration()({
     name: 'noops',
     install: ({ appendNoop }) => ({ append: () => appendNoop() }),
   });

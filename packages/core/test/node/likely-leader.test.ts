@@ -1,17 +1,19 @@
 // Goal: `host.likelyLeader` follows the bids for leadership, and drops a candidate or a leader that cannot lead.
+
 import test from 'ava';
-import { type DecorationHost, defineDecoration, never } from '../../src/index.ts';
+import { never } from '../../src/index.ts';
+import { defineInternalDecoration, type InternalHost } from '../../src/internal/index.ts';
 import { type StartOptions, TestCluster } from './test-cluster.ts';
 import { add } from './test-state.ts';
 
 /** Starts a cluster that `a` leads. No node votes for the candidate `b`. */
 async function ledCluster(ids: readonly string[] = ['a', 'b', 'c']) {
-  const hosts = new Map<string, DecorationHost>();
+  const hosts = new Map<string, InternalHost>();
   const seen: (string | undefined)[] = [];
-  const hosted = defineDecoration()({
+  const hosted = defineInternalDecoration()({
     name: 'hosted',
     install(host) {
-      hosts.set(host.node.id, host as DecorationHost);
+      hosts.set(host.node.id, host as InternalHost);
       if (host.node.id === 'c') host.likelyLeader.onChange(() => seen.push(host.likelyLeader.id));
       return {};
     },
@@ -24,7 +26,7 @@ async function ledCluster(ids: readonly string[] = ['a', 'b', 'c']) {
   await cluster.startAll(options);
   await cluster.append('a', add());
   await cluster.clock.pass(100);
-  return { cluster, options, seen, hostOf: (id: string) => hosts.get(id) as DecorationHost };
+  return { cluster, options, seen, hostOf: (id: string) => hosts.get(id) as InternalHost };
 }
 
 test('likelyLeader: is the last candidate, until the leader acts again', async (t) => {

@@ -1,7 +1,9 @@
 // `setting` reads an option of a decoration. The option is either a plain value, or a function that computes the value from the
 // state.
+
 import test from 'ava';
-import { type DecorationHost, defineDecoration, InvalidError, type OfState } from '../../src/index.ts';
+import { InvalidError, type OfState } from '../../src/index.ts';
+import { defineInternalDecoration, type InternalHost } from '../../src/internal/index.ts';
 import { TestCluster } from './test-cluster.ts';
 import { add, type Ledger } from './test-state.ts';
 
@@ -17,9 +19,9 @@ const check = (value: unknown): number => {
 async function reading(option: OfState<Ledger>): Promise<{ cluster: TestCluster; paceMs: () => number }> {
   const cluster = new TestCluster({ ids: ['a'] });
   let paceMs = (): number => Number.NaN;
-  const decoration = defineDecoration()({
+  const decoration = defineInternalDecoration()({
     name: 'paced',
-    install({ setting }: DecorationHost) {
+    install({ setting }: InternalHost) {
       paceMs = setting('paceMs', option, 7, check);
       return {};
     },

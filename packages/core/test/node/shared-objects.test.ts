@@ -1,17 +1,18 @@
 // Goal: no object that the application and the node share can make a snapshot, a state or a result wrong. Method: states that count in
 // objects which they share, a snapshot that is read after further entries, and callers that change what they get.
+
 import test from 'ava';
 import {
   type AnyState,
   BytesMap,
   type Codec,
   createNode,
-  defineDecoration,
   jsonCodec,
   type LogEntry,
   type State,
   StateMap,
 } from '../../src/index.ts';
+import { defineInternalDecoration } from '../../src/internal/index.ts';
 import { memoryNetwork } from '../../src/memory/index.ts';
 import { markImmutable } from '../../src/plugin-kit/index.ts';
 import { ValueCopy } from '../../src/values/value-copy.ts';
@@ -211,7 +212,7 @@ test('H102: no entry counts twice after a crash, if entries change shared object
 
 test('H102: a decoration gets the parts of the round in which it has frozen the state', async (t) => {
   const { builder, clock, entry } = soleMember(plain(20_000));
-  const freezer = defineDecoration()({
+  const freezer = defineInternalDecoration()({
     name: 'freezer',
     inert: { freezeState: () => undefined },
     install: ({ freezeState }) => ({ freezeState }),
@@ -336,7 +337,7 @@ test('H102: a listener or an iterator that changes the entry of an event does no
 
 test('H102: an append takes the entry as it is at the call, also if a decoration waits', async (t) => {
   const { builder, clock, entry } = soleMember(keeper);
-  const waiting = defineDecoration()({
+  const waiting = defineInternalDecoration()({
     name: 'waiting',
     install({ aroundAppend }) {
       aroundAppend((next) => (given, options) => Promise.resolve().then(() => next(given, options)), { mayWait: true });
@@ -366,7 +367,7 @@ test('H102: a state that changes the bytes of an entry does not change the log, 
   };
   const { builder, clock, entry } = soleMember(make, codec);
   const payloads: Uint8Array[] = [];
-  const watcher = defineDecoration()({
+  const watcher = defineInternalDecoration()({
     name: 'watcher',
     install({ aroundRoute }) {
       aroundRoute((next) => ({

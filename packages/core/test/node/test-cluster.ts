@@ -1,6 +1,5 @@
 import {
   createNode as createPlainNode,
-  defineDecoration,
   type NodeOptions,
   type OpenRounds,
   type PaxakosEvent,
@@ -10,6 +9,7 @@ import {
   type Storage,
   type Tuning,
 } from '../../src/index.ts';
+import { defineInternalDecoration } from '../../src/internal/index.ts';
 import { type MemoryNetwork, memoryNetwork, volatileStorage } from '../../src/memory/index.ts';
 import { seeded, TestClock } from './test-clock.ts';
 import { TestDisk } from './test-disk.ts';
@@ -121,7 +121,7 @@ export class TestCluster {
     // This decoration collects the events. Unlike a listener of the node, it also sees the events that occur while the node
     // starts.
     let openRounds = (): OpenRounds => ({ from: 1, to: 0, committed: 0, clusters: [] });
-    const watching = defineDecoration()({
+    const watching = defineInternalDecoration()({
       name: 'watching',
       install: ({ onEvent, openRounds: seen }) => {
         openRounds = seen;

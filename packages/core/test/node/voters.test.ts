@@ -1,15 +1,16 @@
 // Tests of the application's voter hook: it gets the information that it needs, its votes take effect, and its errors cannot
 // break the node.
+
 import test from 'ava';
 import {
   type Candidacy,
   type Codec,
-  defineDecoration,
   jsonCodec,
   type ProposalSeen,
   type Voter,
   type VoteSeen,
 } from '../../src/index.ts';
+import { defineInternalDecoration } from '../../src/internal/index.ts';
 import { type StartOptions, TestCluster } from './test-cluster.ts';
 import { add, type Op } from './test-state.ts';
 
@@ -31,7 +32,7 @@ async function withVoters(
 /** Records the votes that reach a node. */
 function voteRecorder(): { readonly votes: VoteSeen[]; readonly options: StartOptions } {
   const votes: VoteSeen[] = [];
-  const recorder = defineDecoration()({
+  const recorder = defineInternalDecoration()({
     name: 'recorder',
     install: ({ onVote }) => {
       onVote((vote) => votes.push(vote));
@@ -73,7 +74,10 @@ test('voter: is asked about each candidate and proposal, and observes each commi
 
 test('contemplateProposal: entry() returns undefined if the proposal contains a system entry', async (t) => {
   const entries: unknown[] = [];
-  const noops = defineDecoration()({ name: 'noops', install: ({ appendNoop }) => ({ append: () => appendNoop() }) });
+  const noops = defineInternalDecoration()({
+    name: 'noops',
+    install: ({ appendNoop }) => ({ append: () => appendNoop() }),
+  });
   const voter: Voter<Op> = {
     contemplateProposal(proposal) {
       entries.push(proposal.entry());
@@ -191,7 +195,7 @@ const broken: readonly (readonly [what: string, voter: Voter<Op>])[] = [
  * A decoration that passes on the votes of the voter hook below it. If a vote is neither `abstain` nor `nay`, the decoration
  * turns it into a yea.
  */
-const looking = defineDecoration()({
+const looking = defineInternalDecoration()({
   name: 'looking',
   install({ aroundVoter }) {
     aroundVoter((next) => ({

@@ -4,6 +4,7 @@ import {
   type AnyLogEntry,
   createNode,
   type Decoration,
+  type DecorationHost,
   defineDecoration,
   type Later,
   type LogEntry,
@@ -11,6 +12,7 @@ import {
   type Need,
   type Needs,
   optional,
+  type PaxakosNode,
   required,
 } from '../../src/index.ts';
 import { memoryNetwork } from '../../src/memory/index.ts';
@@ -164,3 +166,34 @@ holds<
     'a node already has a property with this name: stop'
   >
 >();
+
+type Tick = LogEntry<'tick', { step: number }, number>;
+
+/** The entry type of a decoration types its appends, and nothing else. The host has only the members that the guide explains. */
+export function typedAppends(helper: (host: DecorationHost) => void, inspect: (node: PaxakosNode) => void): void {
+  defineDecoration<Tick>()({
+    name: 'ticker',
+    async install(host) {
+      const commit = await host.node.append({ id: '1', type: 'tick', step: 1 });
+      const outcome = await commit.applied();
+      holds<Same<typeof outcome, number>>();
+      // @ts-expect-error: the type is misspelt
+      await host.node.append({ id: '2', type: 'tcik', step: 1 });
+      // @ts-expect-error: a field is missing
+      await host.node.append({ id: '3', type: 'tick' });
+      // @ts-expect-error: the type is misspelt
+      await host.appendEncoded({ id: '4', type: 'tcik', step: 1 }, new Uint8Array(), {});
+      // @ts-expect-error: only the decorations of paxakos may end a leadership
+      host.stepDown();
+      host.onEvent('apply', ({ entry }) => void (entry?.type === 'add'));
+      host.node.on('apply', ({ entry }) => void (entry?.type === 'add'));
+      helper(host);
+      inspect(host.node);
+      return {};
+    },
+  });
+  defineDecoration()({
+    name: 'untyped',
+    install: ({ node }) => ({ append: () => node.append({ id: '1', type: 'any' }) }),
+  });
+}

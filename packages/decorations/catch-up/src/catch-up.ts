@@ -1,12 +1,5 @@
-import {
-  type Decoration,
-  type DecorationHost,
-  defineDecoration,
-  type Need,
-  optional,
-  type RoundNum,
-  StoppedError,
-} from '@paxakos/core/contracts';
+import { type Decoration, type Need, optional, type RoundNum, StoppedError } from '@paxakos/core/contracts';
+import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { type CatchUpOptions, type CheckedCatchUpOptions, checkedCatchUpOptions } from './catch-up-options.ts';
 import { SnapshotExchange } from './snapshot-exchange.ts';
 import type { CatchUpProgress } from './snapshot-fetcher.ts';
@@ -62,7 +55,7 @@ export function catchUp<S = never>(
   options: CatchUpOptions<S> = {},
 ): Decoration<'catchUp', CatchUp, { readonly verify: Need<Confirming, false | true> }> {
   const checked = checkedCatchUpOptions(options);
-  return defineDecoration()({
+  return defineInternalDecoration()({
     name: 'catchUp',
     needs: { verify: optional<Confirming>() as Need<Confirming> },
     inert: { isCatchingUp: false, progress: undefined, refused: 0, onProgress: () => () => {}, vet: () => {} },
@@ -70,7 +63,7 @@ export function catchUp<S = never>(
   });
 }
 
-type Host = DecorationHost & { readonly uses: { readonly verify: Confirming | undefined } };
+type Host = InternalHost & { readonly uses: { readonly verify: Confirming | undefined } };
 
 function install(host: Host, options: CheckedCatchUpOptions): CatchUp {
   const { signal, uses } = host;

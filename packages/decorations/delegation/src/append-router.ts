@@ -3,10 +3,10 @@ import {
   type AppendError,
   type CoordNum,
   DecorationAppendError,
-  type DecorationHost,
   InvalidError,
   type NodeId,
 } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { realTime } from '@paxakos/core/plugin-kit';
 import type { DelegateeContext } from './delegation-options.ts';
 
@@ -22,7 +22,7 @@ const afterRestartMs = 1_000;
 
 /** Decides where appends go: to the leader, or to the node that the application chooses. */
 export class AppendRouter {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #choose: ((context: DelegateeContext) => NodeId | undefined) | undefined;
   /** The greatest coordination number that this node has seen. It changes with each new bid. */
   lastBid: CoordNum | undefined;
@@ -30,7 +30,7 @@ export class AppendRouter {
   #guesses = 0;
   #localAttempts = 0;
 
-  constructor(host: DecorationHost, choose: ((context: DelegateeContext) => NodeId | undefined) | undefined) {
+  constructor(host: InternalHost, choose: ((context: DelegateeContext) => NodeId | undefined) | undefined) {
     this.#host = host;
     this.#choose = choose;
     host.onEvent('init', () => {
@@ -61,7 +61,7 @@ export class AppendRouter {
   /** True if this node appends every entry itself, without delegation. */
   get isLocal(): boolean {
     const { status } = this.#host.node;
-    if (status === 'failed' || status === 'stopped' || this.#host.isExiled === true) return true;
+    if (status === 'failed' || status === 'stopped' || this.#host.isExiled) return true;
     // Check this node's own bid first. `host.likelyLeader` does not reflect that bid, so `leader` may name a candidate that has already lost to this
     // node.
     return this.#choose === undefined && (this.#leadsOrBids || this.leader === undefined);

@@ -7,13 +7,13 @@ import {
   type CancelError,
   type Channel,
   type Commit,
-  type DecorationHost,
   ExiledError,
   isPaxakosError,
   LostError,
   type NodeInfo,
   type Route,
 } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { isAppendError, randomId, realTime } from '@paxakos/core/plugin-kit';
 import { type WireError, wireErrorOf } from '@paxakos/errors/internal';
 import { RequestTable, Resequencer } from '@paxakos/requests';
@@ -50,7 +50,7 @@ interface AppenderSession {
  * and never forwards it.
  */
 export class Delegatee {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #channel: Channel;
   readonly #doubtMs: () => number;
   readonly #router: AppendRouter;
@@ -59,7 +59,7 @@ export class Delegatee {
   readonly #local: Route;
   readonly #resequencer: Resequencer;
 
-  constructor(host: DecorationHost, channel: Channel, doubtMs: () => number, router: AppendRouter, local: Route) {
+  constructor(host: InternalHost, channel: Channel, doubtMs: () => number, router: AppendRouter, local: Route) {
     this.#local = local;
     this.#host = host;
     this.#channel = channel;
@@ -247,14 +247,14 @@ class Work implements AttemptListener {
    * cancelled during that wait.
    */
   phase: 'held' | 'begun' | 'cancelled' = 'held';
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #doubtMs: () => number;
   readonly #end: (round: number | undefined, error?: unknown) => void;
   #stall: AppendError | undefined;
   #cancelTimer: (() => void) | undefined;
   #isOverdue = false;
 
-  constructor(host: DecorationHost, doubtMs: () => number, end: (round: number | undefined, error?: unknown) => void) {
+  constructor(host: InternalHost, doubtMs: () => number, end: (round: number | undefined, error?: unknown) => void) {
     this.#host = host;
     this.#doubtMs = doubtMs;
     this.#end = end;
@@ -293,6 +293,6 @@ class Work implements AttemptListener {
   }
 }
 
-function refused({ codec }: DecorationHost): Answer {
+function refused({ codec }: InternalHost): Answer {
   return { type: 'failed', error: wireErrorOf(new AbortedError('none', undefined), codec) };
 }

@@ -1,12 +1,5 @@
-import {
-  type Decoration,
-  defineDecoration,
-  type Later,
-  later,
-  type Need,
-  type NodeId,
-  required,
-} from '@paxakos/core/contracts';
+import { type Decoration, type Later, later, type Need, type NodeId, required } from '@paxakos/core/contracts';
+import { defineInternalDecoration } from '@paxakos/core/internal';
 import { checkedMs } from '@paxakos/core/plugin-kit';
 import type { TrackLeadership } from '@paxakos/track-leadership';
 import { AppendRouter } from './append-router.ts';
@@ -62,7 +55,7 @@ export function delegation<S = unknown>(
   options: DelegationOptions<S> = {},
 ): Decoration<'delegation', Delegation, DelegationNeeds> {
   const { delegatee, queuedBytesMax, ...wanted } = checkedDelegation(options);
-  return defineDecoration()({
+  return defineInternalDecoration()({
     name: 'delegation',
     needs: {
       trackLeadership: required<TrackLeadership>(),
@@ -88,8 +81,8 @@ export function delegation<S = unknown>(
               checkedMs(`delegation.${name}`, value),
             );
       const format = host.format('delegation', relayVersion);
-      const channel = new Relay(host as never, format);
-      const router = new AppendRouter(host as never, delegatee);
+      const channel = new Relay(host, format);
+      const router = new AppendRouter(host, delegatee);
       const [answerMs, cancelMs, resendMs] = [ms('answerMs'), ms('cancelMs'), ms('resendMs')];
       const times = { answerMs: () => Math.max(answerMs(), resendMs() * 3), cancelMs, resendMs };
       // `aroundRoute` calls its argument at once.
@@ -98,10 +91,10 @@ export function delegation<S = unknown>(
       const inSendQueue = (): { count: number; bytes: number } =>
         delegator.inFlight > 0 ? host.waitingAppends : { count: 0, bytes: 0 };
       host.aroundRoute((local) => {
-        delegator = new Delegator({ host: host as never, channel, format, router, local, queuedBytesMax, times });
+        delegator = new Delegator({ host, channel, format, router, local, queuedBytesMax, times });
         return delegator;
       });
-      const server = new Delegatee(host as never, channel, times.answerMs, router, delegator.local);
+      const server = new Delegatee(host, channel, times.answerMs, router, delegator.local);
       channel.onMessage((sender, bytes) => {
         const message = decodeDelegationMessage(bytes);
         if (message?.type === 'hello') server.hello(sender, message.nonce);

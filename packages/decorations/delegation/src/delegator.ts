@@ -5,7 +5,6 @@ import {
   type CancelError,
   type Channel,
   type Commit,
-  type DecorationHost,
   type Format,
   type NodeId,
   type NodeInfo,
@@ -15,6 +14,7 @@ import {
   type RoutedAppend,
   ShutDownError,
 } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import type { AppendRouter, Destination } from './append-router.ts';
 import { AttemptWindow } from './attempt-window.ts';
 import { BulkGate } from './bulk-gate.ts';
@@ -26,7 +26,7 @@ import { TicketFailures } from './ticket-failures.ts';
 
 /** The dependencies of a delegator. */
 export interface DelegatorParts {
-  readonly host: DecorationHost;
+  readonly host: InternalHost;
   readonly channel: Channel;
   readonly format: Format;
   readonly router: AppendRouter;

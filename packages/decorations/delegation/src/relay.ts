@@ -1,4 +1,5 @@
-import type { Channel, DecorationHost, Format, NodeId, NodeInfo } from '@paxakos/core/contracts';
+import type { Channel, Format, NodeId, NodeInfo } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
 
 /**
@@ -42,13 +43,13 @@ function decodeEnvelope(bytes: Uint8Array): Envelope | undefined {
  * session between two nodes continues when its path changes. Votes are never relayed.
  */
 export class Relay implements Channel {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #channel: Channel;
   readonly #format: Format;
   /** The return path to each member whose last message was relayed. */
   readonly #waysBack = new Map<NodeId, readonly NodeId[]>();
 
-  constructor(host: DecorationHost, format: Format) {
+  constructor(host: InternalHost, format: Format) {
     this.#host = host;
     this.#format = format;
     this.#channel = host.channel('requests');

@@ -3,13 +3,12 @@ import {
   type AppendOptions,
   type Channel,
   createNode,
-  type DecorationHost,
-  defineDecoration,
   type NodeOptions,
   type PaxakosEvent,
   type PaxakosNode,
   type Transport,
 } from '@paxakos/core';
+import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { volatileStorage } from '@paxakos/core/memory';
 import { noteEvents, RunningCluster } from '@paxakos/testing';
 import { trackLeadership } from '@paxakos/track-leadership';
@@ -42,7 +41,7 @@ export interface Landed {
 export class TestCluster extends RunningCluster<Ledger, { readonly delegation: Delegation }, StartOptions> {
   /** The appends that have reached the layers below the `delegation` decoration, on any node. */
   readonly landed: Landed[] = [];
-  readonly #hosts = new Map<string, Pick<DecorationHost, 'appendNoop' | 'stepDown'>>();
+  readonly #hosts = new Map<string, Pick<InternalHost, 'appendNoop' | 'stepDown'>>();
   readonly #held = new Map<string, (() => void)[]>();
   /** Called for each frame that is sent. Returns false to drop it. */
   onFrame: (from: string, to: string, frame: Uint8Array) => boolean = () => true;
@@ -77,7 +76,7 @@ export class TestCluster extends RunningCluster<Ledger, { readonly delegation: D
     const clock = this.clock.view();
     const transport = this.#transport(id);
     const events: PaxakosEvent<Op>[] = [];
-    const landing = defineDecoration()({
+    const landing = defineInternalDecoration()({
       name: 'landing',
       install: ({ aroundAppend, appendNoop, stepDown }) => {
         this.#hosts.set(id, { appendNoop, stepDown });
@@ -112,7 +111,7 @@ export class TestCluster extends RunningCluster<Ledger, { readonly delegation: D
   async startStranger(id: string): Promise<Stranger> {
     const heard: Uint8Array[] = [];
     let channel: Channel | undefined;
-    const stranger = defineDecoration()({
+    const stranger = defineInternalDecoration()({
       name: 'delegation',
       install(host) {
         channel = host.channel('requests');

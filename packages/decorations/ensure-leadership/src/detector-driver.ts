@@ -2,14 +2,13 @@ import type {
   AnyLogEntry,
   BidVerdict,
   Channel,
-  DecorationHost,
   DueTimer,
   GuardedBids,
   NodeId,
   NodeInfo,
 } from '@paxakos/core/contracts';
 import { isPaxakosError } from '@paxakos/core/contracts';
-import { markedVersionOf } from '@paxakos/core/internal';
+import { type InternalHost, markedVersionOf } from '@paxakos/core/internal';
 import { isEntryRefusal } from '@paxakos/errors/internal';
 import { type Answer, decodeCanvass, encodeCanvass, type Question } from './canvass-message.ts';
 import type { DetectorEffect, DetectorInput, SurveyResults } from './detector-terms.ts';
@@ -35,7 +34,7 @@ const applied: DetectorInput = { type: 'applied' };
 
 /** Feeds the failure detector with the events, messages and timer of a node, and carries out its effects. It decides nothing. */
 export class DetectorDriver {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #entry: DetectorDriverParts['entry'];
   readonly #detector: FailureDetector;
   readonly #survey: LinkSurvey;
@@ -51,7 +50,7 @@ export class DetectorDriver {
   #attempts = 0;
   #lastError: unknown;
 
-  constructor(host: DecorationHost, parts: DetectorDriverParts) {
+  constructor(host: InternalHost, parts: DetectorDriverParts) {
     const format = host.format('ensureLeadership', probeVersion);
     const view = viewOf(host, format, parts);
     this.#host = host;

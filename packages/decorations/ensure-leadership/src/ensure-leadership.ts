@@ -1,5 +1,6 @@
 import type { AnyLogEntry, Decoration, Later, OfState } from '@paxakos/core/contracts';
-import { defineDecoration, InvalidError, later } from '@paxakos/core/contracts';
+import { InvalidError, later } from '@paxakos/core/contracts';
+import { defineInternalDecoration } from '@paxakos/core/internal';
 import { checkedMs, checkedMsSetting, checkNames } from '@paxakos/core/plugin-kit';
 import { DetectorDriver } from './detector-driver.ts';
 
@@ -46,7 +47,7 @@ export function ensureLeadership<S = unknown, const E extends AnyLogEntry = neve
   options: EnsureLeadershipOptions<S, E> = {},
 ): Decoration<'ensureLeadership', EnsureLeadership, { readonly delegation: Later }, E> {
   const { intervalMs, entry } = checked(options);
-  return defineDecoration<E>()({
+  return defineInternalDecoration<E>()({
     name: 'ensureLeadership',
     stability: 'stable',
     needs: { delegation: later() },

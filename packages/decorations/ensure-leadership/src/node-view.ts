@@ -1,4 +1,5 @@
-import type { DecorationHost, Format, Status } from '@paxakos/core/contracts';
+import type { Format, Status } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import type { NodeView } from './detector-terms.ts';
 
 /** The times that depend on the options, in milliseconds. */
@@ -13,7 +14,7 @@ const unable: ReadonlySet<Status> = new Set(['disoriented', 'outdated', 'failed'
 /**
  * Returns the failure detector's view of this node. Each property is a getter, so that a step of the detector computes only the values that it reads.
  */
-export function viewOf(host: DecorationHost, format: Format, times: GivenTimes): NodeView {
+export function viewOf(host: InternalHost, format: Format, times: GivenTimes): NodeView {
   const { isBidding, mandate, node, openRounds, pace } = host;
   return {
     id: node.id,

@@ -1,4 +1,5 @@
-import type { DecorationHost, GuardedBids, NodeInfo } from '@paxakos/core/contracts';
+import type { GuardedBids, NodeInfo } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import type { ReadMessage } from './canvass-message.ts';
 
 /** The maximum number of reads in progress for other members. Further requests are dropped, and their senders repeat them. */
@@ -9,7 +10,7 @@ const readsMax = 256;
  * read.
  */
 export class ReadProxy {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #bids: GuardedBids;
   readonly #send: (member: NodeInfo, message: ReadMessage) => void;
   /** The requests in progress, so that a repeated one starts no further read. */
@@ -20,7 +21,7 @@ export class ReadProxy {
    */
   #lastQuery = 0;
 
-  constructor(host: DecorationHost, bids: GuardedBids, send: (member: NodeInfo, message: ReadMessage) => void) {
+  constructor(host: InternalHost, bids: GuardedBids, send: (member: NodeInfo, message: ReadMessage) => void) {
     this.#host = host;
     this.#bids = bids;
     this.#send = send;

@@ -1,4 +1,5 @@
-import type { Channel, DecorationHost, DueTimer, Format } from '@paxakos/core/contracts';
+import type { Channel, DueTimer, Format } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import type { LinkSurvey, SurveyEffect, SurveyInput } from './link-survey.ts';
 import { decodeProbe, encodeProbe } from './probe-message.ts';
 
@@ -6,12 +7,12 @@ const percent = (share: number): string => `${Math.round(share * 100)} %`;
 
 /** Connects a `LinkSurvey` to a node: passes it the arriving probes and the timer events, and carries out its effects. */
 export class SurveyDriver {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #survey: LinkSurvey;
   readonly #channel: Channel;
   readonly #timer: DueTimer;
 
-  constructor(host: DecorationHost, format: Format, survey: LinkSurvey) {
+  constructor(host: InternalHost, format: Format, survey: LinkSurvey) {
     this.#host = host;
     this.#survey = survey;
     this.#timer = host.dueTimer(

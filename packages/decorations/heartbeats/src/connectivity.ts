@@ -1,13 +1,13 @@
-import type { DecorationHost } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 
 /** Keeps track of whether this node is cut off, and informs the listeners. */
 export class Connectivity {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #listeners = new Set<(isCutOff: boolean) => unknown>();
   isCutOff = false;
   lastAliveAt: number | undefined;
 
-  constructor(host: DecorationHost) {
+  constructor(host: InternalHost) {
     this.#host = host;
   }
 

@@ -1,5 +1,6 @@
-import type { AnyLogEntry, AppendOptions, Commit, DecorationHost } from '@paxakos/core/contracts';
+import type { AnyLogEntry, AppendOptions, Commit } from '@paxakos/core/contracts';
 import { isPaxakosError } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { never, TimeLimit } from '@paxakos/core/plugin-kit';
 import { isEntryRefusal } from '@paxakos/errors/internal';
 
@@ -24,7 +25,7 @@ const missedBy: ReadonlySet<string> = new Set(['PAXAKOS_NO_QUORUM', 'PAXAKOS_ABO
  * only asks the other nodes for their progress. The append is not retried and starts no election. Resolves immediately if the node stops.
  */
 export function findMajority(
-  host: DecorationHost,
+  host: InternalHost,
   limitMs: () => number,
   entry: (() => AnyLogEntry) | undefined,
 ): Promise<MajoritySearchResult> {
@@ -64,7 +65,7 @@ export function findMajority(
 
 /** Appends the application's entry or a no-op. Returns what the result shows about the connection to a majority. */
 async function appended(
-  { appendNoop, node, reportError }: DecorationHost,
+  { appendNoop, node, reportError }: InternalHost,
   entry: (() => AnyLogEntry) | undefined,
   options: AppendOptions,
 ): Promise<MajoritySearchResult | 'committed'> {

@@ -1,4 +1,5 @@
-import type { AnyLogEntry, DecorationHost, DueTimer, EventOfType, Pace, PaxakosEvent } from '@paxakos/core/contracts';
+import type { AnyLogEntry, DueTimer, EventOfType, Pace, PaxakosEvent } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import type { Connectivity } from './connectivity.ts';
 import { findMajority } from './find-majority.ts';
 
@@ -35,7 +36,7 @@ const never = Number.POSITIVE_INFINITY;
  * does not lead and hears nothing from the leader.
  */
 export class HeartbeatSender {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #connectivity: Connectivity;
   readonly #parts: HeartbeatSenderParts;
   readonly #timer: DueTimer;
@@ -60,7 +61,7 @@ export class HeartbeatSender {
    */
   #isLeadershipUnclear = false;
 
-  constructor(host: DecorationHost, connectivity: Connectivity, parts: HeartbeatSenderParts) {
+  constructor(host: InternalHost, connectivity: Connectivity, parts: HeartbeatSenderParts) {
     this.#host = host;
     this.#connectivity = connectivity;
     this.#parts = parts;

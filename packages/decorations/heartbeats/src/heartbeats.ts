@@ -1,5 +1,6 @@
 import type { AnyLogEntry, Decoration, Later, OfState } from '@paxakos/core/contracts';
-import { defineDecoration, InvalidError, later } from '@paxakos/core/contracts';
+import { InvalidError, later } from '@paxakos/core/contracts';
+import { defineInternalDecoration } from '@paxakos/core/internal';
 import { checkedMs, checkedMsSetting, checkNames } from '@paxakos/core/plugin-kit';
 import { Connectivity } from './connectivity.ts';
 import { HeartbeatSender } from './heartbeat-sender.ts';
@@ -57,7 +58,7 @@ export function heartbeats<S = unknown, const E extends AnyLogEntry = never>(
   options: HeartbeatsOptions<S, E> = {},
 ): Decoration<'heartbeats', Heartbeats, { readonly delegation: Later }, E> {
   const { intervalMs, leaderIntervalMs, entry } = checked(options);
-  return defineDecoration<E>()({
+  return defineInternalDecoration<E>()({
     name: 'heartbeats',
     stability: 'stable',
     needs: { delegation: later() },

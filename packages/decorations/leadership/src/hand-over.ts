@@ -1,5 +1,6 @@
-import type { DecorationHost, NodeId, NodeInfo } from '@paxakos/core/contracts';
+import type { NodeId, NodeInfo } from '@paxakos/core/contracts';
 import { InvalidError, LostError } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { TransferError } from '@paxakos/errors';
 import { AppendGate } from './append-gate.ts';
 import type { Successors } from './successors.ts';
@@ -7,7 +8,7 @@ import { waitUntil } from './wait-until.ts';
 
 /** Transfers the leadership from this node to another voter. Only one transfer runs at a time. */
 export class HandOver {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #successors: Successors;
   readonly #stepMs: () => number;
   readonly #leaseMs: () => number;
@@ -16,7 +17,7 @@ export class HandOver {
   running: Promise<void> | undefined;
 
   /** `leaseMs` returns the duration of a master lease, or 0 without master leases. */
-  constructor(host: DecorationHost, successors: Successors, stepMs: () => number, leaseMs: () => number) {
+  constructor(host: InternalHost, successors: Successors, stepMs: () => number, leaseMs: () => number) {
     this.#leaseMs = leaseMs;
     this.#host = host;
     this.#successors = successors;

@@ -1,5 +1,6 @@
-import type { Decoration, DecorationHost, Later, Need, NodeId, OfState } from '@paxakos/core/contracts';
-import { defineDecoration, InvalidError, later, optional } from '@paxakos/core/contracts';
+import type { Decoration, Later, Need, NodeId, OfState } from '@paxakos/core/contracts';
+import { InvalidError, later, optional } from '@paxakos/core/contracts';
+import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { checkedMs, checkNames } from '@paxakos/core/plugin-kit';
 import { HandOver } from './hand-over.ts';
 import { Successors } from './successors.ts';
@@ -66,7 +67,7 @@ export function leadership<S = unknown>(
   checkNames('leadership', options, ['preferred', 'stepMs']);
   const givenMs = checkedMs('leadership.stepMs', options.stepMs ?? 1_000);
   if (typeof options.preferred !== 'function') checkedId(options.preferred);
-  const decoration = defineDecoration()({
+  const decoration = defineInternalDecoration()({
     name: 'leadership',
     needs: { delegation: later(), masterLeases: optional<Leases>(), ensureLeadership: optional<Links>() },
     install(host): Leadership {
@@ -97,7 +98,7 @@ export function leadership<S = unknown>(
 
 /** Hands the leadership over to the preferred node if that node is ready. Resolves to the delay until the next try. */
 async function favour(
-  { node, pace }: DecorationHost,
+  { node, pace }: InternalHost,
   preferred: NodeId | undefined,
   successors: Successors,
   handOver: HandOver,

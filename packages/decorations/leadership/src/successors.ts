@@ -1,5 +1,5 @@
-import type { Channel, DecorationHost, NodeId, NodeInfo, RetryPolicy } from '@paxakos/core/contracts';
-import { markedVersionOf } from '@paxakos/core/internal';
+import type { Channel, NodeId, NodeInfo, RetryPolicy } from '@paxakos/core/contracts';
+import { type InternalHost, markedVersionOf } from '@paxakos/core/internal';
 import { backoff } from '@paxakos/core/plugin-kit';
 import { waitUntil } from './wait-until.ts';
 
@@ -11,7 +11,7 @@ const messages = { ask: 1, ready: 2, preferred: 3, takeOver: 4 } as const;
 
 /** Exchanges the messages between a leader and its possible successors, on both sides. */
 export class Successors {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #isPreferred: () => boolean;
   readonly #channel: Channel;
   readonly #leaseMs: () => number;
@@ -22,7 +22,7 @@ export class Successors {
   /** The node that should win the current election, while this node hands over or takes over. */
   appointed: NodeId | undefined;
 
-  constructor(host: DecorationHost, isPreferred: () => boolean, stepMs: () => number, leaseMs: () => number) {
+  constructor(host: InternalHost, isPreferred: () => boolean, stepMs: () => number, leaseMs: () => number) {
     this.#leaseMs = leaseMs;
     this.#host = host;
     this.#isPreferred = isPreferred;

@@ -1,4 +1,5 @@
-import type { DecorationHost, HealthProblem, HealthProblemCode } from '@paxakos/core/contracts';
+import type { HealthProblem, HealthProblemCode } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { type ProblemLog, shapeOf } from './problem-log.ts';
 
 interface Watched {
@@ -65,7 +66,7 @@ interface OpenProblem {
 
 /** Logs the problems of `node.health` that last, and their ends. */
 export class HealthWatch {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #log: ProblemLog;
   readonly #open = new Map<HealthProblemCode, OpenProblem>();
   #checkedAt = Number.NEGATIVE_INFINITY;
@@ -73,7 +74,7 @@ export class HealthWatch {
   #round = 0;
   #isStopping = false;
 
-  constructor(host: DecorationHost, log: ProblemLog) {
+  constructor(host: InternalHost, log: ProblemLog) {
     this.#host = host;
     this.#log = log;
     // End the checks when the stop begins. The other members may stop at the same time, which would cause false warnings during a long stop.

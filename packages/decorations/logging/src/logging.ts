@@ -1,4 +1,5 @@
-import { type Decoration, defineDecoration, type Need, optional } from '@paxakos/core/contracts';
+import { type Decoration, type Need, optional } from '@paxakos/core/contracts';
+import { defineInternalDecoration } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { logEvents } from './event-lines.ts';
 import { HealthWatch } from './health-watch.ts';
@@ -28,7 +29,7 @@ export function logging(
 ): Decoration<'logging', object, { readonly catchUp: Need<object, true> }> {
   checkNames('logging', options, ['logger']);
   const logger = loggerOf(options.logger);
-  return defineDecoration()({
+  return defineInternalDecoration()({
     name: 'logging',
     needs: { catchUp: optional<object>() },
     install(host): object {

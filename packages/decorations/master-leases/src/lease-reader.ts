@@ -1,17 +1,17 @@
 import {
   AbortedError,
-  type DecorationHost,
   type ReadFunction,
   type ReadOptions,
   type RoundNum,
   type StateReader,
 } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { LeaseError, type LeaseRefusal } from '@paxakos/errors';
 import type { LeaseHolder } from './lease-holder.ts';
 
 /** The parts of the host that a reader uses. */
-export type ReaderHost = Pick<DecorationHost, 'node' | 'clock' | 'mandate' | 'openRounds'>;
+export type ReaderHost = Pick<InternalHost, 'node' | 'clock' | 'mandate' | 'openRounds'>;
 
 /** This node's leadership and lease. */
 interface LeaseStatus {

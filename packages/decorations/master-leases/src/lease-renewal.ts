@@ -1,12 +1,12 @@
-import type { DecorationHost } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { LeaseError, type LeaseRefusal } from '@paxakos/errors';
 
 /** Renews the leases of a leader with heartbeats, which add nothing to the log. */
 export class LeaseRenewal {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #waiting = new Set<() => void>();
 
-  constructor(host: DecorationHost) {
+  constructor(host: InternalHost) {
     this.#host = host;
     for (const type of ['statusChange', 'activate'] as const) host.onEvent(type, () => this.onAnswer());
   }

@@ -1,17 +1,16 @@
-import {
-  type AnyLogEntry,
-  type Candidacy,
-  type CandidateVote,
-  type Decoration,
-  type DecorationHost,
-  defineDecoration,
-  type NodeId,
-  type ProposalSeen,
-  type ProposalVote,
-  type ReadFunction,
-  type StateReader,
-  type Voter,
+import type {
+  AnyLogEntry,
+  Candidacy,
+  CandidateVote,
+  Decoration,
+  NodeId,
+  ProposalSeen,
+  ProposalVote,
+  ReadFunction,
+  StateReader,
+  Voter,
 } from '@paxakos/core/contracts';
+import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { LeaseError } from '@paxakos/errors';
 import { DualClock, distantPast, momentAfter } from './dual-clock.ts';
 import { checkCodec, type GrantingData } from './grant.ts';
@@ -61,7 +60,7 @@ export function masterLeases<S = unknown>(
   options: MasterLeasesOptions<S> = {},
 ): Decoration<'masterLeases', MasterLeases> {
   const checked = checkedMasterLeases(options);
-  return defineDecoration()({
+  return defineInternalDecoration()({
     name: 'masterLeases',
     inert: { strictForMs: 0, laxForMs: 0, leaseMs: 0 },
     install: (host) => install(host, checked),
@@ -76,7 +75,7 @@ function ratioOf(driftMax: number): number {
   return ((1 + driftMax) / (1 - driftMax)) ** 2;
 }
 
-function install(host: DecorationHost, options: CheckedMasterLeases): MasterLeases {
+function install(host: InternalHost, options: CheckedMasterLeases): MasterLeases {
   const { node, clock, random } = host;
   const { leaseMsMax, driftMax, measuresDrift: measures, fallback } = options;
   checkCodec(host.codec);
@@ -118,7 +117,7 @@ interface VoterParts {
 }
 
 function leasingVoter(
-  { isBidding, node, mandate, promised }: DecorationHost,
+  { isBidding, node, mandate, promised }: InternalHost,
   next: Required<Voter<AnyLogEntry>>,
   { time, grantor, leaseMsMax, formerMs }: VoterParts,
 ): Voter<AnyLogEntry> {
@@ -173,7 +172,7 @@ function abstention(holder: NodeId | undefined, forMs: number): CandidateVote {
 }
 
 function leasingRead(
-  { node, sendHeartbeat }: DecorationHost,
+  { node, sendHeartbeat }: InternalHost,
   next: ReadFunction,
   reader: LeaseReader,
   fallback: CheckedMasterLeases['fallback'],

@@ -6,12 +6,11 @@ import {
   type Clock,
   type Commit,
   type Decoration,
-  type DecorationHost,
-  defineDecoration,
   isPaxakosError,
   type Route,
   type RoutedAppend,
 } from '@paxakos/core/contracts';
+import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { Durations } from './durations.ts';
 import { type Samples, single } from './families.ts';
 import { Tally } from './tally.ts';
@@ -34,11 +33,11 @@ export class AppendMeter implements Route {
    */
   isOn = false;
   readonly #clock: Clock;
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   #next!: Route;
   #now: number | undefined;
 
-  constructor(host: DecorationHost) {
+  constructor(host: InternalHost) {
     const { aroundRoute, clock } = host;
     this.#host = host;
     this.#clock = clock;
@@ -77,7 +76,7 @@ export class AppendMeter implements Route {
 
   samples(): Samples {
     return {
-      appends_in_progress: single(this.count + (this.#host.waitingAppends?.count ?? 0)),
+      appends_in_progress: single(this.count + this.#host.waitingAppends.count),
       append_duration_seconds: this.durations.samples(),
       append_failures_total: this.failures.samples(),
     };
@@ -160,5 +159,5 @@ class TimedAttempt implements Attempt, AttemptListener {
  * clients, locks and maps count, too. Without it, `metrics` times only the appends of the layers above itself.
  */
 export function appendMeter(): Decoration<'appendMeter', object, Record<never, never>> {
-  return defineDecoration()({ name: 'appendMeter', install: (host): object => new AppendMeter(host) });
+  return defineInternalDecoration()({ name: 'appendMeter', install: (host): object => new AppendMeter(host) });
 }

@@ -1,4 +1,5 @@
-import type { DecorationHost, Health, NodeId, Status } from '@paxakos/core/contracts';
+import type { Health, NodeId, Status } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { majorityOf } from '@paxakos/core/plugin-kit';
 import { labelled, type Samples, single } from './families.ts';
 import { Tally } from './tally.ts';
@@ -8,12 +9,12 @@ const expectedTroubles = ['damaged', 'deadlock', 'disconnected', 'dropped', 'fai
 
 /** Measures the condition of a node and its cluster. */
 export class ClusterMeter {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #troubles = new Tally('type', expectedTroubles);
   #leader: NodeId | undefined;
   #leaderChanges = 0;
 
-  constructor(host: DecorationHost) {
+  constructor(host: InternalHost) {
     this.#host = host;
     host.onEvent('directive', () => this.#noteLeader());
     host.onEvent('statusChange', () => this.#noteLeader());

@@ -1,4 +1,5 @@
-import { type Decoration, defineDecoration, type Need, optional } from '@paxakos/core/contracts';
+import { type Decoration, type Need, optional } from '@paxakos/core/contracts';
+import { defineInternalDecoration } from '@paxakos/core/internal';
 import { Registry, type RegistryContentType } from 'prom-client';
 import { addFamilies, register } from './collector.ts';
 import { checkOptions, type MetricsOptions } from './metrics-options.ts';
@@ -32,7 +33,7 @@ export type MetricsNeeds = Readonly<
 export function metrics(options: MetricsOptions = {}): Decoration<'metrics', Metrics, MetricsNeeds> {
   checkOptions(options);
   const any = optional<object>();
-  return defineDecoration()({
+  return defineInternalDecoration()({
     name: 'metrics',
     needs: { appendMeter: any, delegation: any, clients: any, locks: any, maps: any },
     inert: { registry: options.registry ?? new Registry() },

@@ -1,4 +1,5 @@
-import type { DecorationHost, Health } from '@paxakos/core/contracts';
+import type { Health } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import type { LimitUse } from '@paxakos/link';
 import { AppendMeter } from './append-meter.ts';
 import { ClusterMeter } from './cluster-meter.ts';
@@ -21,7 +22,7 @@ interface Neighbours {
 
 /** All measurements of one node. */
 export class NodeMeter {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #options: MetricsOptions;
   readonly #appends: AppendMeter;
   readonly #cluster: ClusterMeter;
@@ -29,7 +30,7 @@ export class NodeMeter {
   readonly #roundTrips: RoundTrips;
   #hasStarted = false;
 
-  constructor(host: DecorationHost, options: MetricsOptions) {
+  constructor(host: InternalHost, options: MetricsOptions) {
     this.#host = host;
     this.#options = options;
     const { appendMeter } = host.uses as Neighbours;

@@ -1,12 +1,5 @@
-import type {
-  CoordNum,
-  Decoration,
-  DecorationHost,
-  EventOfType,
-  PaxakosEvent,
-  RoundNum,
-} from '@paxakos/core/contracts';
-import { defineDecoration } from '@paxakos/core/contracts';
+import type { CoordNum, Decoration, EventOfType, PaxakosEvent, RoundNum } from '@paxakos/core/contracts';
+import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { checkedInteger, checkNames } from '@paxakos/core/plugin-kit';
 import { lastRoundOfMember } from './leadership-ranges.ts';
 import type { LeadershipView, TrackLeadership } from './leadership-view.ts';
@@ -43,7 +36,7 @@ const offView: LeadershipView = {
  */
 export function trackLeadership(options: TrackLeadershipOptions = {}): Decoration<'trackLeadership', TrackLeadership> {
   const rangesMax = checkedRangesMax(options);
-  return defineDecoration()({
+  return defineInternalDecoration()({
     name: 'trackLeadership',
     stability: 'stable',
     inert: { lax: offView, strict: offView },
@@ -62,7 +55,7 @@ function checkedRangesMax(options: TrackLeadershipOptions): number {
 
 /** Informs both views of everything that this node observes. */
 class Tracker {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly lax: TrackedView;
   readonly strict: TrackedView;
   #isStarted = false;
@@ -73,7 +66,7 @@ class Tracker {
   /** The voters at the last call of `#refresh`; `undefined` unless all open rounds had the same voters. */
   #members: object | undefined;
 
-  constructor(host: DecorationHost, rangesMax: number) {
+  constructor(host: InternalHost, rangesMax: number) {
     this.#host = host;
     const parts = { host, rangesMax, isSuspended: () => this.#isSuspended };
     this.lax = new TrackedView(parts);

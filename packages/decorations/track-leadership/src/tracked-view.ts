@@ -1,9 +1,10 @@
-import type { CoordNum, DecorationHost, GoverningCluster, NodeId, RoundNum } from '@paxakos/core/contracts';
+import type { CoordNum, GoverningCluster, NodeId, RoundNum } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { LeadershipRanges } from './leadership-ranges.ts';
 import type { LeaderRange, LeadershipView } from './leadership-view.ts';
 
 export interface TrackedViewParts {
-  readonly host: DecorationHost;
+  readonly host: InternalHost;
   readonly rangesMax: number;
   isSuspended(): boolean;
 }

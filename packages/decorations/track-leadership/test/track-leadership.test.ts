@@ -1,6 +1,8 @@
 // Goal: both views of `trackLeadership` show which node leads which rounds. Method: complete nodes on a virtual
 // clock and an in-memory network.
-import { createNode, defineDecoration, flagsFromEnvironment, type NodeBuilder, required } from '@paxakos/core';
+
+import { createNode, flagsFromEnvironment, type NodeBuilder, required } from '@paxakos/core';
+import { defineInternalDecoration } from '@paxakos/core/internal';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { add, DecoratedCluster, setMembers, type TestState, testStates } from '@paxakos/testing';
 import test from 'ava';
@@ -187,7 +189,7 @@ test('trackLeadership: after a snapshot, names no leader until the node receives
 });
 
 test('trackLeadership: a heartbeat names the leader of the next rounds, even if the log is idle', async (t) => {
-  const beating = defineDecoration()({
+  const beating = defineInternalDecoration()({
     name: 'beating',
     install: ({ sendHeartbeat }) => ({ beat: async () => sendHeartbeat() }),
   });
@@ -413,7 +415,7 @@ test('trackLeadership: start() rejects if the decoration is installed twice, or 
     .with(trackLeadership())
     .with(trackLeadership() as never);
   await t.throwsAsync(twice.start(), { code: 'PAXAKOS_DECORATION_TWICE' });
-  const user = defineDecoration()({
+  const user = defineInternalDecoration()({
     name: 'user',
     needs: { trackLeadership: required<TrackLeadership>() },
     install: () => ({}),
@@ -432,7 +434,7 @@ test('trackLeadership: throws if an option is unknown or invalid', (t) => {
 });
 
 test('trackLeadership: a leader sees itself as the leader again after it was cut off', async (t) => {
-  const link = defineDecoration()({
+  const link = defineInternalDecoration()({
     name: 'link',
     inert: { reportCutOff: (_isCutOff: boolean) => {} },
     install: ({ reportCutOff }) => ({ reportCutOff }),

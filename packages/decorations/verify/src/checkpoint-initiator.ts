@@ -1,4 +1,5 @@
-import type { AnyLogEntry, AppendLeadership, DecorationHost, RoundNum } from '@paxakos/core/contracts';
+import type { AnyLogEntry, AppendLeadership, RoundNum } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { never } from '@paxakos/core/plugin-kit';
 
 /**
@@ -9,7 +10,7 @@ const aheadMin = 2;
 const aheadMax = 64;
 
 export interface CheckpointInitiatorParts {
-  readonly host: DecorationHost;
+  readonly host: InternalHost;
   /** Announces a checkpoint to all nodes, including this one. Returns false if the round cannot be a checkpoint. */
   readonly announce: (round: RoundNum) => boolean;
   /** Returns the application's entry to append, or `undefined` for a no-op. */

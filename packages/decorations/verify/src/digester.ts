@@ -1,5 +1,5 @@
-import type { DecorationHost, RoundNum } from '@paxakos/core/contracts';
-import { WorkPauses, WorkSlices } from '@paxakos/core/internal';
+import type { RoundNum } from '@paxakos/core/contracts';
+import { type InternalHost, WorkPauses, WorkSlices } from '@paxakos/core/internal';
 import { type Digest, DigestBuilder } from './digest.ts';
 
 const firstWorkMsMax = 200;
@@ -25,7 +25,7 @@ interface Job {
  * Each node delays that work by a different time, so that not all nodes are busy at once.
  */
 export class Digester {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #own: OwnDigest;
   readonly #pauses: WorkPauses;
   #isActive = false;
@@ -40,7 +40,7 @@ export class Digester {
    */
   #measuredMs = 0;
 
-  constructor(host: DecorationHost, own: OwnDigest) {
+  constructor(host: InternalHost, own: OwnDigest) {
     this.#host = host;
     this.#own = own;
     this.#pauses = new WorkPauses(host.clock);

@@ -1,4 +1,5 @@
-import type { DecorationHost, NodeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
+import type { NodeId, NodeInfo, RoundNum } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { DivergedError } from '@paxakos/errors';
 import { CheckpointInitiator } from './checkpoint-initiator.ts';
 import { CheckpointSchedule } from './checkpoint-schedule.ts';
@@ -62,10 +63,10 @@ interface Comparison {
  * digest for the same round.
  */
 export class Verifier {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #options: CheckedVerifyOptions;
   readonly #settings: VerifierSettings;
-  readonly #channel: ReturnType<DecorationHost['channel']>;
+  readonly #channel: ReturnType<InternalHost['channel']>;
   readonly #origin: { isCopy: boolean };
   readonly #digestVotes: DigestVotes;
   readonly #differences = new Differences();
@@ -117,7 +118,7 @@ export class Verifier {
   refused = 0;
   onCheck: (check: Check) => void = () => {};
 
-  constructor(host: DecorationHost, options: CheckedVerifyOptions, settings: VerifierSettings) {
+  constructor(host: InternalHost, options: CheckedVerifyOptions, settings: VerifierSettings) {
     this.#host = host;
     this.#options = options;
     this.#settings = settings;
@@ -128,7 +129,7 @@ export class Verifier {
     this.checkedAt = host.clock.now();
     this.#changedIn = host.node.round;
     this.#rechecked = { round: host.node.round, at: this.checkedAt };
-    host.problems?.add(() => this.#differences.problem(host.clock.now()));
+    host.problems.add(() => this.#differences.problem(host.clock.now()));
     this.#initiator = new CheckpointInitiator({
       host,
       announce: (round) => this.#announce(round),

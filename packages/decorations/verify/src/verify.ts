@@ -1,12 +1,5 @@
-import {
-  type AnyLogEntry,
-  type Decoration,
-  type DecorationHost,
-  defineDecoration,
-  type Need,
-  optional,
-  type RoundNum,
-} from '@paxakos/core/contracts';
+import { type AnyLogEntry, type Decoration, type Need, optional, type RoundNum } from '@paxakos/core/contracts';
+import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { type Check, Verifier } from './verifier.ts';
 import {
   type CheckedVerifyOptions,
@@ -70,7 +63,7 @@ export function verify<S = never, E extends AnyLogEntry = never>(
   options: VerifyOptions<S, E> = {},
 ): Decoration<'verify', Verify, { readonly catchUp: Need<Vetting, false | true> }, E> {
   const checked = checkedVerifyOptions(options as VerifyOptions<never, AnyLogEntry>);
-  return defineDecoration<E>()({
+  return defineInternalDecoration<E>()({
     name: 'verify',
     needs: { catchUp: optional<Vetting>() as Need<Vetting> },
     inert: { lastConfirmed: undefined, refused: 0, onCheck: () => () => {} },
@@ -78,7 +71,7 @@ export function verify<S = never, E extends AnyLogEntry = never>(
   });
 }
 
-type Host = DecorationHost & { readonly uses: { readonly catchUp: Vetting | undefined } };
+type Host = InternalHost & { readonly uses: { readonly catchUp: Vetting | undefined } };
 
 function install(host: Host, options: CheckedVerifyOptions, followsPace: boolean): Verify {
   const { clock, node, pace, poll, random, uses } = host;

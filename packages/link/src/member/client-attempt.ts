@@ -1,5 +1,5 @@
-import type { Commit, DecorationHost, RetryPolicy } from '@paxakos/core/contracts';
-import { forwardedEntry } from '@paxakos/core/internal';
+import type { Commit, RetryPolicy } from '@paxakos/core/contracts';
+import { forwardedEntry, type InternalHost } from '@paxakos/core/internal';
 import { backoff } from '@paxakos/core/plugin-kit';
 import { wireErrorOf } from '@paxakos/errors/internal';
 import type { ClientCaller } from '../contracts/client-service.ts';
@@ -18,7 +18,7 @@ const retryDefault = backoff();
  * retries. In an outage, and if the request is not marked `isAttempt`, the member retries.
  */
 export async function attemptFor(
-  host: DecorationHost,
+  host: InternalHost,
   policy: ClientPolicy,
   order: ArrivalOrder,
   { entryId, payload, ticket, isAttempt, isUnordered, description }: AppendRequest,

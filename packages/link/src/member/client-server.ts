@@ -1,6 +1,5 @@
 import {
   type ClientChannel,
-  type DecorationHost,
   type DueTimer,
   isPaxakosError,
   type Member,
@@ -9,6 +8,7 @@ import {
   ShutDownError,
   type Status,
 } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { type WireError, wireErrorOf } from '@paxakos/errors/internal';
 import { Resequencer } from '@paxakos/requests';
 import {
@@ -51,7 +51,7 @@ const refusedWatch: Answer = {
 
 /** Handles the messages of clients. Every request is safe to repeat on any member, so the server keeps nothing that a client depends on. */
 export class ClientServer {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #channel: ClientChannel;
   readonly #table: ClientTable;
   readonly #queries: QueryRunner;
@@ -76,7 +76,7 @@ export class ClientServer {
   #stampOffset: number | undefined;
   #isStopping = false;
 
-  constructor(host: DecorationHost, table: ClientTable, queries: QueryRunner, policy: ClientPolicy) {
+  constructor(host: InternalHost, table: ClientTable, queries: QueryRunner, policy: ClientPolicy) {
     this.#host = host;
     this.#table = table;
     this.#queries = queries;

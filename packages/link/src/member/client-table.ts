@@ -1,4 +1,5 @@
-import type { Clock, DecorationHost, DecorationProblem, DueTimer, NodeId, Sender } from '@paxakos/core/contracts';
+import type { Clock, DecorationProblem, DueTimer, NodeId, Sender } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { RequestTable } from '@paxakos/requests';
 import { isNewWatch, openMax, type RequestMessage, toggled } from '../wire/client-message.ts';
 import type { Answer } from '../wire/member-message.ts';
@@ -84,7 +85,7 @@ export class ClientTable {
   /** A cache of the client that was heard last, which is the last item of `#clients`. */
   #newest: { readonly sender: Sender; readonly client: KnownClient } | undefined;
 
-  constructor({ clock, dueTimer, problems, signal }: DecorationHost) {
+  constructor({ clock, dueTimer, problems, signal }: InternalHost) {
     problems?.add(() => (isBelow(this.#watches, 1) ? undefined : watchesFull));
     this.#clock = clock;
     const dueAt = (): number =>

@@ -1,4 +1,5 @@
-import { type Decoration, defineDecoration, InvalidError, type Later, later } from '@paxakos/core/contracts';
+import { type Decoration, InvalidError, type Later, later } from '@paxakos/core/contracts';
+import { defineInternalDecoration } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import type { ClientServices } from '../contracts/client-service.ts';
 import { type Authorize, ClientPolicy } from './client-policy.ts';
@@ -42,7 +43,7 @@ export function clients(options: ClientsOptions | Readonly<Record<string, never>
   const { authorize } = options;
   if (authorize !== undefined && typeof authorize !== 'function')
     throw new InvalidError('clients.authorize', authorize, 'pass a function that returns true to allow a request');
-  return defineDecoration()({
+  return defineInternalDecoration()({
     name: 'clients',
     needs: { locks: later(), maps: later() },
     inert: { isRestricted: false, count: 0, requests: 0, serve: () => {}, guard: () => {}, interpret: () => {} },

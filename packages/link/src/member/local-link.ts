@@ -4,13 +4,12 @@ import type {
   Codec,
   Commit,
   CommunicatorTrouble,
-  DecorationHost,
   NodeId,
   Random,
   RoundNum,
 } from '@paxakos/core/contracts';
 import { isPaxakosError } from '@paxakos/core/contracts';
-import { withEffect } from '@paxakos/core/internal';
+import { type InternalHost, withEffect } from '@paxakos/core/internal';
 import { TicketQueue } from '@paxakos/requests/internal';
 import type { AsyncService, ClientService, ClientServices } from '../contracts/client-service.ts';
 import type { ClusterLink, QueryOptions } from '../contracts/cluster-link.ts';
@@ -27,7 +26,7 @@ export class LocalLink implements ClusterLink {
   readonly signal: AbortSignal;
   /** The recipes of the member, in their order. */
   readonly recipes: InstalledRecipe[] = [];
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #queries: QueryRunner;
   readonly #asker: Asker = { queues: new Map(), isBackedUp: () => false };
   /** The greatest round from which a query was answered. Later queries see at least this round. */
@@ -38,14 +37,14 @@ export class LocalLink implements ClusterLink {
    * `node.members`, because all decorations share that object. So a second copy of this package finds the link, and so does an
    * observer that does not load this package.
    */
-  static of(host: DecorationHost): LocalLink {
+  static of(host: InternalHost): LocalLink {
     const { members } = host.node;
     const key = Symbol.for('paxakos.link');
     if (!(key in members)) Object.defineProperty(members, key, { value: new LocalLink(host) });
     return Reflect.get(members, key) as LocalLink;
   }
 
-  private constructor(host: DecorationHost) {
+  private constructor(host: InternalHost) {
     this.id = host.node.id;
     this.clock = host.clock;
     this.random = host.random;

@@ -1,12 +1,6 @@
 import { jsonCodec } from '@paxakos/core';
-import {
-  AbortedError,
-  type DecorationHost,
-  InvalidError,
-  isPaxakosError,
-  type RoundNum,
-  StoppedError,
-} from '@paxakos/core/contracts';
+import { AbortedError, InvalidError, isPaxakosError, type RoundNum, StoppedError } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { unlessAborted, whenAborted } from '@paxakos/core/plugin-kit';
 import type { AsyncService, ClientService } from '../contracts/client-service.ts';
 import type { QueryRequest } from '../wire/client-message.ts';
@@ -19,7 +13,7 @@ import { RunningQuery, type Served } from './running-query.ts';
  * A client asks this service for a recent round. Every client may do that. With the request `'problems'`, it also gets the problems that the
  * decorations of this member have found.
  */
-const roundService = ({ problems = new Set() }: DecorationHost): ClientService => ({
+const roundService = ({ problems = new Set() }: InternalHost): ClientService => ({
   prepare: (request) => () => (request === 'problems' ? [...problems].flatMap((find) => find() ?? []) : null),
   isAffectedBy: () => false,
   authorize: async (request) => request,
@@ -48,7 +42,7 @@ export interface Query<Result> {
 
 /** Answers queries. A query that has to wait is answered as soon as an entry or a snapshot provides its answer. */
 export class QueryRunner {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #services = new Map<string, Served>();
   readonly #asyncServices = new Map<string, AsyncService>();
   /** The queries that wait for their `minRound`. */
@@ -57,7 +51,7 @@ export class QueryRunner {
   #running = 0;
   #unlisten: (() => void) | undefined;
 
-  constructor(host: DecorationHost) {
+  constructor(host: InternalHost) {
     this.#host = host;
     this.scheduler = new QueryScheduler(host.clock);
     this.add('round', roundService(host));

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import type { AnyLogEntry, AnyState, ApplyContext, Clock, DecorationHost, RoundNum, Storage } from '@paxakos/core';
+import type { AnyLogEntry, AnyState, ApplyContext, Clock, RoundNum, Storage } from '@paxakos/core';
 import { isPaxakosError } from '@paxakos/core';
 import type { DecorationProblem } from '@paxakos/core/contracts';
-import { afterThaw, isThenable, syncResult } from '@paxakos/core/internal';
+import { afterThaw, type InternalHost, isThenable, syncResult } from '@paxakos/core/internal';
 import type { ProblemLog } from '@paxakos/logging';
 import { cleanSetting } from '@paxakos/settings';
 import {
@@ -82,7 +82,7 @@ export class EditGuard {
   /** `#initial` is the encoded initial state, or `undefined` if that state is large. `#kind` names its type, such as "a number" or "an array". */
   readonly #initial: Uint8Array | undefined;
   readonly #kind: string;
-  #host: DecorationHost | undefined;
+  #host: InternalHost | undefined;
   #onEntry: ((round: RoundNum) => void) | undefined;
   #snapshotBytes: number;
   #thawChange: ThawChange | undefined;
@@ -244,7 +244,7 @@ export class EditGuard {
    * Reports what the checks have found, and starts the journal and the idle snapshots once the node is initialised. It runs after the replay of the
    * log, and before the node changes a file.
    */
-  async install(host: DecorationHost): Promise<void> {
+  async install(host: InternalHost): Promise<void> {
     const journal = this.#journal;
     this.#isNewDirectory = host.node.clusterId === undefined;
     // Refuse an asynchronous `freeze` only in a new directory. An existing directory must still start, by replaying its log.

@@ -1,8 +1,8 @@
 // Puts an `EditGuard` between a node, its storage and the application's state.
+
 import {
   type AnyLogEntry,
   type AnyState,
-  defineDecoration,
   jsonCodec,
   type NodeOptions,
   type PaxakosNode,
@@ -10,6 +10,7 @@ import {
   type Storage,
   systemClock,
 } from '@paxakos/core';
+import { defineInternalDecoration } from '@paxakos/core/internal';
 import { type LoggerOption, ProblemLog } from '@paxakos/logging';
 import { type DefinedMember, definedKey } from '../member/member-definition.ts';
 import { loadedDigest } from './code-digest.ts';
@@ -97,7 +98,7 @@ export function guardEdits(factory: Factory, storage: Storage, options: GuardOpt
     guard = undefined;
     return storage.close();
   };
-  const install: Parameters<ReturnType<typeof defineDecoration>>[0]['install'] = async (host) => {
+  const install: Parameters<ReturnType<typeof defineInternalDecoration>>[0]['install'] = async (host) => {
     await guard?.install(host);
     return { examine: async () => await guard?.examine() };
   };
@@ -107,7 +108,7 @@ export function guardEdits(factory: Factory, storage: Storage, options: GuardOpt
       thaw: (frozen) => guard?.thaw(frozen) ?? factory.thaw(frozen),
     }),
     storage: overriding(storage, { open, saveSnapshot, close }),
-    decorations: [defineDecoration()({ name: 'editGuard', install }) as never],
+    decorations: [defineInternalDecoration()({ name: 'editGuard', install }) as never],
     equipped,
     observed: (whole, isCombined) =>
       overriding(whole, {

@@ -1,4 +1,5 @@
-import type { DecorationHost, RoundNum } from '@paxakos/core';
+import type { RoundNum } from '@paxakos/core';
+import type { InternalHost } from '@paxakos/core/internal';
 
 /** The polling interval, in milliseconds. A snapshot is taken once no entry has arrived for a whole interval. */
 const pollMs = 250;
@@ -9,7 +10,7 @@ const gapMs = 10_000;
  * Stores a snapshot as soon as the log goes quiet, so that a restart with edited code has no entries to replay. Call the returned
  * function with the round of each application entry.
  */
-export function idleSnapshots(host: DecorationHost, isWanted: () => boolean): (round: RoundNum) => void {
+export function idleSnapshots(host: InternalHost, isWanted: () => boolean): (round: RoundNum) => void {
   let last = 0;
   let seen = 0;
   let pollAt = Number.POSITIVE_INFINITY;

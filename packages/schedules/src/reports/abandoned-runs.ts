@@ -1,5 +1,6 @@
 import type { MemberContext, RecipeContext } from '@paxakos/coordination';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
+import { internalHost } from '@paxakos/core/internal';
 import type { ClaimedRun } from '../record/schedule-record.ts';
 import type { Task } from '../runs/run-arguments.ts';
 import { hidesNames, listOf } from './problem-text.ts';
@@ -20,7 +21,8 @@ export class AbandonedRuns {
   constructor(context: RecipeContext) {
     this.#id = context.id;
     this.#host = (context as Partial<MemberContext>).host;
-    (this.#host ?? context.link).problems?.add(() => this.#problem());
+    const { problems } = this.#host === undefined ? context.link : internalHost(this.#host);
+    problems?.add(() => this.#problem());
   }
 
   /** Registers an abandoned run. Returns the function to call once its handler has ended. */

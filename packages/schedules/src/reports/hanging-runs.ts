@@ -1,6 +1,7 @@
 import type { MemberContext } from '@paxakos/coordination';
 import { currentMaps, type MapContent } from '@paxakos/coordination/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
+import { internalHost } from '@paxakos/core/internal';
 import type { JobView, OrphanedRun } from '../jobs/job-view.ts';
 import { hidesNames, listOf } from './problem-text.ts';
 
@@ -41,7 +42,7 @@ export class HangingRuns {
 
   constructor(context: MemberContext) {
     this.#context = context;
-    context.host.problems?.add(() => this.#problem());
+    internalHost(context.host).problems.add(() => this.#problem());
   }
 
   /** Returns true if it is time to call `scan`: at most once in `scanMs` milliseconds, and only if there are runs to check. */
@@ -66,7 +67,7 @@ export class HangingRuns {
     }
     if (newlyHanging.length === 0) return;
     const reason = `${problemText(newlyHanging.length)}: ${listOf(newlyHanging.map(textOf), '; ')}. To go on, ${remedy}`;
-    this.#context.host.reportTrouble({ type: 'warning', reason });
+    internalHost(this.#context.host).reportTrouble({ type: 'warning', reason });
   }
 
   #problem(): DecorationProblem | undefined {

@@ -1,6 +1,7 @@
 import type { MemberContext } from '@paxakos/coordination';
 import { currentMaps } from '@paxakos/coordination/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
+import { internalHost } from '@paxakos/core/internal';
 import type { JobQueue } from '../jobs/job-queue.ts';
 import type { QueuedJob } from '../jobs/queued-job.ts';
 import { hidesNames, listOf } from './problem-text.ts';
@@ -40,7 +41,7 @@ export class JobProblems {
   /** Registers the problems with the node's health. Each health check calls `catchUp` first. */
   addToHealth(catchUp: () => void): void {
     for (const find of [() => this.#failedProblem(), () => this.#replacedProblem(), () => this.#pausedProblem()])
-      this.#context.host.problems?.add(() => {
+      internalHost(this.#context.host).problems.add(() => {
         catchUp();
         return find();
       });
@@ -88,7 +89,7 @@ export class JobProblems {
     if (this.#replaced.size > countedMax) this.#replaced.delete(this.#replaced.keys().next().value as string);
     if (count !== replacedMax) return;
     const reason = `new plans have aborted ${count} runs in a row of ${name}, so it may never end: ${replacedRemedy}`;
-    this.#context.host.reportTrouble({ type: 'warning', reason });
+    internalHost(this.#context.host).reportTrouble({ type: 'warning', reason });
   }
 
   get #isRestricted(): boolean {

@@ -1,6 +1,7 @@
 import { leasesIn, type MemberContext, reservedNames } from '@paxakos/coordination';
 import { jobsMap, type MapContent } from '@paxakos/coordination/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
+import { internalHost } from '@paxakos/core/internal';
 import type { JobIndex } from '../jobs/job-index.ts';
 import { lockOf } from '../record/schedule-store.ts';
 import { hidesNames } from './problem-text.ts';
@@ -21,7 +22,8 @@ export function watchOverdueWork(
   index: JobIndex,
   wallClock: () => number,
 ): (maps: MapContent) => void {
-  const { clock, host } = context;
+  const { clock } = context;
+  const host = internalHost(context.host);
   let startedAt: number | undefined;
   let overdue: readonly string[] = [];
   /**
@@ -32,7 +34,7 @@ export function watchOverdueWork(
   let quietUntil = Number.NEGATIVE_INFINITY;
   const text = (): string =>
     `no process takes overdue work: ${overdue.slice(0, namedMax).join(', ')}${overdue.length > namedMax ? ', and more' : ''}`;
-  host.problems?.add((): DecorationProblem | undefined => {
+  host.problems.add((): DecorationProblem | undefined => {
     if (overdue.length === 0) return undefined;
     const message = hidesNames(host) ? 'no process takes overdue work, which the log of each member names' : text();
     return { code: 'workOverdue', message, remedy, isTolerated: true };

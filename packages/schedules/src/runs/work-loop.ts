@@ -1,5 +1,6 @@
 import type { TakeLockOptions } from '@paxakos/coordination';
-import { type DecorationHost, isPaxakosError } from '@paxakos/core/contracts';
+import { isPaxakosError } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { pause, whenAborted } from '@paxakos/core/plugin-kit';
 import type { ClusterTime } from './cluster-clock.ts';
 import { followFakeTime, type Sleeper } from './fake-advance.ts';
@@ -11,7 +12,7 @@ export interface WorkParts extends CallParts {
   /** Aborted when the process begins to stop. */
   readonly stopping: AbortSignal;
   /** Only a member has a host. */
-  readonly host?: Pick<DecorationHost, 'isRemoved'>;
+  readonly host?: Pick<InternalHost, 'isRemoved'>;
 }
 
 /** The time for which a loop waits after an error, in milliseconds. */

@@ -1,5 +1,5 @@
-import type { AnyLogEntry, DecorationHost, NodeId } from '@paxakos/core/contracts';
-import { forwardedEntry } from '@paxakos/core/internal';
+import type { AnyLogEntry, NodeId } from '@paxakos/core/contracts';
+import { forwardedEntry, type InternalHost } from '@paxakos/core/internal';
 import { ByteReader, ByteWriter } from '@paxakos/core/plugin-kit';
 import type { MemberVersion } from '../member-version.ts';
 import { PeerQuestions } from '../peer-questions.ts';
@@ -18,7 +18,7 @@ const greetMs = 200;
  * the field, and its state would diverge.
  */
 export class PeerFields {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #versions: readonly MemberVersion[];
   readonly #questions: PeerQuestions<FieldsAnswer>;
   /** The fields that no member has objected to, for each version and type. */
@@ -32,7 +32,7 @@ export class PeerFields {
   readonly #older = new Map<NodeId, Map<unknown, readonly string[]>>();
   #asking: Promise<unknown> = Promise.resolve();
 
-  constructor(host: DecorationHost, versions: readonly MemberVersion[]) {
+  constructor(host: InternalHost, versions: readonly MemberVersion[]) {
     this.#host = host;
     this.#versions = versions;
     this.#questions = new PeerQuestions<FieldsAnswer>(host, 'fields', async (question, member) =>

@@ -1,4 +1,5 @@
-import { type DecorationHost, type ReadFunction, UpgradeError } from '@paxakos/core/contracts';
+import { type ReadFunction, UpgradeError } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { pause } from '@paxakos/core/plugin-kit';
 import { CombinedState } from '../../state/combined/combined-state.ts';
 import { replacing } from '../../state/combined/restore-gate.ts';
@@ -15,7 +16,7 @@ const restFactor = 4;
  * Wraps `node.read`. The application's read functions expect the newest version of the state. Until that version is in force, they get a migrated
  * copy.
  */
-export function newestReads({ clock, node, signal }: DecorationHost, next: ReadFunction): ReadFunction {
+export function newestReads({ clock, node, signal }: InternalHost, next: ReadFunction): ReadFunction {
   let restsUntil = Number.NEGATIVE_INFINITY;
   const workTimes = new WorkTimes();
   const copyOf = (state: VersionedState): unknown => {

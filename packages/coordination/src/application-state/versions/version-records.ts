@@ -1,4 +1,5 @@
-import { type DecorationHost, isPaxakosError } from '@paxakos/core/contracts';
+import { isPaxakosError } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { coordinationRefusal, pluginMap } from '../../maps/plugin-map.ts';
 import { currentState } from '../../state/combined/coordinated.ts';
 import { markOf, marksMap } from '../../state/combined/version-marks.ts';
@@ -9,7 +10,7 @@ import { usedTypesIn, usedTypesMap } from '../used-by.ts';
  * Returns a function that updates the maps which describe the state. For a state that has never switched versions, it stores a key (the mark) that
  * says which version the data has. It also removes the records of entry types that only former versions handle.
  */
-export function versionRecords(host: DecorationHost, maps: object): (state: VersionedState) => Promise<void> {
+export function versionRecords(host: InternalHost, maps: object): (state: VersionedState) => Promise<void> {
   const [marks, usedTypes] = [pluginMap(maps, marksMap).map, pluginMap(maps, usedTypesMap).map];
   const refusal = coordinationRefusal(host, 'a record of versions');
   const missingMark = (state: VersionedState): string | undefined => {

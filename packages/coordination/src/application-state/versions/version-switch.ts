@@ -1,12 +1,12 @@
 import {
   type AnyLogEntry,
-  type DecorationHost,
   type DecorationProblem,
   type Format,
   isPaxakosError,
   type NodeId,
   showText,
 } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { ByteReader, ByteWriter, endWithin, never, randomId, whenAborted } from '@paxakos/core/plugin-kit';
 import { type SwitchEntry, type VersionedState, versionKey } from '../../state/combined/versioned-state.ts';
 import { type MemberVersion, versionedStateOf } from '../member-version.ts';
@@ -37,7 +37,7 @@ const holdMsMax = 5_000;
  * snapshot. Invariant: the log contains a switch only if the leader has migrated exactly the state to which it applies.
  */
 export class VersionSwitch {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #format: Format;
   readonly #trial: MigrationTrial;
   readonly #questions: PeerQuestions<VersionReport>;
@@ -59,7 +59,7 @@ export class VersionSwitch {
   /** Updates the maps that describe the state, if the member has maps. */
   keepRecords = async (_state: VersionedState): Promise<void> => {};
 
-  constructor(host: DecorationHost) {
+  constructor(host: InternalHost) {
     this.#host = host;
     this.#format = host.format('memberVersion');
     this.#trial = new MigrationTrial(host);

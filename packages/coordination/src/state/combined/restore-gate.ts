@@ -3,13 +3,13 @@ import {
   type AnyLogEntry,
   type AppendError,
   type AppendOptions,
-  type DecorationHost,
   type Format,
   isPaxakosError,
   NoQuorumError,
   ShutDownError,
   UnfoundedError,
 } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { randomId, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import { coordinationVersion, type RaiseEntry } from './combined-state.ts';
 import { combinedState, currentState } from './coordinated.ts';
@@ -32,7 +32,7 @@ const silenceMsMax = 10_000;
 const gates = new WeakMap<object, RestoreGate>();
 
 /** Returns the gate of a node. The first call must happen during an `install`. */
-export function restoreGateOf(host: DecorationHost): RestoreGate {
+export function restoreGateOf(host: InternalHost): RestoreGate {
   const gate = gates.get(host.node.members) ?? new RestoreGate(host);
   gates.set(host.node.members, gate);
   return gate;
@@ -42,7 +42,7 @@ export function restoreGateOf(host: DecorationHost): RestoreGate {
  * Returns a host whose appends wait until a restored cluster has raised its tokens and versions (see `RestoreGate`), for a decoration that appends
  * by itself. `finish` returns the entry for the log.
  */
-export function gatedHost<Host extends DecorationHost>(
+export function gatedHost<Host extends InternalHost>(
   host: Host,
   finish: (entry: AnyLogEntry) => AnyLogEntry = (entry) => entry,
 ): Host {
@@ -70,13 +70,13 @@ export function replacing<Target extends object>(target: Target, replaced: strin
  * that raises both, and holds back changes to locks and maps until that entry is applied. In any other cluster, it is open.
  */
 export class RestoreGate {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #format: Format;
   readonly #waiting = new Set<(error?: AppendError) => void>();
   #isOpen = false;
   #majoritySince: number | undefined;
 
-  constructor(host: DecorationHost) {
+  constructor(host: InternalHost) {
     this.#host = host;
     this.#format = host.format('coordination', coordinationVersion);
     whenAborted(host.signal, () => {

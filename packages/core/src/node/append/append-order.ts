@@ -31,7 +31,7 @@ export interface AppendOrderParts {
   overloaded(): AppendError;
   /** Describes what the oldest append is waiting for, such as "a majority". */
   awaited(): string;
-  /** Returns true if all members restore the order of appends that overtake a large entry. See `DecorationHost.overlapsLargeEntries`. */
+  /** Returns true if all members restore the order of appends that overtake a large entry. See `InternalHost.overlapsLargeEntries`. */
   membersKeepOrder(): boolean;
   warn(this: void, reason: string): void;
 }

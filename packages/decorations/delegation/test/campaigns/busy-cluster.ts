@@ -1,12 +1,6 @@
 import { autofill } from '@paxakos/autofill';
-import {
-  type AppendOptions,
-  createNode,
-  type DecorationHost,
-  defineDecoration,
-  type NodeBuilder,
-  type Transport,
-} from '@paxakos/core';
+import { type AppendOptions, createNode, type NodeBuilder, type Transport } from '@paxakos/core';
+import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { volatileStorage } from '@paxakos/core/memory';
 import { ensureLeadership } from '@paxakos/ensure-leadership';
 import { heartbeats } from '@paxakos/heartbeats';
@@ -19,7 +13,7 @@ import { add, type Ledger, ledgers } from '../test-state.ts';
 interface Process {
   readonly node: TestNode;
   readonly life: Life;
-  readonly host: Pick<DecorationHost, 'appendNoop' | 'stepDown'>;
+  readonly host: Pick<InternalHost, 'appendNoop' | 'stepDown'>;
 }
 
 interface BusyOptions {
@@ -87,7 +81,7 @@ export class BusyCluster {
       send: (receivers, frame) => work(frame, () => inner.send(receivers, frame)),
     };
     let host: Process['host'] | undefined;
-    const probe = defineDecoration()({
+    const probe = defineInternalDecoration()({
       name: 'probe',
       install: ({ appendNoop, stepDown }) => {
         host = { appendNoop, stepDown };

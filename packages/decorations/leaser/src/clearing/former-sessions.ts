@@ -1,4 +1,4 @@
-import type { DecorationHost } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { backoff } from '@paxakos/core/plugin-kit';
 import type { EndEntry, LeaseSession } from '../table/lease-entry.ts';
 import type { LeaseTable } from '../table/lease-table.ts';
@@ -26,13 +26,13 @@ const retry = backoff({ elapsedMsMax: 1_000 });
 export class FormerSessions {
   /** The suffix of the ids of all sessions of this run. */
   readonly suffix: string;
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #nextId: () => string;
   /** The suffix of the session ids of this node's former run; `undefined` unless the storage proves that this run has ended. */
   readonly #ended: string | undefined;
   readonly #ending = new Set<string>();
 
-  constructor(host: DecorationHost, table: () => LeaseTable | undefined, nextId: () => string) {
+  constructor(host: InternalHost, table: () => LeaseTable | undefined, nextId: () => string) {
     const { current, ended } = host.storageHolders ?? {};
     this.#host = host;
     this.#nextId = nextId;

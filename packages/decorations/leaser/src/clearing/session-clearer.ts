@@ -1,4 +1,5 @@
-import type { AnyLogEntry, DecorationHost } from '@paxakos/core/contracts';
+import type { AnyLogEntry } from '@paxakos/core/contracts';
+import type { InternalHost } from '@paxakos/core/internal';
 import { never } from '@paxakos/core/plugin-kit';
 import { checkedTable, checkState, withState } from '../table/checked-table.ts';
 import type { ClearEntry, LeaseSession } from '../table/lease-entry.ts';
@@ -24,7 +25,7 @@ const releasersTables: WeakSet<LeaseTable> = new WeakSet();
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
  */
-export function sessionClearer<S>(options: ClearerOptions<S>): (host: DecorationHost) => { readonly cleared: number } {
+export function sessionClearer<S>(options: ClearerOptions<S>): (host: InternalHost) => { readonly cleared: number } {
   const checked = checkedClearer(options);
   return (host) => {
     checkState('releaser', checked.table, host);
@@ -35,7 +36,7 @@ export function sessionClearer<S>(options: ClearerOptions<S>): (host: Decoration
 /** Clears the lease sessions that were not renewed in time, and the revoked claims that were not released in time. */
 export class SessionClearer {
   readonly #decoration: 'leaser' | 'releaser';
-  readonly #host: DecorationHost<AnyLogEntry>;
+  readonly #host: InternalHost;
   readonly #options: CheckedClearerOptions;
   readonly #timer: SessionTimer;
   readonly #life: string;
@@ -50,7 +51,7 @@ export class SessionClearer {
   #isAsking = false;
   cleared = 0;
 
-  constructor(decoration: 'leaser' | 'releaser', host: DecorationHost<AnyLogEntry>, options: CheckedClearerOptions) {
+  constructor(decoration: 'leaser' | 'releaser', host: InternalHost, options: CheckedClearerOptions) {
     this.#decoration = decoration;
     this.#host = host;
     this.#options = options;

@@ -1,5 +1,5 @@
-import type { Channel, DecorationHost, DueTimer, NodeId } from '@paxakos/core/contracts';
-import { markedVersionOf } from '@paxakos/core/internal';
+import type { Channel, DueTimer, NodeId } from '@paxakos/core/contracts';
+import { type InternalHost, markedVersionOf } from '@paxakos/core/internal';
 import { backoff, never } from '@paxakos/core/plugin-kit';
 import type { EndEntry } from '../table/lease-entry.ts';
 import type { LeaseTable } from '../table/lease-table.ts';
@@ -16,7 +16,7 @@ const retry = backoff({ elapsedMsMax: 1_000 });
  * after they have expired.
  */
 export class SessionHandOver {
-  readonly #host: DecorationHost;
+  readonly #host: InternalHost;
   readonly #table: () => LeaseTable | undefined;
   readonly #nextId: () => string;
   readonly #channel: Channel;
@@ -26,7 +26,7 @@ export class SessionHandOver {
   /** The running attempt of this node to replace the stopped leader. All sessions that wait for it share this promise. */
   #bid: Promise<unknown> | undefined;
 
-  constructor(host: DecorationHost, table: () => LeaseTable | undefined, nextId: () => string) {
+  constructor(host: InternalHost, table: () => LeaseTable | undefined, nextId: () => string) {
     this.#host = host;
     this.#table = table;
     this.#nextId = nextId;

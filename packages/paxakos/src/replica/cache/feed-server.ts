@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { writeSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import type { FeedRegistry } from '@paxakos/coordination';
-import type { DecorationHost } from '@paxakos/core';
+import type { InternalHost } from '@paxakos/core/internal';
 import { whenAborted } from '@paxakos/core/plugin-kit';
 import { type ClaimIdentity, localClaimOf } from '@paxakos/storage-fs/shared';
 import { feedSocketName } from '../folder/replicas-folder.ts';
@@ -14,8 +14,8 @@ import { descriptorOf, type FeedGreeting, hasSyncSockets } from './feed-socket.t
  * the replicas only read more slowly.
  */
 export class FeedServer {
-  /** The member's `DecorationHost`. It is set during the start of the member, and no feed is served before that. */
-  host: DecorationHost | undefined;
+  /** The member's `InternalHost`. It is set during the start of the member, and no feed is served before that. */
+  host: InternalHost | undefined;
   readonly #directory: string;
   readonly #hasBus: boolean;
   #stopListening: (() => void) | undefined;
@@ -35,7 +35,7 @@ export class FeedServer {
     if (this.host !== undefined && !this.#isUnsupported && !isInPlace) await this.#listen(this.host).catch(() => {});
   }
 
-  async #listen(host: DecorationHost): Promise<void> {
+  async #listen(host: InternalHost): Promise<void> {
     // Import lazily: every program loads this file, but only programs with locks or maps should load `@paxakos/coordination`.
     const registry = (await import('@paxakos/coordination')).feedRegistryOf(host);
     const claim = registry && (await localClaimOf(this.#directory, host.storageHolders?.current ?? ''));
