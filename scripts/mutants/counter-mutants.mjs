@@ -32,12 +32,6 @@ const ofCounters = [
     '[]',
   ],
   [
-    `${maps}/calls/change-writer.ts`,
-    'H41 an increment or a turn is written although a member is too old',
-    'this.#wanted = Math.max(this.#wanted, versionOf(transaction));',
-    '',
-  ],
-  [
     'packages/coordination/src/state/table/transaction-queue.ts',
     'P11 a transaction ignores the turns of others',
     'this.#firstOf(key) < Math.min(place, rank)',

@@ -60,11 +60,7 @@ export const jobMutants = [
     'clock.now() >= quietUntil',
     'true',
   ]),
-  ...of('coordination/src/state/entries/map-batch', 'job-operations', [
-    'H111 a job is stored beside an older member',
-    'map === jobsMap',
-    'false',
-  ]),
+  ...of('coordination/src/state/entries/map-batch', 'job-operations'),
   ...mutantsOf(
     'packages/coordination/src/state/table/map-quotas.ts',
     [
@@ -123,17 +119,6 @@ export const jobMutants = [
     'this.#token = 0;',
     '',
   ]),
-  ...mutantsOf(
-    'packages/coordination/src/maps/member/packing.ts',
-    [
-      [
-        'H41 large maps enter a format that a member cannot read',
-        'store.allowedUpTo(runsVersion, true) < runsVersion',
-        'false',
-      ],
-    ],
-    ['paxakos', 'large-maps'],
-  ),
   ...mutantsOf(
     'packages/coordination/src/state/items/key-page.ts',
     [

@@ -198,12 +198,7 @@ export const jobStopMutants = [
     '',
     'workOverdue',
   ]),
-  ...of('coordination/src/state/entries/map-batch', 'job-pauses', [
-    'H111 a pause is stored beside a member of 0.6',
-    'return kindsVersion;',
-    'return kindsVersion - 1;',
-    'member of 0.6',
-  ]),
+  ...of('coordination/src/state/entries/map-batch', 'job-pauses'),
   ...of('coordination/src/maps/member/map-guard', 'job-pauses', [
     'H111 the right to one kind pauses another',
     '{step.name}',

@@ -38,11 +38,7 @@ export const listMutants = [
     'shown.length === result.items.length',
     'shown.length <= result.items.length',
   ]),
-  ...tested('map-lists', 'state/entries/map-batch', [
-    'H41 a range is sent although a member is too old',
-    ' : call.conditions.some(({ range }) => range)',
-    ' : false',
-  ]),
+  ...tested('map-lists', 'state/entries/map-batch'),
   ...tested('list-watch', 'maps/watches/range-watch', [
     'H122 a live list overlooks a key behind its former end',
     '      changes.span = spanOf(range);\n',

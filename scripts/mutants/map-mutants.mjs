@@ -12,6 +12,11 @@ const growth = ['coordination', 'campaigns/growth'];
 
 const ofChanges = [
   ...mutantsOf(
+    `${maps}/remote/remote-map-store.ts`,
+    [['H41 a write fails while a member learns the formats of its peers', '!isWaitingForFormats(error) ||', 'true ||']],
+    changes,
+  ),
+  ...mutantsOf(
     `${maps}/member/local-map-store.ts`,
     [
       [
@@ -81,8 +86,8 @@ const ofChanges = [
     [
       [
         'P11 a later batch can overtake an earlier one',
-        'await this.#send(this.#take(format >= batchVersion), format);',
-        '{ const calls = this.#take(format > 1); for (const call of calls) this.#calls.delete(call); void this.#send(calls, format); }',
+        'await this.#send(this.#take());',
+        '{ const calls = this.#take(); for (const call of calls) this.#calls.delete(call); void this.#send(calls); }',
       ],
       [
         'P11 a change overtakes one whose schema is still running',
@@ -103,11 +108,6 @@ const ofChanges = [
     `${maps}/calls/change-writer.ts`,
     [['P14 any number of changes are in progress at once', 'changes > entryChangesMax || ', '']],
     ['coordination', 'exactly-once'],
-  ),
-  ...mutantsOf(
-    `${maps}/member/local-map-store.ts`,
-    [['H41 a member writes batches although another one is too old', 'this.format.readByAll', 'wanted']],
-    changes,
   ),
   ...mutantsOf(
     `${maps}/transactions/map-transaction.ts`,
@@ -245,7 +245,6 @@ const ofExpiry = [
     [
       ['H25 a restart resets the time to live', 'take(time, timeInLog,', 'take(time, 0,'],
       ['P14 idle maps append ticks', '(this.#observe()?.lifetimes.size ?? 0) === 0 || ', '!this.#observe() || '],
-      ['H41 a member appends ticks although another one is too old', ' || !this.#store.isBatchAllowed', ''],
     ],
     expiry,
   ),
@@ -279,11 +278,6 @@ const ofLargeMaps = [
     [['P16 the application crowds out schedules', 'if (this.limits === undefined) return', 'if (true) return']],
     ['coordination', 'campaigns/map-pages'],
   ),
-  ...mutantsOf(
-    `${maps}/calls/change-writer.ts`,
-    [['H41 keepTtl is written although a member is too old', 'needed <= Math.max(format, batchVersion)', 'needed > 0']],
-    ['coordination', 'keep-ttl'],
-  ),
 ];
 
 const ofRestores = [
@@ -296,11 +290,6 @@ const ofRestores = [
         'true',
       ],
       ['H26 a second restore repeats the tokens of the first one', 'Math.floor(clock.wallNow?.() ?? 0) * 1_000', '0'],
-      [
-        'H26 a silent member keeps a restored cluster from raising its tokens',
-        'const isSilence = ',
-        'const isSilence = false && ',
-      ],
     ],
     restore,
   ),

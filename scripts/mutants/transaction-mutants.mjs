@@ -135,11 +135,7 @@ export const transactionMutants = [
     'index === undefined) return undefined;',
     'index === undefined) continue;',
   ]),
-  ...of('maps/calls/change-writer', [
-    'H41 a follower is sent although a member is too old',
-    'format >= chainVersion ?',
-    'format >= stepVersion ?',
-  ]),
+  ...of('maps/calls/change-writer'),
   ...of(
     'maps/transactions/shared-view',
     [

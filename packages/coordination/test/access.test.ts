@@ -85,52 +85,50 @@ async function guardedCluster(decide: (request: ClientRequest) => unknown, optio
   return { cluster, requests, client: await cluster.connect('w', 'b') };
 }
 
-for (const [what, options] of Object.entries({ batches: {}, 'the first formats': { formatVersionMax: 1 } })) {
-  test(`authorize: with ${what}, gets the client, the operation and the name of each call, and a refusal is final`, async (t) => {
-    const { cluster, requests, client } = await guardedCluster(() => false, options);
-    const { locks, elections, maps, presence } = client;
-    const calls: readonly (readonly [() => Promise<unknown>, object])[] = [
-      [() => client.append(add(1)), { operation: 'append', name: 'add', entry: { amount: 1 } }],
-      [() => maps.stock.get('k'), { operation: 'read', name: 'stock', key: 'k' }],
-      [() => maps.stock.entries(), { operation: 'read', name: 'stock', key: '', isPrefix: true }],
-      [() => maps.transaction(({ stock }) => stock.get('k')), { operation: 'read', name: 'stock', key: 'k' }],
-      [() => maps.stock.watch({ prefix: 'p' }).next(), { operation: 'watch', name: 'stock', key: 'p', isPrefix: true }],
-      [() => maps.stock.set('k', 1), { operation: 'set', name: 'stock', key: 'k' }],
-      [() => maps.stock.delete('k'), { operation: 'delete', name: 'stock', key: 'k' }],
-      [() => locks.take('x'), { operation: 'lock', name: 'x' }],
-      [() => locks.holdersOf('x'), { operation: 'readLock', name: 'x' }],
-      [() => presence.join('api'), { operation: 'join', name: 'api' }],
-      [() => presence.list('api'), { operation: 'readPresence', name: 'api' }],
-      [() => presence.watch('api').next(), { operation: 'readPresence', name: 'api' }],
-      [() => elections.run('job', () => {}), { operation: 'elect', name: 'job' }],
-      [() => elections.watch('job').next(), { operation: 'readElection', name: 'job' }],
-    ];
-    for (const [call, expected] of calls) {
-      t.like(await cluster.clock.failure(call()), { code: 'PAXAKOS_FORBIDDEN', effect: 'none' }, call.toString());
-      await cluster.clock.pass(300);
-      t.like(requests.splice(0), { length: 1, 0: { client: 'w', isProven: false, ...expected } }, call.toString());
-    }
-    t.is(client.member, 'b');
-  });
+test('authorize: gets the client, the operation and the name of each call, and a refusal is final', async (t) => {
+  const { cluster, requests, client } = await guardedCluster(() => false);
+  const { locks, elections, maps, presence } = client;
+  const calls: readonly (readonly [() => Promise<unknown>, object])[] = [
+    [() => client.append(add(1)), { operation: 'append', name: 'add', entry: { amount: 1 } }],
+    [() => maps.stock.get('k'), { operation: 'read', name: 'stock', key: 'k' }],
+    [() => maps.stock.entries(), { operation: 'read', name: 'stock', key: '', isPrefix: true }],
+    [() => maps.transaction(({ stock }) => stock.get('k')), { operation: 'read', name: 'stock', key: 'k' }],
+    [() => maps.stock.watch({ prefix: 'p' }).next(), { operation: 'watch', name: 'stock', key: 'p', isPrefix: true }],
+    [() => maps.stock.set('k', 1), { operation: 'set', name: 'stock', key: 'k' }],
+    [() => maps.stock.delete('k'), { operation: 'delete', name: 'stock', key: 'k' }],
+    [() => locks.take('x'), { operation: 'lock', name: 'x' }],
+    [() => locks.holdersOf('x'), { operation: 'readLock', name: 'x' }],
+    [() => presence.join('api'), { operation: 'join', name: 'api' }],
+    [() => presence.list('api'), { operation: 'readPresence', name: 'api' }],
+    [() => presence.watch('api').next(), { operation: 'readPresence', name: 'api' }],
+    [() => elections.run('job', () => {}), { operation: 'elect', name: 'job' }],
+    [() => elections.watch('job').next(), { operation: 'readElection', name: 'job' }],
+  ];
+  for (const [call, expected] of calls) {
+    t.like(await cluster.clock.failure(call()), { code: 'PAXAKOS_FORBIDDEN', effect: 'none' }, call.toString());
+    await cluster.clock.pass(300);
+    t.like(requests.splice(0), { length: 1, 0: { client: 'w', isProven: false, ...expected } }, call.toString());
+  }
+  t.is(client.member, 'b');
+});
 
-  test(`authorize: with ${what}, a refused call does not fail the other calls of its turn`, async (t) => {
-    const { cluster, client } = await guardedCluster(async ({ name, key = name }) => key !== 'secret', options);
-    const { locks, maps } = client;
-    const codesOf = (calls: readonly Promise<unknown>[]): Promise<unknown> =>
-      cluster.clock.run(Promise.all(calls.map((call) => call.then(Boolean, ({ code }) => code))));
-    const keys = ['a', 'secret', 'b'];
-    for (const call of [
-      (key: string) => maps.stock.set(key, 1),
-      (key: string) => maps.stock.get(key),
-      (key: string) => locks.take(key),
-    ])
-      t.deepEqual(await codesOf(keys.map((key) => call(key))), [true, 'PAXAKOS_FORBIDDEN', true]);
-    const condition = { map: 'stock', key: 'secret', version: 0 };
-    const probing = { type: 'map/transact', conditions: [condition], operations: [] };
-    t.deepEqual(await codesOf([append(client, probing)]), ['PAXAKOS_FORBIDDEN']);
-    t.is(await cluster.clock.run(cluster.node('a').maps.stock.get('secret')), undefined);
-  });
-}
+test('authorize: a refused call does not fail the other calls of its turn', async (t) => {
+  const { cluster, client } = await guardedCluster(async ({ name, key = name }) => key !== 'secret');
+  const { locks, maps } = client;
+  const codesOf = (calls: readonly Promise<unknown>[]): Promise<unknown> =>
+    cluster.clock.run(Promise.all(calls.map((call) => call.then(Boolean, ({ code }) => code))));
+  const keys = ['a', 'secret', 'b'];
+  for (const call of [
+    (key: string) => maps.stock.set(key, 1),
+    (key: string) => maps.stock.get(key),
+    (key: string) => locks.take(key),
+  ])
+    t.deepEqual(await codesOf(keys.map((key) => call(key))), [true, 'PAXAKOS_FORBIDDEN', true]);
+  const condition = { map: 'stock', key: 'secret', version: 0 };
+  const probing = { type: 'map/transact', conditions: [condition], operations: [] };
+  t.deepEqual(await codesOf([append(client, probing)]), ['PAXAKOS_FORBIDDEN']);
+  t.is(await cluster.clock.run(cluster.node('a').maps.stock.get('secret')), undefined);
+});
 
 test('authorize: only true allows a request, an error refuses it, and a refusal also ends an open watch', async (t) => {
   let decide = (): unknown => true;

@@ -19,7 +19,6 @@ import {
   type CoordinatedState,
   connectCoordinated,
   coordinated,
-  defineRecipe,
   type Elections,
   elections,
   type Locks,
@@ -88,23 +87,6 @@ export const mapUsers: Readonly<Record<string, (cluster: ClientCluster) => Promi
   member: async (cluster) => cluster.node('c').maps,
   client: async (cluster) => (await cluster.connect('w', 'c')).maps,
 };
-
-/** The maps of a client of c, with these schemas. With `isBesideOld`, the client takes its member for one of release 0.5. */
-export async function clientMaps<V extends object = Values>(
-  cluster: ClientCluster,
-  isBesideOld: boolean,
-  schemas: object = mapNames,
-): Promise<ClusterMaps<V>> {
-  const asOlder = defineRecipe({
-    name: 'asOlder',
-    create({ link }) {
-      const formatOf = link.formatOf?.bind(link);
-      return Object.assign(link, { formatOf: (name: string) => (name === 'clients' ? 7 : formatOf?.(name)) }) && {};
-    },
-  });
-  const options = { maps: schemas, decorations: isBesideOld ? [asOlder] : [] };
-  return (await cluster.connect('w', 'c', options as never)).maps as never;
-}
 
 /** Collects the types of the entries that a member applies from now on. */
 export function entryTypesAt(cluster: ClientCluster, id: string): string[] {

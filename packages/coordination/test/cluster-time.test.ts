@@ -70,7 +70,7 @@ test('clusterTime: on members without any recipe, the error names the remedy', a
   const { clock, builder, connect } = world();
   await clock.run(Promise.all(['a', 'b', 'c'].map((id) => builder(id).start())));
   const client = await connect();
-  await t.throwsAsync(clock.run(client.limits.clusterTime()), { code: 'PAXAKOS_INVALID', message: /schedules on/ });
+  await t.throwsAsync(clock.run(client.limits.clusterTime()), { code: 'PAXAKOS_INVALID', message: /clusterTime/ });
 });
 
 test('clusterTime: counts the answers that have arrived during a block of the event loop', async (t) => {

@@ -109,47 +109,42 @@ test('maps: thousands of concurrent changes take effect, even if there is no maj
   await cluster.stopAll();
 });
 
-for (const [formatVersionMax, copiesMin] of [
-  [1, 2],
-  [2, 1],
-] as const)
-  test(`maps: changes of format ${formatVersionMax} take effect exactly once, although their leader dies`, async (t) => {
-    const clock = new TestClock();
-    const network = memoryNetwork({ clock: clock.view() });
-    const members = ['a', 'b', 'c'].map((id) => ({ id }));
-    const start = async (id: string) => {
-      const options = {
-        id,
-        members,
-        state: coordinated(),
-        transport: network.transport(id),
-        clock: clock.view(),
-        formatVersionMax,
-      };
-      const builder = createNode(options).with(trackLeadership()).with(delegation());
-      return builder.with(maps<{ stock: number }>({ stock: true })).start();
+test('maps: changes take effect exactly once, although their leader dies', async (t) => {
+  const clock = new TestClock();
+  const network = memoryNetwork({ clock: clock.view() });
+  const members = ['a', 'b', 'c'].map((id) => ({ id }));
+  const start = async (id: string) => {
+    const options = {
+      id,
+      members,
+      state: coordinated(),
+      transport: network.transport(id),
+      clock: clock.view(),
     };
-    const starting = Promise.all([start('a'), start('b'), start('c')]);
-    const [a, b, c] = await clock.run(starting);
-    await clock.run(a.maps.stock.set('sum', 0));
-    await clock.run(b.maps.stock.set('sum', 0));
-    t.is(a.status, 'leading');
-    const ids: (string | undefined)[] = [];
-    b.on('apply', ({ entry }) => ids.push(entry?.id));
-    network.setAll({ delayMs: 5 });
-    const { stock } = b.maps;
-    const changes = Array.from({ length: 50 }, (_, count) => [
-      stock.set(`${count}`, count),
-      b.maps.transaction((all) => all.stock.set('sum', (all.stock.get('sum') ?? 0) + 1)),
-    ]);
-    await clock.pass(12);
-    network.partition(['a'], ['b', 'c']);
-    await clock.run(Promise.all(changes.flat()));
-    t.true(ids.filter((id) => id === undefined).length >= copiesMin, 'the log contains copies');
-    t.is((await clock.run(c.maps.stock.get('sum')))?.value, 50);
-    t.is((await clock.run(c.maps.stock.entries())).length, 51);
-    await clock.run(Promise.all([a, b, c].map((node) => node.stop())));
-  });
+    const builder = createNode(options).with(trackLeadership()).with(delegation());
+    return builder.with(maps<{ stock: number }>({ stock: true })).start();
+  };
+  const starting = Promise.all([start('a'), start('b'), start('c')]);
+  const [a, b, c] = await clock.run(starting);
+  await clock.run(a.maps.stock.set('sum', 0));
+  await clock.run(b.maps.stock.set('sum', 0));
+  t.is(a.status, 'leading');
+  const ids: (string | undefined)[] = [];
+  b.on('apply', ({ entry }) => ids.push(entry?.id));
+  network.setAll({ delayMs: 5 });
+  const { stock } = b.maps;
+  const changes = Array.from({ length: 50 }, (_, count) => [
+    stock.set(`${count}`, count),
+    b.maps.transaction((all) => all.stock.set('sum', (all.stock.get('sum') ?? 0) + 1)),
+  ]);
+  await clock.pass(12);
+  network.partition(['a'], ['b', 'c']);
+  await clock.run(Promise.all(changes.flat()));
+  t.true(ids.filter((id) => id === undefined).length >= 1, 'the log contains copies');
+  t.is((await clock.run(c.maps.stock.get('sum')))?.value, 50);
+  t.is((await clock.run(c.maps.stock.entries())).length, 51);
+  await clock.run(Promise.all([a, b, c].map((node) => node.stop())));
+});
 
 test('maps: a change waits up to 30 s for the founders of a new cluster', async (t) => {
   const cluster = new CoordinationCluster();

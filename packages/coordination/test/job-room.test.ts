@@ -35,7 +35,6 @@ for (const [unit, keys, bytes] of [
 test('a snapshot restores the use of each room', (t) => {
   const table = new MapTable();
   change(table, set('m', 'a'), set(schedulesMap, 'cron'), { ...set(schedulesMap, 'date'), ttlMs: 5 });
-  t.like(table.room.usage, { keyCount: 3, schedules: undefined, jobs: undefined });
   table.changeJobs([set(jobsMap, 'a')], 1, 6);
   t.like(table.room.usage, { keyCount: 1, schedules: { keyCount: 1 }, jobs: { keyCount: 2 } });
   t.deepEqual(new MapTable(table.freeze()).room.usage, table.room.usage);

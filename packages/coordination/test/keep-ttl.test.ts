@@ -1,9 +1,8 @@
-// Goal: `keepTtl` keeps a deadline on every way to change a key, and is refused while a member is too old. Method: three members and a
+// Goal: `keepTtl` keeps a deadline on every way to change a key. Method: three members and a
 // client on a virtual clock.
-import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
 import { pluginMap } from '../src/index.ts';
-import { ClientCluster, mapUsers, startedCluster } from './client-cluster.ts';
+import { mapUsers, startedCluster } from './client-cluster.ts';
 
 for (const [user, mapsOf] of Object.entries(mapUsers)) {
   test(`keepTtl: a rate limit of 5 in 2 s permits 20 requests at 2 a second, on a ${user}`, async (t) => {
@@ -65,54 +64,7 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     t.deepEqual(await keys(), ['new', 'renewed']);
     await t.throwsAsync(stock.set('k', 1, { keepTtl: 1 as never }), { message: /^set\.keepTtl is 1: pass true/ });
   });
-
-  test(`keepTtl and setLimits are refused while a member is too old, and work once it is upgraded, on a ${user}`, async (t) => {
-    const cluster = new ClientCluster();
-    const { clock } = cluster;
-    const disk = new TestDisk();
-    await Promise.all([
-      cluster.start('a'),
-      cluster.start('b', { formatVersionMax: 3, storage: disk.storage() }),
-      cluster.start('c'),
-    ]);
-    const all = await mapsOf(cluster);
-    const keep = { ttlMs: 60_000, keepTtl: true };
-    const calls = (): Promise<unknown>[] => [
-      all.stock.set('k', 1, keep),
-      all.stock.increment('k', 1, keep),
-      all.transaction(({ stock }) => stock.set('k', 1, keep)),
-      all.setLimits({ keysMax: 100_000 }),
-    ];
-    const [sum, ...refused] = await clock.run(Promise.allSettled([all.stock.increment('other'), ...calls()]));
-    t.like(sum, { value: 1 });
-    for (const each of refused) t.like(each, { reason: { code: 'PAXAKOS_UPGRADE', effect: 'none' } });
-    const format = (state: { freeze(): unknown }) => (state.freeze() as { maps: { format: number } }).maps.format;
-    t.is(await clock.run(cluster.node('a').read(format, { consistency: 'linearizable' })), 3);
-    await cluster.stop('b');
-    await cluster.start('b', { storage: disk.storage() });
-    await clock.pass(6_000);
-    await clock.run(Promise.all(calls()));
-    t.is(await clock.run(cluster.node('b').read(format, { consistency: 'linearizable' })), 4);
-  });
 }
-
-for (const [user, mapsOf] of Object.entries(mapUsers))
-  test(`keepTtl: the first call of a ${user} waits for a member whose format is not known yet`, async (t) => {
-    const cluster = new ClientCluster();
-    const { clock } = cluster;
-    const disk = new TestDisk();
-    await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', { storage: disk.storage() })]);
-    await clock.run(cluster.node('a').maps.stock.set('k', 1));
-    await clock.pass(500);
-    await cluster.stop('c');
-    cluster.pause('b');
-    await cluster.start('c', { storage: disk.storage() });
-    const { stock } = await mapsOf(cluster);
-    const sum = stock.increment('k', 1, { keepTtl: true });
-    await clock.pass(700);
-    cluster.resume('b');
-    t.is(await clock.run(sum), 2);
-  });
 
 test('keepTtl: keeps what an earlier change of the same transaction has left', async (t) => {
   const cluster = await startedCluster();

@@ -1,31 +1,30 @@
 // Goal: the changes of one turn share an entry, and still behave like single calls, on a member and on a client.
 
+import { UpgradeError } from '@paxakos/core/contracts';
 import { pause } from '@paxakos/core/plugin-kit';
 import test from 'ava';
-import type { ValueSchema } from '../src/index.ts';
+import { defineRecipe, type ValueSchema } from '../src/index.ts';
+import { RemoteMapStore } from '../src/maps/remote/remote-map-store.ts';
+import { replacing } from '../src/state/combined/restore-gate.ts';
 import { ClientCluster, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
 
 const resultsOf = async (calls: readonly Promise<unknown>[]): Promise<readonly unknown[]> =>
   (await Promise.allSettled(calls)).map((result) => ('reason' in result ? result.reason.code : result.value));
 
 for (const [user, mapsOf] of Object.entries(mapUsers)) {
-  for (const [formats, expected] of [
-    [{}, ['map/batch']],
-    [{ formatVersionMax: 1 }, Array(5).fill('map/transact')],
-  ] as const)
-    test(`maps: the calls of one turn on a ${user} become ${expected.length} × ${expected[0]}, each with its own outcome`, async (t) => {
-      const cluster = new ClientCluster();
-      await Promise.all([cluster.start('a'), cluster.start('b', formats), cluster.start('c')]);
-      await cluster.clock.pass(1_000);
-      const { config, stock } = await mapsOf(cluster);
-      const types = entryTypesAt(cluster, 'c');
-      const key = 'ü\ud800';
-      const calls = [config.set(key, 1), config.set(key, 2, { if: 'absent' }), stock.set(key, 3, { ttlMs: 90_000.5 })];
-      const results = await cluster.clock.run(resultsOf([...calls, config.delete(key, { if: 1 }), config.set(key, 4)]));
-      t.deepEqual(results, [{ version: 1 }, 'PAXAKOS_MAP_CONFLICT', { version: 2 }, undefined, { version: 4 }]);
-      t.deepEqual(types, expected);
-      t.deepEqual(await cluster.clock.run(config.get(key)), { key, value: 4, version: 4 });
-    });
+  test(`maps: the calls of one turn on a ${user} become one entry, each with its own outcome`, async (t) => {
+    const cluster = new ClientCluster();
+    await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c')]);
+    await cluster.clock.pass(1_000);
+    const { config, stock } = await mapsOf(cluster);
+    const types = entryTypesAt(cluster, 'c');
+    const key = 'ü\ud800';
+    const calls = [config.set(key, 1), config.set(key, 2, { if: 'absent' }), stock.set(key, 3, { ttlMs: 90_000.5 })];
+    const results = await cluster.clock.run(resultsOf([...calls, config.delete(key, { if: 1 }), config.set(key, 4)]));
+    t.deepEqual(results, [{ version: 1 }, 'PAXAKOS_MAP_CONFLICT', { version: 2 }, undefined, { version: 4 }]);
+    t.deepEqual(types, ['map/batch']);
+    t.deepEqual(await cluster.clock.run(config.get(key)), { key, value: 4, version: 4 });
+  });
 
   test(`maps: the changes of a ${user} take effect in the order of their calls, even if frames are lost`, async (t) => {
     const cluster = await startedCluster();
@@ -172,16 +171,38 @@ test('maps: the gets of one turn share one request, even if their values need se
   );
 });
 
-test('maps: a member refuses a batch while another member is too old for it', async (t) => {
-  const cluster = new ClientCluster();
-  await Promise.all([cluster.start('a'), cluster.start('b', { formatVersionMax: 1 }), cluster.start('c')]);
+test('maps: a member refuses a batch of a later version', async (t) => {
+  const cluster = await startedCluster();
   const client = await cluster.connect('w');
-  for (const [version, code] of [
-    [2, 'PAXAKOS_UPGRADE'],
-    [4, 'PAXAKOS_UPGRADE'],
-    [99, 'PAXAKOS_INVALID'],
-  ] as const) {
-    const entry = { id: 'x', type: 'map/batch', bytes: Uint8Array.of(version) };
-    t.like(await cluster.clock.failure(client.append(entry as never)), { code });
-  }
+  const entry = { id: 'x', type: 'map/batch', bytes: Uint8Array.of(99) };
+  t.like(await cluster.clock.failure(client.append(entry as never)), { code: 'PAXAKOS_INVALID' });
+});
+
+test('H41: a write waits while its member, like one of 0.10, refuses batches for lack of the formats of a peer', async (t) => {
+  const cluster = await startedCluster();
+  const { clock } = cluster;
+  let versionOfPeer: number | undefined;
+  let refusesUntil = clock.now + 3_000;
+  const refuse = defineRecipe({
+    name: 'refuse',
+    create({ link }) {
+      const append = link.createAppender();
+      const refusal = () => new UpgradeError('a batch', 9, new Map([['b', versionOfPeer]]), 'maps');
+      const refusing: typeof append = (...given) =>
+        clock.now < refusesUntil ? Promise.reject(refusal()) : append(...given);
+      return new RemoteMapStore(replacing(link, 'createAppender', () => refusing));
+    },
+  });
+  const client = await cluster.connect('w', 'c', { decorations: [refuse] } as never);
+  const store = (client as unknown as { refuse: RemoteMapStore }).refuse;
+  const calls = [{ conditions: [], operations: [{ map: 'stock', key: 'k', value: Uint8Array.of(49) }] }];
+  await clock.run(store.append(calls, undefined));
+  t.true(clock.now >= refusesUntil);
+  t.is((await clock.run(client.maps.stock.get('k')))?.version, 1);
+  refusesUntil = Number.POSITIVE_INFINITY;
+  t.like(await clock.failure(store.append(calls, undefined)), { code: 'PAXAKOS_UPGRADE', effect: 'none' });
+  versionOfPeer = 8;
+  const askedAt = clock.now;
+  t.like(await clock.failure(store.append(calls, undefined)), { code: 'PAXAKOS_UPGRADE' });
+  t.is(clock.now, askedAt, 'a peer that is known to be too old fails the write at once');
 });

@@ -3,7 +3,7 @@
 import { type Codec, jsonCodec } from '@paxakos/core';
 import test from 'ava';
 import type { ClusterMaps, ValueSchema } from '../src/index.ts';
-import { ClientCluster, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
+import { type ClientCluster, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
 
 type Stock = Pick<ClusterMaps<{ readonly stock: number }>, 'stock' | 'transaction'>;
 
@@ -17,41 +17,37 @@ async function contenders(cluster: ClientCluster, options: object = {}): Promise
 }
 
 for (const [user, mapsOf] of Object.entries(mapUsers))
-  for (const [formats, options] of Object.entries({
-    'the state adds': {},
-    'a member is too old': { formatVersionMax: 1 },
-  }))
-    test(`increment: on a ${user}, counts from 0, keeps a ttlMs, and refuses what has no sum, if ${formats}`, async (t) => {
-      const cluster = await startedCluster(7, options);
-      const { clock } = cluster;
-      const { config } = await mapsOf(cluster);
-      const types = entryTypesAt(cluster, 'c');
-      const sums: number[] = [];
-      for (const by of [undefined, 4, -7.5]) sums.push(await clock.run(config.increment('k', by)));
-      t.deepEqual(sums, [1, 5, -2.5]);
-      t.deepEqual(types, Array(3).fill('formatVersionMax' in options ? 'map/transact' : 'map/batch'));
-      t.deepEqual(await clock.run(config.get('k')), { key: 'k', value: -2.5, version: 3 });
-      const max = Number.MAX_SAFE_INTEGER;
-      for (const [value, by, message] of [
-        ['1', 1, /"k" in map config is not a number/],
-        [null, 1, /is not a number/],
-        [max, 1, /would leave the range/],
-        [-max, -1, /would leave the range/],
-        [1, Number.NaN, /by is NaN/],
-        [1, '1', /by is "1"/],
-      ] as const) {
-        await clock.run(config.set('k', value));
-        await t.throwsAsync(clock.run(config.increment('k', by as number)), { code: 'PAXAKOS_INVALID', message });
-        t.is((await clock.run(config.get('k')))?.value, value);
-      }
-      await clock.run(config.increment('short', 1, { ttlMs: 1_000 }));
-      await clock.pass(700);
-      t.is(await clock.run(config.increment('short')), 2);
-      await clock.pass(700);
-      t.is((await clock.run(config.get('short')))?.value, 2);
-      await clock.pass(1_000);
-      t.is(await clock.run(config.increment('short')), 1);
-    });
+  test(`increment: on a ${user}, counts from 0, keeps a ttlMs, and refuses what has no sum`, async (t) => {
+    const cluster = await startedCluster();
+    const { clock } = cluster;
+    const { config } = await mapsOf(cluster);
+    const types = entryTypesAt(cluster, 'c');
+    const sums: number[] = [];
+    for (const by of [undefined, 4, -7.5]) sums.push(await clock.run(config.increment('k', by)));
+    t.deepEqual(sums, [1, 5, -2.5]);
+    t.deepEqual(types, Array(3).fill('map/batch'));
+    t.deepEqual(await clock.run(config.get('k')), { key: 'k', value: -2.5, version: 3 });
+    const max = Number.MAX_SAFE_INTEGER;
+    for (const [value, by, message] of [
+      ['1', 1, /"k" in map config is not a number/],
+      [null, 1, /is not a number/],
+      [max, 1, /would leave the range/],
+      [-max, -1, /would leave the range/],
+      [1, Number.NaN, /by is NaN/],
+      [1, '1', /by is "1"/],
+    ] as const) {
+      await clock.run(config.set('k', value));
+      await t.throwsAsync(clock.run(config.increment('k', by as number)), { code: 'PAXAKOS_INVALID', message });
+      t.is((await clock.run(config.get('k')))?.value, value);
+    }
+    await clock.run(config.increment('short', 1, { ttlMs: 1_000 }));
+    await clock.pass(700);
+    t.is(await clock.run(config.increment('short')), 2);
+    await clock.pass(700);
+    t.is((await clock.run(config.get('short')))?.value, 2);
+    await clock.pass(1_000);
+    t.is(await clock.run(config.increment('short')), 1);
+  });
 
 test('increment: concurrent calls need one entry each, and get each sum once, even if the leader fails', async (t) => {
   const cluster = await startedCluster();
@@ -99,23 +95,6 @@ test('increment: works with a codec whose numbers the state cannot read', async 
   const all = await contenders(cluster, { codec });
   await cluster.clock.run(Promise.all(all.map(({ stock }) => stock.increment('k', 2))));
   t.is((await cluster.clock.run(cluster.node('c').maps.stock.get('k')))?.value, 6);
-});
-
-test('H41: no step of version 3 is written until the last member reads it', async (t) => {
-  const cluster = new ClientCluster();
-  await Promise.all([cluster.start('a'), cluster.start('b', { formatVersionMax: 2 }), cluster.start('c')]);
-  const { clock } = cluster;
-  const client = await cluster.connect('w', 'c');
-  const versions = new Set<unknown>();
-  cluster.node('a').on('apply', ({ entry }) => entry && versions.add((entry as { bytes?: Uint8Array }).bytes?.[0]));
-  const use = (maps: Stock): Promise<unknown> =>
-    Promise.all([maps.stock.increment('k'), addOne(maps), maps.stock.delete({ prefix: 'x' })]);
-  await clock.pass(1_000);
-  await clock.run(Promise.all([use(cluster.node('a').maps), use(client.maps)]));
-  t.deepEqual([...versions], [2]);
-  const entry = { id: 'x', type: 'map/batch', bytes: Uint8Array.of(3) };
-  t.like(await clock.failure(client.append(entry as never)), { code: 'PAXAKOS_UPGRADE' });
-  t.is((await clock.run(client.maps.stock.get('k')))?.value, 4);
 });
 
 test('transaction: the leader, a follower and a distant client get equal shares of a contended key', async (t) => {

@@ -1,7 +1,6 @@
 // Goal: a time to live counts only the time with a majority, survives restarts, and never ends early.
 import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
-import type { FrozenMaps } from '../src/state/table/map-table.ts';
 import { ClientCluster, collect, entryTypesAt, mapUsers, startedCluster } from './client-cluster.ts';
 
 for (const [user, mapsOf] of Object.entries(mapUsers))
@@ -83,11 +82,8 @@ test('ttlMs: a restart of all members keeps the time that has elapsed, and adds 
   t.true(leftMs >= 4_000 && leftMs < 7_000, `${leftMs} ms`);
 });
 
-test('ttlMs: the log records time only while such keys exist, and only if all members can apply that', async (t) => {
-  for (const [options, expected] of [
-    [{}, ['map/batch', 'map/tick', 'map/expire']],
-    [{ formatVersionMax: 1 }, ['map/transact', 'map/expire']],
-  ] as const) {
+test('ttlMs: the log records time only while such keys exist', async (t) => {
+  for (const [options, expected] of [[{}, ['map/batch', 'map/tick', 'map/expire']]] as const) {
     const cluster = await startedCluster(7, options);
     const { clock } = cluster;
     const types = entryTypesAt(cluster, 'a');
@@ -99,25 +95,4 @@ test('ttlMs: the log records time only while such keys exist, and only if all me
     await clock.pass(5_000);
     t.is(cluster.node('a').round, round);
   }
-});
-
-test('ttlMs: a key of three years expires at its deadline, although all members restart from their snapshots', async (t) => {
-  const { cluster, start, end, expiredAt } = await durableCluster();
-  const { clock } = cluster;
-  const ttlMs = 3 * 365 * 86_400_000;
-  await clock.run(cluster.node('a').maps.stock.set('k', 1, { ttlMs }));
-  await clock.pass(5_000);
-  // One tick stands for all but the last 30 s of these years.
-  const node = cluster.node('a');
-  const frozen = await node.read((state) => state.freeze(), { consistency: 'stale' });
-  const { elapsedMs: from, deadlines } = (frozen as { maps: FrozenMaps }).maps;
-  const to = (deadlines?.[0]?.[1] as number) - 30_000;
-  t.true(to > ttlMs - 30_000);
-  await clock.run(node.append({ id: 'years', type: 'map/tick', version: 2, from, to } as never));
-  const tickedAt = clock.now;
-  for (const id of cluster.ids) await end(id, true);
-  await Promise.all(cluster.ids.map((id) => start(id)));
-  await clock.pass(40_000);
-  const livedMs = (expiredAt() as number) - tickedAt;
-  t.true(livedMs >= 30_000 && livedMs < 40_000, `${livedMs}`);
 });

@@ -168,18 +168,6 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     t.true(runs <= 13, `${runs} runs`);
     t.deepEqual(await clock.run(maps.stock.entries()), []);
   });
-
-  test(`transaction: on a ${user}, a range with a change is refused while a member is too old, and reads stay right`, async (t) => {
-    const cluster = await startedCluster(7, { formatVersionMax: 7 });
-    const { clock } = cluster;
-    const maps = await mapsOf(cluster);
-    await clock.run(Promise.all(['a', 'b', 'c'].map((key) => maps.stock.set(key, 1))));
-    const running = maps.transaction(({ stock }) => stock.set('count', stock.entries().length));
-    t.like(await clock.failure(running), { code: 'PAXAKOS_UPGRADE', effect: 'none' });
-    t.like(await clock.failure(maps.stock.setLimits({ keysMax: 1 })), { code: 'PAXAKOS_UPGRADE', effect: 'none' });
-    t.deepEqual(keysOf(await clock.run(maps.stock.entries({ reverse: true, before: 'd' }))), ['c', 'b', 'a']);
-    t.like(await clock.run(maps.stock.getMany(['count', 'a'])), [undefined, { value: 1 }]);
-  });
 }
 
 test('entries: a reversed range of several pages is from one moment, although its keys change between the pages', async (t) => {

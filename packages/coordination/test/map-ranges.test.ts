@@ -31,27 +31,23 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     await t.throwsAsync(stock.delete({ prefix: 'b' }, { if: 1 } as never), { code: 'PAXAKOS_INVALID' });
   });
 
-  for (const [formats, options] of Object.entries({
-    'the state finds the keys': {},
-    'a member is too old': { formatVersionMax: 1 },
-  }))
-    test(`delete: a prefix on a ${user} takes one entry for 1,024 keys, and a watch sees each key, if ${formats}`, async (t) => {
-      const cluster = await startedCluster(7, options);
-      const { clock } = cluster;
-      const maps = await mapsOf(cluster);
-      const { stock } = maps;
-      const keys = Array.from({ length: 1_030 }, (_, at) => `p/${1_000 + at}`);
-      for (const part of [keys.slice(0, 1_000), [...keys.slice(1_000), 'p', 'q']])
-        await clock.run(maps.transaction((all) => part.map((key) => all.stock.set(key, 0))));
-      const { items } = collect(stock.watch({ prefix: '' }, { after: 1_032 }));
-      const types = entryTypesAt(cluster, 'c');
-      t.is(await clock.run(stock.delete({ prefix: 'p/' })), 1_030);
-      await clock.pass(10);
-      t.is(types.length, 2);
-      t.is(keysOf(items.filter(({ value }) => value === undefined)), keys.join(' '));
-      t.is(keysOf(await clock.run(stock.entries())), 'p q');
-      t.is(await clock.run(stock.delete({ prefix: 'p/' })), 0);
-    });
+  test(`delete: a prefix on a ${user} takes one entry for 1,024 keys, and a watch sees each key`, async (t) => {
+    const cluster = await startedCluster();
+    const { clock } = cluster;
+    const maps = await mapsOf(cluster);
+    const { stock } = maps;
+    const keys = Array.from({ length: 1_030 }, (_, at) => `p/${1_000 + at}`);
+    for (const part of [keys.slice(0, 1_000), [...keys.slice(1_000), 'p', 'q']])
+      await clock.run(maps.transaction((all) => part.map((key) => all.stock.set(key, 0))));
+    const { items } = collect(stock.watch({ prefix: '' }, { after: 1_032 }));
+    const types = entryTypesAt(cluster, 'c');
+    t.is(await clock.run(stock.delete({ prefix: 'p/' })), 1_030);
+    await clock.pass(10);
+    t.is(types.length, 2);
+    t.is(keysOf(items.filter(({ value }) => value === undefined)), keys.join(' '));
+    t.is(keysOf(await clock.run(stock.entries())), 'p q');
+    t.is(await clock.run(stock.delete({ prefix: 'p/' })), 0);
+  });
 }
 
 test('delete: a prefix with many keys keeps those that later calls set, and admits that an abort came too late', async (t) => {

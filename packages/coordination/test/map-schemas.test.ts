@@ -6,7 +6,7 @@ import { z as z3 } from 'zod/v3';
 import { z as oldest3 } from 'zod-3.24';
 import { z as oldest4 } from 'zod-4.0';
 import type { ClusterMap, ClusterMaps, ValueSchema } from '../src/index.ts';
-import { ClientCluster, clientMaps } from './client-cluster.ts';
+import { ClientCluster } from './client-cluster.ts';
 import { zodVersions } from './zod-versions.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: each test has its own values
@@ -37,7 +37,7 @@ async function setUp(who: string, schema: ValueSchema | true, cluster = new Clie
   const client = who === 'client' ? await cluster.connect('w', 'c', { maps: { config: schema } } as never) : undefined;
   const user = client ?? (cluster.node('c') as never as NonNullable<typeof client>);
   user.on('trouble', ({ trouble }) => void (trouble.type === 'warning' && warnings.push(trouble.reason as string)));
-  const maps = (who === 'client of 0.5' ? await clientMaps(cluster, true, { config: schema }) : user.maps) as Maps;
+  const maps = user.maps as Maps;
   const plain: ClusterMap = cluster.node('a').maps.config;
   const store = (value: unknown, key = 'k') => clock.run(plain.set(key, value));
   const stored = async (key = 'k') => (await clock.run(plain.get(key)))?.value;
@@ -207,23 +207,22 @@ test('H118: a write that reads the stored value keeps its place among the change
     t.like(error, { code: 'PAXAKOS_NO_QUORUM' });
 });
 
-for (const who of ['client', 'client of 0.5'])
-  test(`H118: a ${who} that may only write still passes unknown fields`, async (t) => {
-    const cluster = new ClientCluster();
-    cluster.clientsOptions = { authorize: ({ operation, key }) => operation === 'set' || key === 'open' };
-    const { clock, maps, store, stored } = await setUp(who, first, cluster);
-    for (const key of ['k', 'open']) await store(order, key);
-    await clock.run(maps.config.set('k', order));
-    t.deepEqual(await stored(), first.parse(order));
-    await clock.run(
-      maps.transaction(({ config }) => {
-        for (const key of [crypto.randomUUID(), 'open', crypto.randomUUID()]) config.set(key, order);
-      }),
-    );
-    t.deepEqual(await stored('open'), order);
-    const peekAndRead = maps.transaction(({ config }) => [config.set('k', order), config.delete('k'), config.get('j')]);
-    t.like(await clock.failure(peekAndRead), { code: 'PAXAKOS_FORBIDDEN' });
-  });
+test('H118: a client that may only write still passes unknown fields', async (t) => {
+  const cluster = new ClientCluster();
+  cluster.clientsOptions = { authorize: ({ operation, key }) => operation === 'set' || key === 'open' };
+  const { clock, maps, store, stored } = await setUp('client', first, cluster);
+  for (const key of ['k', 'open']) await store(order, key);
+  await clock.run(maps.config.set('k', order));
+  t.deepEqual(await stored(), first.parse(order));
+  await clock.run(
+    maps.transaction(({ config }) => {
+      for (const key of [crypto.randomUUID(), 'open', crypto.randomUUID()]) config.set(key, order);
+    }),
+  );
+  t.deepEqual(await stored('open'), order);
+  const peekAndRead = maps.transaction(({ config }) => [config.set('k', order), config.delete('k'), config.get('j')]);
+  t.like(await clock.failure(peekAndRead), { code: 'PAXAKOS_FORBIDDEN' });
+});
 
 test('H118: fields stay with their items if the schema both changes and sorts them', async (t) => {
   const line = item.transform(({ sku, count }) => ({ sku: sku.toUpperCase(), count, total: count * 10 }));
@@ -258,14 +257,18 @@ test('H118: a schema that has thrown once still gives its defaults to a transact
   t.regex(warnings.join('\n'), /^the schema of map config has thrown or rejected for a stored value.*$/);
 });
 
-test('H118: a default that follows the clock is left out, however seldom it changes', async (t) => {
-  const clocks = { ms: () => Date.now(), day: () => new Date().toISOString().slice(0, 10) };
+test('H118: a default that is the present time is left out, although two quick calls give the same one', async (t) => {
   const { read, store, warnings } = await setUp(
     'client',
-    z.object({ ms: z.number().default(clocks.ms), day: z.string().default(clocks.day) }),
+    z.object({
+      ms: z.number().default(() => Date.now()),
+      seconds: z.number().default(() => Math.floor(Date.now() / 1_000)),
+      text: z.string().default(() => new Date().toUTCString()),
+      since: z.string().default('2020-01-01T00:00:00Z'),
+    }),
   );
   await store({});
-  t.deepEqual([await read(), warnings.length], [{}, 2]);
+  t.deepEqual([await read(), warnings.length], [{ since: '2020-01-01T00:00:00Z' }, 3]);
 });
 
 test('H118: a read skips an asynchronous check of Zod once it knows of it', async (t) => {

@@ -5,7 +5,8 @@ import test from 'ava';
 import fc from 'fast-check';
 import { decodeOutcomes, encodeBatch } from '../src/state/entries/map-batch.ts';
 import type { MapChange, MapEntry, MapOutcome } from '../src/state/entries/map-entry.ts';
-import { type FrozenMaps, MapTable } from '../src/state/table/map-table.ts';
+import type { FrozenMaps } from '../src/state/table/frozen-maps.ts';
+import { MapTable } from '../src/state/table/map-table.ts';
 
 const maps = ['m', 'n'];
 const keys = ['k', 'l', 'o'];

@@ -82,18 +82,6 @@ for (const [user, mapsOf] of Object.entries(mapUsers))
     t.like(await cluster.clock.run(stock.watch('k', { after: 1 }).next()), { value: { version } });
   });
 
-test('restore: if a member is too old for the raise, the others warn and work, and raise once it is upgraded', async (t) => {
-  const { backup } = await lostCluster();
-  const cluster = await restored(backup, 1, { formatVersionMax: 1 });
-  t.true((await step(cluster)).every((number) => number < 100));
-  const warnings = cluster.events('a', 'trouble').filter(({ trouble }) => trouble.type === 'warning');
-  t.like(warnings, { length: 1 });
-  t.regex(String(warnings[0]?.trouble.reason), /restored from a backup.*"b" reads version 1/);
-  await cluster.clock.run(cluster.node('a').members.remove('b'));
-  await cluster.clock.pass(3_000);
-  t.true((await step(cluster)).every((number) => number > 2 ** 32));
-});
-
 test('restore: the tokens and versions rise although one founder is never heard after the founding', async (t) => {
   const { backup, last } = await lostCluster();
   const cluster = new ClientCluster();

@@ -137,19 +137,6 @@ for (const who of Object.keys(mapUsers)) {
     );
     t.deepEqual(await clock.run(Promise.all(calls)), upTo(3));
   });
-
-  test(`H41: on a ${who}, transactions follow each other in one entry only if all members read that`, async (t) => {
-    const mixed = new ClientCluster();
-    await Promise.all([mixed.start('a'), mixed.start('b', { formatVersionMax: 4 }), mixed.start('c')]);
-    const { clock, together } = await setUp(who, mixed);
-    const versions = new Set<unknown>();
-    mixed.node('c').on('apply', ({ entry }) => entry && versions.add((entry as { bytes?: Uint8Array }).bytes?.[0]));
-    const since = clock.now;
-    let runs = 0;
-    t.deepEqual(await together(...upTo(110).map((): Body => (view) => ++runs && addOne(view))), upTo(110));
-    t.deepEqual([...versions], [3]);
-    t.true(runs < 1_100 && clock.now - since < 1_000, `${runs} runs in ${clock.now - since} ms`);
-  });
 }
 
 test('transaction: one that always loses costs its neighbours no attempt, and delays no unrelated one', async (t) => {
@@ -227,17 +214,6 @@ test('transaction: one that reads nothing runs once, and no later change overtak
   t.deepEqual([runs, await stored('last'), await stored()], [1, 9, 1]);
 });
 
-test('transaction: the runs grow linearly if an entry can hold only a few of those that wait', async (t) => {
-  const { together } = await setUp('member', await startedCluster(7, { formatVersionMax: 4 }));
-  let runs = 0;
-  const counting =
-    (key: string): Body =>
-    ({ stock }) =>
-      ++runs && stock.set(key, (stock.get(key) ?? 0) + 1);
-  t.deepEqual(await together(...upTo(200).map((at) => counting(`k${at % 2}`))), Array(200).fill(undefined));
-  t.true(runs < 2_000, `${runs} runs`);
-});
-
 test('transaction: the abort of a lone one says what it has waited for', async (t) => {
   const { cluster, clock, maps } = await setUp('client');
   cluster.network.setAll({ delayMs: 60_000 });
@@ -295,7 +271,7 @@ test('H110: a call that follows another commits only on the key as that call has
     const table = new MapTable();
     table.room.add('application', 65_535, 0);
     const entry = { id: 'x', type: 'map/batch', bytes: encodeBatch(calls) } as const;
-    return decodeOutcomes(table.handlers['map/batch'](entry, undefined as never)).at(-1)?.type;
+    return decodeOutcomes(table.handlers['map/batch'](entry, {} as never)).at(-1)?.type;
   };
   const tooMany = { conditions: [], operations: [...set.operations, { map: 'm', key: 'l', value }] };
   t.deepEqual([lastOf(set, 'refused', after(2)), lastOf(set, remove, after(1, 0))], ['committed', 'committed']);

@@ -1,13 +1,12 @@
-// Goal: a client fetches the keys of a transaction, and that does not show. Each case also runs on a member, and beside a member of 0.5.
+// Goal: a client fetches the keys of a transaction, and that does not show. Each case also runs on a member.
 import type { ClientRequest } from '@paxakos/link';
 import test from 'ava';
 import type { ClusterMaps } from '../src/index.ts';
-import { ClientCluster, clientMaps, mapUsers } from './client-cluster.ts';
+import { ClientCluster, mapUsers } from './client-cluster.ts';
 
 type Maps = ClusterMaps<{ config: unknown; stock: number }>;
 type Authorize = (request: ClientRequest) => boolean | Promise<boolean>;
 
-const users = { ...mapUsers, 'client of 0.5': (cluster: ClientCluster) => clientMaps(cluster, true) };
 const upTo = (length: number): number[] => Array.from({ length }, (_, at) => at);
 const codeOf = (error: Error & { code?: string }): string => error.code ?? error.message;
 const never = new Promise<boolean>(() => {});
@@ -17,7 +16,7 @@ async function setUp(who: string, authorize?: Authorize) {
   if (authorize !== undefined) cluster.clientsOptions = { authorize };
   await cluster.startLed();
   const { clock } = cluster;
-  const maps = await (users[who as keyof typeof users] as (cluster: ClientCluster) => Promise<Maps>)(cluster);
+  const maps = await (mapUsers[who] as (cluster: ClientCluster) => Promise<Maps>)(cluster);
   const own = cluster.node('a').maps;
   const fill = (keys: readonly string[], value: unknown = 1) =>
     clock.run(Promise.all(keys.map((key) => own.config.set(key, value))));
@@ -25,7 +24,7 @@ async function setUp(who: string, authorize?: Authorize) {
   return { cluster, clock, maps, own, fill };
 }
 
-for (const who of Object.keys(users)) {
+for (const who of Object.keys(mapUsers)) {
   test(`H117: on a ${who}, a transaction with a new key in each run commits the key of its last run`, async (t) => {
     const { clock, maps, own } = await setUp(who);
     await clock.run(own.stock.set('next', 5));
@@ -57,7 +56,7 @@ for (const who of Object.keys(users)) {
         return sum;
       });
     t.is(await clock.run(sumOf(cart)), 300);
-    t.true(runs <= { member: 1, client: 60, 'client of 0.5': 301 }[who as 'member'], `${runs} runs`);
+    t.true(runs <= { member: 1, client: 60 }[who as 'member'], `${runs} runs`);
     t.is(await clock.run(sumOf([...cart, 'other']).catch(codeOf)), 'no other');
   });
 
@@ -133,30 +132,29 @@ test('H117: a client refuses the 4,097th read, even if the function catches that
   t.regex(((await clock.failure(read(4_097))) as Error).message, /reads too many keys/);
 });
 
-for (const who of ['client', 'client of 0.5'])
-  test(`H117: on a ${who}, only a key to which real data leads is refused`, async (t) => {
-    const { clock, maps, own } = await setUp(who, ({ key }) => key?.startsWith('acme/') === true);
-    const all = { 'acme/order': 'acme/ada', 'acme/ada': 7, unassigned: 'secret' };
-    await clock.run(Promise.all(Object.entries(all).map(([key, value]) => own.config.set(key, value))));
-    const seen: unknown[] = [];
-    const bill = (order: string) =>
-      maps.transaction(({ config }) => {
-        try {
-          seen.push(config.get((config.get(order) as string | undefined) ?? 'unassigned'));
-        } catch {}
-        config.set('acme/bill', 1);
-        return seen.at(-1);
-      });
-    t.is(await clock.run(bill('acme/order')), 7);
-    const refusal = await clock.failure(bill('acme/none'));
-    t.like(refusal, { code: 'PAXAKOS_FORBIDDEN' });
-    t.regex((refusal as Error).message, /"unassigned"/);
-    t.deepEqual(await clock.run(Promise.all(['acme/none', 'acme/order'].map((key) => bill(key).catch(codeOf)))), [
-      'PAXAKOS_FORBIDDEN',
-      7,
-    ]);
-    t.false(seen.includes('secret'));
-  });
+test('H117: on a client, only a key to which real data leads is refused', async (t) => {
+  const { clock, maps, own } = await setUp('client', ({ key }) => key?.startsWith('acme/') === true);
+  const all = { 'acme/order': 'acme/ada', 'acme/ada': 7, unassigned: 'secret' };
+  await clock.run(Promise.all(Object.entries(all).map(([key, value]) => own.config.set(key, value))));
+  const seen: unknown[] = [];
+  const bill = (order: string) =>
+    maps.transaction(({ config }) => {
+      try {
+        seen.push(config.get((config.get(order) as string | undefined) ?? 'unassigned'));
+      } catch {}
+      config.set('acme/bill', 1);
+      return seen.at(-1);
+    });
+  t.is(await clock.run(bill('acme/order')), 7);
+  const refusal = await clock.failure(bill('acme/none'));
+  t.like(refusal, { code: 'PAXAKOS_FORBIDDEN' });
+  t.regex((refusal as Error).message, /"unassigned"/);
+  t.deepEqual(await clock.run(Promise.all(['acme/none', 'acme/order'].map((key) => bill(key).catch(codeOf)))), [
+    'PAXAKOS_FORBIDDEN',
+    7,
+  ]);
+  t.false(seen.includes('secret'));
+});
 
 /** Collects the results by name, as they arrive. */
 function resultsOf(calls: Record<string, Promise<unknown>>): Record<string, unknown> {

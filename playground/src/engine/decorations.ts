@@ -2,11 +2,11 @@ import { autofill } from '@paxakos/autofill';
 import { type CatchUp, catchUp } from '@paxakos/catch-up';
 import { clients } from '@paxakos/client';
 import {
+  type ClusterMaps,
   type Elections,
   elections,
   type Locks,
   locks,
-  type Maps,
   maps,
   type Presence,
   presence,
@@ -37,7 +37,7 @@ export type DecoratedNode = PaxakosNode<AddEntry, AppState> & {
   readonly elections?: Elections;
   readonly presence?: Presence;
   readonly schedules?: Schedules;
-  readonly maps?: Maps<{ config: string }>;
+  readonly maps?: ClusterMaps<{ config: string }>;
 };
 
 const lockMs = 3_000;

@@ -1,8 +1,8 @@
 import { bytesOf } from '../state/entries/change-history.ts';
 import type { MapItem } from '../state/entries/map-entry.ts';
+import type { KeyBounds, KeyExpiry, MapReadOptions } from './calls/cluster-map.ts';
 import type { MapFormat } from './calls/map-format.ts';
 import { checkedRange } from './calls/range-options.ts';
-import type { KeyBounds, KeyExpiry, MapReadOptions } from './calls/versioned-map.ts';
 import type { ItemExpiry, ItemSource, MapStore, StoreReadOptions } from './map-store.ts';
 import { pageBytes } from './wire/map-pages.ts';
 

@@ -3,22 +3,20 @@ import type { InternalHost } from '@paxakos/core/internal';
 import { currentState } from '../state/combined/coordinated.ts';
 import { jobsMap } from '../state/entries/map-entry.ts';
 import { recipeCodec } from '../state/entries/recipe-codec.ts';
+import type { ClusterMap } from './calls/cluster-map.ts';
 import type { RunCalls } from './calls/run-calls.ts';
-import type { ClusterMap, VersionedMap } from './calls/versioned-map.ts';
 import { type ClusterMaps, openerOf } from './maps.ts';
 import type { TransactionMap } from './transactions/map-transaction.ts';
 import type { TransactionOptions } from './transactions/transaction-runner.ts';
 
 /** A map in which a plugin keeps its data. The values are JSON, whatever the codec. `set` refuses a value that JSON would change. */
 export interface PluginMap {
-  readonly map: VersionedMap;
+  readonly map: ClusterMap;
   transaction<Result>(fn: (map: TransactionMap) => Result, options?: TransactionOptions): Promise<Result>;
 }
 
 /** The map of a recipe. */
-export interface RecipeData extends PluginMap {
-  readonly map: ClusterMap;
-}
+export type RecipeData = PluginMap;
 
 const runCalls = new WeakMap<RecipeData, RunCalls | undefined>();
 const owners = new WeakMap<RecipeData, object>();

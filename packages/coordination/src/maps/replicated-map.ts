@@ -5,10 +5,6 @@ import { checkedSignal } from '../shared/shared-call.ts';
 import { isCountable } from '../state/entries/counter-bytes.ts';
 import type { MapItem, MapOperation, Transaction } from '../state/entries/map-entry.ts';
 import { isLibraryMap, type MapLimits, type RoomUsage } from '../state/table/map-quotas.ts';
-import { deletePrefix } from './calls/delete-prefix.ts';
-import type { MapFormat } from './calls/map-format.ts';
-import { limitCalls, type MapLimitsOptions, setDefaultLimits } from './calls/map-limits.ts';
-import { checkedKeys, checkedRange, checkedText, rangeNames } from './calls/range-options.ts';
 import type {
   ClusterMap,
   DefaultLimits,
@@ -22,7 +18,11 @@ import type {
   SetOptions,
   WatchEntriesOptions,
   WatchOptions,
-} from './calls/versioned-map.ts';
+} from './calls/cluster-map.ts';
+import { deletePrefix } from './calls/delete-prefix.ts';
+import type { MapFormat } from './calls/map-format.ts';
+import { limitCalls, type MapLimitsOptions, setDefaultLimits } from './calls/map-limits.ts';
+import { checkedKeys, checkedRange, checkedText, rangeNames } from './calls/range-options.ts';
 import type { MapParts } from './map-parts.ts';
 import type { ItemSource, MapStore, StoreReadOptions } from './map-store.ts';
 import { MapOperator, type OperatedMap } from './operated-map.ts';

@@ -1,13 +1,13 @@
 // Goal: full maps are no dead end: a member warns, the library keeps its room, and a member or a client raises the limits. Method: members
 // on a virtual clock begin with a table that is nearly full.
-import { isPaxakosError, type NodeOptions } from '@paxakos/core';
+import { isPaxakosError } from '@paxakos/core';
 import test from 'ava';
 import { coordinated, pluginMap } from '../../src/index.ts';
 import { encodeBatch } from '../../src/state/entries/map-batch.ts';
 import { ClientCluster, mapUsers, startedCluster } from '../client-cluster.ts';
 
 /** Starts a cluster whose maps `visitors` and `few` have this many keys together. */
-async function clusterWith(keys: number, ids: string[], optionsOfB: Partial<NodeOptions<never>> = {}) {
+async function clusterWith(keys: number, ids: string[]) {
   const factory = coordinated();
   const create = () => {
     const state = factory.create();
@@ -26,7 +26,7 @@ async function clusterWith(keys: number, ids: string[], optionsOfB: Partial<Node
   };
   const cluster = new ClientCluster(7, ids);
   const state = { ...factory, create };
-  await Promise.all(ids.map((id) => cluster.start(id, { state, ...(id === 'b' && optionsOfB) } as never)));
+  await Promise.all(ids.map((id) => cluster.start(id, { state } as never)));
   return cluster;
 }
 
@@ -73,12 +73,6 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     t.deepEqual(Object.keys(all), ['config', 'stock', 'transaction']);
   });
 }
-
-test('limits: while a member is too old, the library shares the room of the application', async (t) => {
-  const cluster = await clusterWith(65_536, ['b', 'c'], { formatVersionMax: 3 });
-  const { map } = pluginMap(cluster.node('c').maps, 'paxakos/schedules');
-  t.like(await cluster.clock.failure(map.set('a', 1)), { code: 'PAXAKOS_MAP_FULL' });
-});
 
 test('limits: authorize decides whether a client may read or set them', async (t) => {
   const cluster = new ClientCluster();

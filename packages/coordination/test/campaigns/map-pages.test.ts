@@ -6,7 +6,8 @@ import test from 'ava';
 import { VersionTimes } from '../../src/maps/expiry/version-times.ts';
 import { decodeOutcomes, encodeBatch } from '../../src/state/entries/map-batch.ts';
 import type { CallOperation, MapCall } from '../../src/state/entries/map-entry.ts';
-import { type FrozenMaps, MapTable } from '../../src/state/table/map-table.ts';
+import type { FrozenMaps } from '../../src/state/table/frozen-maps.ts';
+import { MapTable } from '../../src/state/table/map-table.ts';
 
 const none = { conditions: [], operations: [] };
 const value = Uint8Array.of(49);

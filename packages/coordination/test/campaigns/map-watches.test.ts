@@ -97,18 +97,6 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
   });
 }
 
-test('watch: a quiet watch of a client outlasts its member, although the members are too old to remember forgotten keys', async (t) => {
-  const cluster = await startedCluster(7, { formatVersionMax: 1 });
-  const { clock } = cluster;
-  const { items } = collect((await cluster.connect('w', 'c')).maps.config.watch({ prefix: 'q/' }));
-  await clock.pass(10);
-  await overflow(cluster);
-  await clock.pass(10);
-  cluster.kill('c');
-  await clock.run(cluster.node('a').maps.config.set('q/1', 1));
-  await t.notThrowsAsync(clock.until(() => items.length === 1, 10_000));
-});
-
 test('watch: fails if a snapshot skips a selected change that the cluster has forgotten', async (t) => {
   const cluster = await startedCluster();
   const { clock, network } = cluster;

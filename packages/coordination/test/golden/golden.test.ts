@@ -6,12 +6,17 @@ import { jsonCodec } from '@paxakos/core';
 import test from 'ava';
 import { coordinated, type MapOperation } from '../../src/index.ts';
 import { encodeKeys, encodeResults } from '../../src/maps/wire/key-query.ts';
-import { encodeBatch } from '../../src/state/entries/map-batch.ts';
+import { type BatchCall, encodeBatch } from '../../src/state/entries/map-batch.ts';
 import { jobPlanner } from '../../src/state/jobs/job-plans.ts';
 
 const goldenOf = (version: number): unknown => JSON.parse(readFileSync(`test/golden/version-${version}.json`, 'utf8'));
 const hex = (bytes: unknown): string => Buffer.from(bytes as Uint8Array).toString('hex');
 const value = Uint8Array.of(49);
+
+/** Returns a batch as an earlier release has stored it. */
+function batchOf(version: number, calls: readonly BatchCall[]): Uint8Array {
+  return encodeBatch(calls).with(0, version);
+}
 
 function stateAfter(entries: readonly object[]): { readonly frozen: string; readonly outcomes: readonly unknown[] } {
   const factory = coordinated();
@@ -48,7 +53,7 @@ test('golden: until an entry of version 2 is applied, the frozen state is that o
 });
 
 test('golden: the formats of version 2', (t) => {
-  const bytes = encodeBatch([
+  const bytes = batchOf(2, [
     {
       conditions: [{ map: 'm', key: 'k', version: 4 }],
       operations: [
@@ -97,7 +102,7 @@ test('golden: the formats of version 3', (t) => {
     ],
     [{ ...none, step: { kind: 'prefix', map: 'n', key: '', upTo: 6 } }],
   ] as const;
-  const entries = batches.map((calls) => ({ type: 'map/batch', bytes: encodeBatch(calls) }));
+  const entries = batches.map((calls) => ({ type: 'map/batch', bytes: batchOf(3, calls) }));
   const { frozen, outcomes } = stateAfter([...first, ...entries]);
   const actual = {
     batches: entries.map(({ bytes }) => hex(bytes)),
@@ -110,7 +115,7 @@ test('golden: the formats of version 3', (t) => {
 test('golden: the formats of version 4', (t) => {
   const none = { conditions: [], operations: [] };
   const kept = { map: 'n', key: 'k', value, keepTtl: true };
-  const bytes = encodeBatch([
+  const bytes = batchOf(4, [
     { ...none, operations: [kept, { ...kept, key: 'ü', ttlMs: 2 ** 40 }] },
     { ...none, step: { kind: 'increment', map: 'n', key: 'k', by: 1, ttlMs: 7, keepTtl: true } },
     { ...none, step: { kind: 'limits', keysMax: 1_000_000, bytesMax: 0 } },
@@ -123,7 +128,7 @@ test('golden: the formats of version 4', (t) => {
       const length = lengthOf(at);
       return { map: 'm', key: `${(at * 37) % 211}`, ...(length !== undefined && { value: new Uint8Array(length) }) };
     });
-    return { type: 'map/batch', bytes: encodeBatch([{ conditions: [], operations }]) };
+    return { type: 'map/batch', bytes: batchOf(2, [{ conditions: [], operations }]) };
   };
   const paged = stateAfter([
     changes(100, (at) => at * 3),
@@ -139,7 +144,7 @@ test('golden: the formats of version 4', (t) => {
 test('golden: the formats of version 5', (t) => {
   const operations = [{ map: 'm', key: 'k', value }];
   const after = (follows: number) => ({ conditions: [{ map: 'm', key: 'k', version: 1, follows }], operations });
-  const bytes = encodeBatch([{ conditions: [], operations }, after(1), after(2)]);
+  const bytes = batchOf(5, [{ conditions: [], operations }, after(1), after(2)]);
   const { frozen, outcomes } = stateAfter([{ type: 'map/batch', bytes }, ...first]);
   t.deepEqual({ batch: hex(bytes), outcomes: hex(outcomes[0]), state: frozen }, goldenOf(5));
 });
@@ -150,7 +155,7 @@ test('golden: the formats of version 6', (t) => {
   plan('mail', 'a', { at: new Date(5), data: [1] });
   cancel('mail', 'b');
   const step = { kind: 'limits', keysMax: 0, bytesMax: 0, addsJobQuota: true } as const;
-  const bytes = encodeBatch([
+  const bytes = batchOf(6, [
     { conditions: [], operations },
     { conditions: [], operations: [], step },
   ]);
@@ -163,7 +168,7 @@ test('golden: the formats of version 8', async (t) => {
   const take = { type: 'lease/take', version: 1, session: 's', holder: 'a', durationMs: 9, claims };
   const job = { map: 'paxakos/jobs', key: 'mail\na' };
   const [head, tail] = [Uint8Array.of(91), Uint8Array.of(93)];
-  const bytes = encodeBatch([
+  const bytes = batchOf(8, [
     { conditions: [], operations: [{ ...job, value }] },
     {
       conditions: [],
@@ -189,7 +194,7 @@ test('golden: the formats of version 8', async (t) => {
   }));
   const large = coordinated().thaw(jsonCodec.decode(new TextEncoder().encode(frozen)));
   large.apply(
-    { id: 'x', type: 'map/batch', bytes: encodeBatch([{ conditions: [], operations }]) } as never,
+    { id: 'x', type: 'map/batch', bytes: batchOf(8, [{ conditions: [], operations }]) } as never,
     {} as never,
   );
   const parts = [...jsonCodec.encodeParts(large.freeze())];
@@ -207,7 +212,7 @@ test('golden: the formats of version 9', (t) => {
   const take = { type: 'lease/take', version: 1, session: 's', holder: 'a', durationMs: 9, claims };
   const none = { conditions: [], operations: [] };
   const [key, head, tail] = ['mail\na', Uint8Array.of(91), Uint8Array.of(93)];
-  const bytes = encodeBatch([
+  const bytes = batchOf(9, [
     { ...none, operations: [{ map: 'paxakos/jobs', key, value }] },
     {
       conditions: [{ map: 'm', key: 'k', version: 0 }],
@@ -224,7 +229,7 @@ test('golden: the formats of version 9', (t) => {
   jobPlanner((operation) => planned.push(operation), origin).plan('mail', 'a', { group: 'g', data: 1 });
   const claim = new TextEncoder().encode('{"format":2,"group":"g","holdsGroup":true,"token":');
   const step = { kind: 'start', key, lock: 'l', holder: 2, version: 1, head: claim, tail: Uint8Array.of(125) } as const;
-  const grouped = encodeBatch([
+  const grouped = batchOf(9, [
     { ...none, operations: planned },
     { ...none, step },
   ]);

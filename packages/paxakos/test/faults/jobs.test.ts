@@ -2,7 +2,7 @@
 import { dataFolder, until } from '@paxakos/testing';
 import { install } from '@sinonjs/fake-timers';
 import test, { type ExecutionContext } from 'ava';
-import { connect, type Maps, startNode, startReplica, type ValueSchema } from '../../src/index.ts';
+import { connect, startNode, startReplica, type ValueSchema } from '../../src/index.ts';
 
 const common = { maps: { holds: true }, schedules: true, logger: false } as const;
 const busOf = (name: string) => ({ members: [{ id: 'a' }], transport: `memory:${name}` });
@@ -122,9 +122,4 @@ test.serial('the largest job runs, and a schema types its data or fails it', asy
   await until('the job has run', () => runs.length > 0);
   t.deepEqual(runs, [key, 16_382]);
   t.regex(String((await schedules.job(kind, 'old'))?.error), /no text/);
-});
-
-test('a fake of transaction that passes only the maps still compiles', async (t) => {
-  const fake: Maps<object> = { transaction: async (fn) => fn({}) };
-  t.is(await fake.transaction(() => 5), 5);
 });

@@ -121,7 +121,7 @@ export class ReadCache {
     try {
       bytes = (await this.#link.query<Uint8Array>(trackedServices[service], tracked, options)).value;
     } catch (error) {
-      // The member lacks the tracked service: it now runs in a process that is older, or that uses `authorize`. Read without the cache.
+      // The member lacks the tracked service: it now runs in a process that uses `authorize`. Read without the cache.
       if (!lacksService(error)) throw error;
       return fetchKeys(this.#link, query);
     }

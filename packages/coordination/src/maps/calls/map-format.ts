@@ -14,7 +14,7 @@ import { DroppedValues } from '../schemas/dropped-values.ts';
 import { type Attempt, MapSchema } from '../schemas/map-schema.ts';
 import { missingFields } from '../schemas/missing-fields.ts';
 import type { SchemaResult, ValueSchema } from '../schemas/value-schema.ts';
-import type { KeyChange, KeyValue, SetOptions } from './versioned-map.ts';
+import type { KeyChange, KeyValue, SetOptions } from './cluster-map.ts';
 
 type Expiry = Pick<Increment, 'ttlMs' | 'keepTtl'>;
 

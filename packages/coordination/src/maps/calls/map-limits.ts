@@ -6,8 +6,8 @@ import type { KeyAddress } from '../../state/entries/key-selection.ts';
 import { defaultLimits, isLibraryMap, type MapLimits, type MapUsage } from '../../state/table/map-quotas.ts';
 import { isNote, noteOf, unlimited } from '../../state/table/own-limits.ts';
 import type { CallParts } from './call-parts.ts';
+import type { DefaultLimits } from './cluster-map.ts';
 import { oversizedLimits } from './oversized-limits.ts';
-import type { DefaultLimits } from './versioned-map.ts';
 
 /** The options of `getLimits` and `setLimits`. */
 export interface MapLimitsOptions {
@@ -34,7 +34,6 @@ export interface MapLimitCalls {
    * one map may then take all the space that the maps share, the process logs a warning.
    *
    * @throws `InvalidError` (`PAXAKOS_INVALID`) unless `keysMax` is from 65,536 to 4,000,000, and `bytesMax` from 64 MiB to 2 GiB.
-   * @throws `AppendError` (`PAXAKOS_UPGRADE`) if a member is too old. Nothing has changed.
    * @example
    * ```ts
    * await node.maps.setLimits({ keysMax: 1_000_000, bytesMax: 1024 ** 3 });

@@ -3,8 +3,8 @@ import { checkedInteger } from '@paxakos/core/plugin-kit';
 import { keyLengthMax } from '../../state/entries/is-transaction.ts';
 import type { KeyRange } from '../../state/entries/key-selection.ts';
 import { readKeysMax } from '../wire/key-query.ts';
+import type { KeyBounds } from './cluster-map.ts';
 import type { MapFormat } from './map-format.ts';
-import type { KeyBounds } from './versioned-map.ts';
 
 export const rangeNames: readonly string[] = ['prefix', 'after', 'before', 'reverse', 'limit'];
 

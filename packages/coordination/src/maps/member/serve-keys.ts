@@ -1,4 +1,4 @@
-import { type Clock, type DecorationHost, InvalidError } from '@paxakos/core/contracts';
+import type { Clock, DecorationHost } from '@paxakos/core/contracts';
 import {
   type AnswerScreen,
   type ClientAccess,
@@ -44,7 +44,6 @@ export function serveKeys(clients: ClientServices, host: DecorationHost): void {
     clients.serve(name, services[name]);
     if (tracker !== undefined) clients.serve(trackedServices[name], tracker.tracking(services[name]));
   }
-  clients.serve('maps/keys', keysService);
 }
 
 const getService = (clock: Clock): ClientService => ({
@@ -163,27 +162,6 @@ function aheadOf(table: MapTable, { keys, aheadBytes }: ViewRequest): readonly M
   return items;
 }
 
-/**
- * The service `maps/keys`. If one key is denied, it refuses the whole request and gives the reason. Transactions of releases up to 0.5 use only
- * this service.
- */
-const keysService: ClientService = {
-  isAffectedBy: () => false,
-  authorize: async (request, caller) =>
-    caller.demand(checkedKeys(request).map(([map, key]) => accessTo({ map, key }))).then(() => request),
-  prepare(request) {
-    const keys = checkedKeys(request);
-    return (state) => itemsAt(combinedState(state).maps, keys);
-  },
-};
-
-function itemsAt(table: MapTable, keys: readonly (readonly [string, string])[]): readonly (MapItem | null)[] {
-  const items = keys.map(([map, key]) => table.get(map, key) ?? null);
-  const bytes = items.reduce((sum, item) => sum + (item === null ? 0 : bytesOf(item)), 0);
-  if (bytes <= readBytesMax) return items;
-  throw new InvalidError('transaction', undefined, 'on a client, it can read up to 8 MiB', `reads ${bytes} bytes`);
-}
-
 function checkedKeyBytes(request: unknown): readonly KeyAddress[] {
   const keys = decodeKeys(request as Uint8Array) ?? [];
   checkRequest(request, keys.length > 0);
@@ -194,11 +172,4 @@ function checkedView(bytes: unknown): ViewRequest {
   const request = decodeView(bytes);
   checkRequest(bytes, request !== undefined);
   return request as ViewRequest;
-}
-
-function checkedKeys(request: unknown): readonly (readonly [map: string, key: string])[] {
-  const isPair = (pair: unknown): boolean =>
-    Array.isArray(pair) && pair.length === 2 && pair.every((part) => typeof part === 'string');
-  checkRequest(request, Array.isArray(request) && request.length <= readKeysMax && request.every(isPair));
-  return request as never;
 }

@@ -46,25 +46,14 @@ function defaultsIn(output: unknown, stored: unknown): Defaults {
 const firstAnswerOf = ([first, ...others]: readonly (() => Answer)[]): Answer =>
   first && andThen(first, (answer) => answer ?? firstAnswerOf(others));
 
-/** An offset that changes the year, day, hour, minute and second of a date. */
-const earlierMs = 400 * 86_400_000 + 3_661_001;
+/** A time this many milliseconds from the present counts as the present. */
+const presentMs = 2_000;
 
-/**
- * Runs synchronous work with `Date` shifted into the past. Otherwise, a default such as today's date would look constant in two consecutive calls.
- */
-function muchEarlier<Result>(work: () => Result): Result {
-  const real = globalThis.Date;
-  const now = (): number => real.now() - earlierMs;
-  const date = new Proxy(real, {
-    construct: (_, given) => Reflect.construct(real, given.length === 0 ? [now()] : given),
-    get: (_, name) => (name === 'now' ? now : Reflect.get(real, name)),
-  });
-  Reflect.set(globalThis, 'Date', date);
-  try {
-    return work();
-  } finally {
-    Reflect.set(globalThis, 'Date', real);
-  }
+/** Returns true for the present time as a `Date`, a text, or Unix milliseconds or seconds. Two quick calls of a schema would give the same one. */
+function isPresent(value: unknown, now: number): boolean {
+  if (typeof value === 'number') return [value, value * 1_000].some((ms) => Math.abs(ms - now) < presentMs);
+  if (typeof value === 'string' || value instanceof Date) return isPresent(new Date(value).getTime(), now);
+  return typeof value === 'object' && value !== null && Object.values(value).some((each) => isPresent(each, now));
 }
 
 /**
@@ -107,12 +96,10 @@ export class ValueDefaults {
     const [fields = [], content] = [defaults.get(path), contentAt(defaults, path)];
     if (known?.content === content) return fields;
     const sample = { bytes: bytes.slice(), content };
-    // Test whether the schema repeats the default: for the remembered sample, for this value with `Date` in the past, and for this value now. Use
-    // the first test that gives an answer. A rule such as `at <= Date.now()` refuses a value in the past, and another rule may refuse the old
-    // sample by now.
+    // Use the first test that gives an answer, because a rule of the schema may refuse the remembered sample by now.
     const trials = [
+      () => (fields.some(({ value }) => isPresent(value, Date.now())) ? false : undefined),
       () => known && this.#repeats(known, path),
-      () => muchEarlier(() => this.#repeats(sample, path)),
       () => this.#repeats(sample, path),
     ];
     return andThen(

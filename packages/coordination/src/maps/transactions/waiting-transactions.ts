@@ -91,7 +91,7 @@ export class WaitingTransactions {
 }
 
 /**
- * Returns how many transactions share the next attempt. The number halves if few of them succeed together, as with an older member. Otherwise, n
+ * Returns how many transactions share the next attempt. The number halves if few of them succeed together. Otherwise, n
  * transactions would cost n² runs.
  */
 function nextCount(calls: readonly TransactionCall[], count: number): number {

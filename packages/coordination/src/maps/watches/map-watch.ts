@@ -6,8 +6,8 @@ import { interruptible } from '../../shared/interruptible.ts';
 import { bytesOf, changeBytesMax, changesMax } from '../../state/entries/change-history.ts';
 import type { KeySelection } from '../../state/entries/key-selection.ts';
 import type { MapChange, MapItem } from '../../state/entries/map-entry.ts';
+import type { KeyChange, WatchOptions } from '../calls/cluster-map.ts';
 import type { MapFormat } from '../calls/map-format.ts';
-import type { KeyChange, WatchOptions } from '../calls/versioned-map.ts';
 import type { MapStore, WatchReceiver, WatchStart } from '../map-store.ts';
 
 /** One watch of a map. From its creation on, it buffers the selected changes until the reader takes them from `changes`. */

@@ -5,10 +5,7 @@ import type { MapChange, MapItem } from '../../state/entries/map-entry.ts';
 /** A page ends once it has reached this size, in bytes. */
 export const pageBytes: number = 1024 * 1024;
 
-/**
- * The services that answer a `RangeRequest`. `before` and `reverse` need `sliceServices`, because a member of 0.5 would ignore them in
- * `rangeServices`.
- */
+/** The services that answer a `RangeRequest`. A request with `before` or `reverse` goes to `sliceServices`. */
 export const rangeServices = { read: 'maps/range', watch: 'maps/watchedRange' } as const;
 export const sliceServices = { read: 'maps/slice', watch: 'maps/watchedSlice' } as const;
 
@@ -17,7 +14,7 @@ export interface SelectionRequest extends KeySelection {
   readonly after: number;
   /** For a page other than the first: the version of the table at the previous page. */
   readonly since?: number;
-  /** The number of items that the client needs. A member of 0.6 ignores it. */
+  /** The number of items that the client needs. */
   readonly limit?: number;
   /** True if a page belongs to a watch. */
   readonly isWatch?: boolean;

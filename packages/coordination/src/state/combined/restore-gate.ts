@@ -3,7 +3,6 @@ import {
   type AnyLogEntry,
   type AppendError,
   type AppendOptions,
-  type Format,
   isPaxakosError,
   NoQuorumError,
   ShutDownError,
@@ -11,22 +10,17 @@ import {
 } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
 import { randomId, TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
-import { coordinationVersion, type RaiseEntry } from './combined-state.ts';
+import type { RaiseEntry } from './combined-state.ts';
 import { combinedState, currentState } from './coordinated.ts';
 
 /**
  * The intervals between attempts to raise the tokens and versions after a restore, in milliseconds. `hurriedMs` applies while changes wait for
- * that, and `calmMs` otherwise, as while a member is too old.
+ * that, and `calmMs` otherwise.
  */
 const hurriedMs = 50;
 const calmMs = 2_000;
 /** A change to locks or maps waits at most this many milliseconds for the `RestoreGate` to open, and then fails. */
 const waitMsMax = 30_000;
-/**
- * Once a majority has been reachable for this many milliseconds, tokens are raised without waiting for a silent member. If that member is too old,
- * it stops when it returns, which does less harm than a repeated token.
- */
-const silenceMsMax = 10_000;
 
 /** The gate of each node, which its locks and its maps share. `members` is the same object in all layers of a node. */
 const gates = new WeakMap<object, RestoreGate>();
@@ -71,14 +65,11 @@ export function replacing<Target extends object>(target: Target, replaced: strin
  */
 export class RestoreGate {
   readonly #host: InternalHost;
-  readonly #format: Format;
   readonly #waiting = new Set<(error?: AppendError) => void>();
   #isOpen = false;
-  #majoritySince: number | undefined;
 
   constructor(host: InternalHost) {
     this.#host = host;
-    this.#format = host.format('coordination', coordinationVersion);
     whenAborted(host.signal, () => {
       for (const end of this.#waiting) end(new ShutDownError('none'));
     });
@@ -145,25 +136,17 @@ export class RestoreGate {
       this.#open();
       return undefined;
     }
-    return this.#isOpen ? calmMs : hurriedMs;
+    return hurriedMs;
   }
 
   async #raise(cluster: string): Promise<void> {
     const { clock, node, random } = this.#host;
     if ((await node.read((state) => combinedState(state).raisedIn, { consistency: 'linearizable' })) === cluster)
       return;
-    const refusal = this.#format.refusalOf(coordinationVersion, 'raising them');
-    this.#majoritySince ??= clock.now();
-    const isSilence = refusal?.isRetryable === true;
-    if (refusal === undefined || (isSilence && clock.now() >= this.#majoritySince + silenceMsMax)) {
-      // Base the new numbers on the wall clock, so that a second restore from the same backup gets higher tokens and versions than the first one.
-      const atLeast = Math.floor(clock.wallNow?.() ?? 0) * 1_000;
-      const entry: RaiseEntry = { id: randomId(random), type: 'coordination/raise', version: 2, cluster, atLeast };
-      return void (await (await node.append(entry as AnyLogEntry)).applied());
-    }
-    if (this.#isOpen || isSilence) return;
-    const problem = 'this cluster was restored from a backup, and can repeat tokens and versions of the lost cluster';
-    this.#host.reportTrouble({ type: 'warning', reason: `${problem}, because ${refusal.message}` });
-    this.#open();
+    // Base the new numbers on the wall clock, so that a second restore from the same backup gets higher tokens and versions than the first one.
+    const atLeast = Math.floor(clock.wallNow?.() ?? 0) * 1_000;
+    const entry: RaiseEntry = { id: randomId(random), type: 'coordination/raise', version: 2, cluster, atLeast };
+    const commit = await node.append(entry as AnyLogEntry);
+    await commit.applied();
   }
 }

@@ -81,12 +81,13 @@ export const chainVersion = 5;
 /** Version 6 adds `jobsMap`, and gives jobs and finished dates their own quota. */
 export const jobsVersion = 6;
 /**
- * Version 8 adds `RunStart`, `RunEnd`, conditions on ranges and the limits of single maps, and stores pages as bytes. There is no version 7,
- * because `formatVersionMax: 7` must allow a rollback to 0.5 in all formats.
+ * Version 8 adds `RunStart`, `RunEnd`, conditions on ranges and the limits of single maps, and stores pages as bytes. There is no version 7.
  */
 export const runsVersion = 8;
 /** Version 9 adds `KindPause` and the groups of jobs, and lets a `RunStart` come with conditions and operations. */
 export const kindsVersion = 9;
+/** The version that all supported releases read. Lower ones occur only in stored data, and in the batches of clients of 0.10. */
+export const floorVersion = 9;
 /** The highest version of the format `maps`. */
 export const mapsVersion = 9;
 

@@ -1,7 +1,6 @@
 import { bytesOf } from '../entries/change-history.ts';
 import type { KeySpan } from '../entries/key-span.ts';
 import type { MapItem } from '../entries/map-entry.ts';
-import { countWhile } from './count-while.ts';
 import type { KeyLifetimes } from './key-lifetimes.ts';
 import { KeyPage } from './key-page.ts';
 import { encodeRecord, type KeyRecord, type Lifetime, recordAt } from './key-record.ts';
@@ -145,27 +144,6 @@ export class MapItems {
     return pages;
   }
 
-  /** Appends the items in the order of their versions, and the deadline of each version that has one, for a format without pages. */
-  freezeItems(items: MapItem[], deadlines: (readonly [version: number, deadline: number])[]): void {
-    const byKey: MapItem[] = [];
-    const deadlinesByKey: (number | undefined)[] = [];
-    for (let page = this.#pages.first; page !== undefined; page = page.next) {
-      // Freeze the page, so that `itemAt` returns views of the values instead of copies.
-      page.freeze();
-      for (let position = 0; position < page.count; position += 1) {
-        const record = page.recordAt(position);
-        byKey.push(page.itemAt(position, undefined, record));
-        deadlinesByKey.push(record.lifetime?.deadline);
-      }
-    }
-    for (const index of orderOf(byKey.map(({ version }) => version))) {
-      const item = byKey[index] as MapItem;
-      const deadline = deadlinesByKey[index];
-      items.push(item);
-      if (deadline !== undefined) deadlines.push([item.version, deadline]);
-    }
-  }
-
   /** Divides the records into pages anew, in a way that depends only on the records. */
   repack(): void {
     const former = [...this.spans('')].map(([page]) => [page.freeze(), page] as const);
@@ -250,17 +228,4 @@ export class MapItems {
     page.splice(0, page.count);
     this.#lifetimes.forget(page);
   }
-}
-
-/**
- * Returns the indexes of distinct numbers, from the least number to the greatest. It sorts a typed array, which is faster than a sort with a
- * comparison function.
- */
-function orderOf(numbers: readonly number[]): Uint32Array {
-  const sorted = new Float64Array(numbers).sort();
-  const order = new Uint32Array(numbers.length);
-  numbers.forEach((number, index) => {
-    order[countWhile(sorted, (other) => other < number)] = index;
-  });
-  return order;
 }

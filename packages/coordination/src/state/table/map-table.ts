@@ -1,4 +1,4 @@
-import { type ApplyContext, type ApplyHandlers, InvalidError, UnknownEntryError } from '@paxakos/core/contracts';
+import { type ApplyContext, type ApplyHandlers, UnknownEntryError } from '@paxakos/core/contracts';
 import { markBinary } from '@paxakos/core/internal';
 import { markImmutable } from '@paxakos/core/plugin-kit';
 import { MapCompactedError } from '@paxakos/errors';
@@ -38,54 +38,24 @@ import {
   stepVersion,
   type TickEntry,
 } from '../entries/map-entry.ts';
-import { ForgottenKeys, type FrozenForgotten } from '../items/forgotten-keys.ts';
+import { ForgottenKeys } from '../items/forgotten-keys.ts';
 import { KeyLifetimes } from '../items/key-lifetimes.ts';
 import type { KeyRecord, Lifetime } from '../items/key-record.ts';
 import { MapItems } from '../items/map-items.ts';
 import { groupIdOf } from '../jobs/job-groups.ts';
-import { type FrozenKinds, JobKinds } from '../jobs/job-kinds.ts';
+import { JobKinds } from '../jobs/job-kinds.ts';
 import { isJobKind } from '../jobs/job-plans.ts';
-import { type FrozenRun, JobRuns } from '../jobs/job-runs.ts';
+import { JobRuns } from '../jobs/job-runs.ts';
 import { applyChain } from './call-chain.ts';
-import { defaultLimits, type Growth, type MapLimits, MapQuotas, type MapUsage, quotaOf } from './map-quotas.ts';
-import { type FrozenOwnLimit, OwnLimits } from './own-limits.ts';
+import { checkFormat, emptyMaps, type FrozenMaps, type VersionGap } from './frozen-maps.ts';
+import { listedItemsOf, restoreListedItems } from './listed-items.ts';
+import { defaultLimits, type Growth, MapQuotas, type MapUsage, quotaOf } from './map-quotas.ts';
+import { OwnLimits } from './own-limits.ts';
 import { isRangeAsRead } from './range-condition.ts';
 import { type FrozenQueue, TransactionQueue } from './transaction-queue.ts';
 
-/** The versions between these two were skipped after a restore. Only a lost cluster can have issued them. */
-type VersionGap = readonly [before: number, after: number];
-
-/** The result of `MapTable.freeze`. The optional properties exist from format 2 on, `queue` from 3 on, and `limits` and `pages` from 4 on. */
-export interface FrozenMaps {
-  readonly format: 1 | 2 | 3 | 4 | 5 | 6 | 8 | 9;
-  /** The version of the last change. */
-  readonly version: number;
-  /** From format 4 on, `pages` has the items and their deadlines instead. */
-  readonly items: readonly MapItem[];
-  readonly history: readonly MapChange[];
-  /** The version before the first change in `history`. */
-  readonly base?: number;
-  readonly forgotten?: FrozenForgotten;
-  readonly gaps?: readonly VersionGap[];
-  readonly elapsedMs?: number;
-  /** The version and the deadline of each item that has one. */
-  readonly deadlines?: readonly (readonly [version: number, deadline: number])[];
-  readonly queue?: FrozenQueue;
-  readonly limits?: MapLimits;
-  readonly pages?: readonly (readonly [map: string, pages: readonly Uint8Array[]])[];
-  /** Exists from format 6 on. */
-  readonly lastJobVersion?: number;
-  /** These exist from format 8 on. */
-  readonly runs?: readonly FrozenRun[];
-  readonly ownLimits?: readonly FrozenOwnLimit[];
-  /** Exists from format 9 on. */
-  readonly kinds?: FrozenKinds;
-}
-
 /** Job versions derive from the round. A later round counts as this one, because it would give versions beyond the safe integers. */
 const jobRoundMax = 2 ** 40;
-
-const nothing: FrozenMaps = { format: 1, version: 0, items: [], history: [] };
 
 /**
  * The maps of a cluster, as a part of its state. A map exists as long as it contains a key.
@@ -124,13 +94,8 @@ export class MapTable {
   #hasChains: boolean;
 
   /** Creates an empty table, or restores one from the result of `freeze`. */
-  constructor(frozen: FrozenMaps = nothing, leases: LeaseTable = new LeaseTable()) {
-    if (![1, 2, 3, 4, 5, 6, 8, 9].includes(frozen.format))
-      throw new InvalidError(
-        'maps.format',
-        frozen.format,
-        'install the release of @paxakos/coordination that wrote it',
-      );
+  constructor(frozen: FrozenMaps = emptyMaps, leases: LeaseTable = new LeaseTable()) {
+    checkFormat(frozen);
     const { version, history, base = version - history.length, forgotten, gaps = [], elapsedMs = 0 } = frozen;
     this.#leases = leases;
     this.runs = frozen.runs && new JobRuns(leases, frozen.runs);
@@ -146,11 +111,7 @@ export class MapTable {
     this.lifetimes = new KeyLifetimes(elapsedMs);
     this.room = new MapQuotas(frozen.limits, frozen.format >= jobsVersion);
     for (const [map, pages] of frozen.pages ?? []) this.#maps.set(map, new MapItems(map, this.lifetimes, pages));
-    const deadlines = new Map(frozen.deadlines);
-    for (const { map, key, version: since, value, ttlMs } of frozen.items) {
-      const lifetime = ttlMs === undefined ? undefined : { ttlMs, since, deadline: deadlines.get(since) };
-      this.#itemsOf(map).set(key, since, lifetime, value);
-    }
+    restoreListedItems(frozen, (map) => this.#itemsOf(map));
     for (const [map, { size, bytes }] of this.#maps)
       if (map !== schedulesMap) this.room.add(quotaOf(map, false), size, bytes);
     for (const item of this.range({ map: schedulesMap, prefix: '', after: '', limit: Number.POSITIVE_INFINITY }))
@@ -296,9 +257,7 @@ export class MapTable {
   /** Returns the content of the table as a value that does not change afterwards. */
   freeze(): FrozenMaps {
     const { limits } = this.room;
-    const items: MapItem[] = [];
-    const deadlines: (readonly [number, number])[] = [];
-    if (limits === undefined) for (const map of this.#maps.values()) map.freezeItems(items, deadlines);
+    const { items, deadlines } = listedItemsOf(limits === undefined ? this.#maps.values() : []);
     const frozen = { format: this.format, version: this.#version, items, history: this.#history.after(0) };
     if (this.#forgotten === undefined) return markImmutable(frozen);
     const pagesOf = (map: MapItems): readonly Uint8Array[] => (this.runs ? markBinary(map.freeze()) : map.freeze());

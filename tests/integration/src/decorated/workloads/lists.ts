@@ -1,7 +1,7 @@
 // Lists: a transaction commits only on the range that the map has directly before its changes, also if it shares an entry with others. A
 // live list is one that the map has had between two transactions, and never an earlier one than the list before.
 import assert from 'node:assert/strict';
-import type { ClusterMap, KeyBounds, Maps } from '@paxakos/coordination';
+import type { ClusterMap, ClusterMaps, KeyBounds } from '@paxakos/coordination';
 import type { DecoratedState } from '../decorated-state.ts';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { MapHistory, type Unique } from './map-history.ts';
@@ -51,7 +51,7 @@ class Lists implements WorkloadRun {
       key,
       value: random.chance(0.5) ? { id: history.nextId() } : undefined,
     }));
-    const maps = participant.apis.maps as unknown as Maps<{ lists: Unique }>;
+    const maps = participant.apis.maps as unknown as ClusterMaps<{ lists: Unique }>;
     const running = maps.transaction(
       ({ lists }) => {
         const list = ranges.map((range) => textOf(lists.entries(range))).join(' | ');

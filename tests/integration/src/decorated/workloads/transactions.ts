@@ -2,7 +2,7 @@
 // to 0 after each entry, and in each result of a transaction. Those that overlap are serializable in the order of the log.
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
-import type { Maps } from '@paxakos/coordination';
+import type { ClusterMaps } from '@paxakos/coordination';
 import type { DecoratedState } from '../decorated-state.ts';
 import type { Participant, Workload, WorkloadRun } from '../workload.ts';
 import { MapHistory } from './map-history.ts';
@@ -50,7 +50,7 @@ class Transactions implements WorkloadRun {
     const to = random.pick(names.filter((name) => name !== from));
     const keys = random.pick([names, [from, to]]);
     const [debit, credit, amount] = [history.nextId(), history.nextId(), 1 + random.below(1_000)];
-    const maps = participant.apis.maps as unknown as Maps<{ accounts: Account }>;
+    const maps = participant.apis.maps as unknown as ClusterMaps<{ accounts: Account }>;
     const since = this.#acknowledged;
     let attempts = 0;
     let hasSeenPending = false;

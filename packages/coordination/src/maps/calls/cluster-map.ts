@@ -50,8 +50,7 @@ export interface SetOptions {
    */
   readonly ttlMs?: number;
   /**
-   * Keeps the deadline of a key that has one. `ttlMs` then applies only to a key that is new or has no deadline. While a member is too old
-   * for this option, the call rejects with `PAXAKOS_UPGRADE`, and changes nothing.
+   * Keeps the deadline of a key that has one. `ttlMs` then applies only to a key that is new or has no deadline.
    * @defaultValue `false`
    */
   readonly keepTtl?: boolean;
@@ -128,6 +127,15 @@ export interface WatchOptions<Value = unknown> {
   onReset?(this: void, items: readonly KeyValue<Value>[]): unknown;
 }
 
+/** The argument of `setDefaultLimits`. */
+export interface DefaultLimits extends Partial<MapLimits> {
+  /**
+   * Declares that the writers of the map delete old keys when it is full. Its limits then cause no warning and no alert.
+   * @defaultValue `false`
+   */
+  readonly evicts?: boolean;
+}
+
 /**
  * A string-keyed map that all nodes share. It can hold any value that the node's codec can encode. `Input` is the type that the
  * map's schema accepts, and `Value` the type that it returns and the map stores.
@@ -135,7 +143,7 @@ export interface WatchOptions<Value = unknown> {
  * Every call rejects with `InvalidError` (`PAXAKOS_INVALID`) if an argument is invalid. Reads reject with the errors of `node.read`,
  * and changes with those of `node.append`.
  */
-export interface VersionedMap<Value = unknown, Input = Value> {
+export interface ClusterMap<Value = unknown, Input = Value> {
   /**
    * Resolves to the value and the version of a key, or to `undefined` if the map does not contain the key.
    *
@@ -146,14 +154,15 @@ export interface VersionedMap<Value = unknown, Input = Value> {
    */
   get(key: string, options?: MapReadOptions): Promise<KeyValue<Value> | undefined>;
   /**
-   * Resolves to all keys with their values. The most recently changed key comes last.
+   * Resolves to keys with their values, as they were at one moment. If the options name a bound, `reverse` or `limit`, the keys are
+   * sorted. Otherwise, the most recently changed key comes last.
    *
    * @example
    * ```ts
-   * for (const { key, value } of await replica.maps.config.entries()) console.log(key, value);
+   * const newest = await replica.maps.orders.entries({ prefix: 'ada/', reverse: true, limit: 10 });
    * ```
    */
-  entries(options?: MapReadOptions): Promise<readonly KeyValue<Value>[]>;
+  entries(options?: RangeOptions): Promise<readonly KeyValue<Value>[]>;
   /**
    * Sets the value of a key, and resolves to the new version. The change takes effect exactly once, even if the leader fails
    * meanwhile.
@@ -166,6 +175,29 @@ export interface VersionedMap<Value = unknown, Input = Value> {
    * ```
    */
   set(key: string, value: Input, options?: SetOptions): Promise<{ readonly version: number }>;
+  /**
+   * Adds `by` to the number in a key, and resolves to the sum. An absent key counts as 0. The change never conflicts, and takes effect
+   * exactly once.
+   *
+   * @throws `InvalidError` (`PAXAKOS_INVALID`) if the value is not a number, if the sum is beyond ±`Number.MAX_SAFE_INTEGER`, or if the
+   * schema refuses the sum. Nothing has changed.
+   * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if the key exceeds a limit of the maps.
+   * @example
+   * ```ts
+   * await replica.maps.visits.increment('/docs'); // 1
+   * ```
+   */
+  increment(key: string, by?: number, options?: IncrementOptions): Promise<number>;
+  /**
+   * Deletes all keys that begin with `prefix`, and resolves to their number. Up to 1,024 keys disappear at once. More keys take several
+   * steps, and a key that changes after the first step remains.
+   *
+   * @example
+   * ```ts
+   * await replica.maps.visits.delete({ prefix: '/docs/' }); // 3
+   * ```
+   */
+  delete(keys: { readonly prefix: string }, options?: Pick<DeleteOptions, 'signal'>): Promise<number>;
   /**
    * Deletes a key. Has no effect if the map does not contain it.
    *
@@ -191,10 +223,6 @@ export interface VersionedMap<Value = unknown, Input = Value> {
     keys?: string | { readonly prefix: string },
     options?: WatchOptions<Value>,
   ): AsyncIterableIterator<KeyChange<Value>>;
-}
-
-/** The calls of a map for several keys at once, and for its limits. A fake may leave them out. */
-export interface MapListCalls<Value = unknown> {
   /**
    * Resolves to the result of `get` for each of up to 4,096 keys, as they were at one moment.
    *
@@ -232,19 +260,6 @@ export interface MapListCalls<Value = unknown> {
    * ```
    */
   setLimits(limits: Partial<MapLimits>, options?: Pick<MapReadOptions, 'signal'>): Promise<void>;
-}
-
-/** The argument of `setDefaultLimits`. */
-export interface DefaultLimits extends Partial<MapLimits> {
-  /**
-   * Declares that the writers of the map delete old keys when it is full. Its limits then cause no warning and no alert.
-   * @defaultValue `false`
-   */
-  readonly evicts?: boolean;
-}
-
-/** The calls of a map for a library that manages its size, such as a store. A fake may leave them out. */
-export interface MapRoomCalls<Value = unknown> {
   /**
    * Limits this map, unless `setLimits` has set or removed a limit of it. It is meant for a library, such as a store.
    *
@@ -264,10 +279,6 @@ export interface MapRoomCalls<Value = unknown> {
    * ```
    */
   getOldest(count: number, options?: MapReadOptions): Promise<readonly KeyValue<Value>[]>;
-}
-
-/** The calls of a map for a library that evicts its keys. A fake may leave them out. */
-export interface MapEvictionCalls {
   /**
    * Resolves to the limits that all maps share, and their use. They show whether evicting keys of this map can free enough space.
    *
@@ -287,14 +298,9 @@ export interface MapEvictionCalls {
    * ```
    */
   countEvictions(count: number): void;
-}
-
-/** The calls of a map for the deadlines of its keys. A fake may leave them out. */
-export interface MapExpiryCalls {
   /**
    * Resolves to the version and the remaining time to live (TTL) of a key, or to `undefined` if the map does not contain the key.
    *
-   * @throws `AppendError` (`PAXAKOS_UPGRADE`) if the member of a client is too old for this call.
    * @example
    * ```ts
    * await replica.maps.sessions.getExpiry('ada'); // { key: 'ada', version: 7, expiresInMs: 59_200 }
@@ -303,54 +309,5 @@ export interface MapExpiryCalls {
   getExpiry(key: string, options?: MapReadOptions): Promise<KeyExpiry | undefined>;
 }
 
-/** A map of a node or a client. Counters and ranges are declared here and not in `VersionedMap`, so that a fake of that interface needs neither. */
-export interface ClusterMap<Value = unknown, Input = Value>
-  extends VersionedMap<Value, Input>,
-    MapListCalls<Value>,
-    MapRoomCalls<Value>,
-    MapEvictionCalls,
-    MapExpiryCalls {
-  /**
-   * Resolves to keys with their values, as they were at one moment. If the options name a bound, `reverse` or `limit`, the keys are
-   * sorted. Otherwise, the most recently changed key comes last.
-   *
-   * @example
-   * ```ts
-   * const newest = await replica.maps.orders.entries({ prefix: 'ada/', reverse: true, limit: 10 });
-   * ```
-   */
-  entries(options?: RangeOptions): Promise<readonly KeyValue<Value>[]>;
-  /**
-   * Adds `by` to the number in a key, and resolves to the sum. An absent key counts as 0. The change never conflicts, and takes effect
-   * exactly once.
-   *
-   * @throws `InvalidError` (`PAXAKOS_INVALID`) if the value is not a number, if the sum is beyond ±`Number.MAX_SAFE_INTEGER`, or if the
-   * schema refuses the sum. Nothing has changed.
-   * @throws `MapFullError` (`PAXAKOS_MAP_FULL`) if the key exceeds a limit of the maps.
-   * @example
-   * ```ts
-   * await replica.maps.visits.increment('/docs'); // 1
-   * ```
-   */
-  increment(key: string, by?: number, options?: IncrementOptions): Promise<number>;
-  /**
-   * Deletes all keys that begin with `prefix`, and resolves to their number. Up to 1,024 keys disappear at once. More keys take several
-   * steps, and a key that changes after the first step remains.
-   *
-   * @example
-   * ```ts
-   * await replica.maps.visits.delete({ prefix: '/docs/' }); // 3
-   * ```
-   */
-  delete(keys: { readonly prefix: string }, options?: Pick<DeleteOptions, 'signal'>): Promise<number>;
-  /**
-   * Deletes a key. Has no effect if the map does not contain it.
-   *
-   * @throws `MapConflictError` (`PAXAKOS_MAP_CONFLICT`) if the key has a different version.
-   * @example
-   * ```ts
-   * await replica.maps.config.delete('limit');
-   * ```
-   */
-  delete(key: string, options?: DeleteOptions): Promise<void>;
-}
+/** Another name of `ClusterMap`. */
+export type VersionedMap<Value = unknown, Input = Value> = ClusterMap<Value, Input>;
