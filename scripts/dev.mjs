@@ -114,7 +114,7 @@ async function unit([name, ...args]) {
   return run(binPath('pnpm'), ['run', '--silent', task, ...args], { cwd: folder });
 }
 
-/** Tests the working tree with the programs, the data and the nodes of each release. With a commit, its nodes replace those of the releases. */
+/** Tests the working tree with the data of each release, and the programs and nodes of the previous one, or the nodes of a commit. */
 function testUpgrade([commit]) {
   if (commit !== undefined) process.env.PAXAKOS_UPGRADE_FROM = commit;
   return test(['test:upgrade'], []);
@@ -162,13 +162,9 @@ async function watch([name, ...args]) {
   return run(turboPath(), ['watch', 'test', `--filter={./${relative(root, folder)}}`, '--', ...args]);
 }
 
-/** Makes the tests accept the current public API, unless it breaks that of a release. */
+/** Makes the tests accept the current public API, unless it breaks what the manual of the previous release shows. */
 async function accept() {
-  // The comparison with the older releases is a further case.
-  process.env.PAXAKOS_VERIFY = 'true';
-  const broken =
-    (await unit(['scripts', 'test/released-api.test.mjs'])) ||
-    (await unit(['scripts', 'test/upgrade/older-apis.test.mjs', '--match=release *']));
+  const broken = await unit(['scripts', 'test/released-api.test.mjs']);
   if (broken !== 0) return broken;
   updateRootManifest();
   process.env.PAXAKOS_ACCEPT = 'true';

@@ -1,18 +1,8 @@
-// Finds what the entry points of today lack, compared with the declarations of a release.
+// Finds what the entry points of today lack, compared with the documented declarations of a release.
 import { join } from 'node:path';
 import ts from 'typescript-5.4';
 import { root } from '../bootstrap.mjs';
 import { TypeComparison } from './type-comparison.mjs';
-
-/** These entry points are outside the promise, as the README of core says. */
-const unpromised = new Set([
-  '@paxakos/core/protocol',
-  '@paxakos/core/formats',
-  '@paxakos/coordination/jobs',
-  '@paxakos/link/wire',
-  '@paxakos/settings/certificates',
-  '@paxakos/simulator/browser',
-]);
 
 const options = {
   target: ts.ScriptTarget.ES2022,
@@ -59,26 +49,19 @@ function exportsOf(checker, module) {
   return new Map(checker.getExportsOfModule(module).map((each) => [each.name, described(each)]));
 }
 
-/** Returns the symbols that only the entry points outside the promise export. */
-function exemptSymbols({ checker, modules }) {
-  const symbolsOf = (isPromised) =>
-    [...modules]
-      .filter(([name]) => unpromised.has(name) !== isPromised)
-      .flatMap(([, module]) => [...exportsOf(checker, module).values()].map(({ symbol }) => symbol));
-  const promised = new Set(symbolsOf(true));
-  return new Set(symbolsOf(false).filter((symbol) => !promised.has(symbol)));
-}
-
-/** Returns one line for each thing that a program can use in `released`, but not in `present`. Both are results of `apiOf`. */
-export function apiBreaks(released, present) {
-  const comparison = new TypeComparison(released.checker, present.checker, exemptSymbols(released));
+/**
+ * Returns one line for each documented thing that a program can use in `released`, but not in `present`. Both are results of `apiOf`, and
+ * the last argument is a result of `documentedIn`. Each line begins with the place of the break and a colon.
+ */
+export function apiBreaks(released, present, { entryPoints, words }) {
+  const shown = new Set(words);
+  const comparison = new TypeComparison(released.checker, present.checker, shown);
   const isType = ({ symbol }) => (symbol.flags & ts.SymbolFlags.Type) !== 0;
   function* exportBreaks(entryPoint, name, old, now) {
-    if (now === undefined) return yield `${entryPoint}: no longer exports ${name}`;
-    if (old.isValue && !now.isValue) return yield `${entryPoint}: exports ${name} only as a type`;
-    if (isType(old) && !isType(now)) return yield `${entryPoint}: exports ${name} only as a value`;
-    const flow = old.symbol.flags & ts.SymbolFlags.Interface ? 'fake' : 'any';
-    if (isType(old)) yield* comparison.declarations(old.symbol, now.symbol, flow);
+    if (now === undefined) return yield `${entryPoint} ${name}: is no longer exported`;
+    if (old.isValue && !now.isValue) return yield `${entryPoint} ${name}: is exported only as a type`;
+    if (isType(old) && !isType(now)) return yield `${entryPoint} ${name}: is exported only as a value`;
+    if (isType(old)) yield* comparison.declarations(old.symbol, now.symbol, 'any');
     if (!old.isValue) return;
     yield* comparison.types(
       released.checker.getTypeOfSymbol(old.symbol),
@@ -88,12 +71,12 @@ export function apiBreaks(released, present) {
     );
   }
   const breaks = [...released.modules].flatMap(([entryPoint, module]) => {
-    if (unpromised.has(entryPoint)) return [];
+    if (!entryPoints.includes(entryPoint)) return [];
     if (!present.modules.has(entryPoint)) return [`${entryPoint}: is removed`];
     const nows = exportsOf(present.checker, present.modules.get(entryPoint));
-    return [...exportsOf(released.checker, module)].flatMap(([name, old]) => [
-      ...exportBreaks(entryPoint, name, old, nows.get(name)),
-    ]);
+    return [...exportsOf(released.checker, module)]
+      .filter(([name]) => shown.has(name))
+      .flatMap(([name, old]) => [...exportBreaks(entryPoint, name, old, nows.get(name))]);
   });
   return [...new Set(breaks)];
 }

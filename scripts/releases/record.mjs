@@ -1,4 +1,5 @@
-// `npm run record -- COMMIT` writes the record of a released commit into the folder `tests/releases`. It never changes an existing record.
+// `npm run record -- COMMIT` writes the record of a released commit into the folder `tests/releases`. The record of the
+// release before it then keeps only its data.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { copyFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,8 +8,17 @@ import { mustRun, root } from '../bootstrap.mjs';
 import { writeArchive } from '../pack/tarballs.mjs';
 import { archivePackages, buildCommit } from './build-commit.mjs';
 import { controlsOf } from './controls.mjs';
+import { documentedIn } from './documented.mjs';
 import { goldenSamplesOf } from './format-breaks.mjs';
-import { copyDataProgram, installRelease, latestRelease, releasesFolder, unpackArchive } from './releases.mjs';
+import { pruneRecord } from './prune.mjs';
+import {
+  copyDataProgram,
+  installRelease,
+  previousPath,
+  previousRelease,
+  releasesFolder,
+  unpackArchive,
+} from './releases.mjs';
 import { digestsIn } from './tarball-digests.mjs';
 
 /** Lets the release in `consumer` write its data, and proves that the release itself can read the archived copy. */
@@ -34,10 +44,10 @@ function recordData(workspace, consumer, record) {
     for (const mode of ['open', 'restore']) mustRun(process.execPath, [program, mode], join(consumer, 'copy', ending));
 }
 
-/** Copies the examples. Their `runs.json` begins as a copy of that of the latest release. */
+/** Copies the examples. Their `runs.json` begins as a copy of that of the previous release. */
 function recordPrograms(workspace, record) {
   cpSync(join(workspace, 'examples/src'), join(record, 'programs'), { recursive: true });
-  copyFileSync(join(releasesFolder, latestRelease, 'runs.json'), join(record, 'runs.json'));
+  copyFileSync(previousPath('runs.json'), join(record, 'runs.json'));
 }
 
 const [given] = process.argv.slice(2);
@@ -47,7 +57,7 @@ const commit = execFileSync('git', ['rev-parse', '--short=8', `${given}^{commit}
   encoding: 'utf8',
 }).trim();
 const target = join(releasesFolder, commit);
-if (existsSync(target)) throw new Error(`${target} exists, and the record of a release never changes`);
+if (existsSync(target)) throw new Error(`${target} exists, and the data of a release is recorded only once`);
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-record-'));
 try {
@@ -56,14 +66,22 @@ try {
   const workspace = buildCommit(commit, scratch);
   archivePackages(workspace, join(record, 'packages.tar.br'));
   mustRun(process.execPath, ['scripts/dev.mjs', 'pack', join(scratch, 'tarballs')], workspace);
-  writeFileSync(join(record, 'tarballs.json'), `${JSON.stringify(digestsIn(join(scratch, 'tarballs')), null, 2)}\n`);
-  writeFileSync(join(record, 'formats.json'), `${JSON.stringify(goldenSamplesOf(workspace), null, 2)}\n`);
-  writeFileSync(join(record, 'controls.json'), `${JSON.stringify(await controlsOf(workspace), null, 2)}\n`);
+  const lists = {
+    'tarballs.json': digestsIn(join(scratch, 'tarballs')),
+    'formats.json': goldenSamplesOf(workspace),
+    'controls.json': await controlsOf(workspace),
+    'documented.json': documentedIn(workspace),
+    'breaks.json': { deliberate: {}, notShown: [] },
+  };
+  for (const [name, list] of Object.entries(lists))
+    writeFileSync(join(record, name), `${JSON.stringify(list, null, 2)}\n`);
   recordPrograms(workspace, record);
   installRelease(join(record, 'packages.tar.br'), consumer);
   recordData(workspace, consumer, record);
   cpSync(record, target, { recursive: true });
-  const isOlder = spawnSync('git', ['merge-base', '--is-ancestor', commit, latestRelease], { cwd: root }).status === 0;
+  const isOlder =
+    spawnSync('git', ['merge-base', '--is-ancestor', commit, previousRelease], { cwd: root }).status === 0;
+  pruneRecord(isOlder ? target : join(releasesFolder, previousRelease));
   if (!isOlder) writeFileSync(join(releasesFolder, 'latest'), `${commit}\n`);
   console.log(`${target} is written. Describe new programs in its runs.json, and then run npm run test:upgrade`);
 } finally {

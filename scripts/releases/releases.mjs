@@ -1,13 +1,31 @@
 // Reads the records of the released commits in the folder `tests/releases`. docs/release-tests.md describes their files.
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { extract } from 'tar';
 import { publicPackagesOf, root } from '../bootstrap.mjs';
 
 export const releasesFolder = join(root, 'tests/releases');
 
 /** The name of the newest record. The names are commits, which have no order in a clone without history. */
-export const latestRelease = readFileSync(join(releasesFolder, 'latest'), 'utf8').trim();
+export const previousRelease = readFileSync(join(releasesFolder, 'latest'), 'utf8').trim();
+
+/** The `formatVersionMax` that keeps the way back to the previous release open. */
+export const previousFormatMax = 9;
+
+/** Returns the path of a file or folder in the record of the previous release. */
+export const previousPath = (part) => join(releasesFolder, previousRelease, part);
+
+export const readPrevious = (file) => JSON.parse(readFileSync(previousPath(file), 'utf8'));
 
 /** Returns `{ name, folder, path }` for each release whose record has this file or folder. Throws if there is none. */
 export function releasesWith(part) {
@@ -59,4 +77,14 @@ export function installRelease(archive, consumer) {
     linkForeignDependencies(manifest, consumer);
     return { folder: join(modules, name), manifest };
   });
+}
+
+export const installPrevious = (consumer) => installRelease(previousPath('packages.tar.br'), consumer);
+
+/** Installs the previous release in `consumer`, and resolves to the exports of its `paxakos`. */
+export function importPrevious(consumer) {
+  installPrevious(consumer);
+  const file = join(consumer, 'previous-release.mjs');
+  writeFileSync(file, "export * from 'paxakos';");
+  return import(pathToFileURL(file).href);
 }

@@ -1,10 +1,10 @@
-// A lock file holds the checksum of each tarball, so a released version must never get another content. Each record of a release has the
-// digests of its tarballs, and this module compares new tarballs with them.
+// A lock file holds the checksum of each tarball, so a released version must never get another content. The record of the previous release has
+// the digests of its tarballs, and this module compares new tarballs with them.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { releasesWith } from './releases.mjs';
+import { readPrevious } from './releases.mjs';
 
 /** Returns the digest of each tarball in a folder, by file name. It covers the uncompressed archive, so no version of zlib changes it. */
 export const digestsIn = (folder) =>
@@ -19,9 +19,7 @@ export const digestsIn = (folder) =>
       ]),
   );
 
-/** Returns the digests of all recorded releases. */
-export const releasedDigests = () =>
-  Object.assign({}, ...releasesWith('tarballs.json').map(({ path }) => JSON.parse(readFileSync(path, 'utf8'))));
+export const releasedDigests = () => readPrevious('tarballs.json');
 
 /** Returns the file names of the tarballs in a folder that have a released version, but another content. */
 export const changedTarballs = (folder, released = releasedDigests()) =>

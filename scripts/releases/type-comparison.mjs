@@ -3,12 +3,11 @@
 // parameter of a method.
 //
 // `flow` says who creates a value: `'out'` for paxakos, `'in'` for the program, and `'any'` if that is not known. Removing or narrowing is
-// always a break. Adding is a break only if the program must now supply more, or receives a new kind of value.
-// `'fake'` is like `'any'`, but the program may also create each object that has methods.
+// a break if the manual shows the name. Adding is a break only if the program must now supply more, or receives a new kind of value.
 import ts from 'typescript-5.4';
 
 const { ModifierFlags, ObjectFlags, SignatureKind, SymbolFlags, TypeFlags } = ts;
-const opposite = { in: 'out', out: 'in', any: 'any', fake: 'any' };
+const opposite = { in: 'out', out: 'in', any: 'any' };
 
 /** Programs pass these objects on, but only paxakos creates them. So they may gain members, as classes may. */
 const handles = new Set(['ClientCoordination', 'DecorationHost', 'DriveContext', 'NodeBuilder', 'PaxakosNode']);
@@ -87,22 +86,22 @@ function fewest(candidates, breaksOf, none) {
 export class TypeComparison {
   #before;
   #after;
-  #exempt;
+  #shown;
   #results = new Map();
   #depth = 0;
 
-  /** `before` and `after` are type checkers. The symbols of `before` in the set `exempt` may change freely. */
-  constructor(before, after, exempt) {
+  /** `before` and `after` are type checkers. Properties and literals that are not in the set `shown` may change freely. */
+  constructor(before, after, shown) {
     this.#before = before;
     this.#after = after;
-    this.#exempt = exempt;
+    this.#shown = shown;
   }
 
   /** Returns one line for each break. `where` names the place of the types. */
   types(old, now, flow, where) {
     const key = `${old.id} ${now.id} ${flow}`;
     if (this.#results.has(key)) return this.#results.get(key);
-    if (this.#depth > depthMax || this.#exempt.has(old.aliasSymbol ?? old.symbol)) return [];
+    if (this.#depth > depthMax) return [];
     this.#results.set(key, []); // a recursive type meets itself
     this.#depth += 1;
     const breaks = [...new Set(this.#compare(old, now, flow, where))];
@@ -147,7 +146,7 @@ export class TypeComparison {
     if (has(now, TypeFlags.TypeParameter))
       return this.types(old, now.getConstraint() ?? now.getDefault() ?? this.#after.getAnyType(), flow, where);
 
-    if ((flow === 'in' || flow === 'fake') && partsOf(old).some(isHandle)) return this.types(old, now, 'any', where);
+    if (flow === 'in' && partsOf(old).some(isHandle)) return this.types(old, now, 'any', where);
 
     const [a, b] = [referenceOf(this.#before, old), referenceOf(this.#after, now)];
     if (a === undefined || b === undefined || a.symbol?.name !== b.symbol?.name)
@@ -194,6 +193,7 @@ export class TypeComparison {
   #unions(old, now, flow, where) {
     const [olds, nows] = [alternativesOf(old), alternativesOf(now)];
     const breaks = olds.flatMap((each) => {
+      if (!this.#isShown(each)) return [];
       const lost = [`${where}: ${this.#before.typeToString(each)} is no longer one of its values`];
       const rivals = nows.filter((other) => this.#mayCorrespond(each, other));
       const found = fewest(rivals, (other) => this.types(each, other, flow, where), lost);
@@ -204,6 +204,14 @@ export class TypeComparison {
       olds.every((each) => !has(each, TypeFlags.Instantiable) && kindOf(each) !== kindOf(other));
     const added = flow === 'out' ? nows.filter(isNewKind) : [];
     return [...breaks, ...added.map((each) => `${where}: may now be ${this.#after.typeToString(each)}`)];
+  }
+
+  /** Returns false for a literal that the manual does not show, and for an object with such a literal in a property such as `type`. */
+  #isShown(type) {
+    const inner = has(type, TypeFlags.Object) ? type.getProperties() : [];
+    return [type, ...inner.map((symbol) => this.#before.getTypeOfSymbol(symbol))]
+      .filter((each) => each.isStringLiteral())
+      .every(({ value }) => (value.match(/[A-Za-z_$][\w$]*/g) ?? []).every((word) => this.#shown.has(word)));
   }
 
   /** Returns false if two members of unions are of different kinds, or differ in the literal of a property such as `type`. */
@@ -269,6 +277,8 @@ export class TypeComparison {
     }
     const typeOf = (checker, owner, symbol) => checker.getTypeOfSymbol(owner.getProperty(symbol.name) ?? symbol);
     const properties = [...olds].flatMap(([name, symbol]) => {
+      // A key such as `[asyncIterator]` is used without its name.
+      if (!this.#shown.has(name) && !name.startsWith('[')) return [];
       const [other, place] = [nows.get(name), `${where}.${name}`];
       if (other === undefined) {
         const rivals = possiblePartsOf(this.#after, now).flatMap((part) => part.getProperty(name) ?? []);
@@ -278,14 +288,13 @@ export class TypeComparison {
       }
       if (isForeign(symbol) && isForeign(other)) return [];
       if (isReadonly(other) && !isReadonly(symbol) && flow === 'out') return [`${place}: has become readonly`];
-      if (isOptional(symbol) && !isOptional(other)) return [`${place}: has become required`];
-      return this.types(typeOf(this.#before, old, symbol), typeOf(this.#after, now, other), flow, place);
+      const [a, b] = [typeOf(this.#before, old, symbol), typeOf(this.#after, now, other)];
+      if (!isOptional(symbol) || isOptional(other)) return this.types(a, b, flow, place);
+      if (flow === 'in') return [`${place}: has become required`];
+      return this.types(a.getNonNullableType(), b.getNonNullableType(), flow, place);
     });
-    const isMethod = (symbol) => this.#before.getTypeOfSymbol(symbol).getCallSignatures().length > 0;
-    const mayBeFaked = flow === 'fake' && [...olds.values()].some(isMethod);
     return [
       ...properties,
-      ...(mayBeFaked ? required.map(([name]) => `${where}.${name}: is new and required, but a fake lacks it`) : []),
       ...(flow === 'in'
         ? required.map(([name]) => `${where}.${name}: is new and required, but programs create this object`)
         : []),

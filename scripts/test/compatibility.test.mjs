@@ -1,10 +1,12 @@
-// Goal: the working tree keeps the formats, routes and commands of each release. Method: compare them with the records in `tests/releases`.
-import { readFileSync } from 'node:fs';
+// Goal: the working tree keeps the formats of each release. Method: compare the golden files with the records in `tests/releases`.
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
 import { root } from '../bootstrap.mjs';
-import { controlsOf } from '../releases/controls.mjs';
 import { formatBreaks, goldenSamplesOf } from '../releases/format-breaks.mjs';
-import { releasesWith } from '../releases/releases.mjs';
+import { pruneRecord } from '../releases/prune.mjs';
+import { previousRelease, releasesWith } from '../releases/releases.mjs';
 
 for (const { name, path } of releasesWith('formats.json'))
   test(`release ${name}: the golden files still contain its bytes`, (t) => {
@@ -17,18 +19,6 @@ for (const { name, path } of releasesWith('formats.json'))
     );
   });
 
-for (const { name, path } of releasesWith('controls.json'))
-  test.serial(`release ${name}: none of its routes, fields, commands and flags is removed`, async (t) => {
-    const released = JSON.parse(readFileSync(path, 'utf8'));
-    for (const known of ['POST /api/map/set key', 'paxakos simulate --seed VALUE']) t.true(released.includes(known));
-    const present = new Set(await controlsOf(root));
-    t.deepEqual(
-      released.filter((control) => !present.has(control)),
-      [],
-      'Add and deprecate instead: see docs/compatibility.md',
-    );
-  });
-
 test('formatBreaks: names each sample that is changed or removed, and accepts new samples', (t) => {
   const released = goldenSamplesOf(root);
   const [changed, removed] = Object.keys(released);
@@ -38,4 +28,21 @@ test('formatBreaks: names each sample that is changed or removed, and accepts ne
     `${changed}: has other bytes`,
     `${removed}: is removed`,
   ]);
+});
+
+test('pruneRecord: keeps the data of a release, its programs for that data, and nothing else', (t) => {
+  const folder = dataFolder(t);
+  const data = ['data-more.mjs', 'data-program.mjs', 'data.tar.br', 'formats.json'];
+  for (const name of [...data, 'packages.tar.br', 'runs.json']) writeFileSync(join(folder, name), '');
+  mkdirSync(join(folder, 'programs'));
+  pruneRecord(folder);
+  t.deepEqual(readdirSync(folder).sort(), data);
+});
+
+test('only the record of the previous release has programs and packages', (t) => {
+  for (const part of ['programs', 'packages.tar.br', 'controls.json'])
+    t.deepEqual(
+      releasesWith(part).map(({ name }) => name),
+      [previousRelease],
+    );
 });

@@ -52,6 +52,29 @@ const markdownRule = ({ check, ...rule }) => ({
   check: (files) => [...files].flatMap(([path, text]) => (isMarkdown(path) ? [...check(files, path, text)] : [])),
 });
 
+/** Returns a problem for each page that a message or a comment names in vain, by its path or as `the guide "Title"`. */
+function missingPages(files) {
+  const titles = [...files]
+    .filter(([path]) => path.startsWith('docs/guides/'))
+    .map(([, text]) => text.split('\n', 1)[0].toLowerCase());
+  const hasTitle = (name) => titles.some((title) => title.includes(name.toLowerCase()));
+  const resolves = (link, home) => {
+    const [path, anchor] = link.split('#');
+    // A package can have a folder `docs` of its own.
+    const page = files.get(path) ?? files.get(`${home}/${path}`);
+    return page !== undefined && (anchor === undefined || anchorsOf(page).has(anchor));
+  };
+  return [...files].flatMap(([path, text]) => {
+    const [, home] = /^(packages\/.+?)\/(src|bin|monitoring)\//.exec(path) ?? [];
+    if (home === undefined) return [];
+    const links = text.match(/\bdocs\/[\w/-]+\.md(#[\w-]+)?/g) ?? [];
+    const names = text.match(/(?<=the guide ")[^"]+/g) ?? [];
+    const missing = [...links.filter((link) => !resolves(link, home)), ...names.filter((name) => !hasTitle(name))];
+    return missing.map((each) => `${path}: the manual has no ${each}`);
+  });
+}
+
+const guide = ['docs/guides/a.md', '# Recover from lost disks\n\n## A step'];
 const glossary = 'docs/glossary.md';
 const term = [glossary, '- <a id="round"></a>**round**: a place in the log.'];
 const unknown = '#slot';
@@ -99,5 +122,14 @@ export const linkRules = [
     },
     bad: [[term, ['packages/a/src/a.ts', `// See docs/glossary.md${unknown}.`]]],
     good: [[term, ['packages/a/src/a.ts', '// See docs/glossary.md#round.']]],
+  },
+  {
+    title: 'each page, anchor and title of a guide that the source of a package names exists',
+    check: missingPages,
+    bad: ['docs/absent.md', 'docs/guides/a.md#absent', 'the guide "Absent"'].map((text) => [
+      guide,
+      ['packages/a/src/a.ts', `// See ${text}.`],
+    ]),
+    good: [[guide, ['packages/a/src/a.ts', '// See docs/guides/a.md#a-step, or the guide "Recover".']]],
   },
 ];

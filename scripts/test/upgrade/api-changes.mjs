@@ -2,7 +2,7 @@
 
 /** Changes that break programs, each with the message that the comparison must give. */
 export const breaks = {
-  'a removed export': ['export const a: 1; export const b: 1;', 'export const a: 1;', /no longer exports b/],
+  'a removed export': ['export const a: 1; export const b: 1;', 'export const a: 1;', / b: is no longer exported/],
   'a class that is exported only as a type': [
     "export { A } from './moved.js';",
     "export type { A } from './moved.js';",
@@ -20,8 +20,8 @@ export const breaks = {
     /A\.a: is removed/,
   ],
   'an option that has become required': [
-    'export interface A { a?: 1 }',
-    'export interface A { a: 1 }',
+    'export interface A { a?: 1 } export function f(a: A): void;',
+    'export interface A { a: 1 } export function f(a: A): void;',
     /has become required/,
   ],
   'a new required option': [
@@ -112,20 +112,28 @@ export const breaks = {
     "interface B { a: 1; b: 1; c: 1 } export type A = Omit<B, 'a' | 'b'>;",
     /A\.b: is removed/,
   ],
-  'a new method that a fake lacks': [
-    'export interface A { a(): 1 }',
-    'export interface A { a(): 1; b(): 1 }',
-    /A\.b: is new and required, but a fake/,
-  ],
-  'a richer type deep inside an interface that programs fake': [
-    'interface M { a(): 1 } type Ms<V> = { [K in keyof V]: M } & { t(): 1 }; export interface A<V> { maps: Ms<V> }',
-    'interface N { a(): 1; b(): 1 } type Ns<V> = { [K in keyof V]: N } & { t(): 1 }; export interface A<V> { maps: Ns<V> }',
-    /A\.maps/,
-  ],
 };
 
-/** Changes that break no program. */
-export const additions = {
+/** Changes that break no program that follows the manual. The manual shows each name but `hidden`. */
+export const harmless = {
+  'a removed export that the manual does not show': [
+    'export const a: 1; export const hidden: 1;',
+    'export const a: 1;',
+  ],
+  'a removed member that the manual does not show': [
+    'export interface A { a: 1; hidden: 1 }',
+    'export interface A { a: 1 }',
+  ],
+  'a removed literal that the manual does not show': ["export type A = 'a' | 'hidden';", "export type A = 'a';"],
+  'a removed event that the manual does not show': [
+    "export type A = { type: 'a' } | { type: 'hidden' };",
+    "export type A = { type: 'a' };",
+  ],
+  'a new method of an interface': ['export interface A { a(): 1 }', 'export interface A { a(): 1; b(): 1 }'],
+  'a member of a result that is no longer optional': [
+    'export interface A { a?: 1 } export function f(): A;',
+    'export interface A { a: 1 } export function f(): A;',
+  ],
   'a new export': ['export const a: 1;', 'export const a: 1; export const b: 1;'],
   'a new optional member': ['export function f(a: { a: 1 }): void;', 'export function f(a: { a: 1; b?: 1 }): void;'],
   'a new member of a result': ['export function f(): { a: 1 };', 'export function f(): { a: 1; b: 1 };'],

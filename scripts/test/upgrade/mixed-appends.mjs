@@ -49,7 +49,7 @@ export class MixedAppends extends TwoReleases {
       const call = {
         by: process.name,
         n: this.calls.length,
-        isOrdered: process.release === 'former' || this.random() >= 0.25,
+        isOrdered: this.random() >= 0.25,
         isInvalid: hasFailures && this.random() < 0.05,
         result: 'open',
       };

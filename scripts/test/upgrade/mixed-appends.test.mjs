@@ -1,6 +1,6 @@
-// Goal: the appends of each process keep their order in a cluster with members and clients of 0.7.3, and no result lies (H123). Method: the
-// real code of both releases appends under seeded faults on a virtual clock, while members change their release. `FROM` and `SEEDS` choose
-// other seeds.
+// Goal: the appends of each process keep their order in a cluster with processes of the previous release, and no result lies (H123).
+// Method: the real code of both releases appends under seeded faults on a virtual clock, while members change their release. `FROM` and
+// `SEEDS` choose other seeds.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ test.after.always('clean up', () => rmSync(folder, { recursive: true, force: tru
 
 const from = Number(process.env.FROM ?? 0);
 for (let seed = from; seed < from + seedCount(50, 3); seed += 1)
-  test.serial(`H123: appends keep their order in a cluster with 0.7.3 under faults, seed ${seed}`, async (t) => {
+  test.serial(`H123: appends keep their order in a mixed cluster under faults, seed ${seed}`, async (t) => {
     const world = new MixedAppends(releases, seed);
     const { calls, clock, network, processes } = world;
     const allEnd = () => clock.until(() => calls.every(({ result }) => result !== 'open'), 120_000);

@@ -1,28 +1,26 @@
 // Goal: members of two releases can be added, replaced, promoted, removed and added again under load, and no result lies. Method: the real code of both
 // releases runs seeded changes on a virtual clock, with trimmed logs, while members restart or are cut off. `FROM` and `SEEDS` choose other seeds.
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isVerifying, seedCount } from '@paxakos/testing';
+import { seedCount } from '@paxakos/testing';
 import test from 'ava';
 import { flawsOf, MixedAppends } from './mixed-appends.mjs';
 import { loadReleases, memberIds } from './two-releases.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'paxakos-changes-'));
-const commits = { '0.9.0': '1a6b931b', '0.8.1': '3316240c', ...(isVerifying && { '0.7.3': '1e06c992' }) };
 const pairs = {};
 
-test.before('the releases can be loaded', async () => {
-  for (const [name, commit] of Object.entries(commits)) {
-    mkdirSync(join(folder, commit));
-    pairs[name] = await loadReleases(join(folder, commit), {}, commit);
-    pairs.itself = { present: pairs[name].present, former: pairs[name].present };
-  }
+test.before('the release can be loaded', async () => {
+  const { former, present } = await loadReleases(folder);
+  pairs['the previous one'] = { former, present };
+  pairs.itself = { former: present, present };
 });
 test.after.always('clean up', () => rmSync(folder, { recursive: true, force: true }));
 
-/** Node `a` stays a member, because a new member of an older release gets no snapshot once all founders have left. */
+/** Node `a` stays a member, because the operator makes the changes there. A member of either release can start at any time. */
 class MixedChanges extends MixedAppends {
+  keepsWayBack = true;
   listed = [...memberIds];
   more = {};
   #spares = 'mnopqr'.split('');
@@ -106,8 +104,8 @@ class MixedChanges extends MixedAppends {
 }
 
 const from = Number(process.env.FROM ?? 0);
-for (const name of ['itself', ...Object.keys(commits)])
-  for (let seed = from; seed < from + seedCount(15, name === 'itself' ? 0 : 1); seed += 1)
+for (const name of ['itself', 'the previous one'])
+  for (let seed = from; seed < from + seedCount(15, name === 'itself' ? 0 : 2); seed += 1)
     test.serial(
       `P10: the members change under faults in a cluster of this release with ${name}, seed ${seed}`,
       async (t) => {
@@ -135,20 +133,19 @@ for (const name of ['itself', ...Object.keys(commits)])
       },
     );
 
-for (const name of Object.keys(commits))
-  test.serial(
-    `P10: a sole member of ${name} gives no vote to a new member of this release that cannot get the state`,
-    async (t) => {
-      const world = new MixedChanges(pairs[name], 1);
-      world.more = { members: ['a'] };
-      await world.start('a', 'former');
-      const { api } = world.processes.get('a');
-      const append = (n, text) => world.clock.run(api.append({ id: String(n), type: 'note', by: 'a', n, text }));
-      await append(0, 'x'.repeat(100_000));
-      await world.clock.run(api.members.add('n'));
-      world.network.link('a', 'n').set({ bytesPerSecond: 1_000 });
-      await world.start('n', 'present');
-      await world.clock.pass(10_000);
-      await t.notThrowsAsync(append(1, ''));
-    },
-  );
+test.serial(
+  'P10: a sole member of the previous release gives no vote to a new member that cannot get the state',
+  async (t) => {
+    const world = new MixedChanges(pairs['the previous one'], 1);
+    world.more = { members: ['a'] };
+    await world.start('a', 'former');
+    const { api } = world.processes.get('a');
+    const append = (n, text) => world.clock.run(api.append({ id: String(n), type: 'note', by: 'a', n, text }));
+    await append(0, 'x'.repeat(100_000));
+    await world.clock.run(api.members.add('n'));
+    world.network.link('a', 'n').set({ bytesPerSecond: 1_000 });
+    await world.start('n', 'present');
+    await world.clock.pass(10_000);
+    await t.notThrowsAsync(append(1, ''));
+  },
+);

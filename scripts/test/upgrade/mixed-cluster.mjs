@@ -75,8 +75,8 @@ export class MixedCluster {
   }
 
   /** Makes each node the leader in turn. Each time, waits until every process has appended entries, and has raised the counter. */
-  async everyoneLeads() {
-    for (const id of ids) {
+  async everyoneLeads(leaders = ids) {
+    for (const id of leaders) {
       this.#leader = id;
       const before = new Map([...this.#nodes.values()].map((node) => [node, { ...node }]));
       const hasWorked = (node) => {
@@ -93,7 +93,6 @@ export class MixedCluster {
     }
   }
 
-  /** Waits for a tick of the schedule, which the members of `e08190f3` do not run. */
   async nextTick() {
     const count = this.#ticks.size;
     await this.#until('the schedule runs', () => this.#ticks.size > count);
@@ -111,6 +110,22 @@ export class MixedCluster {
       const committed = Math.min(...others.map((other) => this.#nodes.get(other).look.committed));
       return look.votes && look.round + 200 >= committed && (node.hasInstalled || !losesDisk);
     });
+  }
+
+  /** Kills a member for a while. Meanwhile, another member restarts with each of `releases`, and all others must go on working. */
+  async restartWhileDown(downId, restartedId, releases) {
+    const down = this.#nodes.get(downId);
+    const up = ids.filter((id) => id !== downId);
+    await this.#lead(up[0]);
+    await down.end(true);
+    this.#nodes.delete(downId);
+    for (const release of releases) {
+      await this.#nodes.get(restartedId).end(false);
+      await this.#start(restartedId, release);
+      await this.everyoneLeads(up);
+    }
+    const back = await this.#start(downId, down.release);
+    await this.#until(`${back.name} votes`, () => back.look.votes);
   }
 
   async #lead(id) {

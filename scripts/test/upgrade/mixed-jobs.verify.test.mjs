@@ -1,17 +1,17 @@
-// Goal: jobs and large maps upgrade from 0.5 under load. No job runs twice at once beside a member or a handler of 0.5, and its tokens rise
-// (H121). Method: real processes of that release and of the working tree, which log the start and the end of each run to one file.
+// Goal: jobs and large maps upgrade from the previous release under load. No job runs twice at once, and its tokens rise (H121).
+// Method: real processes of that release and of the working tree, which log the start and the end of each run to one file.
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { until } from '@paxakos/testing';
 import test from 'ava';
-import { installRelease, releasesWith } from '../../releases/releases.mjs';
+import { installPrevious } from '../../releases/releases.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-jobs-'));
-const [present, former] = ['present', '3ff7b0b6'].map((name) => join(scratch, name));
+const [present, former] = ['present', 'former'].map((name) => join(scratch, name));
 const bulkCount = 600;
 
 /** Plans five keys again and again, and runs them. The jobs ignore their signals. */
@@ -30,14 +30,14 @@ const textOf = (at) => String(at).padEnd(30_000, 'x');
 process.on('message', async (message) => {
   if (message === 'fill') for (let at = 0; at < ${bulkCount}; at += 1) await it.maps.bulk.set(String(at), textOf(at));
   const intact = (await it.maps.bulk.entries()).filter(({ key, value }) => value === textOf(key)).length;
-  process.send({ intact, isShared: (await it.locks.list()).some(({ name }) => name.includes('work\\n\\n')) });
+  process.send({ intact });
 });
 process.send('ready');
 for (let at = 0; ; at += 1) await Promise.all([it.schedules.plan('work', String(at % 5)).catch(() => {}), sleep(15)]);`;
 
 test.before('the release and the working tree can be installed', async () => {
   await installWorkingTree(present);
-  installRelease(releasesWith('packages.tar.br').find(({ name }) => name === '3ff7b0b6').path, former);
+  installPrevious(former);
   for (const folder of [present, former]) writeFileSync(join(folder, 'worker.mjs'), worker);
 });
 test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));
@@ -80,30 +80,24 @@ function world(t) {
   return { folder, start, work, check };
 }
 
-test.serial('H121: a machine upgrades from 0.5 with running jobs and large maps', async (t) => {
+test.serial('H121: a machine upgrades with running jobs and large maps', async (t) => {
   const { folder, start, work, check } = world(t);
   const storage = join(folder, 'data');
   const old = await start(former, 'startReplica', { storage });
   await old.ask('fill');
   const upgraded = await start(present, 'startReplica', { storage });
   await work(old, upgraded);
-  t.deepEqual(await upgraded.ask(), { intact: bulkCount, isShared: false });
+  t.deepEqual(await upgraded.ask(), { intact: bulkCount });
   await old.stop();
   const script = await start(former, 'startReplica', { storage, canHost: false });
-  while (!(await upgraded.ask()).isShared) await work(upgraded);
   await work(script, upgraded);
   await script.stop();
   await upgraded.stop();
-  const sizes = readdirSync(storage)
-    .filter((name) => name.startsWith('snapshot'))
-    .map((name) => statSync(join(storage, name)).size);
-  // The last 4 MiB of changes are a part of it.
-  t.true(Math.min(...sizes) < bulkCount * 30_000 + 6e6, sizes.join());
   t.like(await (await start(present, 'startReplica', { storage })).ask(), { intact: bulkCount });
   check();
 });
 
-test.serial('H121: a cluster upgrades from 0.5 member by member, beside a client of 0.5', async (t) => {
+test.serial('H121: a cluster upgrades member by member, with a client of the previous release', async (t) => {
   const { folder, start, work, check } = world(t);
   const ids = ['a', 'b', 'c'];
   const shared = { members: ids.map((id) => ({ id })), transport: `tcp+unix://${folder}` };
@@ -112,12 +106,10 @@ test.serial('H121: a cluster upgrades from 0.5 member by member, beside a client
   const client = await start(former, 'connect', shared);
   await client.ask('fill');
   for (const [at, id] of ids.entries()) {
-    t.like(await client.ask(), { isShared: false });
     await members[at].stop();
     members[at] = await member(present, id);
     await work(members[at]);
   }
-  while (!(await client.ask()).isShared) await work(members[0]);
   await work(client, members[0]);
   for (const each of [client, ...members]) t.like(await each.ask(), { intact: bulkCount });
   check();

@@ -3,36 +3,25 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 
-/**
- * `release` is `{ name, folder, env?, knownFailure? }`, and the node runs the packages in `folder`. A node that fails with a reason that
- * matches `knownFailure` is started again on its disk, as its operator would do.
- */
+/** `release` is `{ name, folder, env? }`, and the node runs the packages in `folder`. */
 export class MixedNode {
-  #args;
   #listeners;
   #child;
   #exited;
-  #isEnding = false;
   appends = 0;
   counts = 0;
   hasStarted = false;
   hasInstalled = false;
-  look;
+  look = { committed: 0, round: 0, status: 'starting', votes: false };
   state;
 
   constructor(id, release, args, listeners) {
     this.id = id;
     this.release = release;
-    this.#args = args;
     this.#listeners = listeners;
-    this.#fork();
-  }
-
-  #fork() {
-    const { folder, env } = this.release;
+    const { folder, env } = release;
     const options = { cwd: folder, env: { ...process.env, ...env }, execArgv: [] };
-    this.look = { committed: 0, round: 0, status: 'starting', votes: false };
-    this.#child = fork(join(folder, 'upgrade-node.mjs'), this.#args, options);
+    this.#child = fork(join(folder, 'upgrade-node.mjs'), args, options);
     this.#exited = once(this.#child, 'exit');
     this.#child.on('message', (message) => this.#receive(message));
   }
@@ -59,12 +48,7 @@ export class MixedNode {
   }
 
   #handleProblem({ problem, code, reason }) {
-    if (!this.release.knownFailure?.test(reason)) {
-      this.#listeners.onProblem([this.name, problem, code, reason].filter(Boolean).join(': '));
-    } else if (!this.#child.killed) {
-      this.#child.once('exit', () => this.#isEnding || this.#fork());
-      this.#child.kill('SIGKILL');
-    }
+    this.#listeners.onProblem([this.name, problem, code, reason].filter(Boolean).join(': '));
   }
 
   get name() {
@@ -77,7 +61,6 @@ export class MixedNode {
 
   /** Stops the node cleanly, or kills its process if `isCrash` is true. */
   async end(isCrash) {
-    this.#isEnding = true;
     if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
     if (isCrash) this.#child.kill('SIGKILL');
     else this.tell({ type: 'stop' });

@@ -1,6 +1,5 @@
 // Processes of two releases plan and run the jobs of a few groups. A failed job waits for an hour, unless its handler names a wait, or
-// `runNow` ends it. Only processes of the working tree do either.
-import { RetryAfterError } from 'paxakos';
+// `runNow` ends it.
 import { TwoReleases } from './two-releases.mjs';
 
 const kind = 'ordered';
@@ -20,11 +19,11 @@ export class MixedRetries extends TwoReleases {
   /** How often each call had each result. */
   results = {};
   isHealed = false;
-  #isMixed;
+  #releases;
 
-  constructor(releases, seed, isMixed) {
+  constructor(releases, seed) {
     super(releases, seed);
-    this.#isMixed = isMixed;
+    this.#releases = releases;
   }
 
   optionsOf(_release, clock) {
@@ -32,13 +31,12 @@ export class MixedRetries extends TwoReleases {
     return { schedules: true };
   }
 
-  async start(id, wanted) {
-    const release = this.#isMixed ? wanted : 'present';
+  async start(id, release) {
     await super.start(id, release);
     const process = this.processes.get(id);
     const options = { failed: 'retry', backoffMs: hourMs, attemptsMax: 1_000, graceMs: 100, durationMs: 2_000 };
-    const jitter = release === 'present' && { jitter: this.pick([0, 0.5]) };
-    void process.api.schedules.handle(kind, (run) => this.#serve(process, run), { ...options, ...jitter });
+    const jitter = this.pick([0, 0.5]);
+    void process.api.schedules.handle(kind, (run) => this.#serve(process, run), { ...options, jitter });
   }
 
   async #serve({ api, clock, release }, { key, group, attempt, token }) {
@@ -50,9 +48,9 @@ export class MixedRetries extends TwoReleases {
     run.endedAt = this.clock.now;
     run.hasSucceeded = this.isHealed || this.random() < 0.6;
     if (run.hasSucceeded) return;
-    if (release === 'former' || this.random() < 0.3) throw new Error('the job fails');
+    if (this.random() < 0.3) throw new Error('the job fails');
     run.namedMs = this.pick([0, 200, 1_000, hourMs]);
-    throw new RetryAfterError(run.namedMs);
+    throw new this.#releases[release].RetryAfterError(run.namedMs);
   }
 
   #count(call, result) {
@@ -65,7 +63,7 @@ export class MixedRetries extends TwoReleases {
     job.joinsFrom = isDelayed ? never : this.clock.now;
     this.jobs.set(job.key, job);
     const at = isDelayed ? new Date(epochMs + 2 * hourMs) : undefined;
-    this.pick([...this.processes.values()])
+    this.#anyProcess()
       .api.schedules.plan(kind, job.key, { group: job.group, at })
       .then(
         () => Object.assign(job, { isPlanned: true }, !isDelayed && { joinedBy: this.clock.now }),
@@ -73,14 +71,12 @@ export class MixedRetries extends TwoReleases {
       );
   }
 
-  /** The processes that have `runNow`. */
-  get callers() {
-    return [...this.processes.values()].filter(({ release }) => release === 'present');
+  #anyProcess() {
+    return this.pick([...this.processes.values()]);
   }
 
   async runNow(key) {
-    const [job, caller] = [this.jobs.get(key), this.pick(this.callers)];
-    if (caller === undefined) return;
+    const [job, caller] = [this.jobs.get(key), this.#anyProcess()];
     job.joinsFrom = Math.min(job.joinsFrom, this.clock.now);
     job.openCalls = (job.openCalls ?? 0) + 1;
     const result = await caller.api.schedules.runNow(kind, key).catch(({ code }) => code);
@@ -91,7 +87,7 @@ export class MixedRetries extends TwoReleases {
   }
 
   list() {
-    return this.pick(this.callers).api.schedules.jobs(kind, { limit: 1_000 });
+    return this.#anyProcess().api.schedules.jobs(kind, { limit: 1_000 });
   }
 
   /** Plans jobs, and calls `runNow` for any that has not succeeded, until the returned function is called. */

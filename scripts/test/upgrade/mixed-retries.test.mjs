@@ -1,6 +1,6 @@
-// Goal: `runNow` and named waits never break the order of a group, also in a cluster with members and workers of 0.7.3 (H121). Method: the
-// real code of both releases runs jobs under seeded faults on a virtual clock, while members change their release. `FROM` and `SEEDS` choose
-// other seeds.
+// Goal: `runNow` and named waits never break the order of a group, also in a cluster with processes of the previous release (H121).
+// Method: the real code of both releases runs jobs under seeded faults on a virtual clock, while members change their release. `FROM` and
+// `SEEDS` choose other seeds.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -52,13 +52,13 @@ async function drain(world) {
 }
 
 const from = Number(process.env.FROM ?? 0);
-for (const [cluster, few] of [
-  ['with 0.7.3', 2],
-  ['of one release', 0],
+for (const [cluster, other, few] of [
+  ['with the previous release', 'former', 2],
+  ['of one release', 'present', 0],
 ])
   for (let seed = from; seed < from + seedCount(25, few); seed += 1)
     test.serial(`H121: steered retries keep the order of groups in a cluster ${cluster}, seed ${seed}`, async (t) => {
-      const world = new MixedRetries(releases, seed, cluster === 'with 0.7.3');
+      const world = new MixedRetries({ ...releases, former: releases[other] }, seed);
       const { clock, jobs, network, processes, results, runs } = world;
       await world.startAll();
       const endLoad = world.startLoad();
@@ -66,7 +66,6 @@ for (const [cluster, few] of [
       endLoad();
 
       network.setAll({ delayMs: 2, jitterMs: 2, loss: 0 });
-      if (world.callers.length === 0) await world.stop('x').then(() => world.start('x', 'present'));
       await clock.pass(2_000);
       await drain(Object.assign(world, { isHealed: true }));
 

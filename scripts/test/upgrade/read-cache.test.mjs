@@ -1,6 +1,6 @@
 // Goal: the reads of replicas with a cache are linearizable, whichever release changes the keys (H125). Method: processes read and write two
-// registers while hosts are killed, and release 0.7.3 and its command take the directory. One reader's event loop is blocked throughout
-// each takeover. The checker of the simulator judges all calls.
+// registers while hosts are killed, and the previous release and its command take the directory. One reader's event loop is blocked
+// throughout each takeover. The checker of the simulator judges all calls.
 import { execFileSync, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFileSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { cases, dataFolder, execute, inTime, isVerifying, livenessMs, until } fr
 import test from 'ava';
 import { startReplica } from 'paxakos';
 import { root } from '../../bootstrap.mjs';
-import { installRelease, releasesWith } from '../../releases/releases.mjs';
+import { installPrevious, previousFormatMax } from '../../releases/releases.mjs';
 
 const simulator = (file) => import(pathToFileURL(join(root, 'packages/simulator/dist', file)));
 const [{ isLinearizable }, { registerModel }] = await Promise.all(['browser.js', 'index.js'].map(simulator));
@@ -25,7 +25,7 @@ class Machine {
 
   constructor(t) {
     const folder = dataFolder(t);
-    installRelease(releasesWith('packages.tar.br').find(({ name }) => name === '1e06c992').path, folder);
+    installPrevious(folder);
     this.#t = t;
     this.#programs = { present: program, former: join(folder, 'former.mjs') };
     copyFileSync(program, this.#programs.former);
@@ -44,7 +44,15 @@ class Machine {
     const { storage, history } = this;
     const rest = `${history}.rest`;
     writeFileSync(rest, '');
-    const setup = { storage, history, role, gate, rest, firstValue: ++this.#writers * 1e6 };
+    const setup = {
+      storage,
+      history,
+      role,
+      gate,
+      rest,
+      formatVersionMax: previousFormatMax,
+      firstValue: ++this.#writers * 1e6,
+    };
     const child = fork(this.#programs[release], [JSON.stringify(setup)], { execArgv: [] });
     this.#t.teardown(() => child.kill('SIGKILL'));
     await inTime(`a ${role} starts`, once(child, 'message'));
@@ -91,7 +99,7 @@ const steps = cases(
   ],
 );
 
-test.serial('H125: cached reads are linearizable through kills, takeovers and a rollback to 0.7.3', async (t) => {
+test.serial('H125: cached reads are linearizable through kills, takeovers and a rollback', async (t) => {
   const machine = new Machine(t);
   let [host, release] = [await machine.start('present', 'writer'), 'present'];
   const [blocked] = await Promise.all(
@@ -129,7 +137,7 @@ if (isVerifying)
   test.serial('H125: a blocked reader returns no key of a cluster that a restore has replaced', async (t) => {
     const { storage, command } = new Machine(t);
     const run = (...args) => execFileSync(process.execPath, [command, ...args, '--data', storage], { stdio: 'pipe' });
-    const options = { storage, maps: { m: true }, logger: false };
+    const options = { storage, maps: { m: true }, logger: false, formatVersionMax: previousFormatMax };
     const replica = await startReplica(options);
     t.teardown(() => replica.stop().catch(() => {}));
     await replica.maps.m.set('k', 'saved');

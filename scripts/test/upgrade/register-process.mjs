@@ -4,7 +4,7 @@ import { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startReplica } from 'paxakos';
 
-const { storage, history, role, gate, rest, firstValue } = JSON.parse(process.argv[2]);
+const { storage, history, role, gate, rest, formatVersionMax, firstValue } = JSON.parse(process.argv[2]);
 const keys = ['x', 'y'];
 const now = () => Number(process.hrtime.bigint() / 1_000n);
 const record = (call) => appendFileSync(history, `${JSON.stringify(call)}\n`);
@@ -19,7 +19,14 @@ Socket.prototype.write = function (bytes, ...more) {
 };
 
 process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
-const options = { storage, canHost: role === 'writer', maps: { m: true }, logger: false, stopOnSignals: true };
+const options = {
+  storage,
+  canHost: role === 'writer',
+  maps: { m: true },
+  formatVersionMax,
+  logger: false,
+  stopOnSignals: true,
+};
 const replica = await startReplica(options);
 const { m } = replica.maps;
 process.send('started');

@@ -1,5 +1,5 @@
-// Goal: the programs of each release still compile and run, and its data still opens (H41). Method: copy the fixtures in `tests/releases` next to
-// the tarballs of the working tree, and run them there. docs/release-tests.md describes the fixtures.
+// Goal: the data of each release still opens, and the programs of the previous one still compile and run (H41). Method: copy the fixtures in
+// `tests/releases` next to the tarballs of the working tree, and run them there. docs/release-tests.md describes them.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,10 +10,16 @@ import { inTime, isVerifying, livenessMs, until } from '@paxakos/testing';
 import test from 'ava';
 import pLimit from 'p-limit';
 import { binPath, root } from '../../bootstrap.mjs';
-import { copyDataProgram, linkForeignDependencies, releasesWith, unpackArchive } from '../../releases/releases.mjs';
+import {
+  copyDataProgram,
+  linkForeignDependencies,
+  previousPath,
+  readPrevious,
+  releasesWith,
+  unpackArchive,
+} from '../../releases/releases.mjs';
 import { succeeds } from '../workspace.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
-import { isRunning } from './running-releases.mjs';
 
 const consumer = mkdtempSync(join(tmpdir(), 'paxakos-fixtures-'));
 /** Most programs wait more than they compute. */
@@ -105,56 +111,47 @@ function textOf(programs, files) {
   return JSON.stringify([...texts]);
 }
 
-/** Most programs are the same in several releases. Each distinct one runs once, in each way that a release has recorded for it. */
-const planned = new Set();
+const programs = previousPath('programs');
+const files = readdirSync(programs, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
+const runs = readPrevious('runs.json');
+const target = join(consumer, 'programs');
+const scriptOf = (file) => join(target, file.replace(/ts$/, 'js'));
+let replacePorts;
 
-for (const { name, folder, path } of releasesWith('programs')) {
-  const files = readdirSync(path, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
-  const runs = existsSync(join(folder, 'runs.json')) ? JSON.parse(readFileSync(join(folder, 'runs.json'), 'utf8')) : {};
-  const target = join(consumer, name);
-  let withFreePorts;
+test.serial('the previous release: its programs compile', async (t) => {
+  replacePorts = await compile(t, programs, files, target);
+  t.deepEqual(
+    Object.keys(runs).filter((file) => !files.includes(file)),
+    [],
+    'runs.json names missing files',
+  );
+});
 
-  test.serial(`release ${name}: its programs compile`, async (t) => {
-    withFreePorts = await compile(t, path, files, target);
-    t.deepEqual(
-      Object.keys(runs).filter((file) => !files.includes(file)),
-      [],
-      'runs.json names missing files',
-    );
-  });
+/** The tests of the samples already run such a program. */
+function isStillSample(file) {
+  const others = runs[file]?.processes?.map(({ program }) => (program ? join(dirname(file), program) : file)) ?? [];
+  return textOf(programs, [file, ...others]) === textOf(join(root, 'examples/src'), [file, ...others]);
+}
 
-  if (!isRunning(name)) continue;
+for (const file of files.filter((each) => isVerifying || !isStillSample(each))) {
+  const run = runs[file] ?? {};
+  if (run.onlyCompiles !== undefined) continue;
 
-  const due = files.filter((file) => {
-    const others = runs[file]?.processes?.map(({ program }) => (program ? join(dirname(file), program) : file)) ?? [];
-    const text = textOf(path, [file, ...others]);
-    const run = JSON.stringify([text, runs[file]]);
-    // The tests of the samples run a program that is still one.
-    if (planned.has(run) || (!isVerifying && text === textOf(join(root, 'examples/src'), [file, ...others])))
-      return false;
-    planned.add(run);
-    return true;
-  });
+  test(`the previous release: ${file} runs`, (t) =>
+    (run.processes === undefined ? fewAtATime : oneAtATime)(() => assertRuns(t, scriptOf(file), run, replacePorts)));
 
-  for (const file of due.filter((each) => runs[each]?.onlyCompiles === undefined))
-    test(`release ${name}: ${file} runs`, (t) => {
-      const run = () => assertRuns(t, join(target, file.replace(/ts$/, 'js')), runs[file] ?? {}, withFreePorts);
-      return (runs[file]?.processes === undefined ? fewAtATime : oneAtATime)(run);
+  for (const bus of run.buses ?? [])
+    test(`the previous release: ${file} runs over ${bus}`, async (t) => {
+      const server = await { nats: natsServer, redis: redisServer }[bus]();
+      t.teardown(() => server[Symbol.asyncDispose]());
+      const processes = [{ env: { PAXAKOS_BUS: server.url } }];
+      await fewAtATime(() => assertRuns(t, scriptOf(file), { prints: run.prints, processes }));
     });
-
-  for (const [file, { prints, buses = [] }] of Object.entries(runs))
-    for (const bus of due.includes(file) ? buses : [])
-      test(`release ${name}: ${file} runs over ${bus}`, async (t) => {
-        const server = await { nats: natsServer, redis: redisServer }[bus]();
-        t.teardown(() => server[Symbol.asyncDispose]());
-        const processes = [{ env: { PAXAKOS_BUS: server.url } }];
-        await fewAtATime(() => assertRuns(t, join(target, file.replace(/ts$/, 'js')), { prints, processes }));
-      });
 }
 
 for (const { name, folder, path } of releasesWith('data.tar.br'))
   for (const [ending, mode, what] of [
-    ...(isRunning(name) ? [['stop', 'open', 'its directories open after a clean stop']] : []),
+    ['stop', 'open', 'its directories open after a clean stop'],
     ['kill', 'open', 'its directories open after SIGKILL'],
     ['kill', 'restore', 'its backup founds a new cluster'],
   ])

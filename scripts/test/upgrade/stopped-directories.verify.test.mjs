@@ -1,23 +1,22 @@
-// Goal: the commands work on the stopped directories of each release, and that release still opens them afterwards (H106). Method: the
-// tarball of the working tree reads and changes the recorded directories. The release then runs its own check of their data.
-import { existsSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+// Goal: the commands work on the stopped directories of each release, and lose nothing there (H106). Method: the tarball of the working
+// tree reads and changes the recorded directories. The program of the record then checks their data.
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { livenessMs } from '@paxakos/testing';
 import test from 'ava';
-import { copyDataProgram, installRelease, releasesWith, unpackArchive } from '../../releases/releases.mjs';
+import { copyDataProgram, installPrevious, releasesWith, unpackArchive } from '../../releases/releases.mjs';
 import { succeeds } from '../workspace.mjs';
 import { installWorkingTree } from './install-working-tree.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-stopped-'));
 const cli = join(scratch, 'present/node_modules/paxakos/bin/paxakos.js');
-/** Up to 0.3, a release has no `defineMember`. */
 const notesFile = join(scratch, 'present/notes.mjs');
 
 test.before('the working tree can be installed', () => installWorkingTree(join(scratch, 'present')));
 test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));
 
-/** Runs a sole member, which prints a value and stores the next one. The first releases have recorded no such directory. */
+/** Runs a sole member, which prints a value and stores the next one. */
 const sole = `import { startNode } from 'paxakos';
 const [ending] = process.argv.slice(2);
 const node = await startNode({ id: 'a', members: [{ id: 'a' }], transport: 'memory:', storage: 'sole', maps: { m: true } });
@@ -33,21 +32,32 @@ export const member = defineMember({ state: { create: () => notes({}), thaw: not
 
 const filesIn = (folder) => readdirSync(folder).map((name) => [name, statSync(join(folder, name)).mtimeMs]);
 
+const runnerIn =
+  (t, cwd) =>
+  (...args) =>
+    succeeds(t, process.execPath, args, { cwd, limitMs: livenessMs });
+
+for (const ending of ['kill', 'stop'])
+  test.serial(`H106: the previous release opens its directory after a ${ending} and a repair`, async (t) => {
+    const home = join(scratch, `previous-${ending}`);
+    mkdirSync(home);
+    installPrevious(home);
+    writeFileSync(join(home, 'sole.mjs'), sole);
+    const run = runnerIn(t, home);
+    await run('sole.mjs', ending);
+    await run(cli, 'map', 'set', 'm', 'k', 'good', '--data', 'sole');
+    t.regex(await run('sole.mjs', ending), /^"good"$/m);
+  });
+
 for (const { name, folder, path } of releasesWith('data.tar.br'))
   for (const ending of ['kill', 'stop'])
-    test.serial(`H106: release ${name} opens its directories after a ${ending} and a repair`, async (t) => {
-      const home = join(scratch, `${name}-${ending}`);
-      installRelease(join(folder, 'packages.tar.br'), home);
+    test.serial(`H106: the directories of release ${name} stay whole after a ${ending} and a repair`, async (t) => {
+      const home = join(scratch, 'present', `${name}-${ending}`);
       unpackArchive(path, home);
       copyDataProgram(folder, home);
-      writeFileSync(join(home, 'sole.mjs'), sole);
       writeFileSync(notesFile, notes);
       const cwd = join(home, ending);
-      const run = (...args) => succeeds(t, process.execPath, args, { cwd, limitMs: livenessMs });
-
-      await run('../sole.mjs', ending);
-      await run(cli, 'map', 'set', 'm', 'k', 'good', '--data', 'sole');
-      t.regex(await run('../sole.mjs', ending), /^"good"$/m);
+      const run = runnerIn(t, cwd);
 
       const before = filesIn(join(cwd, 'b'));
       t.regex(

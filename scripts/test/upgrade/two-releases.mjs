@@ -1,32 +1,27 @@
-// Three members and two clients of 0.7.3 and of the working tree, in one process on a virtual clock, and the faults that they suffer.
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+// Three members and two clients of the previous release and of the working tree, in one process on a virtual clock, and their faults.
 import { memoryNetwork } from '@paxakos/core/memory';
 import { flushMicrotasks, seeded, TestClock, TestDisk } from '@paxakos/testing';
 import * as present from 'paxakos';
-import { installRelease, releasesFolder } from '../../releases/releases.mjs';
+import { importPrevious, previousFormatMax } from '../../releases/releases.mjs';
 
 export const memberIds = ['a', 'b', 'c'];
-const clientIds = ['x', 'y'];
+export const clientIds = ['x', 'y'];
 
 /**
- * Installs a release, by default 0.7.3, in `folder`. Resolves to the exports of `paxakos` as `former` and `present`. `more` has the options that
+ * Installs the previous release in `folder`. Resolves to the exports of `paxakos` as `former` and `present`. `more` has the options that
  * load further modules.
  */
-export async function loadReleases(folder, more = {}, commit = '1e06c992') {
-  installRelease(join(releasesFolder, commit, 'packages.tar.br'), folder);
-  writeFileSync(join(folder, 'release.mjs'), "export * from 'paxakos';");
-  const former = await import(pathToFileURL(join(folder, 'release.mjs')).href);
-  const releases = { present, former };
+export async function loadReleases(folder, more = {}) {
+  const releases = { present, former: await importPrevious(folder) };
   // This loads the modules of a node and of a client. During a seed, their loading would take a random amount of virtual time.
   for (const { connect, defineMember, startNode } of Object.values(releases)) {
     const state = () => ({ apply() {}, freeze: () => 0 });
     const member = defineMember({ state: { create: state, thaw: state } });
     const options = { members: ['a'], transport: 'memory:loading', member, logger: false, ...more };
     const node = await startNode({ ...options, id: 'a' });
-    await (await connect(options)).stop();
-    await node.stop();
+    await connect(options)
+      .then((client) => client.stop())
+      .finally(() => node.stop());
   }
   return releases;
 }
@@ -36,6 +31,9 @@ export class TwoReleases {
   clock = new TestClock();
   /** The running processes by their ids. A restarted member is a new process. */
   processes = new Map();
+  /** If true, the members have a `formatVersionMax`. Otherwise they may switch to newer formats once all of them are upgraded. */
+  keepsWayBack;
+  #hasLeftFormer = false;
   #releases;
   #disks = new Map();
   #lives = 0;
@@ -44,6 +42,11 @@ export class TwoReleases {
     this.random = seeded(seed);
     this.network = memoryNetwork({ clock: this.clock.view(), random: this.#fork() });
     this.#releases = releases;
+    this.keepsWayBack = this.random() < 0.5;
+  }
+
+  get canRollBack() {
+    return this.keepsWayBack || !this.#hasLeftFormer;
   }
 
   below(limit) {
@@ -72,11 +75,13 @@ export class TwoReleases {
     const own = this.optionsOf(release, clock);
     const options = { id, members: memberIds, clock, transport, random: this.#fork(), logger: false, ...own };
     const { connect, startNode } = this.#releases[release];
+    const limit = this.keepsWayBack && release === 'present' && { formatVersionMax: previousFormatMax };
     const api = clientIds.includes(id)
       ? await this.#connected(connect(options))
-      : await startNode({ ...options, storage: this.storageOf(this.#diskOf(id)) });
+      : await startNode({ ...options, ...limit, storage: this.storageOf(this.#diskOf(id)) });
     this.#lives += 1;
     this.processes.set(id, { name: `${id}${this.#lives} (${release})`, release, api, clock, transport });
+    this.#hasLeftFormer ||= memberIds.every((each) => this.processes.get(each)?.release === 'present');
   }
 
   #diskOf(id) {
@@ -118,7 +123,7 @@ async function upgradeOrRollBack(world) {
   const { release } = world.processes.get(id);
   await (world.random() < 0.7 ? world.stop(id) : world.kill(id));
   await world.clock.pass(world.below(1_000));
-  await world.start(id, release === 'former' ? 'present' : 'former');
+  await world.start(id, release === 'present' && world.canRollBack ? 'former' : 'present');
 }
 
 async function killLeader(world) {
@@ -136,9 +141,21 @@ async function cut(world) {
   world.network.heal();
 }
 
+/** A member restarts while another one is down, so it cannot learn the formats of that one. */
+async function restartBesideDeadMember(world) {
+  const dead = world.pick(memberIds);
+  const restarted = world.pick(memberIds.filter((id) => id !== dead));
+  const [deadRelease, restartedRelease] = [dead, restarted].map((id) => world.processes.get(id).release);
+  await world.kill(dead);
+  await world.stop(restarted);
+  await world.start(restarted, restartedRelease);
+  await world.clock.pass(world.below(6_000));
+  await world.start(dead, deadRelease);
+}
+
 /** Applies the faults in a random order. Each of them ends before the next one begins. */
 export async function applyFaults(world) {
-  const plan = [upgradeOrRollBack, killLeader, cut, upgradeOrRollBack];
+  const plan = [upgradeOrRollBack, killLeader, cut, restartBesideDeadMember, upgradeOrRollBack];
   while (plan.length > 0) {
     const [fault] = plan.splice(world.below(plan.length), 1);
     const [delayMs, jitterMs, loss] = [world.pick([1, 5, 40]), world.pick([0, 5, 40]), world.pick([0, 0.02, 0.1])];

@@ -1,25 +1,16 @@
-// Goal: if a client of a release reaches its cluster with some options, an upgraded client does too. Method: the recorded member and both
-// clients get the same names, as files and environment variables leave them.
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+// Goal: if a client of the previous release reaches its cluster with some options, an upgraded client does too. Method: the recorded
+// member and both clients get the same names, as files and environment variables leave them.
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { freePort, natsServer, redisServer } from '@paxakos/servers';
 import test from 'ava';
 import { connect, connectTransport } from 'paxakos';
-import { installRelease } from '../../releases/releases.mjs';
-import { runningReleases } from './running-releases.mjs';
+import { importPrevious } from '../../releases/releases.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'paxakos-names-'));
-const releases = await Promise.all(runningReleases('a4d013c6').map(load));
+const old = await importPrevious(scratch);
 test.after.always('clean up', () => rmSync(scratch, { recursive: true, force: true }));
-
-async function load({ name, path }) {
-  const folder = join(scratch, name);
-  if (!installRelease(path, folder).some(({ manifest }) => manifest.name === '@paxakos/client')) return [];
-  writeFileSync(join(folder, 'old.mjs'), "export * from 'paxakos';");
-  return { name, old: await import(pathToFileURL(join(folder, 'old.mjs'))) };
-}
 
 const spellings = [
   ['prod\n', 'a'],
@@ -44,18 +35,17 @@ const buses = {
   redis: (t) => urlOf(t, redisServer()),
 };
 
-for (const { name, old } of releases.flat())
-  for (const [bus, addressOf] of Object.entries(buses))
-    for (const [cluster, id] of bus === 'memory' ? spellings : spellings.slice(0, 1))
-      test(`${bus}: a client reaches a member of ${name} with the names ${JSON.stringify([cluster, id])}`, async (t) => {
-        const address = await addressOf(t);
-        const begin = async (start, options) => {
-          const transport = await connectTransport(address);
-          const process = await start({ cluster, members: [{ id }], maps: { config: true }, transport, ...options });
-          t.teardown(() => process.stop());
-          return process.maps.config;
-        };
-        await begin(old.startNode, { id, storage: mkdtempSync(join(scratch, 'node-')) });
-        await (await begin(old.connect, { id: 'old' })).set('k', 1);
-        t.like(await (await begin(connect, { id: 'new', logger: false })).get('k'), { value: 1 });
-      });
+for (const [bus, addressOf] of Object.entries(buses))
+  for (const [cluster, id] of bus === 'memory' ? spellings : spellings.slice(0, 1))
+    test(`${bus}: a client reaches a member of the previous release with the names ${JSON.stringify([cluster, id])}`, async (t) => {
+      const address = await addressOf(t);
+      const begin = async (start, options) => {
+        const transport = await connectTransport(address);
+        const process = await start({ cluster, members: [{ id }], maps: { config: true }, transport, ...options });
+        t.teardown(() => process.stop());
+        return process.maps.config;
+      };
+      await begin(old.startNode, { id, storage: mkdtempSync(join(scratch, 'node-')) });
+      await (await begin(old.connect, { id: 'old' })).set('k', 1);
+      t.like(await (await begin(connect, { id: 'new', logger: false })).get('k'), { value: 1 });
+    });

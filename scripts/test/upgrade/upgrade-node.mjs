@@ -66,7 +66,7 @@ async function startMember(shared) {
     // The nodes retain almost no old entries for other nodes, so a node that loses its disk needs a snapshot.
     storage: fsStorage({ directory, segmentBytes: 16_384, retain: { entries: 0 } }),
     ...(process.env.FORMAT_MAX && { formatVersionMax: Number(process.env.FORMAT_MAX) }),
-    ...(process.env.SCHEDULES && { schedules: true }),
+    schedules: true,
     snapshotEveryBytes: 32_768,
     tuning: { recentBytesMax: 1 },
     features: { delegation: { delegatee: () => leader } },
@@ -74,7 +74,7 @@ async function startMember(shared) {
     locks: { durationMs: 3_000 },
   });
   node.schedules
-    ?.run('tick', 500, ({ scheduledAt }) => report({ type: 'ticked', at: Number(scheduledAt) }))
+    .run('tick', 500, ({ scheduledAt }) => report({ type: 'ticked', at: Number(scheduledAt) }))
     .catch((error) => reportProblem('its schedule has ended', error));
   node.on('install', () => report({ type: 'installed' }));
   node.on('trouble', ({ trouble }) => {
