@@ -24,10 +24,11 @@ export const differenceText = ({ round, type, what }: Difference): string => `${
 
 /**
  * The advice on how to recover from a refused start, by the cause of the refusal. If the replay differs (`replay`), a clean stop with the old code
- * helps, because it leaves no entries to replay. If `thaw` loses data (`thaw`), a clean stop does not help.
+ * helps, because it leaves no entries to replay. It does not help if peers would apply entries differently (`rule`), or if `thaw` loses data.
  */
 export const wayBack = {
   replay: 'Start the former code and end it with stop()',
+  rule: 'Start the former code, because members with different rules diverge',
   thaw: 'Start the former code, and keep it even after a stop(), or let thaw read the stored form',
 } as const;
 
@@ -39,7 +40,7 @@ export function refusal(
   cause?: unknown,
 ): StateEditedError {
   const ways = `${way}; or ${newVersion}; or accept other results with ${consentVariable}=${round}`;
-  const message = `the code of the state was edited, and would change acknowledged results: ${problem}. ${directory} is unchanged. ${ways}`;
+  const message = `the code of the state does not fit its data: ${problem}. ${directory} is unchanged. ${ways}`;
   return new StateEditedError(round, message, cause === undefined ? undefined : { cause });
 }
 
@@ -52,14 +53,14 @@ export function lastingTrial(directory: string, round: RoundNum): StateEditedErr
 
 export const accepted = (problem: string): EditFinding => ({
   kind: 'accepted',
-  message: `${consentVariable} has allowed an edit to change acknowledged results: ${problem}`,
+  message: `${consentVariable} has allowed an edit to change results: ${problem}`,
   remedy: 'Remove that variable',
 });
 
 export const changedRule = (difference: Difference): EditFinding => ({
   kind: 'rule',
   message: `an edit has changed a rule of the state: in a trial, ${differenceText(difference)}`,
-  remedy: `Members with different rules diverge: go back to the former code, and ${newVersion}. If all members have stopped cleanly before the edit, no harm is done, and a restart ends this report`,
+  remedy: wayBack.rule,
 });
 
 export const otherReplay = (round: RoundNum, type: string): EditFinding => ({

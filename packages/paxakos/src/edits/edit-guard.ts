@@ -26,12 +26,12 @@ import { idleSnapshots } from './idle-snapshots.ts';
 import { Journal } from './journal.ts';
 import type { Sample } from './journal-format.ts';
 import { rehearseLog } from './log-rehearsal.ts';
+import { nextMillisecond } from './next-millisecond.ts';
 import { ownForm, versionKey } from './own-form.ts';
 import { type Difference, rehearseSamples } from './rehearsal.ts';
 import { Sampler } from './sampler.ts';
 import { attempt, type StateCopies } from './state-copies.ts';
 import { compareLargeThaw, misreadKind, type ThawChange, tryRenamedFields, trySmallThaw } from './thaw-trial.ts';
-import { past, present } from './trial-environment.ts';
 import { digestOf, idDigestOf, resultDigestOf } from './value-digest.ts';
 import { fieldsOf, hasNoLeafOf, kindOf } from './value-leaves.ts';
 
@@ -41,7 +41,7 @@ import { fieldsOf, hasNoLeafOf, kindOf } from './value-leaves.ts';
  */
 const idleSnapshotBytesMax = 1024 * 1024;
 
-/** A state with maps, which records the jobs that its handlers plan. An older `@paxakos/coordination` lacks `handlerJobs`. */
+/** A state with maps, which records the jobs that its handlers plan. */
 type Planning = { readonly handlerJobs?: { readonly calls: readonly unknown[] } };
 
 export interface GuardParts {
@@ -69,7 +69,7 @@ export interface GuardParts {
  *
  * One guard serves one run of a node. The calls come in this order: `open`; `create` or `thaw`; `apply` for each replayed entry;
  * `install`; then `apply` and `stored` while the node runs; and `close`. Invariant: the guard refuses a start only if the code has
- * changed, and only before any data in the directory is modified.
+ * changed or `thaw` ignores the whole state, and only before any data in the directory is modified.
  */
 export class EditGuard {
   readonly #parts: GuardParts;
@@ -126,11 +126,12 @@ export class EditGuard {
     if (this.#journal.outcomes.length + samples.length === 0) return;
     // The trials below apply entries to copies of the state. If the state keeps its data in module variables, a copy could change the real data. To
     // detect that, thaw the initial state before and after the trials, and compare the two results.
-    const rewound = (): string | undefined => past(() => copies.freeze(this.#rewind() as AnyState)?.join());
+    const rewound = (): string | undefined => copies.freeze(this.#rewind() as AnyState)?.join();
     const before = rewound();
     const found = await rehearseLog(copies, storage, this.#journal);
     this.#ruleChange = await rehearseSamples(copies, samples);
     const after = rewound();
+    nextMillisecond();
     if (after !== before && after === rewound()) throw lastingTrial(directory, stored.round + 1);
     if (found !== undefined) this.#refuse(found.round, differenceText(found), wayBack.replay, found.cause);
     this.#rewind();
@@ -139,19 +140,19 @@ export class EditGuard {
   /** Thaws the initial state, which also resets any data that the state keeps in module variables. */
   #rewind(): AnyState | undefined {
     const initial = this.#initial;
-    this.#rewound = initial && attempt(() => present(() => this.#parts.copies.thaw(initial)));
+    this.#rewound = initial && attempt(() => this.#parts.copies.thaw(initial));
     this.#canThaw = this.#rewound !== undefined;
     return this.#rewound;
   }
 
   /**
-   * Throws to refuse the start, unless the operator has set `PAXAKOS_ACCEPT_EDIT` to this round. The variable must name the round, so that it does
-   * not also accept later edits if the operator forgets to remove it.
+   * Throws to refuse the start, unless the operator has listed this round in `PAXAKOS_ACCEPT_EDIT`. The variable must name the round, so that it
+   * does not also accept later edits if the operator forgets to remove it. It takes a list, because each member may name another round.
    */
   #refuse(round: RoundNum, problem: string, way: string, cause?: unknown): void {
     if (this.#findings.has('accepted')) return;
-    if (cleanSetting(process.env[consentVariable] ?? '') !== String(round))
-      throw refusal(this.#parts.directory, round, problem, way, cause);
+    const rounds = cleanSetting(process.env[consentVariable] ?? '').split(/\s*,\s*/);
+    if (!rounds.includes(String(round))) throw refusal(this.#parts.directory, round, problem, way, cause);
     this.#report(accepted(problem));
   }
 
@@ -166,7 +167,7 @@ export class EditGuard {
     if (first && copies.viewOf(state) === copies.viewOf(first)) return this.#rewound ?? state;
     if (this.#canThaw !== undefined) return state;
     this.#rewind();
-    return present(() => copies.factory.create());
+    return copies.factory.create();
   }
 
   /**
@@ -194,7 +195,7 @@ export class EditGuard {
         if (isForeign) this.#thawChange ??= attempt(() => compareLargeThaw(stored, formOf(state)));
       } else if (!isDeepStrictEqual(whole.freeze(state), wholeBytes)) {
         this.#thawChange = attempt(() => trySmallThaw(copies, bytes));
-        state = present(() => whole.thaw(wholeBytes));
+        state = whole.thaw(wholeBytes);
       }
       const form = this.#thawChange && attempt(() => formOf(state));
       // Detect a `thaw` that has ignored the stored data: its result equals the initial state, or has none of the stored values. The second test is
@@ -250,8 +251,11 @@ export class EditGuard {
     // Refuse an asynchronous `freeze` only in a new directory. An existing directory must still start, by replaying its log.
     if (this.#isNewDirectory) syncResult('freeze', this.#parts.initial);
     if (this.#isNewDirectory) journal.reset(0);
+    const change = this.#ruleChange;
+    if (change !== undefined && host.node.members.all.length > 1)
+      this.#refuse(change.round, changedRule(change).message, wayBack.rule, change.cause);
+    this.#refuseLoss();
     await this.#keepFormerState();
-    if (this.#ruleChange !== undefined && host.node.members.all.length > 1) this.#report(changedRule(this.#ruleChange));
     // After an edit, drop the previous run's samples up to the round of the snapshot. They record how the old code behaved, which may have changed.
     if (this.#isEdited)
       for (const { round } of this.#formerSamples) if (round <= this.#parts.stored.round) journal.samples.delete(round);
@@ -273,26 +277,26 @@ export class EditGuard {
    * recovery then needs the log, and a snapshot would replace the log.
    */
   #wantsSnapshot(): boolean {
-    const isSuspect = this.#findings.has('replay') || this.#findings.has('rule');
+    const isSuspect = this.#findings.has('replay');
     return this.#canThaw === true && this.#sampler.isSmall && this.#snapshotBytes <= idleSnapshotBytesMax && !isSuspect;
   }
 
-  /** Backs up the stored snapshot if `thaw` has lost or converted values. Refuses the start if such a backup cannot make up for the loss. */
-  async #keepFormerState(): Promise<void> {
-    const { directory, storage, stored } = this.#parts;
+  /**
+   * Refuses the start if edited code loses a stored value. Unchanged code may have always ignored that value, such as a process id, and must come back
+   * after a crash. So it is refused only if it ignores the whole state, because the member would then repeat past decisions.
+   */
+  #refuseLoss(): void {
     const leaves = this.#thawChange?.lost ?? [];
-    // A backup is not enough in two cases. If entries follow the snapshot, the backup would lack them. If the whole state is lost, the
-    // member would repeat past decisions, such as selling the same seat twice.
-    const isWhole = this.#isThawedBlank || leaves.some(({ path }) => path.length === 0);
-    const [next = isWhole ? stored.round + 1 : undefined] = this.#journal.outcomes;
-    if (this.#isEdited && leaves.length > 0 && next !== undefined) {
-      const { message, values } = lost(leaves, this.#fields, undefined);
-      this.#refuse(
-        next,
-        `${message} (${values}), on which round ${next} builds`,
-        isWhole ? wayBack.thaw : wayBack.replay,
-      );
-    }
+    const isProven = this.#isEdited || (this.#isThawedBlank && this.#journal.former !== undefined);
+    if (leaves.length === 0 || !isProven) return;
+    const { message, values } = lost(leaves, this.#fields, undefined);
+    this.#refuse(this.#parts.stored.round + 1, `${message} (${values})`, wayBack.thaw);
+  }
+
+  /** Backs up the stored snapshot if `thaw` has lost or converted values. */
+  async #keepFormerState(): Promise<void> {
+    const { directory, storage } = this.#parts;
+    const leaves = this.#thawChange?.lost ?? [];
     const snapshot = this.#thawChange && (await storage.openSnapshot());
     const kind = leaves.length > 0 ? 'lost' : 'converted';
     const file = snapshot && (await keepFormerState(directory, kind, snapshot));
@@ -327,7 +331,7 @@ export class EditGuard {
       this.#lostFile = undefined;
       this.#findings.delete('lost');
     }
-    const found = this.#findings.get('lost') ?? this.#findings.get('rule') ?? this.#findings.get('replay');
+    const found = this.#findings.get('lost') ?? this.#findings.get('replay');
     if (found === undefined) return undefined;
     const { kind, message, remedy } = found;
     return { code: 'stateEdited', message, remedy, isTolerated: !this.#isEdited || kind === 'replay' };

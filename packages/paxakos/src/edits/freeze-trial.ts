@@ -1,6 +1,5 @@
 import type { Sample } from './journal-format.ts';
 import { attempt, type StateCopies } from './state-copies.ts';
-import { past } from './trial-environment.ts';
 import { digestOf } from './value-digest.ts';
 
 /**
@@ -10,13 +9,14 @@ import { digestOf } from './value-digest.ts';
 export function forgottenBy(copies: StateCopies, samples: Iterable<Sample>): Sample | undefined {
   const repeated = (sample: Sample, restarts: boolean): string | undefined =>
     attempt(() => {
-      const first = past(() => copies.thaw(sample.before));
-      past(() => copies.apply(first, sample));
-      const second = restarts ? past(() => copies.thaw(copies.codec.encode(first.freeze()))) : first;
-      return past(() => `${copies.apply(second, sample)} ${digestOf(second.freeze())}`);
+      const first = copies.thaw(sample.before);
+      copies.apply(first, sample);
+      const second = restarts ? copies.thaw(copies.codec.encode(first.freeze())) : first;
+      return `${copies.apply(second, sample)} ${digestOf(second.freeze())}`;
     });
   return [...samples].find((sample) => {
     const expected = repeated(sample, false);
+    // The last run rules out that the clock or chance has caused the difference.
     return expected !== repeated(sample, true) && expected === repeated(sample, false);
   });
 }

@@ -16,7 +16,6 @@ import { type DefinedMember, definedKey } from '../member/member-definition.ts';
 import { loadedDigest } from './code-digest.ts';
 import { EditGuard } from './edit-guard.ts';
 import { attempt, StateCopies } from './state-copies.ts';
-import { present } from './trial-environment.ts';
 
 type Factory = StateFactory<AnyState>;
 
@@ -51,7 +50,7 @@ function digestOfCode(plain: object, { member, callers }: GuardOptions): string 
 /** Wraps a state factory and a storage, so that an `EditGuard` checks each start for edited code. `storage` must come from `fsStorage`. */
 export function guardEdits(factory: Factory, storage: Storage, options: GuardOptions): GuardedParts {
   const { clock = systemClock, codec = jsonCodec, member, members, starting } = options;
-  const first = attempt(() => present(() => factory.create()));
+  const first = attempt(() => factory.create());
   const code = digestOfCode(factory, options);
   const isDefined = member !== undefined;
   let guard: EditGuard | undefined;

@@ -2,10 +2,12 @@
 import { type AnyState, isPaxakosError, type RoundNum } from '@paxakos/core';
 import { listedBy } from '../member/member-definition.ts';
 import type { Sample } from './journal-format.ts';
+import { nextMillisecond } from './next-millisecond.ts';
 import { attempt, type StateCopies, type StoredEntry } from './state-copies.ts';
-import { future, past, present } from './trial-environment.ts';
 import { digestOf } from './value-digest.ts';
 import { hasLeaf, leavesOf, valueAt } from './value-leaves.ts';
+
+const trialsMax = 3;
 
 /** An entry, the digest of its outcome, and perhaps the frozen state after it. */
 export interface Step extends StoredEntry {
@@ -24,8 +26,8 @@ export interface Difference {
 export type Origin = () => Promise<() => AnyState>;
 
 /**
- * Applies the steps, and resolves to the first result that differs from the record. A difference counts only if it stays the same under
- * other clocks and random numbers. Rejects if the starting state cannot be created.
+ * Applies the steps, and resolves to the first result that differs from the record. A difference counts only if it is the same in each
+ * trial, because the clock or chance could otherwise have caused it. Rejects if the starting state cannot be created.
  */
 export async function rehearse(
   copies: StateCopies,
@@ -33,9 +35,10 @@ export async function rehearse(
   steps: readonly Step[],
 ): Promise<Difference | undefined> {
   let common: [string, Difference][] | undefined;
-  for (const within of [present, past, future]) {
+  for (let trial = 0; trial < trialsMax; trial += 1) {
+    if (trial > 0) nextMillisecond();
     const make = await origin();
-    const found = within(() => new Map(differencesOf(copies, make(), steps)));
+    const found = new Map(differencesOf(copies, make(), steps));
     common = (common ?? [...found]).filter(([result]) => found.has(result));
     if (common.length === 0) break;
   }

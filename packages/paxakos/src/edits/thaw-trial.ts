@@ -1,6 +1,7 @@
 // Finds out what `thaw` does to a stored state, by freezing its result again.
+
+import { nextMillisecond } from './next-millisecond.ts';
 import { attempt, type StateCopies } from './state-copies.ts';
-import { future, past } from './trial-environment.ts';
 import {
   fieldsOf,
   hasLeaf,
@@ -50,22 +51,24 @@ function otherThan(value: unknown): unknown {
 
 /** Tries `thaw` on copies of a small state. A stored value counts as lost if neither changing it nor removing it affects the result. */
 export function trySmallThaw(copies: StateCopies, bytes: Uint8Array): ThawChange | undefined {
-  const thawed = (frozen: unknown, within = past): unknown =>
-    within(() => copies.recoded(copies.thawValue(frozen).freeze()));
+  const thawed = (frozen: unknown): unknown => attempt(() => copies.recoded(copies.thawValue(frozen).freeze()));
   const stored = copies.decode(bytes);
-  const result = attempt(() => thawed(copies.decode(bytes)));
+  const result = thawed(copies.decode(bytes));
   if (isSame(stored, result) && fieldsOf(stored).length === fieldsOf(result).length) return undefined;
-  const later = attempt(() => thawed(copies.decode(bytes), future));
-  const isOfClock = ({ path }: Leaf): boolean => !isSame(valueAt(result, path), valueAt(later, path));
+  nextMillisecond();
+  const later = thawed(copies.decode(bytes));
+  const isOfClock = ({ path }: Leaf): boolean =>
+    path.length > 0 && !isSame(valueAt(result, path), valueAt(later, path));
   const changed = [...leavesOf(stored)].filter((leaf) => !hasLeaf(result, leaf));
+  const equalsResult = (other: unknown): boolean =>
+    [...leavesOf(result), ...leavesOf(other)].every(
+      (leaf) => isOfClock(leaf) || (hasLeaf(result, leaf) && hasLeaf(other, leaf)),
+    );
   const isIgnored = ({ path, value }: Leaf): boolean =>
     (path.length === 0 ? [otherThan(value)] : [otherThan(value), undefined]).every((other) =>
-      isSame(
-        result,
-        attempt(() => thawed(withLeaf(copies.decode(bytes), path, other))),
-      ),
+      equalsResult(thawed(withLeaf(copies.decode(bytes), path, other))),
     );
-  const suspects = changed.filter((leaf) => leaf.path.length === 0 || !isOfClock(leaf));
+  const suspects = changed.filter((leaf) => !isOfClock(leaf));
   if (changed.length > 0 && suspects.length === 0) return undefined;
   return { lost: byPattern(suspects).flatMap((leaves) => (leaves.every(isIgnored) ? leaves.slice(0, 1) : [])) };
 }
@@ -102,7 +105,7 @@ export function tryRenamedFields(copies: StateCopies, stored: unknown, initial: 
   if ([...present].every((name) => former.has(name)) || [...former].every((name) => present.has(name)))
     return undefined;
   const bytes = copies.encode(shortened(stored, leavesPerPattern));
-  if (bytes === undefined || attempt(() => past(() => copies.thaw(bytes))) === undefined) return undefined;
+  if (bytes === undefined || attempt(() => copies.thaw(bytes)) === undefined) return undefined;
   const lost = trySmallThaw(copies, bytes)?.lost.filter(
     ({ path }) => path.length === 1 && !present.has(String(path[0])),
   );

@@ -115,8 +115,9 @@ export class EditedShop {
   }
 
   /** Returns the name and the checksum of each file. */
-  files(): string[] {
-    return readdirSync(this.directory()).map((name) => `${name} ${crc32(readFileSync(join(this.directory(), name)))}`);
+  files(id = 'a'): string[] {
+    const directory = this.directory(id);
+    return readdirSync(directory).map((name) => `${name} ${crc32(readFileSync(join(directory, name)))}`);
   }
 }
 

@@ -38,6 +38,11 @@ const harmful: Record<string, readonly [Edit, Edit, RegExp]> = {
     { ...withList, book: '' },
     /leaves another state/,
   ],
+  'a deadline that has passed': [
+    { book: 'return Date.now() < 4e12' },
+    { book: 'return Date.now() < 1e12' },
+    /returns another outcome/,
+  ],
   'a rule beside a clock': [stamped, { ...stamped, ...limited }, /returns another outcome/],
 };
 
@@ -79,12 +84,12 @@ for (const options of [{}, { round: { from: 1 } }]) {
   });
 }
 
-test('H108 a consent counts only for the round that it names', async (t) => {
+test('H108 a consent counts only for the rounds that it names', async (t) => {
   t.teardown(() => void Reflect.deleteProperty(process.env, 'PAXAKOS_ACCEPT_EDIT'));
   const shop = await new EditedShop(t).run({}, 60, 'crash');
   process.env['PAXAKOS_ACCEPT_EDIT'] = '999';
   const { round } = await t.throwsAsync<StateEditedError>(shop.start(limited), refused);
-  process.env['PAXAKOS_ACCEPT_EDIT'] = String(round);
+  process.env['PAXAKOS_ACCEPT_EDIT'] = `999, ${round}`;
   t.is(await (await shop.start(limited)).query('all'), 100);
   t.regex(shop.log, /has allowed an edit/);
 });
@@ -124,7 +129,7 @@ const harmless: Record<string, readonly [Edit, Edit]> = {
     { parameter: '{ free } = { free: 100 }', frozen: '{ free, price: 500 }' },
   ],
   'a clock': commented(returning('new Date().toISOString().slice(0, 4) + performance.now()')),
-  'a deadline that has passed': [returning('Date.now() < 4e12'), returning('Date.now() < 1e12')],
+  'a clock in milliseconds': commented(returning('Date.now()')),
   'a clock in create': commented(stamped),
   chance: commented(returning('[Math.random(), crypto.randomUUID()]')),
   'an initial object that all states share': commented(shared),
@@ -251,11 +256,29 @@ test('H108 a rollback whose thaw ignores the whole state is refused, and the cod
   }
 });
 
-test('H108 unchanged code starts, even if its thaw ignores the whole state', async (t) => {
+test('H108 unchanged code is refused if its thaw ignores the whole state, and a corrected thaw finds that state', async (t) => {
   const forgetting: Edit = { thaw: '() => seats()' };
   const shop = await new EditedShop(t).run(forgetting, 60, 'stop');
-  t.is(await (await shop.start(forgetting)).query('all'), 100);
-  t.regex(shop.log, /thaw has lost the whole stored state/);
+  await t.throwsAsync(shop.start(forgetting), { ...refused, message: /thaw has lost the whole stored state/ });
+  t.is(await (await shop.start()).query('all'), 40);
+});
+
+test('H108 unchanged code starts with a backup if its thaw ignores one value', async (t) => {
+  const edit = { ...withList, top: 'const life = crypto.randomUUID();', frozen: '{ free, life }' };
+  const shop = await new EditedShop(t).run(edit, 60, 'stop');
+  t.like(await (await shop.start(edit)).query('all'), { free: 40 });
+  t.regex(shop.log, /thaw has lost the stored field "life".*lost-state-\d+\.backup/);
+});
+
+test('H108 a trial replaces no global of the process', async (t) => {
+  const globals = '[Date, Date.now, Math.random, performance.now, console.log]';
+  const top = `const real = ${globals}; const check = () => ${globals}.every((each, at) => each === real[at]) || process.emit('replaced');`;
+  const probing = { top, create: '() => (check(), seats())', thaw: '(free) => (check(), seats(free))' };
+  let count = 0;
+  process.on('replaced', () => (count += 1));
+  const shop = await new EditedShop(t).run(probing, 60, 'crash');
+  await t.throwsAsync(shop.start({ ...probing, book: `check(); ${limited.book}` }), refused);
+  t.is(count, 0);
 });
 
 test('H108 the trials of paxakos check thaw the form that the former code has not stored yet', async (t) => {
@@ -315,6 +338,11 @@ const thaws: Record<string, readonly [Edit, Edit, RegExp]> = {
     { ...besideGuests('halves'), thaw: '(old) => seats({ halves: old.free * 2, ...old })' },
     conversion,
   ],
+  'a field that is dropped beside a clock': [
+    { ...withList, frozen: '{ free, sold: 100 - free, at: Date.now() }' },
+    { ...withList, frozen: '{ free, at: Date.now() }' },
+    /lost the stored field "sold" \(/,
+  ],
   'a clock in freeze': [...commented({ ...stamped, frozen: '{ free, at: Date.now() }' }), /^$/],
 };
 
@@ -322,10 +350,7 @@ for (const [name, [former, edited, line]] of Object.entries(thaws)) {
   test(`H108 a start tells a loss in thaw from a conversion: ${name}`, async (t) => {
     const shop = await new EditedShop(t).run(former, 60, 'stop');
     const isLost = line.source.startsWith('lost');
-    // The guests remain only beside the number.
-    const node = await (isLost && !name.startsWith('a number')
-      ? startWithConsent(t, shop, edited)
-      : shop.start(edited));
+    const node = await (isLost ? startWithConsent(t, shop, edited) : shop.start(edited));
     t.regex(shop.log, line);
     t.is((await node.health()).isHealthy, !isLost);
     t.is(
@@ -392,7 +417,7 @@ test('H108 no trial doubles the data of a thaw that adds to a variable of its mo
 const ids = ['a', 'b', 'c'];
 
 for (const name of ['a handler', 'an imported helper', 'create', 'a rollback']) {
-  test(`H108 on three machines under traffic, an edit is refused, loud or harmless: ${name}`, async (t) => {
+  test(`H108 on three machines under traffic, an edit is refused or harmless: ${name}`, async (t) => {
     const [former, edited] = harmful[name] as readonly [Edit, Edit, RegExp];
     const shop = new EditedShop(t, { members: ids, features: { leadership: false } });
     const [a, b, c] = await Promise.all([shop.start(former, 'a'), shop.start(former, 'b'), shop.start(former, 'c')]);
@@ -413,13 +438,33 @@ for (const name of ['a handler', 'an imported helper', 'create', 'a rollback']) 
     const again = await shop.start(former, 'c');
     t.is(await again.query('all'), expected);
     await back.stop();
-    const reloaded = await shop.start(edited, 'b');
+    // Even after a clean stop, b would treat later entries differently from its peers. Only another initial state does no harm any more.
+    if (name !== 'create') {
+      const files = shop.files('b');
+      await t.throwsAsync(shop.start(edited, 'b'), { ...refused, message: /changed a rule.*previous.*ACCEPT_EDIT=/ });
+      t.deepEqual(shop.files('b'), files);
+    }
+    const reloaded = await shop.start(name === 'create' ? edited : former, 'b');
     t.is(await reloaded.query('all'), expected);
     done.abort();
     await traffic;
-    t.regex((await problemOf(reloaded))?.message ?? '', name === 'create' ? /^$/ : /changed a rule/);
+    t.is(await problemOf(reloaded), undefined);
   });
 }
+
+test('H108 members that have all stopped take a changed rule with one list of consents', async (t) => {
+  t.teardown(() => void Reflect.deleteProperty(process.env, 'PAXAKOS_ACCEPT_EDIT'));
+  const shop = new EditedShop(t, { members: ['a', 'b'] });
+  const startBoth = (edit: Edit) => Promise.all([shop.start(edit, 'a'), shop.start(edit, 'b')]);
+  const former = await startBoth({});
+  await book(former[0], 60);
+  await former[1].query('all');
+  await Promise.all(former.map((node) => node.stop()));
+  const errors = ['a', 'b'].map((id) => t.throwsAsync<StateEditedError>(shop.start(limited, id), refused));
+  process.env['PAXAKOS_ACCEPT_EDIT'] = (await Promise.all(errors)).map(({ round }) => round).join();
+  const [a] = await startBoth(limited);
+  t.deepEqual([await book(a, 20), await a.query('all'), await problemOf(a)], [false, 40, undefined]);
+});
 
 test('H108 a member that dies before it has stored an installed snapshot refuses nothing', async (t) => {
   const edit = returning('free');
