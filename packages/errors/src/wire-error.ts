@@ -136,7 +136,6 @@ export function readWireError(reader: ByteReader): WireError {
 
 /** Writes the code units of a string, so that every string is preserved exactly. */
 export function writeCodeUnits(writer: ByteWriter, text: string): void {
-  if (writer.shortAscii(text)) return;
   writer.varint(text.length);
   for (let at = 0; at < text.length; at += 1) writer.varint(text.charCodeAt(at));
 }
@@ -145,8 +144,6 @@ export function writeCodeUnits(writer: ByteWriter, text: string): void {
 export function readCodeUnits(reader: ByteReader): string {
   const length = reader.varint();
   if (length > textMax || length > reader.remaining) throw new MalformedError('a string is too long');
-  const ascii = reader.ascii(length);
-  if (ascii !== undefined) return ascii;
   const units: number[] = [];
   for (let at = 0; at < length; at += 1) {
     const unit = reader.varint();

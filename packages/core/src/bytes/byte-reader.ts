@@ -1,6 +1,5 @@
 import type { ClusterId, CoordNum, NodeId, NodeInfo, RoundNum, Sender } from '../contracts/index.ts';
 import { addressBytesMax, concurrencyMax, itemsMax, nodeIdBytesMax } from './byte-writer.ts';
-import { decodeAscii } from './utf8.ts';
 import { ValueCache } from './value-cache.ts';
 
 /**
@@ -144,13 +143,6 @@ export class ByteReader {
     } catch {
       throw new MalformedError('a string is not valid UTF-8');
     }
-  }
-
-  /** Reads `length` ASCII characters. Returns `undefined`, and reads nothing, if the next bytes are something else. */
-  ascii(length: number): string | undefined {
-    const text = length > this.#end - this.#at ? undefined : decodeAscii(this.#bytes, this.#at, this.#at + length);
-    if (text !== undefined) this.#at += length;
-    return text;
   }
 
   /** Reads a node id: 1 to 255 bytes. */

@@ -1,5 +1,5 @@
 import type { CoordNum, NodeInfo } from '../contracts/index.ts';
-import { encodeUtf8, putAscii } from './utf8.ts';
+import { encodeUtf8, putUtf8 } from './utf8.ts';
 
 /** A buffer larger than this is released after use, so that a single large message does not occupy memory forever. */
 const keptBytesMax = 1 << 20;
@@ -137,20 +137,16 @@ export class ByteWriter {
 
   /** Writes the length of a string in bytes, and then the string in UTF-8. */
   text(text: string, bytesMax: number): void {
-    if (text.length <= bytesMax && this.shortAscii(text)) return;
+    // A short string is encoded in place, because its length takes one byte whatever its characters are.
+    if (text.length * 3 <= Math.min(bytesMax, 0x7f)) {
+      const at = this.#reserve(1 + text.length * 3);
+      this.#length = putUtf8(text, this.#bytes, at + 1);
+      this.#bytes[at] = this.#length - at - 1;
+      return;
+    }
     const bytes = encodeUtf8(text);
     if (bytes.length > bytesMax) throw new RangeError(`a string has ${bytes.length} bytes; the limit is ${bytesMax}`);
     this.block(bytes);
-  }
-
-  /** Writes the length and the characters of an ASCII string with up to 127 characters. Returns false, and writes nothing, for any other string. */
-  shortAscii(text: string): boolean {
-    if (text.length >= 0x80) return false;
-    const at = this.#reserve(text.length + 1);
-    this.#bytes[at] = text.length;
-    if (putAscii(text, this.#bytes, at + 1)) return true;
-    this.#length = at;
-    return false;
   }
 
   /** Writes a node id: 1 to 255 bytes. */
