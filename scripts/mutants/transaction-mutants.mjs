@@ -88,28 +88,9 @@ export const transactionMutants = [
         '({ validation, lastThrow } = outer)',
         '({ validation } = outer)',
       ],
-      ['H118 a rejected visit is forgotten', 'visit?.end?.(result);\n      if', 'visit?.end?.(undefined);\n      if'],
       ['H118 a throwing property leaves a rejection unhandled', 'outer ?? context', 'context'],
     ],
     ['coordination', 'unchanged-schemas', 'rejecting-checks', 'zod-internals'],
-  ),
-  ...mutantsOf(
-    'packages/decorations/schemas/src/zod-false-cycles.ts',
-    [
-      ['H118 Zod takes an unfinished visit for a cycle', 'earlier.issues !== null ||', 'true ||'],
-      ['H118 two visits wait for each other', 'earlier.waiters.add(parent);', ''],
-      ['H118 a true cycle waits for itself', ' || isAwaitedBy(parent, earlier.waiters)', ''],
-      ['H118 a newer Zod trusts an older memoizer', 'String(shared?.alloc)', "''"],
-      ['H118 a visit that has thrown stays unfinished', "void entries?.['delete'](input)", ''],
-      ['H118 a synchronous visit stays unfinished', 'else finish(result as Part);', ''],
-      ['H118 a synchronous visit is forgotten', 'result === undefined', '!(result instanceof Promise)'],
-      [
-        'H118 Zod finishes the entry of a waiting visit',
-        '{ ...unfinished, waiters, result }',
-        'Object.assign(unfinished, { waiters, result })',
-      ],
-    ],
-    ['coordination', 'zod-internals'],
   ),
   ...simulated('state/table/call-chain', [
     'H110 a follower ignores the conflict of the earlier call',

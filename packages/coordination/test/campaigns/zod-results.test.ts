@@ -71,12 +71,6 @@ async function outcomeOf(run: () => Zod): Promise<object> {
   }
 }
 
-async function withoutCycles(z: Zod, run: () => Zod): Promise<object> {
-  const { memoizer } = z.config();
-  z.config({ memoizer: { attach() {}, guard() {}, alloc: (_part: Zod, _payload: Zod, empty: Zod) => empty } });
-  return outcomeOf(run).finally(() => z.config({ memoizer }));
-}
-
 for (const [version, z] of zodVersions) {
   const all = constructorsOf(z);
   const seeds = seedCount(5_000, 400);
@@ -102,11 +96,9 @@ for (const [version, z] of zodVersions) {
           });
           // Zod's two methods differ in details, such as the order of the issues. Only `safeParseAsync` is right for a value that has met a promise.
           const awaits = result instanceof Promise || promises > before;
-          const value = theirValue();
-          let expected = await outcomeOf(() => theirs[awaits ? 'safeParseAsync' : 'safeParse'](value));
-          // These versions see false cycles in an asynchronous run. The right result is the one that they give without their support for cycles.
-          if (awaits && /^zod-4\.[56]\b/.test(version) && !isDeepStrictEqual(actual, expected))
-            expected = await withoutCycles(z, () => sampleOf(z, all, seed, mode)[0].safeParseAsync(value));
+          const expected = await outcomeOf(() => theirs[awaits ? 'safeParseAsync' : 'safeParse'](theirValue()));
+          // If the variants of a union share a recursive schema, Zod 4.5 and 4.6 may resolve to an object that they are still filling.
+          if (!isDeepStrictEqual(actual, expected)) await nextTurn();
           if (!isDeepStrictEqual(actual, expected)) t.deepEqual(actual, expected, `seed ${seed}`);
           if ('value' in expected) accepted += 1;
         }

@@ -6,9 +6,7 @@ export {
   type Validation,
   type Validator,
   validateWith,
-  type ZodPayload,
   type ZodSchema,
   zodOf,
-  zodRunOf,
 } from './run-schema.ts';
 export { zodPartsOf } from './zod-parts.ts';

@@ -12,12 +12,6 @@ export interface Validator<Result = Validation> {
   readonly '~standard': { validate(value: unknown): Result | Promise<Result> };
 }
 
-/** The value and the issues that Zod 4 passes through one validation. */
-export interface ZodPayload {
-  readonly value: unknown;
-  readonly issues: readonly unknown[];
-}
-
 interface Parsed {
   readonly data?: unknown;
   readonly error?: Pick<Validation, 'issues'>;
@@ -25,13 +19,11 @@ interface Parsed {
 
 /** The parts of a schema of Zod 3 or 4 that paxakos uses. */
 export interface ZodSchema {
-  readonly _zod?: { run?: Run };
+  readonly _zod?: object;
   readonly refine?: unknown;
   safeParse(value: unknown, params?: object): Parsed;
   safeParseAsync(value: unknown, params?: object): Promise<Parsed>;
 }
-
-type Run = (payload: ZodPayload, context: object) => ZodPayload | Promise<ZodPayload>;
 
 const resultOf = ({ data, error }: Parsed): Validation =>
   error?.issues === undefined ? { value: data } : { issues: error.issues };
@@ -42,10 +34,6 @@ export function zodOf(schema: Validator): ZodSchema | undefined {
   const isZod = Object(standard).vendor === 'zod' && 'safeParseAsync' in schema;
   return isZod ? (schema as unknown as ZodSchema) : undefined;
 }
-
-/** @deprecated Its results can differ from those of `safeParseAsync`, so use `runSchema`. */
-export const zodRunOf = (zod: ZodSchema | undefined): Run | undefined =>
-  zod !== undefined && 'refine' in zod ? withHandledPromises(zod)._zod?.run : undefined;
 
 /**
  * Like the schema's `validate`, but handles the promises that Zod drops, and never changes the schema. `isAsync` skips the synchronous attempt.

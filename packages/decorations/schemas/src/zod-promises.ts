@@ -2,7 +2,6 @@
 // or after another one has rejected, the rejection is unhandled, and Node.js ends the process. Zod offers no access to these promises, so paxakos
 // copies the parts that contain a function of the application, each at its first run, and wraps their inner parts. All other parts run as they are.
 // The application's schema is not changed: it may be frozen, and `zod/compile` replaces its functions too.
-import { type BeginVisit, visitsOf } from './zod-false-cycles.ts';
 import { type Part, zodPartsOf } from './zod-parts.ts';
 
 type Step = (payload: object, context?: object) => unknown;
@@ -45,29 +44,25 @@ function handling(step: Step): Step {
  * Wraps a step of Zod 4. Once a validation has produced a promise, an error that a step throws becomes a rejection. Otherwise, Zod would drop the
  * promises that it has derived so far. The context of the outermost running step identifies a validation, or the payload if that step is a check.
  */
-function rejecting(step: Step, beginVisit?: BeginVisit): Step {
+function rejecting(step: Step): Step {
   return (payload, context) => {
     if (deferred.has(payload)) return deferred.get(payload);
     const outer = validation;
     const own = outer ?? context ?? payload;
     const earlierThrow = lastThrow;
-    const visit = beginVisit?.(payload, context);
     let result: unknown;
     // A `finally` would enlarge each frame on the stack, and so lower the depth that a value may have.
     try {
       validation = own;
-      result = visit?.wait ?? step(payload, visit?.context ?? context);
+      result = step(payload, context);
       validation = outer;
     } catch (error) {
       validation = outer;
-      result = withPromise.has(own) ? handled(Promise.reject(error as Error)) : undefined;
-      visit?.end?.(result);
-      if (result === undefined) throw error;
-      lastThrow = result;
-      return result;
+      if (!withPromise.has(own)) throw error;
+      lastThrow = handled(Promise.reject(error as Error));
+      return lastThrow;
     }
     if (handled(result) instanceof Promise) withPromise.add(own);
-    visit?.end?.(result);
     // An error also ends each enclosing step, as in Zod. Otherwise, a union could go on to accept the value.
     return lastThrow === earlierThrow ? result : lastThrow;
   };
@@ -152,7 +147,7 @@ function copyOfZod4(part: Part): Part {
   // Bypasses the code from `zod/compile`, which calls the application's functions directly, and drops their promises.
   const run = internals.run?.__originalRun ?? internals.run;
   // A synchronous `run` drops the promise of `parse`. Zod may replace `parse` in the first run, and the replacement needs the wrapper too.
-  const current = { parse: rejecting(internals.parse, visitsOf(copy)) };
+  const current = { parse: rejecting(internals.parse) };
   const parse = { get: () => current.parse, set: (next: Step) => Reflect.set(current, 'parse', rejecting(next)) };
   Object.defineProperties(internals, { parse, run: run === internals.parse ? parse : { value: rejecting(run) } });
   return copy;
