@@ -214,11 +214,11 @@ export const newcomerMutants = [
     missing,
   ),
   ...mutantsOf(
-    `${core}/node/health/health-check.ts`,
+    `${core}/node/health/own-problems.ts`,
     [
       [
         'P10 a stranded node is healthy',
-        'if (stranded !== undefined) return stranded;\n    if (isMember',
+        'if (stranded !== undefined) return stranded;\n  if (isMember',
         'if (isMember',
       ],
     ],

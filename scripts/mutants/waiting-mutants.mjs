@@ -6,7 +6,7 @@ const local = ['client', 'local-member'];
 
 export const waitingMutants = [
   ...mutantsOf(
-    'packages/core/src/node/node-core.ts',
+    'packages/core/src/node/node-status.ts',
     [
       ['P14 a removed learner waits to be added', 'this.#wasListed || ', ''],
       ['P14 a removed voter waits to be added after its restart', 'acceptor.promised !== undefined ||', ''],

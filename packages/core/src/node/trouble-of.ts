@@ -5,7 +5,7 @@ import type { HealthCheck } from './health/health-check.ts';
 import { shortageOf } from './health/slowness.ts';
 import type { CheckedOptions } from './runtime/node-options.ts';
 
-interface TroubleParts {
+export interface TroubleParts {
   readonly options: CheckedOptions;
   readonly health: HealthCheck;
 }
@@ -43,8 +43,8 @@ function diskTrouble({ isSlow, bytes, ms }: DiskReport, parts: TroubleParts): Co
   const { name } = parts.options.storage;
   const storage = name === undefined ? 'the storage' : `the storage ${name}`;
   const time = `${Math.round(ms)} ms`;
-  const remedy = isSlow ? parts.health.noteSlowStorage() : undefined;
-  const isBlocked = parts.health.writeDelay === 'blockedLoop';
+  const remedy = isSlow ? parts.health.slowStorage.note() : undefined;
+  const isBlocked = parts.health.slowStorage.writeDelay === 'blockedLoop';
   if (remedy === undefined) {
     const end = isBlocked ? 'the writes are on time again. They were late' : `${storage} has recovered. It was slow`;
     return { type: 'recovered', reason: `${end} for ${time}` };
