@@ -182,7 +182,7 @@ export const newcomerMutants = [
   ),
   ...mutantsOf(
     'packages/decorations/catch-up/src/snapshot-exchange.ts',
-    [['P10 a new member asks only the founders for a snapshot', 'this.#host.peersAhead ?? []', '[]']],
+    [['P10 a new member asks only the founders for a snapshot', 'this.#host.peersAhead', '[]']],
     joins,
   ),
   ...mutantsOf(
