@@ -28,6 +28,7 @@ export function natsTransportFromUrl(url: string | URL): NatsTransport {
   if (path !== '') throw new InvalidError('address', undefined, rules.remedy, 'has a path');
   if (caFile !== undefined && scheme === 'nats')
     throw new InvalidError('address: ?ca', caFile, 'use it with nats+tls://');
+  if (caFile === '') throw new InvalidError('address: ?ca', caFile, 'write the path of a file, or remove it');
   return natsTransport({
     servers: servers.map(({ host, port }) => hostText(host, port)),
     ...(user !== undefined && (password === undefined ? { token: user } : { user, pass: password })),

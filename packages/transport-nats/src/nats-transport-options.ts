@@ -91,6 +91,14 @@ function checkedServers(servers: ClientOptions['servers']): string[] {
     if (scheme === 'tls') throw new InvalidError('servers', server, 'write nats://, and set tls, for example to {}');
     if (scheme !== 'nats' || hasInvisible(server))
       throw new InvalidError('servers', server, form, `is ${showText(server)}`);
+    // The message does not contain the value, because a parameter may be a secret.
+    if (/[?#]|\/./.test(server.replace('nats://', '')))
+      throw new InvalidError(
+        'servers',
+        undefined,
+        'remove them, and use options such as prefix',
+        'has a path or parameters',
+      );
   }
   return all as string[];
 }

@@ -24,6 +24,8 @@ test('natsTransport: refuses addresses that are empty, contain a password or hav
   for (const servers of ['', [], [''], 7, null, ['nats://a', 'ws://b'], 'http://a']) {
     refuses(t, { servers }, /servers.*pass an address such as nats:/);
   }
+  for (const servers of ['nats://a:1/staging', 'a?token=secret'])
+    refuses(t, { servers }, /^servers has a path or parameters/);
   refuses(t, { servers: 'tls://a' }, /servers.*tls:\/\/a.*write nats:\/\/, and set tls/);
   refuses(
     t,

@@ -62,6 +62,7 @@ test('transportFromUrl: the error for an invalid address explains the problem wi
     ['nats://u:secret%@a', /user and password cannot be decoded: write special characters as %XX/],
     ['nats://u:secret@a?prefx=x', /\?prefx is not supported: use any of prefix, ca/],
     ['nats://u:secret@a?prefix=a%20b', /prefix.*a b.*pass words/],
+    ['nats+tls://u:secret@a?ca=', /\?ca is "": write the path of a file/],
     ['nats://u:secret@a?ca=/x', /\?ca.*\/x.*use it with nats\+tls/],
   ];
   for (const [url, says] of refused) {

@@ -30,6 +30,10 @@ export function redisTransportFromUrl(url: string | URL): RedisTransport {
   if (protocol !== undefined && protocol !== '2' && protocol !== '3') {
     throw new InvalidError('address: ?protocol', protocol, 'write 2 or 3');
   }
+  if (passwordFile !== undefined && address.password) {
+    const remedy = 'remove the password from the address, as in user:@host';
+    throw new InvalidError('address: ?passwordFile', undefined, remedy, 'cannot be combined with a password');
+  }
   if (servername !== undefined && (!isTls || !/^[\w.-]+$/.test(servername) || serverNameOf(servername) === undefined))
     throw new InvalidError(
       'address: ?servername',

@@ -2,7 +2,7 @@ import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger, receiverListBytesMax } from '@paxakos/core/plugin-kit';
 import { cleanSetting } from '@paxakos/settings';
 import type { Cluster, Redis, RedisOptions } from 'ioredis';
-import { type Address, readAddress } from './address.ts';
+import { type Address, readAddress, sharedChannels } from './address.ts';
 import { credentialsOf, type ReadCredentials, type RedisTlsOptions, type Renewable } from './credentials.ts';
 
 /** A `Redis` or a `Cluster` of another copy of `ioredis` than that of this package. TypeScript takes the classes of two versions as different. */
@@ -16,7 +16,8 @@ export interface OtherRedisClient {
 export interface RedisTransportOptions {
   /**
    * The address of the server: `redis://[user:password@]host[:port]`, or `rediss://…` for TLS. For a Redis Cluster, use
-   * `redis+cluster://host:port,host:port` or `rediss+cluster://…` with some of its servers. A database number is ignored.
+   * `redis+cluster://host:port,host:port` or `rediss+cluster://…` with some of its servers. A database number must be 0, because
+   * all databases share their channels. Use `prefix` instead.
    * @defaultValue `redis://127.0.0.1:6379`
    */
   readonly url?: string;
@@ -49,6 +50,7 @@ export interface RedisTransportOptions {
   /**
    * Your application's `ioredis` client, used instead of all the options above. The transport creates its own connections with this
    * client's settings, and never uses or closes the client itself. A client for a Redis Cluster must be connected or connecting.
+   * If the client has a `db` or a `keyPrefix`, which do not apply to channels, `prefix` is required.
    */
   readonly client?: Redis | Cluster | OtherRedisClient;
   /**
@@ -106,6 +108,11 @@ function checkClient(options: RedisTransportOptions): void {
   const { client } = options;
   if (typeof client !== 'object' || typeof client?.status !== 'string' || typeof client.options !== 'object') {
     throw new InvalidError('client', undefined, 'pass a Redis or a Cluster from ioredis', 'is not an ioredis client');
+  }
+  const { db, keyPrefix } = client.options as RedisOptions;
+  if (options.prefix === undefined && (Number(db ?? 0) !== 0 || Boolean(keyPrefix))) {
+    const remedy = "pass the option prefix; a running cluster has prefix: 'paxakos'";
+    throw sharedChannels('client', keyPrefix ? 'has a keyPrefix' : `uses the database ${db}`, remedy);
   }
   const other = connectionNames.find((name) => options[name] !== undefined);
   if (other === undefined) return;

@@ -59,6 +59,36 @@ test('transportFromUrl: the error for an invalid address names the faulty part',
   t.regex(told('redis://h?prefix=a%20b'), /^prefix is "a b"/);
 });
 
+test('H128: a database number or a keyPrefix, which keep no channels apart, is refused, and the error names prefix', (t) => {
+  for (const url of ['redis://h/1', 'rediss://:s3cret@h:1/15', 'redis+cluster://g,h/2']) {
+    for (const make of [() => redisTransport({ url }), () => transportFromUrl(`${url}?prefix=x`)])
+      t.regex(refusal(t, make), /names the database (\d+), .*: remove \/\1\. .*its own prefix/);
+  }
+  for (const options of [{ db: 1 }, { keyPrefix: 'staging:' }]) {
+    const client = { isCluster: false, status: 'wait', options };
+    t.regex(
+      refusal(t, () => redisTransport({ client })),
+      /^client .*pass the option prefix/,
+    );
+    t.notThrows(() => redisTransport({ client, prefix: 'staging' }));
+  }
+});
+
+test('H128 transportFromUrl: refuses a part of the address that another part would override', (t) => {
+  const told = (url: string) => refusal(t, () => transportFromUrl(url));
+  t.regex(told('redis://h?prefix=a&PREFIX=b'), /^address: \?prefix has several values/);
+  t.regex(told('redis://u:s3cret@h?passwordFile=/x'), /passwordFile cannot be combined with a password/);
+});
+
+test('transportFromUrl: names the equivalent of a connection string of Azure, without its password', (t) => {
+  for (const rest of ['password=s3cret=,ssl=True,abortConnect=False', 'ssl=True, password=s3cret+/@='])
+    for (const scheme of ['rediss', 'rediss+cluster'])
+      t.regex(
+        refusal(t, () => transportFromUrl(`${scheme}://x.redis.cache.windows.net:6380,${rest}`)),
+        /Azure.*write rediss:\/\/:PASSWORD@host:port/,
+      );
+});
+
 test('transportFromUrl: accepts every form of address', (t) => {
   for (const url of [
     'redis://h',

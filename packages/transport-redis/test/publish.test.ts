@@ -138,7 +138,7 @@ test.serial('client: a client that the application passes stays open and unchang
   await client.ping();
   const listeners = () => client.eventNames().map((name) => client.listenerCount(name));
   const before = [listeners(), { ...client.options }];
-  const a = await openNode(t, 'a', { client });
+  const a = await openNode(t, 'a', { client, prefix: 'paxakos' });
   const b = await openNode(t, 'b', { url: server.url });
   await reach(t, a, b);
   await reach(t, b, a);

@@ -278,7 +278,7 @@ test('close: leaves no promise unhandled at any step of a reconnection', async (
   const steps = Array.from({ length: 16 }, async (_, step) => {
     const { proxy, url } = await proxyTo(t, server.port);
     const given = new Redis(url, { lazyConnect: true, autoResubscribe: true, db: 3 });
-    const { transport, troubles } = await openNode(t, `n${step}`, { client: given });
+    const { transport, troubles } = await openNode(t, `n${step}`, { client: given, prefix: 'paxakos' });
     proxy.delay(25);
     proxy.cut();
     proxy.mend();
