@@ -1,5 +1,6 @@
 import { abortedRunMutants } from './aborted-run-mutants.mjs';
 import { adminMutants } from './admin-mutants.mjs';
+import { busMutants } from './bus-mutants.mjs';
 import { cacheMutants } from './cache-mutants.mjs';
 import { callMutants } from './call-mutants.mjs';
 import { censusMutants } from './census-mutants.mjs';
@@ -87,6 +88,7 @@ export const allMutants = [
   ...jobGroupMutants,
   ...jobRetryMutants,
   ...adminMutants,
+  ...busMutants,
   ...environmentMutants,
   ...storageMutants,
   ...directoryMutants,

@@ -10,7 +10,12 @@ import { type Terminal, UserFolder } from './user-folder.ts';
 
 fewAtOnce(3);
 
-const folderWith = (t: ExecutionContext, ...samples: string[]) => new UserFolder(t).save(...samples);
+function folderWith(t: ExecutionContext, ...samples: string[]): Promise<UserFolder> {
+  const folder = new UserFolder(t);
+  folder.write('bus.key', 'k'.repeat(64));
+  return folder.save(...samples);
+}
+
 const linesOf = async (page: string, heading: string): Promise<string[]> =>
   (await commandsOf(`docs/guides/${page}.md`, heading)).map(({ line }) => line);
 

@@ -3,10 +3,11 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { freePort } from '@paxakos/servers';
-import { dataFolder, until } from '@paxakos/testing';
+import { until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { connect, connectTransport, startNode } from 'paxakos';
 import { commandsOf } from '../stock-folder.ts';
+import { UserFolder } from './user-folder.ts';
 
 const guide = 'docs/guides/secure-the-bus.md';
 const members = [{ id: 'a' }, { id: 'b' }, { id: 'c' }];
@@ -14,9 +15,9 @@ const maps = { config: true } as const;
 
 /** Runs the commands of a section in a new folder. Resolves to the folder. */
 async function createFiles(t: ExecutionContext, heading: string): Promise<string> {
-  const cwd = dataFolder(t);
-  const script = (await commandsOf(guide, heading)).map(({ line }) => line).join('\n');
-  execFileSync('sh', ['-ec', script], { cwd, stdio: 'pipe' });
+  const { path: cwd, env } = new UserFolder(t);
+  const script = (await commandsOf(guide, heading)).map(({ line }) => line.replace(/^npx /, '')).join('\n');
+  execFileSync('sh', ['-ec', script], { cwd, env, stdio: 'pipe' });
   return cwd;
 }
 

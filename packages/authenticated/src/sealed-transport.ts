@@ -90,7 +90,6 @@ export class SealedTransport implements AuthenticatedTransport {
     this.#createKeyring = createKeyring;
     this.#parts = parts;
     inner.onTrouble?.((trouble) => {
-      if (trouble.isUnprotected === true) return;
       // A new connection of the inner transport also clears the `refused` trouble that this wrapper has reported for the peer. If the wrapper refuses
       // the peer again, it reports that again.
       if (trouble.type !== 'reconnected' || !this.#trouble.reconnected(trouble.peer)) this.#trouble.report(trouble);
@@ -131,7 +130,7 @@ export class SealedTransport implements AuthenticatedTransport {
     this.#self = self;
     this.#tag = receiverTag(self.id);
     this.#deliver = deliver;
-    await this.#inner.open(self, (frame, sender) => this.#receive(frame, sender), cluster);
+    await this.#inner.open(self, (frame, sender) => this.#receive(frame, sender), cluster, { isSealed: true });
     if (this.#closing !== undefined) throw new TransportError('the transport was closed while it was opening');
     this.#isOpen = true;
   }

@@ -88,7 +88,7 @@ test('the frames that wait for all peers together take at most 64 MiB', async (t
   );
 });
 
-test('authenticated: checks addresses with the inner transport, and does not call it unprotected', (t) => {
+test('authenticated: checks addresses with the inner transport, and passes its trouble on', (t) => {
   const troubles: TransportTrouble[] = [];
   let report: (trouble: TransportTrouble) => void = () => {};
   const inner: Transport = Object.assign(memoryNetwork().transport('a'), {
@@ -99,7 +99,6 @@ test('authenticated: checks addresses with the inner transport, and does not cal
   });
   const outer = authenticated(inner, { key });
   outer.onTrouble?.((trouble) => troubles.push(trouble));
-  report({ type: 'dropped', count: 0, isUnprotected: true });
   report({ type: 'reconnected', peer: 'b' });
   t.deepEqual(troubles, [{ type: 'reconnected', peer: 'b' }]);
   t.is(outer.checkedAddress?.({ id: 'b', address: ' clean' }), 'clean');

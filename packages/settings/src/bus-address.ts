@@ -85,14 +85,23 @@ export function readServerAddress(address: unknown, rules: AddressRules, default
  */
 export function readPeerAddress(address: unknown, rules: PeerAddressRules): PeerAddress {
   const { scheme, body, query } = partsOf(address, rules);
-  // If a bus has no parameters, a question mark belongs to the name of the directory.
-  if (scheme === rules.directoryScheme && rules.parameters.length === 0 && query !== undefined)
-    return { scheme, parameters: {}, directory: readDirectory(`${body}?${query}`, rules) };
   const common = { scheme, parameters: readParameters(query, rules) };
   if (scheme === rules.directoryScheme) return { ...common, directory: readDirectory(body, rules) };
   const hosts = body.trim().replace(/\/$/, '');
   if (/[,@]/.test(hosts)) return { ...common, nodes: readNodes(hosts, scheme, rules) };
   return { ...common, listen: checkedHost(hosts, rules, rules.hasWildcards === true) };
+}
+
+/**
+ * Reads a parameter that needs no value, such as `?insecure`. Returns false if the address lacks it.
+ *
+ * @throws `InvalidError` (`PAXAKOS_INVALID`) if the value is neither empty, `true` nor `false`.
+ */
+export function readSwitch({ parameters }: BusAddress, name: string): boolean {
+  const value = parameters[name] ?? 'false';
+  if (/^(|true|1)$/i.test(value)) return true;
+  if (/^(false|0)$/i.test(value)) return false;
+  throw new InvalidError(`address: ?${name}`, undefined, 'write it without a value', 'is neither true nor false');
 }
 
 /** Returns the error for a node that is missing from the list of nodes in a bus address. */
@@ -122,8 +131,11 @@ function readParameters(query: string | undefined, rules: AddressRules): BusAddr
   const parameters: Record<string, string> = {};
   for (const [given, value] of new URLSearchParams(query)) {
     const name = known.find((each) => each.toLowerCase() === given.trim().toLowerCase());
-    if (name !== undefined) parameters[name] ??= cleanSetting(value);
-    else if (query?.includes('@') === true)
+    if (name !== undefined) {
+      parameters[name] ??= cleanSetting(value);
+      if (parameters[name] !== cleanSetting(value))
+        throw new InvalidError(`${option}: ?${name}`, undefined, 'keep one of them', 'has several values');
+    } else if (query?.includes('@') === true)
       throw new InvalidError(
         option,
         undefined,

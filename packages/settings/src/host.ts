@@ -31,5 +31,5 @@ export function serverNameOf(host: string): string | undefined {
 
 /** Returns true if only this machine can reach a process that listens at this IP address. */
 export function isLoopback(ip: string): boolean {
-  return /^((::ffff:)?127(\.\d+){3}|::1)$/i.test(ip);
+  return /^((::ffff:)?127(\.\d+){3}|(0{0,4}:){2,7}0{0,3}1)$/i.test(ip);
 }

@@ -7,6 +7,7 @@ export {
   type PeerAddressRules,
   readPeerAddress,
   readServerAddress,
+  readSwitch,
   type ServerAddress,
   unlistedNode,
 } from './bus-address.ts';

@@ -184,7 +184,7 @@ export class Dialer {
       const own = context.address === undefined ? 'does not listen' : `listens at ${showAddress(context.address)}`;
       context.trouble.refused(
         id,
-        `${showText(id)} cannot reach this node, which ${own}; it reports ${escapeText(cause)}`,
+        `${showText(id)} cannot reach this node, which ${own}; ${context.loopbackProblem ?? `it reports ${escapeText(cause)}`}`,
       );
     });
     this.#isUp = true;
@@ -215,17 +215,23 @@ export class Dialer {
     if (!this.#peer.isReached()) this.#report(cause === undefined ? failure : refusal(cause), hasConnected);
   }
 
-  #report({ reason, remedy, isRefusal = false }: Failure, hasConnected: boolean): void {
+  #report({ reason, remedy, isRefusal = false, isRemote }: Failure, hasConnected: boolean): void {
     const { trouble } = this.#context;
+    // A peer on another machine cannot reach this node either, and probably has the same problem.
+    const loopbackProblem = isRemote === true ? this.#context.loopbackProblem : undefined;
     const { incoming, since = 0 } = this.#peerActivity ?? {};
     const isHeard = incoming !== undefined && incoming.heardAt >= since + runningMs && !incoming.socket.destroyed;
     const isRunning = isHeard && !(hasConnected && this.#ungreeted === 1);
     // If the peer is running but cannot be reached, its address is wrong. The peer cannot detect that itself, so it gets a notice below.
     const isAddressWrong = isRunning && !isRefusal;
-    const advice = isAddressWrong ? 'give the node the same reachable address on all nodes' : remedy;
+    const advice = isAddressWrong
+      ? 'give the node the same reachable address on all nodes'
+      : (loopbackProblem ?? remedy);
     const cause = `${escapeText(this.address, 300)}: ${reason}${advice === undefined ? '' : `: ${advice}`}`;
     const prefix = isAddressWrong ? `${showText(this.#id)} is running, but not at ` : '';
-    trouble.disconnected(this.#id, prefix + cause, { isRefusal: isRefusal || isRunning });
+    trouble.disconnected(this.#id, prefix + cause, {
+      isRefusal: isRefusal || isRunning || loopbackProblem !== undefined,
+    });
     if (isRunning) incoming.sendUnreachable(cause);
   }
 }

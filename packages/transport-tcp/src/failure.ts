@@ -1,4 +1,5 @@
-import { escapeText } from '@paxakos/settings';
+import { isIP } from 'node:net';
+import { escapeText, isLoopback } from '@paxakos/settings';
 
 /** The reason why a connection has ended, or could not be made. */
 export interface Failure {
@@ -10,6 +11,8 @@ export interface Failure {
   readonly isRefusal?: boolean;
   /** True if Node.js timed out on one of several IP addresses of a host name. A longer timeout might have succeeded. */
   readonly hasAddressTimedOut?: boolean;
+  /** True if the attempt went to an IP address other than loopback. */
+  readonly isRemote?: boolean;
 }
 
 /** Returns a failure that a setting has caused. */
@@ -54,5 +57,8 @@ export function failureOf(error: NodeJS.ErrnoException): Failure {
     return refusal(refused.replace(/CODE|MESSAGE/, (word) => (word === 'CODE' ? code : message)));
   const [, outage] = outages.find(([pattern]) => pattern.test(code)) ?? [];
   if (outage === undefined) return { reason: message, hasAddressTimedOut };
-  return { reason: `${outage} (${code})`, remedy: 'start the node, or correct its address', hasAddressTimedOut };
+  const { address } = (attempts[0] ?? error) as { readonly address?: string };
+  const isRemote = address !== undefined && isIP(address) !== 0 && !isLoopback(address);
+  const remedy = 'start the node, or correct its address';
+  return { reason: `${outage} (${code})`, remedy, hasAddressTimedOut, isRemote };
 }

@@ -1,10 +1,11 @@
 // The three frames that open a connection.
 //
 //   challenge  "PXT" · oldest version 1 · nonce 11 · "next" · newest version 1
-//   hello      proof 32 · nonce 16 · cluster · caller · listener · chosen version 1 · silenceMs 4
+//   hello      proof 32 · nonce 16 · cluster · caller · listener · chosen version 1 · silenceMs 4 · [second proof 32]
 //   verdict    0 · proof 32 · silenceMs 4, or the code of a refusal · what the listener has instead
 //
 // The caller chooses the newest version that both sides support. Both proofs cover the challenge, so an attacker cannot force an older version.
+// A caller whose key is optional proves first that it has no key, and then, in the second proof, that it has the key.
 // A reader ignores extra bytes at the end of a hello or a verdict.
 import { randomBytes } from 'node:crypto';
 import type { NodeId } from '@paxakos/core/contracts';

@@ -19,6 +19,8 @@ export class TcpContext {
   readonly connections: Set<TcpConnection> = new Set();
   /** The address at which this node listens, with the actual port. */
   address: string | undefined;
+  /** Explains why other machines cannot reach this node, if the host name of its address has turned out to mean loopback. */
+  loopbackProblem: string | undefined;
   readonly #deliver: OpenArguments[1];
 
   constructor(options: CheckedTcpOptions, trouble: TroubleReporter, ...[{ id }, deliver, cluster]: OpenArguments) {
@@ -26,8 +28,15 @@ export class TcpContext {
     this.trouble = trouble;
     this.self = id;
     this.credentials = options.tls && new TlsCredentials(options.tls);
-    const { key, silenceMs } = options;
-    this.greeting = new TcpGreeting({ self: id, cluster, key, silenceMs, credentials: this.credentials });
+    const { key, insecure = false, silenceMs } = options;
+    this.greeting = new TcpGreeting({
+      self: id,
+      cluster,
+      key,
+      isKeyOptional: insecure,
+      silenceMs,
+      credentials: this.credentials,
+    });
     this.#deliver = deliver;
   }
 

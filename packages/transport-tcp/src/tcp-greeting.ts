@@ -32,6 +32,9 @@ const refusals = [
   ['the two nodes have no version of the greeting in common', 'upgrade the older node'],
 ] as const;
 
+/** The key of a node that has none. So if only one side has a key, the greeting fails with "different keys". */
+const noKey = 'no key';
+
 type RefusalCode = 1 | 2 | 3 | 4 | 5;
 
 /** The identity of this node. */
@@ -39,6 +42,8 @@ export interface GreetingIdentity {
   readonly self: NodeId;
   readonly cluster: string;
   readonly key: string | undefined;
+  /** True if this node also talks to nodes without a key. */
+  readonly isKeyOptional: boolean;
   readonly credentials: TlsCredentials | undefined;
   readonly silenceMs: number;
 }
@@ -60,13 +65,14 @@ export interface GreetingAnswers {
  */
 export class TcpGreeting {
   readonly #identity: GreetingIdentity;
-  readonly #key: string;
+  /** The keys that this node proves and accepts. `noKey` comes first, because a listener of 0.10.2 checks only the first proof. */
+  readonly #keys: readonly [string] | readonly [string, string];
 
   constructor(identity: GreetingIdentity) {
     this.#identity = identity;
-    // Nodes without a key use a fixed one. So if only one side has a key, the greeting fails with "different keys".
-    const { key = 'no key' } = identity;
-    this.#key = cleanSetting(key).length < keyLengthMin ? key : cleanSetting(key);
+    const { key: given = noKey, isKeyOptional } = identity;
+    const key = cleanSetting(given).length < keyLengthMin ? given : cleanSetting(given);
+    this.#keys = isKeyOptional && key !== noKey ? [noKey, key] : [key];
   }
 
   /** Greets the node `to`. On success, calls `onAccepted` with the `silenceMs` of that node. Otherwise, closes the connection. */
@@ -84,18 +90,20 @@ export class TcpGreeting {
         const cause = 'the certificate of the listening node does not contain its name';
         return connection.destroy(refusal(`${cause}: correct the address, or ${certificateRemedy}`));
       }
-      const key = this.#key;
-      const bytes = writeHello(hello);
-      const expected = proofOf(key, 'listener', challenge, bytes);
-      connection.send(Buffer.concat([proofOf(key, 'caller', challenge, bytes), bytes]));
+      const [firstKey, secondKey] = this.#keys;
+      let bytes = writeHello(hello);
+      if (secondKey !== undefined) bytes = Buffer.concat([bytes, proofOf(secondKey, 'caller', challenge, bytes)]);
+      const expected = this.#keys.map((key) => proofOf(key, 'listener', challenge, bytes));
+      connection.send(Buffer.concat([proofOf(firstKey, 'caller', challenge, bytes), bytes]));
       connection.expect((verdict) => {
         const [code = 0] = verdict;
+        const proof = verdict.subarray(1, 1 + proofBytes);
         const peerSilenceMs = readSilence(verdict.subarray(1 + proofBytes));
         if (code > refusals.length)
           connection.destroy(refusal(`the other side refuses this node with code ${code}: see its log`));
         else if (code > 0)
           connection.destroy(refusal(reasonOf(code as RefusalCode, hello, textOf(verdict.subarray(1)))));
-        else if (!isEqual(verdict.subarray(1, 1 + proofBytes), expected)) connection.destroy(refusal(explained(1)));
+        else if (!expected.some((each) => isEqual(proof, each))) connection.destroy(refusal(explained(1)));
         else if (peerSilenceMs === undefined) connection.destroyAsForeign();
         else onAccepted(peerSilenceMs);
       });
@@ -111,11 +119,10 @@ export class TcpGreeting {
       const bytes = frame.subarray(proofBytes);
       const hello = readHello(bytes);
       if (hello === undefined) return connection.destroyAsForeign();
-      const proof = frame.subarray(0, proofBytes);
-      const hasKey = isEqual(proof, proofOf(this.#key, 'caller', challenge, bytes));
-      const code = hasKey ? this.#refusalCodeOf(connection, hello) : 1;
+      const key = this.#keys.find((each) => provesKey(frame, each, challenge));
+      const code = key === undefined ? 1 : this.#refusalCodeOf(connection, hello);
       if (code === 0) {
-        const ownProof = proofOf(this.#key, 'listener', challenge, bytes);
+        const ownProof = proofOf(key as string, 'listener', challenge, bytes);
         connection.send(Buffer.concat([Uint8Array.of(0), ownProof, writeSilence(silenceMs)]));
         return onAccepted(hello.from, hello.silenceMs);
       }
@@ -158,6 +165,13 @@ function explained(code: RefusalCode, detail?: string): string {
 
 function proofOf(key: string, role: 'caller' | 'listener', challenge: Uint8Array, hello: Uint8Array): Uint8Array {
   return createHmac('sha256', key).update(role).update(challenge).update(hello).digest();
+}
+
+/** Returns true if the first or the second proof of a hello was made with this key. */
+function provesKey(frame: Uint8Array, key: string, challenge: Uint8Array): boolean {
+  const first = proofOf(key, 'caller', challenge, frame.subarray(proofBytes));
+  const second = proofOf(key, 'caller', challenge, frame.subarray(proofBytes, -proofBytes));
+  return isEqual(frame.subarray(0, proofBytes), first) || isEqual(frame.subarray(-proofBytes), second);
 }
 
 function isEqual(a: Uint8Array, b: Uint8Array): boolean {

@@ -6,6 +6,7 @@ import {
   type PeerAddressRules,
   plusRemedy,
   readPeerAddress,
+  readSwitch,
   showPath,
   showText,
 } from '@paxakos/settings';
@@ -19,7 +20,7 @@ const rules: PeerAddressRules = {
   option: 'address',
   schemes: ['tcp', 'tcp+unix'],
   directoryScheme: 'tcp+unix',
-  parameters: ['keyFile', ...tlsParameters],
+  parameters: ['keyFile', ...tlsParameters, 'insecure'],
   remedy:
     'write tcp://ip:port (where this node listens), tcp://id@host:port,id@host:port (every node), or tcp+unix:///directory',
 };
@@ -32,22 +33,24 @@ const rules: PeerAddressRules = {
  * - `tcp+unix:///run/app`: the node `a` listens at `/run/app/a.sock`.
  *
  * The parameters name files: `?keyFile=…` for the `key` option, and `?tlsCa=…&tlsCert=…&tlsKey=…` for the `tls` option.
+ * `?insecure` sets the option of that name.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if the address is malformed, or if the key file cannot be read.
  * @example
  * ```ts
- * const transport = transportFromUrl('tcp://0.0.0.0:7000');
+ * const transport = transportFromUrl('tcp://0.0.0.0:7000?keyFile=bus.key');
  * ```
  */
 export function tcpTransportFromUrl(url: string): TcpTransport;
 /** Creates a transport from an address in a `URL` object. */
 export function tcpTransportFromUrl(url: string | URL): TcpTransport;
 export function tcpTransportFromUrl(url: string | URL): TcpTransport {
-  const { listen, nodes, directory, parameters } = readPeerAddress(url, rules);
-  const secrets = secretsOf(parameters);
-  if (nodes !== undefined) return listedTcpTransport(secrets, nodes);
+  const address = readPeerAddress(url, rules);
+  const { listen, nodes, directory, parameters } = address;
+  const protection = { ...secretsOf(parameters), insecure: readSwitch(address, 'insecure') };
+  if (nodes !== undefined) return listedTcpTransport(protection, nodes);
   return tcpTransport({
-    ...secrets,
+    ...protection,
     ...(directory === undefined ? { listen: `tcp://${listen}` } : inDirectory(directory)),
   });
 }
@@ -91,7 +94,7 @@ function readKey(path: string): string {
     throw new InvalidError(
       'address: keyFile',
       undefined,
-      `pass the path of a file that contains the key${plusRemedy(path)}`,
+      `pass the path of a file that contains the key, such as one from "npx paxakos key bus.key"${plusRemedy(path)}`,
       problem,
     );
   }

@@ -25,9 +25,15 @@ export interface TcpTransportOptions {
   /**
    * A secret of at least 32 characters that all nodes share. Both ends of a connection prove that they know it. It keeps strangers out, but
    * does not encrypt or sign the frames. White space and quotes around it are ignored.
-   * @defaultValue none: any process that reaches the port can send frames
+   * @defaultValue none. The node then listens only on loopback or at a Unix socket, unless it has `tls` or `insecure`
    */
   readonly key?: string;
+  /**
+   * Lets any process that reaches the port connect without a key, and so read and change all data. With `key`, this node talks both to nodes that
+   * have the key and to nodes that have none, so a running cluster can get its key one node at a time.
+   * @defaultValue false
+   */
+  readonly insecure?: boolean;
   /**
    * Encrypts the connections with TLS 1.3, and binds the id of each node to its certificate.
    * @defaultValue no encryption
@@ -53,8 +59,17 @@ export const keyLengthMin = 32;
 
 /** Returns the options with their defaults. Throws an `InvalidError` if an option is unknown or invalid. */
 export function checkedTcpOptions(options: TcpTransportOptions): CheckedTcpOptions {
-  checkNames('tcpTransport', options, ['listen', 'addressOf', 'lookup', 'key', 'tls', 'queuedBytesMax', 'silenceMs']);
-  const { listen, addressOf = ({ address }) => address, lookup, key, tls } = options;
+  checkNames('tcpTransport', options, [
+    'listen',
+    'addressOf',
+    'lookup',
+    'key',
+    'insecure',
+    'tls',
+    'queuedBytesMax',
+    'silenceMs',
+  ]);
+  const { listen, addressOf = ({ address }) => address, lookup, key, insecure = false, tls } = options;
   const { queuedBytesMax = 16 * frameBytesMax, silenceMs = 5_000 } = options;
   if (listen !== undefined) checkedEndpoint('listen', listen);
   for (const [name, value] of Object.entries({ addressOf, lookup, 'tls.nameOf': tls?.nameOf }))
@@ -65,6 +80,14 @@ export function checkedTcpOptions(options: TcpTransportOptions): CheckedTcpOptio
       undefined,
       `pass a random string of ${keyLengthMin} or more characters`,
       'is invalid',
+    );
+  if (typeof insecure !== 'boolean') throw new InvalidError('insecure', insecure, 'pass true or false');
+  if (insecure && tls !== undefined && key === undefined)
+    throw new InvalidError(
+      'insecure',
+      insecure,
+      'remove it: certificates are always checked',
+      'has no effect with TLS',
     );
   if (tls !== undefined) checkTls(tls);
   checkedInteger('queuedBytesMax', queuedBytesMax, 2 * frameBytesMax, Number.MAX_SAFE_INTEGER);

@@ -8,7 +8,7 @@ import {
   type TransportTrouble,
 } from '@paxakos/core/contracts';
 import { realTime, TroubleReporter } from '@paxakos/core/plugin-kit';
-import { escapeText, isLoopback, showText, unlistedNode } from '@paxakos/settings';
+import { escapeText, showText, unlistedNode } from '@paxakos/settings';
 import { type DialedPeer, Dialer } from './dialer.ts';
 import { cannotListen } from './listen-at.ts';
 import {
@@ -19,6 +19,7 @@ import {
   parseEndpoint,
   showAddress,
 } from './parse-endpoint.ts';
+import { checkOnlyLocal, loopbackProblemOf } from './reach.ts';
 import { frameBytesMax, ticksPerSilence } from './tcp-connection.ts';
 import { TcpContext } from './tcp-context.ts';
 import { TcpListener } from './tcp-listener.ts';
@@ -34,12 +35,13 @@ export interface TcpTransport extends Transport, AsyncDisposable {
  * Creates a transport over TCP or Unix sockets, with optional TLS. It needs no server, because each node connects directly to its peers.
  *
  * Each peer's queue is limited in bytes, so a peer that does not read delays no other peer. If `open` cannot listen or cannot use the
- * certificates, it rejects with a `TransportError` (`PAXAKOS_TRANSPORT`).
+ * certificates, it rejects with a `TransportError` (`PAXAKOS_TRANSPORT`). If it would listen beyond loopback without `key`, `tls` or
+ * `insecure`, it rejects with an `InvalidError` (`PAXAKOS_INVALID`), unless `authenticated` wraps the transport.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is unknown or invalid.
  * @example
  * ```ts
- * const transport = tcpTransport({ listen: 'tcp://0.0.0.0:7000' });
+ * const transport = tcpTransport({ listen: 'tcp://0.0.0.0:7000', key: readFileSync('bus.key', 'utf8') });
  * ```
  */
 export function tcpTransport(options: TcpTransportOptions = {}): TcpTransport {
@@ -135,17 +137,31 @@ class Tcp implements TcpTransport {
     if (this.#opening !== undefined || this.#closing !== undefined)
       return Promise.reject(new TransportError('this transport has already been opened or closed: create a new one'));
     this.#context = new TcpContext(this.#options, this.#trouble, ...args);
-    this.#opening = this.#open(this.#context, args[0]);
+    this.#opening = this.#open(this.#context, args[0], args[3]?.isSealed === true);
     return this.#opening;
   }
 
-  async #open(context: TcpContext, self: NodeInfo): Promise<void> {
-    const { addressOf, listen = addressOf(self) ?? self.address, silenceMs } = this.#options;
-    const endpoint = listen === undefined ? undefined : checkedEndpoint(`address of ${showText(self.id)}`, listen);
+  async checkProtection(self: NodeInfo): Promise<void> {
+    const { key, tls, insecure } = this.#options;
+    if (key !== undefined || tls !== undefined || insecure === true) return;
+    const endpoint = this.#ownEndpoint(self);
+    if (endpoint !== undefined) await checkOnlyLocal(endpoint);
+  }
+
+  /** Returns the endpoint at which this node listens, or `undefined` if it does not listen. */
+  #ownEndpoint(self: NodeInfo): Endpoint | undefined {
+    const { addressOf, listen = addressOf(self) ?? self.address } = this.#options;
+    return listen === undefined ? undefined : checkedEndpoint(`address of ${showText(self.id)}`, listen);
+  }
+
+  async #open(context: TcpContext, self: NodeInfo, isSealed: boolean): Promise<void> {
+    const { silenceMs } = this.#options;
+    if (!isSealed) await this.checkProtection(self);
+    const endpoint = this.#ownEndpoint(self);
     if (endpoint !== undefined && 'path' in endpoint && context.credentials !== undefined)
       throw new InvalidError(
         'listen',
-        listen,
+        endpointText(endpoint),
         'TLS needs a tcp:// address; protect a Unix socket with the permissions of its directory',
       );
     await context.credentials?.refresh().catch((cause: unknown) => {
@@ -168,11 +184,7 @@ class Tcp implements TcpTransport {
     });
     this.#listener = listener;
     context.address = endpointText(actual);
-    const { key, tls } = this.#options;
-    if ('path' in actual || isLoopback(actual.host) || key !== undefined || tls !== undefined) return;
-    const danger = 'so any process that reaches the port can read all data and act as any node';
-    const reason = `this node listens at ${context.address} without a key or TLS, ${danger}: add ?keyFile=… to the bus address, or set key or tls`;
-    this.#trouble.report({ type: 'dropped', count: 0, isUnprotected: true, reason });
+    context.loopbackProblem = loopbackProblemOf(endpoint, actual);
   }
 
   send(receivers: readonly NodeInfo[], frame: Uint8Array): void {

@@ -1,5 +1,6 @@
+import { networkInterfaces } from 'node:os';
 import { InvalidError } from '@paxakos/core/contracts';
-import { cleanSetting, hasInvisible, readHost, showText } from '@paxakos/settings';
+import { cleanSetting, hasInvisible, isLoopback, readHost, showText } from '@paxakos/settings';
 
 /** Returns an endpoint as ZeroMQ expects it. The scheme of a bus address, such as `zmq+tcp`, becomes `tcp` or `ipc`. */
 export function cleanEndpoint(endpoint: string): string {
@@ -7,6 +8,14 @@ export function cleanEndpoint(endpoint: string): string {
     /^(?:zmq\+)?(tcp|ipc):/i,
     (_, scheme: string) => `${scheme.toLowerCase()}:`,
   );
+}
+
+/** Returns true if no other machine can reach a socket that is bound to this clean endpoint. Its host may be the name of an interface. */
+export function isOnlyLocal(endpoint: string): boolean {
+  if (!endpoint.startsWith('tcp://')) return true;
+  const [, host = ''] = /^tcp:\/\/\[?(.*?)\]?(?::[^:]*)?$/s.exec(endpoint) ?? [];
+  if (isLoopback(host) || host === 'localhost') return true;
+  return networkInterfaces()[host]?.every(({ address }) => isLoopback(address)) === true;
 }
 
 /** Returns the clean endpoint of a peer. Throws an `InvalidError` if no node can be reached at such an endpoint. */

@@ -1,12 +1,12 @@
 import { InvalidError, type NodeInfo } from '@paxakos/core/contracts';
-import { type PeerAddressRules, readPeerAddress, unlistedNode } from '@paxakos/settings';
+import { type PeerAddressRules, readPeerAddress, readSwitch, unlistedNode } from '@paxakos/settings';
 import { listedZmqTransport, type ZmqTransport, zmqTransport } from './zmq-transport.ts';
 
 const rules: PeerAddressRules = {
   option: 'address',
   schemes: ['zmq+tcp', 'zmq+ipc'],
   directoryScheme: 'zmq+ipc',
-  parameters: [],
+  parameters: ['insecure'],
   hasWildcards: true,
   remedy:
     'write zmq+tcp://ip:port (where this node listens), zmq+tcp://id@host:port,id@host:port (every node), or zmq+ipc:///directory',
@@ -23,21 +23,26 @@ const socketPathBytesMax = process.platform === 'darwin' ? 103 : 107;
  *   are written as `%XX`.
  * - `zmq+ipc:///run/app`: the node `a` listens at `/run/app/a.sock`.
  *
+ * An address cannot contain keys. So beyond loopback, wrap the transport in `authenticated`, or add `?insecure`.
+ *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if the address is malformed.
  * @example
  * ```ts
- * const transport = transportFromUrl('zmq+tcp://0.0.0.0:7000');
+ * const transport = authenticated(transportFromUrl('zmq+tcp://0.0.0.0:7000'), { key });
  * ```
  */
 export function zmqTransportFromUrl(url: string): ZmqTransport;
 /** Creates a transport from an address in a `URL` object. */
 export function zmqTransportFromUrl(url: string | URL): ZmqTransport;
 export function zmqTransportFromUrl(url: string | URL): ZmqTransport {
-  const { listen, nodes, directory } = readPeerAddress(url, rules);
+  const parts = readPeerAddress(url, rules);
+  const { listen, nodes, directory } = parts;
+  const insecure = readSwitch(parts, 'insecure');
   if (directory !== undefined) return inDirectory(directory);
-  if (nodes === undefined) return zmqTransport({ bind: `tcp://${listen}` });
+  if (nodes === undefined) return zmqTransport({ bind: `tcp://${listen}`, insecure });
   return listedZmqTransport(
     {
+      insecure,
       addressOf({ id, address }) {
         const endpoint = nodes.has(id) ? `tcp://${nodes.get(id)}` : address;
         if (endpoint === undefined) throw unlistedNode(id, nodes);

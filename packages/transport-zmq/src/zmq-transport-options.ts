@@ -34,9 +34,14 @@ export interface ZmqTransportOptions {
   readonly addressOf?: (node: NodeInfo) => string | undefined;
   /**
    * The keys that encrypt all frames and authenticate their senders.
-   * @defaultValue none; anyone who can reach the endpoint can then send as any node
+   * @defaultValue none. The node then listens only on loopback or over IPC, unless it has `insecure`
    */
   readonly curve?: CurveOptions;
+  /**
+   * Lets the node listen beyond loopback without `curve`. Any process that reaches the port can then read and change all data.
+   * @defaultValue false
+   */
+  readonly insecure?: boolean;
   /**
    * The maximum size of a frame, in bytes. It must be the same on every node.
    * @defaultValue 16 MiB
@@ -92,6 +97,9 @@ export interface ResolvedZmqOptions extends Required<Omit<ZmqTransportOptions, '
   readonly curve: CurveOptions | undefined;
 }
 
+/** ZeroMQ would ignore a path or parameters after a port. */
+const bindForm = /^(tcp:\/\/[^/?#]+\/?$|ipc:\/\/.)/;
+
 const mebibyte = 1024 * 1024;
 const int32Max = 2 ** 31 - 1;
 
@@ -146,10 +154,14 @@ export function checkOwnKey({ publicKey, peers }: CurveOptions, self: NodeId): v
 /** Returns the options with all defaults filled in. Throws an `InvalidError` that names an invalid option. */
 export function resolveOptions(options: ZmqTransportOptions): ResolvedZmqOptions {
   const bind = typeof options.bind === 'string' ? cleanEndpoint(options.bind) : options.bind;
-  if (bind !== undefined && (typeof bind !== 'string' || !/^(tcp|ipc):\/\/./.test(bind))) {
+  if (bind !== undefined && (typeof bind !== 'string' || !bindForm.test(bind))) {
     throw new InvalidError('bind', bind, 'pass an endpoint such as tcp://0.0.0.0:7000 or ipc:///run/app/a.sock');
   }
   const curve = options.curve === undefined ? undefined : checkedCurve(options.curve);
+  const { insecure = false } = options;
+  if (typeof insecure !== 'boolean') throw new InvalidError('insecure', insecure, 'pass true or false');
+  if (insecure && curve !== undefined)
+    throw new InvalidError('insecure', insecure, 'remove it: keys are always checked', 'has no effect with curve');
   const frameBytesMax = readCount(options, 'frameBytesMax', 16 * mebibyte);
   const peerQueueBytesMax = readCount(options, 'peerQueueBytesMax', Math.max(32 * mebibyte, frameBytesMax));
   if (peerQueueBytesMax < frameBytesMax) {
@@ -158,6 +170,7 @@ export function resolveOptions(options: ZmqTransportOptions): ResolvedZmqOptions
   return {
     bind,
     curve,
+    insecure,
     addressOf: options.addressOf ?? ((node) => node.address),
     frameBytesMax,
     peerQueueBytesMax,

@@ -8,11 +8,11 @@ import {
   type TransportTrouble,
 } from '@paxakos/core/contracts';
 import { TroubleReporter } from '@paxakos/core/plugin-kit';
-import { isLoopback, readHost, showText } from '@paxakos/settings';
+import { escapeText, showText } from '@paxakos/settings';
 import type { Pull, SocketOptions } from 'zeromq';
 import { batchBytesMax, batchFramesMax } from './batch.ts';
 import { keyOf } from './curve-key-pair.ts';
-import { checkedEndpoint, cleanEndpoint } from './endpoint.ts';
+import { checkedEndpoint, cleanEndpoint, isOnlyLocal } from './endpoint.ts';
 import { writeHello } from './hello.ts';
 import { descriptorsToOpen, lackOfDescriptors } from './lack-of-descriptors.ts';
 import { checkIpcFree, type Deliver, ListeningSocket } from './listening-socket.ts';
@@ -43,12 +43,13 @@ export interface ZmqTransport extends Transport, AsyncDisposable {
  *
  * A frame is sent immediately if the connection is free. Otherwise, it waits, and is then sent together with other waiting frames. Each
  * peer's queue is limited in both frame count and total size. If `open` cannot listen at its endpoint, it rejects with a `TransportError`
- * (`PAXAKOS_TRANSPORT`) that names the endpoint.
+ * (`PAXAKOS_TRANSPORT`) that names the endpoint. If it would listen beyond loopback without `curve` or `insecure`, it rejects with an
+ * `InvalidError` (`PAXAKOS_INVALID`), unless `authenticated` wraps the transport.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) if an option is invalid. The message names the option.
  * @example
  * ```ts
- * const transport = zmqTransport({ bind: 'tcp://0.0.0.0:7000' });
+ * const transport = zmqTransport({ bind: 'tcp://0.0.0.0:7000', curve: { publicKey, secretKey, peers } });
  * ```
  */
 export function zmqTransport(options: ZmqTransportOptions = {}): ZmqTransport {
@@ -62,6 +63,10 @@ export function zmqTransport(options: ZmqTransportOptions = {}): ZmqTransport {
 export function listedZmqTransport(options: ZmqTransportOptions, listed: readonly NodeId[]): ZmqTransport {
   return new Zmq(resolveOptions(options), listed);
 }
+
+const openRemedy =
+  'pass curve to zmqTransport(), or wrap the transport in authenticated(). ' +
+  'If only trusted processes reach the port, add ?insecure to the bus address, or pass insecure: true';
 
 /** The largest `heartbeatTimeToLive` that the ZeroMQ protocol allows, in ms. */
 const heartbeatTimeToLiveMax = 6_553_599;
@@ -132,11 +137,20 @@ class Zmq implements ZmqTransport {
     return found;
   }
 
-  open(self: NodeInfo, deliver: Deliver, cluster: string): Promise<void> {
+  async checkProtection(self: NodeInfo): Promise<void> {
+    const { curve, insecure } = this.#options;
+    if (curve !== undefined || insecure) return;
+    const bind = this.#ownEndpoint(self);
+    if (isOnlyLocal(bind)) return;
+    const problem = `would listen at ${escapeText(bind)} without keys, so other machines could read and change all data`;
+    throw new InvalidError('transport', undefined, openRemedy, problem);
+  }
+
+  open(...[self, deliver, cluster, options]: Parameters<Transport['open']>): Promise<void> {
     if (this.#opening !== undefined || this.#closing !== undefined) {
       return Promise.reject(new TransportError('this transport has already been opened or closed: create a new one'));
     }
-    this.#opening = this.#open(self, deliver, cluster).catch(async (error: unknown) => {
+    this.#opening = this.#open(self, deliver, cluster, options?.isSealed === true).catch(async (error: unknown) => {
       await this.#closeZapDomain();
       throw error;
     });
@@ -157,17 +171,16 @@ class Zmq implements ZmqTransport {
     return this.close();
   }
 
-  async #open(self: NodeInfo, deliver: Deliver, cluster: string): Promise<void> {
-    const {
-      addressOf,
-      bind: given = addressOf(self) ?? self.address,
-      curve,
-      frameBytesMax,
-      peerIdleMs,
-    } = this.#options;
-    if (given === undefined)
-      throw new InvalidError('bind', given, `set it, or the address of node ${showText(self.id)}`);
-    const bind = cleanEndpoint(given);
+  #ownEndpoint(self: NodeInfo): string {
+    const { addressOf, bind = addressOf(self) ?? self.address } = this.#options;
+    if (bind === undefined) throw new InvalidError('bind', bind, `set it, or the address of node ${showText(self.id)}`);
+    return cleanEndpoint(bind);
+  }
+
+  async #open(self: NodeInfo, deliver: Deliver, cluster: string, isSealed: boolean): Promise<void> {
+    const { curve, frameBytesMax, peerIdleMs } = this.#options;
+    if (!isSealed) await this.checkProtection(self);
+    const bind = this.#ownEndpoint(self);
     await checkIpcFree(bind);
     const lack = lackOfDescriptors(descriptorsToOpen);
     if (lack !== undefined) throw lack;
@@ -194,7 +207,6 @@ class Zmq implements ZmqTransport {
     this.#listeningSocket = listeningSocket;
     this.#sweeper = setInterval(() => this.#closeUnused(), peerIdleMs).unref();
     void listeningSocket.receiveAll(deliver);
-    if (curve === undefined) this.#reportIfExposed(listeningSocket.endpoint);
   }
 
   #partsOf(self: NodeId, cluster: string, socket: ListeningSocket): PeerConnectionParts {
@@ -215,14 +227,6 @@ class Zmq implements ZmqTransport {
       helloTo: (to) =>
         writeHello({ cluster, from: self, to, endpoint: socket.endpoint, mistakenFor: reports.mistakenBy(to) }),
     };
-  }
-
-  #reportIfExposed(endpoint: string): void {
-    const host = endpoint.startsWith('tcp://') ? (readHost(endpoint.slice('tcp://'.length))?.host ?? '') : undefined;
-    if (host === undefined || isLoopback(host)) return;
-    const danger = 'so any process that reaches the port can act as any node';
-    const reason = `this node listens at ${endpoint} without keys, ${danger}: set curve, or wrap the transport in authenticated()`;
-    this.#trouble.report({ type: 'dropped', count: 0, isUnprotected: true, reason });
   }
 
   async #close(): Promise<void> {

@@ -39,7 +39,7 @@ test('zmq+tcp with one endpoint: the node listens there, and finds peers at thei
   const ports = [await freePort(), await freePort()];
   const nodes = ['a', 'b'].map((id, at) => {
     const info = { id, address: `tcp://127.0.0.1:${ports[at]}` };
-    return [info, transportFromUrl(`zmq+tcp://0.0.0.0:${ports[at]}`)] as const;
+    return [info, transportFromUrl(`zmq+tcp://0.0.0.0:${ports[at]}?insecure`)] as const;
   });
   await talk(t, nodes);
 });
@@ -118,6 +118,7 @@ test('transportFromUrl: the error for an invalid address names the faulty part',
     ['zmq+tcp://a@127.0.0.1:7000,a@127.0.0.1:7001', /^address: node is "a": list each node only once/],
     ['zmq+tcp://a@127.0.0.1:*', /^address: host is "127.0.0.1:\*"/],
     ['zmq+tcp://%@127.0.0.1:7000', /^address is "%": write special characters as %XX/],
+    ['zmq+ipc:///run/app?keyFile=bus.key', /^address: \?keyFile is not supported/],
     ['zmq+ipc://run/app', /^address: directory is "run\/app": write zmq\+ipc:\/\/\/directory/],
   ] as const) {
     const error = t.throws(() => transportFromUrl(url), { message: pattern }, url);

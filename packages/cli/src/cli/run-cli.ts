@@ -14,6 +14,7 @@ import { addStatusCommands } from '../cluster/status-command.ts';
 import { type CommandError, commandErrorOf, exitCodes, UsageError } from '../command-error.ts';
 import { addDemoCommands } from '../demo/demo-command.ts';
 import { runGuard } from '../locked/guard.ts';
+import { addKeyCommand } from '../serve/key-command.ts';
 import { addServeCommands } from '../serve/serve-commands.ts';
 import { jsonOf } from '../terminal/output.ts';
 import { guardStandardStreams } from '../terminal/standard-streams.ts';
@@ -97,7 +98,7 @@ function createProgram(): Command {
     addRecipeCommands,
     addBackupCommands,
   ];
-  for (const add of [addServeCommands, ...cluster, addDemoCommands, addSimulateCommand]) add(program);
+  for (const add of [addServeCommands, addKeyCommand, ...cluster, addDemoCommands, addSimulateCommand]) add(program);
   program.command('guard', { hidden: true }).action(runGuard);
   return program;
 }

@@ -44,7 +44,7 @@ export async function failureOf({ node }: ServedMember): Promise<void> {
 
 async function start({ rules, member, ...settings }: MemberSettings): Promise<ServedMember> {
   const definition = member && (await loadMember(member.file)).definition;
-  // Use the default bus only if the member module defines no transport. The default is unprotected TCP, so it must never replace the module's.
+  // Use the default bus only if the member module defines no transport.
   const busDefault = definition?.transport === undefined ? member?.busDefault : undefined;
   const node = await startNode({
     ...(busDefault !== undefined && { transport: busDefault }),

@@ -1,8 +1,38 @@
 // Goal: an invalid bus address is reported in one line. Method: run the program.
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { freePort } from '@paxakos/servers';
-import { ApplicationFolder } from '@paxakos/testing';
+import { ApplicationFolder, dataFolder } from '@paxakos/testing';
 import test from 'ava';
-import { refusal } from '../demo-run.ts';
+import { DemoRun, refusal } from '../demo-run.ts';
+import { ran } from '../run-command.ts';
+
+test.serial('H127 serve: refuses an open bus, and starts with the key of paxakos key', async (t) => {
+  const [data, file, port] = [dataFolder(t), join(dataFolder(t), 'bus.key'), await freePort()];
+  const serve = [
+    'serve',
+    '--id=pod-0',
+    `--service=localhost:${port}`,
+    '--replicas=1',
+    '--admin-port=0',
+    '--data',
+    data,
+  ];
+  const { code, err } = await ran(t, serve);
+  t.is(code, 2);
+  t.regex(err, /^paxakos: --bus would listen at tcp:\/\/0\.0\.0\.0:\d+ without a key.* add \?keyFile=bus\.key to/);
+  t.deepEqual(readdirSync(data), []);
+
+  t.like(await ran(t, ['key', file]), { code: 0, out: '' });
+  const key = readFileSync(file, 'utf8');
+  t.regex(key, /^[0-9a-f]{64}\n$/);
+  t.is(statSync(file).mode & 0o077, 0);
+  t.like(await ran(t, ['key', file]), { code: 6 });
+  t.is(readFileSync(file, 'utf8'), key);
+  const run = new DemoRun(t, [...serve, '--json', `--bus=tcp://0.0.0.0:${port}?keyFile=${file}`]);
+  await run.printed();
+  t.like(JSON.parse(run.out), { id: 'pod-0' });
+});
 
 test.serial('demo: rejects an invalid or unsuitable bus address in one line', async (t) => {
   t.regex(

@@ -117,9 +117,9 @@ export class TransportHarness implements AsyncDisposable {
   }
 }
 
-function faultOf({ type, peer, count, reason, isUnprotected }: TransportTrouble): string | undefined {
+function faultOf({ type, peer, count, reason, isRefusal }: TransportTrouble): string | undefined {
   if (!['disconnected', 'reconnected', 'dropped'].includes(type)) return `its type is ${type}`;
-  const isNumber = Number.isSafeInteger(count) && (count ?? 0) >= (isUnprotected === true ? 0 : 1);
+  const isNumber = Number.isSafeInteger(count) && (count ?? 0) >= (isRefusal === true ? 0 : 1);
   if (type === 'dropped' ? !isNumber : count !== undefined && !isNumber) return `${type} has the count ${count}`;
   if (peer !== undefined && typeof peer !== 'string') return 'its peer is not an id';
   return reason === undefined || typeof reason === 'string' ? undefined : 'its reason is not a string';

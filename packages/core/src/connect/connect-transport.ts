@@ -21,7 +21,8 @@ const packages: Readonly<Record<string, string>> = {
   rediss: '@paxakos/transport-redis',
 };
 
-const remedy = 'pass a bus address, such as nats://host:4222, redis://host:6379, tcp://0.0.0.0:7000 or memory:';
+const remedy =
+  'pass a bus address, such as nats://host:4222, redis://host:6379, tcp://0.0.0.0:7000?keyFile=bus.key or memory:';
 const loadRemedy =
   'If the package is installed, the package manager hides it from core: pass the option { load: (name) => import(name) }';
 
@@ -68,6 +69,11 @@ async function packageFor(
     throw new TransportError(
       `the package for ${scheme}: addresses is not installed: install ${known} from the same source as @paxakos/core (see docs/packages.md)${ifHidden}`,
     );
+  }
+  if (scheme === 'tls') {
+    const equivalents =
+      'for NATS, write nats+tls://; for Redis, rediss://; for TCP, tcp:// with ?tlsCa=…&tlsCert=…&tlsKey=…';
+    throw new InvalidError('address', scheme, equivalents, 'has the scheme "tls", which names no bus');
   }
   // The message must not name a package: anyone can publish one under the name that a mistyped scheme leads to.
   throw new InvalidError(

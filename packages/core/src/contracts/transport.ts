@@ -16,11 +16,6 @@ export interface TransportTrouble {
    * the transport does not know which peer it has refused, so no later report says that the problem has ended.
    */
   readonly isRefusal?: boolean;
-  /**
-   * True in a warning that the transport reports once during `open`, if it listens for other machines and admits anyone without authentication. The
-   * report has the type `dropped` and the count 0.
-   */
-  readonly isUnprotected?: boolean;
 }
 
 /**
@@ -44,9 +39,23 @@ export interface Transport {
    * If the transport authenticates nodes with per-node keys, it passes the id of the key's owner as `sender`. The receiver then drops the
    * frame if the frame header contains a different sender.
    *
-   * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the bus cannot be opened.
+   * A wrapper that encrypts and authenticates each frame passes `isSealed`. The transport then needs no protection of its own.
+   *
+   * @throws `TransportError` (`PAXAKOS_TRANSPORT`) if the bus cannot be opened, and the error of `checkProtection`.
    */
-  open(self: NodeInfo, deliver: (frame: Uint8Array, sender?: NodeId) => void, cluster: string): Promise<void>;
+  open(
+    self: NodeInfo,
+    deliver: (frame: Uint8Array, sender?: NodeId) => void,
+    cluster: string,
+    options?: { readonly isSealed?: boolean },
+  ): Promise<void>;
+  /**
+   * Makes the check of `open` that the transport admits no strangers from other machines, but opens nothing. So a node can refuse to start before it
+   * writes to its storage, or replaces another process. A transport that does not listen omits this method, and so does a wrapper that seals frames.
+   *
+   * @throws `InvalidError` (`PAXAKOS_INVALID`) if the transport would listen beyond loopback without protection.
+   */
+  checkProtection?(self: NodeInfo): Promise<void>;
   /**
    * Sends a frame to each receiver, but never to `self`. Never throws and never waits. The frame may be lost. The caller does not
    * change the frame afterwards.

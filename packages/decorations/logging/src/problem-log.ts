@@ -125,7 +125,7 @@ export class ProblemLog {
 
   /** Logs a `trouble` event. Routine trouble, as during the restart of a peer, is logged below the level `warn`. */
   trouble(trouble: CommunicatorTrouble): void {
-    const { type, peer, reason, isHarmless, isRefusal, isUnprotected, error, isThrown, topic } = trouble;
+    const { type, peer, reason, isHarmless, isRefusal, error, isThrown, topic } = trouble;
     const details = { code: type, peer, err: error, isThrown, topic };
     const subject = peer === undefined ? 'the bus' : `peer "${peer}"`;
     const cause = reason === undefined ? '' : `: ${reason}`;
@@ -136,7 +136,7 @@ export class ProblemLog {
       const isLogged = this.limited(isWarning ? 'warn' : 'debug', `${subject} cannot be reached${cause}`, details);
       if (isWarning && isLogged && this.#lost.size < linesMax) this.#lost.add(peer);
     } else {
-      const isRoutine = type === 'dropped' && isRefusal !== true && isUnprotected !== true;
+      const isRoutine = type === 'dropped' && isRefusal !== true;
       const about = peer === undefined ? '' : `${subject}${type === 'refused' ? ' is refused' : ''}: `;
       this.limited(isRoutine ? 'debug' : isHarmless ? 'info' : 'warn', about + (reason ?? type), details);
     }

@@ -5,7 +5,8 @@ import { transportFromUrl } from '@paxakos/transport-tcp';
 import { loadAdapter } from './load-adapter.ts';
 import { loadPackage } from './load-package.ts';
 
-const remedy = 'pass a bus address, such as nats://host:4222, redis://host:6379, tcp://0.0.0.0:7000 or memory:';
+const remedy =
+  'pass a bus address, such as nats://host:4222, redis://host:6379, tcp://0.0.0.0:7000?keyFile=bus.key or memory:';
 
 /**
  * Creates the transport for a bus address. The node opens the transport when it starts. White space and quotes around the address are

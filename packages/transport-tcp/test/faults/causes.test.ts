@@ -124,15 +124,17 @@ test('trouble: a node that restarts, even behind a proxy, and a name that does n
   );
 });
 
-test('open: reports once that a node listens beyond loopback without a key or TLS', async (t) => {
-  const listen = 'tcp://0.0.0.0:0';
-  const { troubles } = await openPeer(t, 'a', { listen });
-  t.is(troubles.length, 1);
-  t.like(troubles[0], { type: 'dropped', count: 0, isUnprotected: true });
-  t.regex(troubles[0]?.reason ?? '', /listens at tcp:\/\/0\.0\.0\.0:\d+ without a key or TLS.*keyFile/);
-  const tls = await (await certificateAuthority()).issue('a');
-  for (const options of [{}, { listen: 'tcp://localhost:0' }, { listen, key: 'k'.repeat(32) }, { listen, tls }])
-    t.deepEqual((await openPeer(t, 'a', options)).troubles, []);
+test('trouble: a member whose own name means loopback says so if a peer on another machine is down', async (t) => {
+  // The resolver reads this name as 127.0.0.1, and no packet to 0.0.0.0 leaves the machine.
+  const [a, literal] = [await openPeer(t, 'a', { listen: 'tcp://127.1:0' }), await openPeer(t, 'a')];
+  const port = await freePort();
+  const remote = { id: 'b', address: `tcp://0.0.0.0:${port}` };
+  t.regex(
+    await refusalOf(a, 'b', () => a.transport.send([remote], Uint8Array.of(1))),
+    /ECONNREFUSED\): this member listens only on loopback, because its name "127.1" resolves to 127.0.0.1 .*\/etc\/hosts/,
+  );
+  await refused(a, { id: 'c', address: `tcp://127.0.0.1:${port}` }, /start the node/);
+  await refused(literal, remote, /start the node/);
 });
 
 test('checkedAddress: returns the clean address, and refuses one without a scheme or of another bus', (t) => {

@@ -2,10 +2,12 @@
 import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { type AddressInfo, connect, createServer } from 'node:net';
+import { authenticated, newKey } from '@paxakos/authenticated';
+import type { Transport } from '@paxakos/core/contracts';
 import { freePort } from '@paxakos/servers';
 import test from 'ava';
 import { Pull, Push } from 'zeromq';
-import { curveKeyPair, zmqTransport } from '../../src/index.ts';
+import { curveKeyPair, transportFromUrl, zmqTransport } from '../../src/index.ts';
 import { bytes, type OpenNode, openNode, reach, until } from '../open-node.ts';
 
 async function refusalOf({ troubles }: OpenNode, peer: string | undefined, act?: () => void): Promise<string> {
@@ -94,13 +96,23 @@ test('an idle connection stays open if heartbeatMs is longer than heartbeatMsMax
   t.is(seen.ends, 0);
 });
 
-test('open: reports once that a node listens beyond loopback without keys', async (t) => {
+test('H127 open: listens beyond loopback only with curve, authenticated or insecure', async (t) => {
   const bind = 'tcp://0.0.0.0:*';
-  const { troubles } = await openNode(t, 'a', { bind });
-  t.is(troubles.length, 1);
-  t.like(troubles[0], { type: 'dropped', count: 0, isUnprotected: true });
-  for (const options of [{}, { bind, curve: { ...curveKeyPair(), peers: {} } }])
-    t.deepEqual((await openNode(t, 'a', options)).troubles, []);
+  const open = (transport: Transport): Promise<void> => {
+    t.teardown(() => transport.close());
+    return transport.open({ id: 'a', address: bind }, () => {}, 'main');
+  };
+  const expected = { code: 'PAXAKOS_INVALID', message: /without keys.*pass curve.*add \?insecure/ };
+  await t.throwsAsync(open(zmqTransport()), expected);
+  for (const address of ['*:*', '[::]:*', 'a@*:7000'])
+    await t.throwsAsync(open(transportFromUrl(`zmq+tcp://${address}`)), expected);
+  const curve = { ...curveKeyPair(), peers: {} };
+  await open(zmqTransport({ bind, curve }));
+  await open(zmqTransport({ bind: `tcp://${process.platform === 'linux' ? 'lo' : 'lo0'}:*` }));
+  await open(authenticated(zmqTransport(), { key: newKey() }));
+  await open(transportFromUrl(`zmq+tcp://a@*:${await freePort()}?insecure`));
+  t.throws(() => zmqTransport({ curve, insecure: true }), { message: /^insecure has no effect with curve/ });
+  t.throws(() => zmqTransport({ bind: 'tcp://127.0.0.1:7000?keyFile=bus.key' }), { message: /^bind is / });
 });
 
 test('curve: keys and endpoints may have the line ends and quotes of their files', async (t) => {

@@ -32,7 +32,7 @@ test.serial('open: the error names the endpoint at which the transport cannot li
     [`ipc://${join(folder, 'a'.repeat(200))}`, 'ENAMETOOLONG'],
   ];
   for (const [endpoint, code] of cases) {
-    const transport = zmqTransport();
+    const transport = zmqTransport({ insecure: true });
     const error = await t.throwsAsync(transport.open({ id: 'a', address: endpoint }, () => {}, 'main'));
     t.true(isPaxakosError(error, 'PAXAKOS_TRANSPORT'), endpoint);
     t.true(error.message.includes(endpoint) && error.message.includes(code), error.message);

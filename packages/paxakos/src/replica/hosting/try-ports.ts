@@ -7,7 +7,7 @@ import { InvalidError, isPaxakosError, type NodeInfo, type Transport } from '@pa
 import { cleanNames } from '@paxakos/core/internal';
 import { pause, realTimers } from '@paxakos/core/plugin-kit';
 import { holderOf } from '@paxakos/storage-fs/shared';
-import { connectTransport, isAddress } from '../../bus/connect-transport.ts';
+import { addressPartsOf, connectTransport, isAddress } from '../../bus/connect-transport.ts';
 import { type Notice, noticeIn } from '../folder/replicas-folder.ts';
 import type { MemberOptions } from '../replica-options.ts';
 
@@ -26,6 +26,7 @@ export function busNotice(member: MemberOptions, bus: Transport | undefined): Pi
  * get.
  */
 export async function tryPorts(directory: string, member: MemberOptions, signal: AbortSignal): Promise<void> {
+  await checkProtection(member);
   for (let attempt = 1; !signal.aborted; attempt += 1) {
     const notice = await noticeIn(directory).catch(() => undefined);
     if (notice === undefined) return;
@@ -41,16 +42,34 @@ export async function tryPorts(directory: string, member: MemberOptions, signal:
   }
 }
 
-async function busError(member: MemberOptions, notice: Notice): Promise<Error | undefined> {
+/** Rejects if the bus would admit strangers. The running host proves nothing here, because a host of 0.10.2 accepts such a bus. */
+async function checkProtection(member: MemberOptions): Promise<void> {
+  const { transport } = member;
+  try {
+    if (isAddress(transport) && !['tcp', 'zmq+tcp'].includes(addressPartsOf(transport).scheme)) return;
+    const bus = isAddress(transport) ? await connectTransport(transport) : transport;
+    await bus?.checkProtection?.(identityOf(member).self);
+  } catch (error) {
+    // The member reports any other error when it starts.
+    if (isPaxakosError(error, 'PAXAKOS_INVALID') && error.option === 'transport') throw error;
+  }
+}
+
+function identityOf(member: MemberOptions): { readonly self: NodeInfo; readonly cluster: string } {
   const {
     id,
-    members,
+    members = [],
     cluster = 'paxakos',
   } = cleanNames(member as { id: string; members: NodeInfo[]; cluster?: string });
   const address = member.address ?? members.find((each) => each.id === id)?.address;
+  return { self: { id, ...(address !== undefined && { address }) }, cluster };
+}
+
+async function busError(member: MemberOptions, notice: Notice): Promise<Error | undefined> {
+  const { self, cluster } = identityOf(member);
   const bus = await connectTransport(member.transport as string);
   try {
-    await bus.open({ id, ...(address !== undefined && { address }) }, () => {}, cluster);
+    await bus.open(self, () => {}, cluster);
     return undefined;
   } catch (error) {
     // Ignore errors that are not about the connection, such as an invalid option. The member reports them when it starts.
