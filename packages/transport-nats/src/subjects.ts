@@ -15,7 +15,7 @@ function token(name: string): string {
 
 /** The subjects for the frames of one cluster. */
 export class Subjects {
-  /** The subject on which a node announces that it has connected. Older releases also use it for frames to several nodes. */
+  /** The subject on which a node announces that it has connected. */
   readonly all: string;
   /** The common prefix of these subjects. */
   readonly base: string;

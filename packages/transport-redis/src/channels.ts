@@ -17,7 +17,7 @@ function part(name: string): string {
 
 /** The channels for the frames of one cluster. */
 export class Channels {
-  /** The channel on which a node announces that it has connected. Older releases also use it for frames to several nodes. */
+  /** The channel on which a node announces that it has connected. */
   readonly all: string;
   /** A pattern that matches all these channels. It can be used in Redis access control lists. */
   readonly pattern: string;

@@ -2,7 +2,7 @@
 //
 //   "PXZ" and the version of this message · the newest version that the sender reads · cluster, sender, receiver, endpoint, mistaken id
 //
-// A reader ignores further bytes in each part. A peer that sends no hello reads only version 1. It drops a hello as an unknown message.
+// A reader ignores further bytes in each part.
 import type { NodeId } from '@paxakos/core/contracts';
 import { ByteReader, ByteWriter, MalformedError } from '@paxakos/core/plugin-kit';
 
