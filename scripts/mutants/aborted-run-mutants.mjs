@@ -33,6 +33,12 @@ export const abortedRunMutants = [
     ['a run without its lock goes on unseen', 'this.#beatAt >= this.#abandonAt', 'false', 'goes on after a lost lock'],
     ['an abandoned run stays a problem', '      forget();\n', '', 'goes on after a withdrawal'],
   ),
+  ...of('runs/job-call', 'job-stops', [
+    'a run is repeated while it outlasts a stop',
+    'this.#isStopped && !this.#hasEnded',
+    'false',
+    'is not repeated',
+  ]),
   ...of('reports/hanging-runs', 'aborted-runs', [
     'a run that may finish hangs unseen after a cancellation',
     '!run.isCancelled && ',

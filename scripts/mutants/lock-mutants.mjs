@@ -5,7 +5,20 @@ const leaser = 'packages/decorations/leaser/src';
 const coordination = 'packages/coordination/src';
 const ofLeaser = (file) => ['decorations/leaser', file];
 
+const ofStops = (file, ...changes) =>
+  mutantsOf(`${leaser}/session/${file}.ts`, changes, ['coordination', 'lock-stops']);
+
 export const lockMutants = [
+  ...ofStops('lease-handle', [
+    'H26 a stop releases the lock of a holder that goes on',
+    "stopGraceMs, 'expire'",
+    "stopGraceMs, 'release'",
+  ]),
+  ...ofStops('session-keeper', [
+    'H26 a stop ends the session of a holder that goes on',
+    'if (this.#unfinished.size === 0) onFinished',
+    'onFinished',
+  ]),
   ...mutantsOf(
     `${leaser}/portable-leases.ts`,
     [

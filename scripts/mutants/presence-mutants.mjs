@@ -23,8 +23,8 @@ export const presenceMutants = [
       ],
       [
         'H26 the release of an expired lock removes an entry before it is back',
-        'if (this.#kept.size > 0)',
-        'if (false)',
+        'this.#kept.size + this.#unfinished.size > 0',
+        'this.#unfinished.size > 0',
       ],
     ],
     ['coordination', 'presence'],

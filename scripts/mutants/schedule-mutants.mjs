@@ -126,8 +126,8 @@ export const scheduleMutants = [
   ),
   ...simulated('runs/job-call', [
     'P12 a timeout does not free its schedule',
-    'this.#giveUpAfterGrace();\n    this.#abort(this.#timeout);',
-    'this.#abort(this.#timeout);',
+    'this.#giveUpAfterGrace();\n    this.#signal.abort(this.#timeout);',
+    'this.#signal.abort(this.#timeout);',
   ]),
   ...simulated(
     'record/run-transitions',

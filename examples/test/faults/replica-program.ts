@@ -25,6 +25,7 @@ const replica = await startReplica({ ...given, logger, maps: { m: true }, schedu
 // The disk of a busy test machine can stall for longer than the default duration.
 const lock = await replica.locks.take(`life/${process.pid}`, { durationMs: 30_000 });
 lock.signal.addEventListener('abort', () => isStopping || note('lost', lock.signal.reason?.code));
+lock.signal.addEventListener('abort', () => void lock.release());
 // By default, a process that is a second late would merge two ticks. A starved machine can fall minutes behind.
 const everyTick = { missed: 'all', missedMax: 1_000 } as const;
 replica.schedules

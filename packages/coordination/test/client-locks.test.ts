@@ -14,6 +14,7 @@ test('locks: clients and members wait in one line, and each hand-over takes no t
   await clock.pass(3 * durationMs);
   t.deepEqual(await clock.run(w.locks.holdersOf('x')), [{ node: 'v', token: first.token, value: { port: 1 } }]);
   t.like(await clock.failure(w.locks.take('x', { waitMs: 0 })), { code: 'PAXAKOS_LEASE_TIMEOUT' });
+  first.signal.onabort = () => void first.release();
   const before = clock.now;
   await clock.run(v.stop());
   t.false(first.isHeld);

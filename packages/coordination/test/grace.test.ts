@@ -1,14 +1,15 @@
 // Goal: during its grace, a job can use the whole API, others cannot begin new work, and the stop stays bounded. Method: three members and
 // a client on a virtual clock.
 import test from 'ava';
-import type { Term } from '../src/index.ts';
+import type { Lock, Term } from '../src/index.ts';
+import { durationMs } from './client-cluster.ts';
 import { aborted, kinds, type LockUser, lockUser } from './lock-user.ts';
 
 type Job = (term: Term) => unknown;
 const codeOf = (call: Promise<unknown>): Promise<unknown> => call.catch((error) => error.code);
 
 for (const kind of kinds)
-  test(`onGraceEnd on a ${kind}: the holder keeps its lock for a last write, but for only 2 s`, async (t) => {
+  test(`onGraceEnd on a ${kind}: the holder has 2 s for a last write, and its lock then expires`, async (t) => {
     const { cluster, locks } = await lockUser(kind);
     const [ending, ended] = [new AbortController(), [] as number[]];
     const onGraceEnd = ({ token }: { readonly token: number }) => void ended.push(token);
@@ -17,11 +18,16 @@ for (const kind of kinds)
     );
     const holders = async () => (await cluster.clock.run(locks.holdersOf('job'))).length;
     ending.abort();
-    await cluster.clock.pass(2_300);
+    await cluster.clock.pass(2_300 + durationMs);
     t.deepEqual([ended, await holders()], [[token], 1]);
     await cluster.clock.pass(400);
     t.is(await holders(), 0);
   });
+
+function releasedOnAbort(lock: Lock): Lock {
+  lock.signal.onabort = () => void lock.release();
+  return lock;
+}
 
 const longCalls = {
   using: ({ locks }: LockUser, job: Job) => locks.using('job', job, { graceMs: 30_000 }),
@@ -58,7 +64,7 @@ for (const kind of kinds) {
       let results: unknown;
       const work = async (): Promise<unknown> => [
         await locks.using('a', () => locks.using(['a', 'b'], ({ isHeld }) => isHeld, { reentrant: true })),
-        (await locks.take('c', { waitMs: 0 })).isHeld,
+        (await locks.take('c', { waitMs: 0 }).then(releasedOnAbort)).isHeld,
         (await locks.revoke('stuck')).length,
         (await firstOf(locks.watch('c')))?.holders.length,
         (await firstOf(elections.watch('none'))) ?? (await maps.config.set('k', 1).then(() => 'set')),
@@ -128,7 +134,7 @@ for (const kind of kinds) {
     t.true(ms >= 5_000 && ms < 5_300, `${ms} ms`);
     t.is(Math.round((abortedAt - from) / 100), 30);
     t.is(await waiting, 'PAXAKOS_STOPPED');
-    await cluster.clock.run(cluster.node('b').locks.take(['job', 'inner', 'late'], { waitMs: 1_000 }));
+    await cluster.clock.run(cluster.node('b').locks.take(['job', 'inner', 'late'], { waitMs: durationMs + 2_000 }));
   });
 
   test(`H26 grace on a ${kind}: a function that a job has not awaited keeps its lock until it has ended`, async (t) => {

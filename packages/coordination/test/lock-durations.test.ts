@@ -40,8 +40,9 @@ for (const kind of kinds) {
   test(`${kind}: a stop hands over the locks of all durations at once`, async (t) => {
     const user = await lockUser(kind);
     const { clock } = user.cluster;
-    await longTerms(user);
+    const [taken] = await longTerms(user);
     const short: Lock = await clock.run(user.locks.take('short', { durationMs: 4_000 }));
+    for (const lock of [taken as Lock, short]) lock.signal.onabort = () => void lock.release();
     await clock.run(user.stop());
     t.false(short.isHeld);
     await clock.run(user.cluster.node('b').locks.take(['taken', 'used', 'election/cron', 'short'], { waitMs: 2_500 }));

@@ -280,7 +280,7 @@ test('presence: a client works through members that have locks but no presence',
   for (const change of [() => entry.update(2), entry.leave, async () => {}])
     await clock.pass(2_100).then(() => clock.run(change()));
   t.deepEqual(items.map(textOf), ['', 'w=1', 'w=2', '']);
-  t.deepEqual(new Set(types), new Set(['lease/take', 'lease/batch', 'lease/extend', 'lease/end']));
+  t.deepEqual([...new Set(types)].sort(), ['lease/batch', 'lease/end', 'lease/extend', 'lease/take']);
   await t.throwsAsync(cluster.node('a').presence.join('api'), { code: 'PAXAKOS_DECORATION_DISABLED' });
 });
 

@@ -58,7 +58,11 @@ export function startWorker(world: World, database: Database, process: Process, 
     world.touched.add(id);
   };
   const work = (lock: Lock): void => {
-    if (!lock.isHeld) return end();
+    if (!lock.isHeld) {
+      // A stop hands the lock over only once it is released.
+      void lock.release();
+      return end();
+    }
     // No check can close the gap between the check and the write. A pause may fall into it.
     life.after(workMs, () => {
       if (!waiting.signal.aborted) database.write(id, lock.token);

@@ -31,9 +31,9 @@ export interface TakeLockOptions {
   /** Called whenever the position of the waiting call in the queue changes. 1 means that the call is next. */
   readonly onPlace?: (place: number) => void;
   /**
-   * If the node stops or `endSignal` is aborted, the node aborts the lock's signal, and waits up to this many milliseconds for the release
-   * before it hands the lock over. It renews the lock meanwhile. At most 60,000.
-   * @defaultValue 2,000 for `using`, and 0 for `take`
+   * If the node stops or `endSignal` is aborted, the node aborts the lock's signal, and waits up to this many milliseconds for the release.
+   * It renews the lock meanwhile. A lock that is not released by then expires, as if its process had died. At most 60,000.
+   * @defaultValue 2,000. For `take`, it is 0 unless the node stops
    */
   readonly graceMs?: number;
   /**
@@ -44,7 +44,7 @@ export interface TakeLockOptions {
   /** If this signal is aborted while the lock is held, the lock ends as it does when the node stops: see `graceMs`. */
   readonly endSignal?: AbortSignal;
   /**
-   * Ends the lock once it has been held for this many milliseconds, as `endSignal` does. So a hung job keeps the lock for at most
+   * Ends the lock once it has been held for this many milliseconds, as a revocation does. So a hung job keeps the lock for at most
    * `holdMsMax + graceMs`.
    * @defaultValue no limit
    */

@@ -67,9 +67,9 @@ export interface TakeLeaseOptions {
    */
   readonly onPlace?: (place: number) => void;
   /**
-   * If the node stops or `endSignal` is aborted, the node aborts the lease's signal, and waits up to this many milliseconds for `release`
-   * before it hands the lease over. It renews the lease meanwhile. At most 60,000.
-   * @defaultValue 0
+   * If the node stops or `endSignal` is aborted, the node aborts the lease's signal, and waits up to this many milliseconds for `release`.
+   * It renews the lease meanwhile. A lease that is not released by then expires, as if its process had died. At most 60,000.
+   * @defaultValue 2,000 for a stop. Otherwise 0, so `endSignal` releases the lease at once
    */
   readonly graceMs?: number;
   /**
@@ -82,7 +82,7 @@ export interface TakeLeaseOptions {
    */
   readonly endSignal?: AbortSignal;
   /**
-   * Ends the lease once it has been held for this many milliseconds, as `endSignal` does.
+   * Ends the lease once it has been held for this many milliseconds, as a revocation does.
    * @defaultValue no limit
    */
   readonly holdMsMax?: number;

@@ -1,4 +1,4 @@
-// Goal: the leases of a node that stops go to the next waiters immediately, and no node can end the session of another one. Method:
+// Goal: the released leases of a node that stops go to the next waiters immediately, and no node can end the session of another one. Method:
 // nodes on a virtual clock, and a network in which each message takes 1 ms.
 import { createNode, defineDecoration } from '@paxakos/core';
 import { volatileStorage } from '@paxakos/core/memory';
@@ -32,6 +32,7 @@ for (const [stopped, leader, delaysMax] of [
     cluster.network.setAll({ delayMs: 1 });
     const lostAt: number[] = [];
     old.signal.addEventListener('abort', () => lostAt.push(cluster.clock.now));
+    old.signal.addEventListener('abort', () => void old.release());
     const before = cluster.clock.now;
     void cluster.node(stopped).stop();
     const next = await cluster.clock.run(waiting);
@@ -48,7 +49,8 @@ for (const [stopped, leader, delaysMax] of [
 
 test('H90: if the leader does not end the session of a stopped node, another member does', async (t) => {
   const cluster = await startedCluster();
-  await cluster.clock.run(cluster.node('a').leaser.takeLease('x', duration));
+  const old = await cluster.clock.run(cluster.node('a').leaser.takeLease('x', duration));
+  old.signal.onabort = () => void old.release();
   const waiting = cluster.node('c').leaser.takeLease('x', duration);
   await cluster.clock.until(() => cluster.table('a').size === 2);
   await lead(cluster, 'b');
@@ -60,24 +62,28 @@ test('H90: if the leader does not end the session of a stopped node, another mem
   await cluster.stopAll();
 });
 
-test('leaser: a node that has failed loses its leases, and they go to the next waiter', async (t) => {
-  const cluster = new LeaseCluster();
-  const storage = volatileStorage();
-  const starting = [cluster.start('a', { storage }), cluster.start('b'), cluster.start('c')];
-  await cluster.clock.run(Promise.all(starting));
-  const old = await cluster.clock.run(cluster.node('a').leaser.takeLease('x', duration));
-  const waiting = cluster.node('c').leaser.takeLease('x', duration);
-  await cluster.clock.until(() => cluster.table('a').size === 2);
-  await lead(cluster, 'b');
-  const refused = cluster.failure(cluster.node('a').leaser.takeLease('x', duration));
-  await cluster.clock.until(() => cluster.table('a').size === 3);
-  Object.assign(storage, { append: () => Promise.reject(new Error('the disk is broken')) });
-  await cluster.append('b', { id: 'n', type: 'note', text: '' });
-  t.true((await cluster.clock.run(waiting)).isHeld);
-  t.regex(String(old.signal.reason), /the node has failed/);
-  t.like(await refused, { code: 'PAXAKOS_STOPPED' });
-  await cluster.stopAll();
-});
+for (const isReleased of [true, false])
+  test(`H26: the lease of a node that has failed ${isReleased ? 'is handed over once it is released' : 'expires'}`, async (t) => {
+    const cluster = new LeaseCluster();
+    const storage = volatileStorage();
+    const starting = [cluster.start('a', { storage }), cluster.start('b'), cluster.start('c')];
+    await cluster.clock.run(Promise.all(starting));
+    const old = await cluster.clock.run(cluster.node('a').leaser.takeLease('x', duration));
+    const waiting = cluster.node('c').leaser.takeLease('x', duration);
+    await cluster.clock.until(() => cluster.table('a').size === 2);
+    await lead(cluster, 'b');
+    const refused = cluster.failure(cluster.node('a').leaser.takeLease('x', duration));
+    await cluster.clock.until(() => cluster.table('a').size === 3);
+    if (isReleased) old.signal.onabort = () => void Promise.resolve().then(() => old.release());
+    const before = cluster.clock.now;
+    Object.assign(storage, { append: () => Promise.reject(new Error('the disk is broken')) });
+    await cluster.append('b', { id: 'n', type: 'note', text: '' });
+    t.true((await cluster.clock.run(waiting)).isHeld);
+    t.is(cluster.clock.now - before < 50_000, isReleased);
+    t.regex(String(old.signal.reason), /the node has failed/);
+    t.like(await refused, { code: 'PAXAKOS_STOPPED' });
+    await cluster.stopAll();
+  });
 
 test('leaser: a node cannot end the session of another node', async (t) => {
   const cluster = new LeaseCluster();

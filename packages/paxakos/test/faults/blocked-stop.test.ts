@@ -33,7 +33,8 @@ test.serial('startNode: stop resolves after a block of 6 s, and has stored every
 test.serial('startReplica: stop resolves after a block of 6 s, and has freed the locks', async (t) => {
   const options = { ...common, storage: dataFolder(t), locks: { durationMs: 60_000 } };
   const replica = await startReplica(options);
-  await replica.locks.take('x');
+  const lock = await replica.locks.take('x');
+  lock.signal.onabort = () => void lock.release();
   const stopped = replica.stop();
   for (let turn = 0; turn < 1_000; turn += 1) await Promise.resolve();
   block();

@@ -41,6 +41,7 @@ for (const isLeader of [true, false])
       const nodes = [...cluster.nodes].sort((one) => ((one.status === 'leading') === isLeader ? -1 : 1));
       const [stopped, waiting] = nodes as [(typeof nodes)[0], (typeof nodes)[0]];
       const lease = await cluster.clock.run(stopped.locks.take('job'));
+      lease.signal.onabort = () => void lease.release();
       const next = waiting.locks.take('job');
       await cluster.clock.pass(1_000);
       const before = cluster.clock.now;

@@ -80,6 +80,8 @@ export class JobAttempt {
   #own: OwnRun | undefined;
   /** Resolves when the handler really ends. It is set if the handler has outlived `graceMs` after a stop, and `handle` must still wait for it. */
   #lateEnd: Promise<void> | undefined;
+  /** True if the handler has outlived `graceMs` after a stop. Its hold is then released only when it ends. */
+  #keepsHold = false;
   #isReplaced = false;
   /** Aborts the wait of a job that may have crashed a worker, and so has to wait until no other such job runs. */
   #waiting: AbortController | undefined;
@@ -153,7 +155,7 @@ export class JobAttempt {
         ? this.#claim(hold)
         : this.#fail(hold, this.#record, this.#offer.version, run, unreported));
     } finally {
-      await hold.release();
+      if (!this.#keepsHold) await hold.release();
     }
   }
 
@@ -192,12 +194,15 @@ export class JobAttempt {
     this.#parts.countRun(owner.handling.name, end.outcome);
     owner.onRunEnd(this, end.durationMs ?? 0);
     if (end.outcome === 'succeeded') return owner.persist(() => this.#succeed(hold, version));
-    const { isAwaited } = call;
-    await owner.persist(() => this.#fail(hold, record, version, record.run, end));
-    const late = { close: (closing: Closing) => closeIn(this.#parts.jobs, this.#id, closing) };
-    const lateEnd = call.end.then(({ outcome }) =>
-      outcome === 'succeeded' ? owner.persist(() => this.#succeed(late, version)) : undefined,
-    );
+    const { isAwaited, keepsLock } = call;
+    this.#keepsHold = keepsLock;
+    // Unlike `hold`, this writes only the job's record. The run stays in the log, and keeps its key and its group from other workers.
+    const recordOnly = { close: (closing: Closing) => closeIn(this.#parts.jobs, this.#id, closing) };
+    await owner.persist(() => this.#fail(keepsLock ? recordOnly : hold, record, version, record.run, end));
+    const lateEnd = call.end.then(async ({ outcome }) => {
+      if (outcome === 'succeeded') await owner.persist(() => this.#succeed(recordOnly, version));
+      if (keepsLock) await hold.release();
+    });
     if (isAwaited) this.#lateEnd = lateEnd;
   }
 
@@ -285,7 +290,13 @@ export class JobAttempt {
       await this.#succeed(hold, item.version);
   }
 
-  async #fail(hold: RunHold, record: JobRecord, version: number, run: ClaimedRun, end: RunEnd): Promise<void> {
+  async #fail(
+    hold: Pick<RunHold, 'close'>,
+    record: JobRecord,
+    version: number,
+    run: ClaimedRun,
+    end: RunEnd,
+  ): Promise<void> {
     const { handling, isNearLimit } = this.#owner;
     const ended = endedJob(record, run, handling, isNearLimit ? briefEnd(end) : end);
     if (!(await hold.close({ version, record: ended }))) return;

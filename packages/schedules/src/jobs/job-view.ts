@@ -5,7 +5,7 @@ import { isoOf } from '../record/schedule-record.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
 import type { GroupedJob } from './job-group.ts';
 import type { JobQueue } from './job-queue.ts';
-import type { StoredJob } from './job-record.ts';
+import { recordIn, type StoredJob } from './job-record.ts';
 import type { QueuedJob } from './queued-job.ts';
 import { finishingSuffix } from './run-hold.ts';
 
@@ -228,6 +228,8 @@ export class JobView {
       const [kind, key] = [id.slice(0, end), id.slice(end + 1)];
       const job = this.#queues.get(kind)?.byKey.get(key);
       if (job?.token === token || job?.by === token) continue;
+      // A run that a stop has given up still has its job, and its own process reports it.
+      if (job !== undefined && recordIn(this.#stored(kind, job)).last?.token === token) continue;
       const claim = leasesIn(this.#state).holderOf(lock);
       if (claim === undefined || claim.token !== holder) continue;
       const process = { node: claim.holder, label: claimDetails(claim).label };

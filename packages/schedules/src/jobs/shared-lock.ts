@@ -128,7 +128,7 @@ class SharedHold implements RunHold {
   }
 
   async release(): Promise<void> {
-    // If the lock is no longer held, the log already treats the run as ended.
+    // If the lock is no longer held, the run ends in the log together with that lock.
     if (this.#token !== undefined && this.lock.isHeld) await this.#shared.parts.persist(() => this.#end());
     await this.#shared.leave();
   }

@@ -94,8 +94,13 @@ export class JobCall {
     return this.#isStopped && !Number.isFinite(this.#task.timeoutMs);
   }
 
+  /** True if a stop has given up the run, and its function still runs. No other run may start until the function ends, or its lock expires (H26). */
+  get keepsLock(): boolean {
+    return this.#isStopped && !this.#hasEnded;
+  }
+
   /**
-   * Ends the run as interrupted, without waiting for its function, if it uses this lock, which is about to be released. Without a recorded result,
+   * Ends the run as interrupted, without waiting for its function, if it uses this lock, whose grace period is over. Without a recorded result,
    * other processes would mistake the stop for a crash.
    */
   giveUpUnder(lock: Lock): void {

@@ -93,25 +93,28 @@ export class RunSupervisor {
       if (call !== undefined) this.calls.add(call);
       const end = (await call?.outcome) ?? 'unstarted';
       if (call !== undefined) this.calls.delete(call);
-      const isAwaited = call?.isAwaited;
+      const { isAwaited, keepsLock } = call ?? {};
       const isSuccess = end !== 'unstarted' && end.outcome === 'succeeded';
       try {
         this.#ends.set(run.token, isSuccess ? { end, run, countedAs: 'interrupted' } : { end });
         await this.#record(run);
       } finally {
-        await lock.release();
+        if (!keepsLock) await lock.release();
         this.#own.delete(run.token);
-        const ended = end === 'unstarted' || isSuccess || call?.end.then((late) => this.#onLateEnd(run, late, end));
-        if (isAwaited) await ended;
+        if (call !== undefined && end !== 'unstarted' && !isSuccess) {
+          const ended = call.end.then((late) => this.#onLateEnd(run, late, end)).then(() => lock.release());
+          if (isAwaited) await ended;
+        }
       }
     };
-    this.#track(work());
+    void this.#track(work());
   }
 
-  #onLateEnd(run: ClaimedRun, end: RunEnd, recorded: RunEnd): void {
+  /** Records the success of a run that was given up. Never rejects. */
+  async #onLateEnd(run: ClaimedRun, end: RunEnd, recorded: RunEnd): Promise<void> {
     if (end.outcome !== 'succeeded') return;
     this.#ends.set(run.token, { end, run, countedAs: recorded.outcome });
-    this.#monitor(run);
+    await this.#monitor(run);
   }
 
   /** Called if it is unknown whether the claim with this token was committed. If the run turns up in the record, it is put back as not started. */
@@ -125,16 +128,16 @@ export class RunSupervisor {
     const isOver = (token: number): boolean => !running.some((run) => run.token === token);
     for (const [token, waiting] of this.#monitors) if (isOver(token)) waiting.abort(null);
     for (const [token, { run }] of this.#ends)
-      if (run !== undefined) this.#monitor(run);
+      if (run !== undefined) void this.#monitor(run);
       else if (isOver(token) && !this.#own.has(token) && token <= (record?.token ?? 0)) this.#ends.delete(token);
-    for (const run of running) this.#monitor(run);
+    for (const run of running) void this.#monitor(run);
   }
 
-  #monitor(run: ClaimedRun): void {
+  async #monitor(run: ClaimedRun): Promise<void> {
     if (this.#own.has(run.token) || this.#monitors.has(run.token)) return;
     const waiting = new AbortController();
     this.#monitors.set(run.token, waiting);
-    this.#track(this.#recordWhenOver(run, waiting.signal), () => this.#monitors.delete(run.token));
+    await this.#track(this.#recordWhenOver(run, waiting.signal), () => this.#monitors.delete(run.token));
   }
 
   /** Resolves once the jobs of this process have ended, or are given up. */
@@ -144,13 +147,14 @@ export class RunSupervisor {
     while (this.#tasks.size > 0) await Promise.all(this.#tasks);
   }
 
-  #track(work: Promise<void>, forget?: () => void): void {
+  #track(work: Promise<void>, forget?: () => void): Promise<void> {
     const task = work.catch(this.#onEnd).then(() => {
       this.#tasks.delete(task);
       forget?.();
       return this.#onEnd();
     });
     this.#tasks.add(task);
+    return task;
   }
 
   /**

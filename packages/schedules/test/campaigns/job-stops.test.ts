@@ -19,7 +19,7 @@ async function live(cluster: JobCluster, ends: readonly ('stop' | 'kill')[], wor
     await cluster.clock.pass(1_500);
     if (end === 'stop') await cluster.clock.run(worker.stop());
     else worker.kill();
-    if (end === 'kill') await cluster.clock.pass(4_000);
+    await cluster.clock.pass(4_000);
   }
 }
 
@@ -38,7 +38,7 @@ for (const kind of kinds) {
     }
     void cluster.handle(z, { job: forever, concurrency: 17 });
     await cluster.plan('new');
-    await cluster.clock.pass(3_000);
+    await cluster.clock.pass(5_000);
     t.is(cluster.runs.length, 49);
   });
 
@@ -60,6 +60,53 @@ for (const kind of kinds) {
     t.regex(`${(await cluster.history(y))[0]?.error}`, /a stop has interrupted.*graceMs \(2000 ms\).*run\(\)/);
   });
 }
+
+const starts = {
+  job(cluster: JobCluster, id: string, work: object): void {
+    void cluster.handle(id, work);
+    if (id === cluster.workers[0]) void cluster.api.plan('mail', 'a', { at: dateAt(1) });
+  },
+  tick: (cluster: JobCluster, id: string, work: object): void =>
+    void cluster.join(id, { expression: dateAt(1), interrupted: 'retry', ...work }),
+};
+
+/** Ends the first worker during a run. Resolves to the seconds until the second worker repeats that run, or to `undefined` if it does not. */
+async function secondsToRepeat(cluster: JobCluster, start: typeof starts.job, work: object, end: () => unknown) {
+  start(cluster, cluster.workers[0], work);
+  await cluster.passTo(1.5);
+  start(cluster, cluster.workers[1], {});
+  await cluster.passTo(2);
+  void end();
+  await cluster.passTo(30);
+  const [, second] = [...cluster.runs, ...cluster.calls];
+  return second && second.startedAt - 2;
+}
+
+for (const kind of kinds)
+  for (const [name, start] of Object.entries(starts)) {
+    test(`H26 on ${kind}: a ${name} that outlasts the grace of a stop is repeated only after its lock has expired`, async (t) => {
+      const cluster = await jobCluster(kind);
+      const work = { job: forever, durationMs: 10_000 };
+      const seconds = await secondsToRepeat(cluster, start, work, cluster.worker(cluster.workers[0]).stop);
+      t.true(seconds !== undefined && seconds > 10 && seconds < 16, `${seconds} s`);
+      t.notRegex(cluster.warnings.join(), /cancelled or replaced/);
+    });
+
+    test(`on ${kind}: a ${name} that follows its signal is repeated at once after a stop`, async (t) => {
+      const cluster = await jobCluster(kind);
+      const job = ({ signal }: Run) => new Promise((_, reject) => (signal.onabort = () => reject(signal.reason)));
+      const seconds = await secondsToRepeat(cluster, start, { job }, cluster.worker(cluster.workers[0]).stop);
+      t.log(`${seconds} s`);
+      t.true(seconds !== undefined && seconds < 0.6, `${seconds} s`);
+    });
+
+    test(`H26 on ${kind}: a ${name} that succeeds after the grace of a withdrawal is not repeated`, async (t) => {
+      const cluster = await jobCluster(kind);
+      const withdrawal = new AbortController();
+      const work = { jobMs: 9_000, durationMs: 10_000, signal: withdrawal.signal };
+      t.is(await secondsToRepeat(cluster, start, work, () => withdrawal.abort()), undefined);
+    });
+  }
 
 test('H111: stops use up the attempts, and the error names the stop and graceMs', async (t) => {
   const obeying = ({ signal }: Run) => new Promise((_, reject) => (signal.onabort = () => reject(signal.reason)));

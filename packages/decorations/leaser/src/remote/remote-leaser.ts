@@ -95,15 +95,16 @@ export class RemoteLeaser {
     return Array.from(this.#sessions.values(), ({ keeper }) => keeper);
   }
 
-  /** Ends all leases and waiting calls. Waits for holders with a `graceMs`, and then for up to 5 s until the claims are removed. */
+  /** Ends all leases and waiting calls. Waits for the holders, and then for up to 5 s until the claims of those that have finished are removed. */
   async close(): Promise<void> {
     await this.#grace.run(() => this.#keepers, leaseEnds.clientStops);
     const limit = new AbortController();
     for (const keeper of this.#keepers) {
-      keeper.close(leaseEnds.clientStops, new StoppedError('takeLease'));
-      void this.#table.append(
-        { id: this.#nextId(), type: 'lease/end', version: 1, session: keeper.session },
-        limit.signal,
+      const entry = { id: this.#nextId(), type: 'lease/end', version: 1, session: keeper.session } as const;
+      keeper.close(
+        leaseEnds.clientStops,
+        new StoppedError('takeLease'),
+        () => void this.#table.append(entry, limit.signal),
       );
     }
     await endWithin(this.#table.clock, closeMsMax, Promise.allSettled(this.#ending));

@@ -9,6 +9,7 @@ import { type LeaseEnd, leaseEnds } from './lease-end.ts';
 export interface HandleSession {
   readonly holder: NodeId;
   readonly clock: Clock;
+  readonly durationMs: number;
   /** The end of the session, in milliseconds on the node's clock. */
   readonly expiresAt: number;
   readonly leftMs: number;
@@ -45,7 +46,7 @@ export interface LeaseCaller {
 /** A call to `takeLease`. */
 export interface TakeLeaseCall {
   readonly caller: LeaseCaller | undefined;
-  readonly graceMs: number;
+  readonly graceMs: number | undefined;
   readonly onGraceEnd: ((lease: Lease) => void) | undefined;
   readonly holdMsMax: number;
   readonly endSignal: AbortSignal | undefined;
@@ -55,8 +56,10 @@ export interface TakeLeaseCall {
   stop(): void;
 }
 
-/** The time between the call of `onGraceEnd` and the forced release of the lease, in milliseconds. The holder can use it for a last write. */
+/** The time between the call of `onGraceEnd` and the end of the wait for the holder, in milliseconds. The holder can use it for a last write. */
 const lastWriteMs = 2_000;
+/** A stop waits this many milliseconds for the release of a lease that has no `graceMs`. */
+const stopGraceMs = 2_000;
 
 /**
  * One claim of this node, from the call to `takeLease` until the lease has ended.
@@ -143,11 +146,11 @@ export class LeaseHandle implements Lease {
   }
 
   get graceMs(): number {
-    return this.#call.graceMs;
+    return this.#call.graceMs ?? 0;
   }
 
   get hasGrace(): boolean {
-    return this.#call.graceMs > 0 || this.#call.onGraceEnd !== undefined;
+    return this.graceMs > 0 || this.#call.onGraceEnd !== undefined;
   }
 
   get caller(): LeaseCaller | undefined {
@@ -185,7 +188,10 @@ export class LeaseHandle implements Lease {
     if (holdMsMax < Number.POSITIVE_INFINITY)
       this.#cancelLimit = this.#session.clock.after(holdMsMax, () => this.#session.cutShort(this, leaseEnds.overdue));
     if (endSignal === undefined) return;
-    const end = (): void => void this.windDown({ ...leaseEnds.withdrawn, cause: endSignal.reason });
+    // Without a grace period, the abort of `endSignal` is the holder's way to release the lease.
+    const late = this.hasGrace ? 'expire' : 'release';
+    const end = (): void =>
+      void this.#windDown({ ...leaseEnds.withdrawn, cause: endSignal.reason }, this.graceMs, late);
     this.#unwatch = whenAborted(endSignal, end);
     if (endSignal.aborted) end();
   }
@@ -208,20 +214,35 @@ export class LeaseHandle implements Lease {
     this.#onOver?.();
   }
 
+  /** Ends the lease for its holder, and releases it after `graceMs` even if the holder goes on. That is the purpose of a revocation. */
+  takeAway(end: LeaseEnd): void {
+    void this.#windDown(end, this.graceMs, 'release');
+  }
+
+  /** Ends the lease for its holder, because the process stops. Resolves once the lease is released or lost, or its grace period is over. */
+  windDown(end: LeaseEnd): Promise<void> {
+    return this.#windDown(end, this.#call.graceMs ?? stopGraceMs, 'expire');
+  }
+
   /**
-   * Ends the lease for its holder, but keeps and renews the claim, so that nobody else gets the lease yet. Releases the lease after
-   * `graceMs`. Resolves once the lease is released or lost.
+   * Ends the lease for its holder, but keeps and renews the claim, so that nobody else gets the lease yet. `late` says what happens if the holder
+   * still has the lease after `graceMs`. With `'expire'`, the claim stays for another `durationMs`, as that of a dead process does (H26).
    */
-  async windDown(end: LeaseEnd): Promise<void> {
+  async #windDown(end: LeaseEnd, graceMs: number, late: 'release' | 'expire'): Promise<void> {
     this.#session.checkExpiry();
     if (this.#phase !== 'held') return;
-    this.graceEndsAt ??= this.#session.clock.now() + this.#call.graceMs;
+    this.graceEndsAt ??= this.#session.clock.now() + graceMs;
     this.#woundDown ??= new Promise((resolve) => {
-      const { clock } = this.#session;
-      const { graceMs, onGraceEnd } = this.#call;
+      const { clock, durationMs } = this.#session;
+      const { onGraceEnd } = this.#call;
+      const giveUp = (): void => {
+        if (late === 'release') return void this.release();
+        cancel = clock.after(durationMs, () => void this.release());
+        resolve();
+      };
       let cancel = clock.after(graceMs, () => {
-        if (onGraceEnd === undefined) return void this.release();
-        cancel = clock.after(lastWriteMs, () => void this.release());
+        if (onGraceEnd === undefined) return giveUp();
+        cancel = clock.after(lastWriteMs, giveUp);
         onGraceEnd(this);
       });
       this.#onOver = () => {

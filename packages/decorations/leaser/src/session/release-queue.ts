@@ -40,6 +40,8 @@ export class ReleaseQueue {
   readonly #appender: ReleaseAppender;
   #next: ReleaseGroup | undefined;
   #isSending = false;
+  /** Resolves once the claims that were queued last are removed, or the attempts have ended. */
+  drained: Promise<void> = Promise.resolve();
 
   constructor(clock: Clock, limitMs: number, appender: ReleaseAppender) {
     this.#clock = clock;
@@ -51,7 +53,8 @@ export class ReleaseQueue {
   add(claims: Iterable<string>): Promise<void> {
     this.#next ??= new ReleaseGroup(this.#clock, this.#limitMs);
     for (const claim of claims) this.#next.claims.add(claim);
-    return this.#next.done;
+    this.drained = this.#next.done;
+    return this.drained;
   }
 
   /** Sends the queued claims, as soon as no other group is in flight. */

@@ -73,6 +73,9 @@ export class SessionKeeper implements HandleSession {
   readonly #handles = new Map<string, LeaseHandle>();
   /** The ids of the expired claims that stay in the table until their holders release them. See `LeaseCaller.keepsExpiredClaim`. */
   readonly #kept = new Set<string>();
+  /** The ids of the claims whose holders had not finished at `close`. The session must not be ended while it has one. */
+  readonly #unfinished = new Set<string>();
+  #onFinished: (() => void) | undefined;
   readonly #queue = new ClaimQueue();
   readonly #releases: ReleaseQueue;
   /** The id of the in-flight entry that makes claims. */
@@ -136,6 +139,11 @@ export class SessionKeeper implements HandleSession {
     return this.#validity.leftMs;
   }
 
+  /** Resolves once the releases so far are committed, or have failed. */
+  get released(): Promise<void> {
+    return this.#releases.drained;
+  }
+
   /** The leases that are held now. */
   get held(): readonly Lease[] {
     return [...this.#handles.values()].filter(({ isHeld }) => isHeld);
@@ -146,7 +154,7 @@ export class SessionKeeper implements HandleSession {
    * entry is applied.
    */
   take(request: ClaimRequest, options: TakeLeaseOptions, caller?: LeaseCaller): Promise<Lease> {
-    const { waitMs = Number.POSITIVE_INFINITY, signal, graceMs = 0, onGraceEnd, endSignal } = options;
+    const { waitMs = Number.POSITIVE_INFINITY, signal, graceMs, onGraceEnd, endSignal } = options;
     const { holdMsMax = Number.POSITIVE_INFINITY } = options;
     const { clock, majority } = this.#parts;
     return new Promise((resolve, reject) => {
@@ -210,7 +218,7 @@ export class SessionKeeper implements HandleSession {
       for (const { controller } of this.#renewals) controller?.abort();
       this.#parts.onEnd(this);
     }
-    if (this.#kept.size > 0) this.#releases.send();
+    if (this.#kept.size + this.#unfinished.size > 0) this.#releases.send();
     else this.#releases.endSession();
   }
 
@@ -405,7 +413,7 @@ export class SessionKeeper implements HandleSession {
 
   cutShort(handle: LeaseHandle, end: LeaseEnd): void {
     if (!handle.isHeld) return;
-    void handle.windDown(end);
+    handle.takeAway(end);
     this.#parts.reportTrouble(lossTrouble([handle], end));
   }
 
@@ -433,8 +441,14 @@ export class SessionKeeper implements HandleSession {
     for (const handle of this.#handles.values()) if (!spares?.(handle.caller)) this.#refuse(handle, error);
   }
 
-  /** Ends all leases and all waiting calls, because the node is stopping or has failed. */
-  close(end: LeaseEnd, error: unknown): void {
+  /**
+   * Ends all leases and all waiting calls, because the node is stopping or has failed. Calls `onFinished` once each holder has released its lease.
+   * Only then may the session be ended. Otherwise it must expire, because a holder may still be working (H26).
+   */
+  close(end: LeaseEnd, error: unknown, onFinished?: () => void): void {
+    this.#onFinished = onFinished;
+    for (const { request } of this.holding) this.#unfinished.add(request.claim);
+    if (this.#unfinished.size === 0) onFinished?.();
     const waiting = [...this.#handles.values()].filter(({ phase }) => phase === 'waiting');
     this.#lose(this.holding, end);
     for (const handle of waiting) {
@@ -503,6 +517,7 @@ export class SessionKeeper implements HandleSession {
 
   onReleasedLate({ request }: LeaseHandle): void {
     if (this.#kept.delete(request.claim)) void this.#release([request.claim]);
+    if (this.#unfinished.delete(request.claim) && this.#unfinished.size === 0) this.#onFinished?.();
   }
 
   #forget(handle: LeaseHandle): void {

@@ -1,16 +1,21 @@
 import { type Clock, StoppedError } from '@paxakos/core/contracts';
 import { WorkPauses } from '@paxakos/core/internal';
+import { endWithin } from '@paxakos/core/plugin-kit';
 import type { Lease } from '../lease.ts';
 import type { LeaseEnd } from './lease-end.ts';
 import type { LeaseCaller, LeaseHandle } from './lease-handle.ts';
 import type { SessionKeeper } from './session-keeper.ts';
 
-const holdersIn = (sessions: readonly SessionKeeper[]): LeaseHandle[] =>
-  sessions.flatMap(({ holding }) => holding.filter(({ hasGrace }) => hasGrace));
+/** A stop waits up to this many milliseconds for the releases of a session that has to expire. */
+const releaseMsMax = 1_000;
+
+const holdersIn = (sessions: readonly SessionKeeper[]): LeaseHandle[] => sessions.flatMap(({ holding }) => holding);
+const isNested = ({ caller }: LeaseHandle): boolean => (caller?.within.length ?? 0) > 0;
 
 /**
- * Lets the holders that have a `graceMs` end their work when the process stops. That work may take further leases, but these never extend the stop
- * beyond the longest grace period of the original holders.
+ * Lets the holders of leases end their work when the process stops. Those that have a `graceMs` come first. Their work may use the other leases,
+ * and may take further ones, but these never extend the stop beyond the longest grace period of the original holders. The other holders come next.
+ * A holder that has not finished by then keeps its claim, so its whole session has to expire.
  */
 export class StopGrace {
   readonly #clock: Clock;
@@ -43,9 +48,26 @@ export class StopGrace {
   /** Resolves once each holder has released or lost its lease, or its grace period has ended. `sessions` returns the current sessions. */
   async run(sessions: () => readonly SessionKeeper[], end: LeaseEnd): Promise<void> {
     this.#hasBegun = true;
+    const endsAt = await this.#awaitGraces(sessions, end);
+    for (const session of sessions()) session.refuseAll(new StoppedError('takeLease'));
+    const rest = holdersIn(sessions());
+    if (rest.length === 0) return;
+    const late = rest.filter((holder) => holder.hasGrace || isNested(holder));
+    const plain = rest.filter((holder) => !holder.hasGrace && !isNested(holder));
+    await Promise.all([
+      this.#windDownWithin(endsAt - this.#clock.now(), late, end),
+      ...plain.map((holder) => holder.windDown(end)),
+    ]);
+    // Nobody will end these sessions, so their finished claims must be removed while the process can still append.
+    const expiring = sessions().filter(({ holding }) => holding.length > 0);
+    if (expiring.length > 0)
+      await endWithin(this.#clock, releaseMsMax, Promise.all(expiring.map(({ released }) => released)));
+  }
+
+  /** Waits for the holders that have a `graceMs`. Resolves to the time at which the longest of their grace periods ends. */
+  async #awaitGraces(sessions: () => readonly SessionKeeper[], end: LeaseEnd): Promise<number> {
     const now = this.#clock.now();
-    const holders = holdersIn(sessions());
-    if (holders.length === 0) return;
+    const holders = holdersIn(sessions()).filter(({ hasGrace }) => hasGrace);
     const ends = new Map<Lease, number>(holders.map((each) => [each, each.graceEndsAt ?? now + each.graceMs]));
     const cancels: (() => void)[] = [];
     for (const holder of holders) {
@@ -56,18 +78,12 @@ export class StopGrace {
       if (delayMs > 0) cancels.push(this.#clock.after(delayMs, () => void holder.windDown(end)));
       else this.#awaited.add(holder);
     }
-    const refuse = (): void => {
-      // Reject the waiting calls of other callers. They could get their leases during the grace period, and would block other nodes until the stop
-      // ends.
-      for (const session of sessions()) session.refuseAll(new StoppedError('takeLease'), (by) => this.#isInGrace(by));
-    };
-    refuse();
+    // Reject the waiting calls of other callers. They could get their leases during the grace period, and would block other nodes until the stop ends.
+    for (const session of sessions()) session.refuseAll(new StoppedError('takeLease'), (by) => this.#isInGrace(by));
     const awaited = holders.filter((holder) => this.#awaited.has(holder));
     await Promise.all(awaited.map((holder) => holder.windDown(end).then(() => this.#awaited.delete(holder))));
     for (const cancel of cancels) cancel();
-    refuse();
-    const endsAt = [...ends.values()].reduce((one, other) => Math.max(one, other));
-    await this.#windDownWithin(endsAt - this.#clock.now(), holdersIn(sessions()), end);
+    return [...ends.values()].reduce((one, other) => Math.max(one, other), now);
   }
 
   /**
