@@ -1,1 +1,0 @@
-export { member } from '../shop/seats.ts';

@@ -1,9 +1,0 @@
-import { startReplica } from 'paxakos';
-
-const replica = await startReplica({ storage: 'report-data', schedules: true, stopOnSignals: true });
-console.log(`process ${process.pid} is ready`);
-
-// Every second, one of the processes runs this job. If it stops or fails, another one takes over.
-await replica.schedules.run('report', '* * * * * *', ({ scheduledAt }) => {
-  console.log(`process ${process.pid} writes the report for ${scheduledAt.toISOString()}`);
-});
