@@ -222,7 +222,8 @@ async function version(args) {
     while (addCarriersChangeset([...raised, ...plannedReleases()]));
     const code = await run(binPath('changeset'), args);
     if (code !== 0) return code;
-    raisePeerRanges(before);
+    // A peer that this round has raised can concern a package of an earlier round.
+    raisePeerRanges(first);
   } while (await addContentsChangeset());
   writeRelease();
   updateRootManifest();

@@ -3,10 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { binPath, publicPackagesOf, root } from './bootstrap.mjs';
-import { contentsOf, upgradedWith } from './pack/contents.mjs';
-import { releasesWith, unpackArchive } from './releases/releases.mjs';
-
-const compareVersions = (one, other) => one.localeCompare(other, 'en', { numeric: true });
+import { compareVersions, contentsOf, rangeFrom, startOf, upgradedWith } from './pack/contents.mjs';
+import { previousPath, unpackArchive } from './releases/releases.mjs';
 
 /** Returns the `paths` with which the compiler finds the entry points of `each` in `copy`. */
 const pathsOf = (each, copy) =>
@@ -42,15 +40,6 @@ function compilesWith(own, older, packages, scratch) {
   return spawnSync(binPath('tsc'), ['--project', scratch]).status === 0;
 }
 
-/** Returns the recorded copies of a package from the version `from` on, the oldest first. */
-const copiesOf = (name, from, releases) =>
-  releases
-    .map((release) => copyIn(release, name))
-    .filter(({ manifest }) => manifest !== undefined && compareVersions(manifest.version, from) >= 0)
-    .sort((one, other) => compareVersions(one.manifest.version, other.manifest.version));
-
-const startOf = (range) => />=(\S+)/.exec(range)[1];
-
 /** A tarball also needs what the packages inside it need, so raises its ranges to theirs. */
 function includeCarried({ manifest: { name, peerDependencies: ranges = {} } }, packages) {
   for (const { manifest } of contentsOf(name, packages).carried)
@@ -60,16 +49,16 @@ function includeCarried({ manifest: { name, peerDependencies: ranges = {} } }, p
 }
 
 /**
- * Checks each package whose version differs from the one in `before`. If it no longer compiles with the oldest recorded release in the
- * range of a peer, the range begins at the first version with which it does. `archives` are the packages of the releases.
+ * Checks each package whose version differs from the one in `before`. Only the previous release, whose packages are in `archive`, can be
+ * checked. So the range of a peer begins at that release if the package compiles with it, and otherwise at the peer's new version.
  */
-export function raisePeerRanges(before, workspace = root, archives = releasesWith('packages.tar.br')) {
+export function raisePeerRanges(before, workspace = root, archive = previousPath('packages.tar.br')) {
   // Below the root, the compiler finds the types of Node.js.
   mkdirSync(join(root, '.tools'), { recursive: true });
   const scratch = mkdtempSync(join(root, '.tools/peers-'));
   try {
-    const releases = archives.map((_, at) => join(scratch, `${at}`));
-    for (const [at, { path }] of archives.entries()) unpackArchive(path, releases[at]);
+    const release = join(scratch, 'release');
+    unpackArchive(archive, release);
     const packages = publicPackagesOf(workspace);
     const raised = packages.filter(({ manifest }) => manifest.version !== before.get(manifest.name));
     for (const own of raised) {
@@ -77,12 +66,10 @@ export function raisePeerRanges(before, workspace = root, archives = releasesWit
       for (const { manifest: peer } of packages.filter(({ manifest }) => manifest.name in ranges)) {
         const from = startOf(ranges[peer.name]);
         if (from === peer.version) continue;
-        const copies = copiesOf(peer.name, from, releases);
-        if (copies.length === 0) console.error(`${peer.name} ${from} has no record: check that ${name} works with it`);
-        const fit = copies.find((copy) => compilesWith(own, copy, packages, scratch));
-        if (fit === copies[0]) continue;
-        const { version } = fit?.manifest ?? peer;
-        ranges[peer.name] = `workspace:>=${version} <${Number.parseInt(peer.version, 10) + 1}.0.0`;
+        const older = copyIn(release, peer.name);
+        const fits = older.manifest !== undefined && compilesWith(own, older, packages, scratch);
+        const { version } = fits ? older.manifest : peer;
+        if (compareVersions(version, from) > 0) ranges[peer.name] = `workspace:${rangeFrom(version)}`;
       }
     }
     for (const own of raised) {

@@ -243,9 +243,9 @@ export async function writeCode(own, packages, target) {
   for (const entryPoint of linked) await writeLink(name, entryPoint, { packages, imported }, target);
 }
 
-/** Writes all files of the tarball of a package into `target`. */
-export async function writeBundle(own, packages, target, { isForRegistry = false } = {}) {
-  const manifest = (isForRegistry ? registryManifest : bundleManifest)(own, packages);
+/** Writes all files of the tarball of a package into `target`. With the `released` versions, the tarball is for a registry. */
+export async function writeBundle(own, packages, target, { released } = {}) {
+  const manifest = released === undefined ? bundleManifest(own, packages) : registryManifest(own, packages, released);
   write(join(target, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
   await writeCode(own, packages, target);
   cpSync(join(own.folder, 'README.md'), join(target, 'README.md'));

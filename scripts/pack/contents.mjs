@@ -126,12 +126,16 @@ const typesVersionsOf = (exports) => ({
   ),
 });
 
+export const compareVersions = (one, other) => one.localeCompare(other, 'en', { numeric: true });
+export const rangeFrom = (version) => `>=${version} <${Number.parseInt(version, 10) + 1}.0.0`;
+export const startOf = (range) => />=(\S+)/.exec(range)[1];
+
 /** Returns the range of each package of this project that a package needs. That of a dependency begins at its current version. */
 function needsOf({ dependencies, peerDependencies }, packages) {
   const ranges = Object.entries({ ...dependencies, ...peerDependencies }).flatMap(([name, range]) => {
     const { version } = packages.find(({ manifest }) => manifest.name === name)?.manifest ?? {};
-    const current = `>=${version} <${Number.parseInt(version, 10) + 1}.0.0`;
-    return version === undefined ? [] : [[name, range === 'workspace:^' ? current : range.replace('workspace:', '')]];
+    if (version === undefined) return [];
+    return [[name, range === 'workspace:^' ? rangeFrom(version) : range.replace('workspace:', '')]];
   });
   return Object.fromEntries(ranges);
 }
@@ -171,15 +175,50 @@ export function bundleManifest({ manifest }, packages) {
   };
 }
 
-/** Returns the manifest for a registry. It has our names, so peers get their ranges, and a package that needs `paxakos` brings it along. */
-export function registryManifest(own, packages) {
+/** Returns the packages of this project from which the tarball of `own` may take code. */
+function suppliersOf(own, packages) {
+  const { peerDependenciesMeta = {} } = bundleManifest(own, packages);
+  return packages.filter(({ manifest }) => manifest.name in peerDependenciesMeta);
+}
+
+/** Returns true if the `released` versions have all the shared code that the tarball of `own` takes from other tarballs. */
+function worksWithRelease(own, packages, released) {
+  const { name, version } = own.manifest;
+  const { carried, shared } = contentsOf(name, packages);
+  const needs = [own, ...carried].flatMap(({ manifest }) => Object.entries(needsOf(manifest, packages)));
+  if (!isReplaceable(name)) needs.push([name, rangeFrom(version)]);
+  return needs
+    .filter(([needed]) => shared.some(({ manifest }) => manifest.name === needed))
+    .every(([needed, range]) => released.has(needed) && compareVersions(startOf(range), released.get(needed)) <= 0);
+}
+
+/**
+ * Returns the manifest for a registry. It has our names, so peers get their ranges, and a package that needs `paxakos` brings it along.
+ * `released` has the version of each package in the previous release.
+ *
+ * Internal entry points change in any release, but the ranges of a published plugin cannot. So a tarball also names the packages that take
+ * code from it, and refuses their older versions.
+ */
+export function registryManifest(own, packages, released) {
   const { private: _, ...manifest } = bundleManifest(own, packages);
+  const isReleaseEnough = worksWithRelease(own, packages, released);
+  const suppliers = suppliersOf(own, packages).map(({ manifest: { name, version } }) => [
+    name,
+    rangeFrom(isReleaseEnough ? (released.get(name) ?? version) : version),
+  ]);
+  const users = packages
+    .filter((each) => each.manifest.name !== 'paxakos' && suppliersOf(each, packages).includes(own))
+    .map(({ manifest: { name, version } }) => [name, rangeFrom(version)]);
   const optional = { ...manifest.peerDependenciesMeta };
   const ranges = Object.entries(needsOf(own.manifest, packages)).filter(([name]) => name in optional);
+  for (const [name] of users) optional[name] = { optional: true };
   if (ranges.some(([name]) => name === 'paxakos')) delete optional.paxakos;
   return {
     ...manifest,
-    peerDependencies: unlessEmpty({ ...manifest.peerDependencies, ...Object.fromEntries(ranges) }),
+    peerDependencies: unlessEmpty({
+      ...manifest.peerDependencies,
+      ...Object.fromEntries([...suppliers, ...ranges, ...users]),
+    }),
     peerDependenciesMeta: unlessEmpty(optional),
   };
 }

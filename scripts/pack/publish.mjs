@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mustRun, publicPackagesOf, root } from '../bootstrap.mjs';
+import { releasedVersions } from '../releases/tarball-digests.mjs';
 import { writeTarballs } from './tarballs.mjs';
 
 function isPublished({ name, version }, flags) {
@@ -24,7 +25,7 @@ export async function publishPackages(flags) {
   const scratch = mkdtempSync(join(tmpdir(), 'paxakos-publish-'));
   try {
     const names = lacking.map(({ manifest }) => manifest.name);
-    for (const file of await writeTarballs(scratch, names, { isForRegistry: true }))
+    for (const file of await writeTarballs(scratch, names, { released: releasedVersions() }))
       mustRun('npm', ['publish', file, '--access=public', '--loglevel=warn', ...flags], root);
   } finally {
     rmSync(scratch, { recursive: true, force: true });

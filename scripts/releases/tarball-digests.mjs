@@ -21,6 +21,15 @@ export const digestsIn = (folder) =>
 
 export const releasedDigests = () => readPrevious('tarballs.json');
 
+/** Returns the version of each package in the previous release, by name. The file names of its tarballs tell both. */
+export const releasedVersions = () =>
+  new Map(
+    Object.keys(releasedDigests()).map((file) => {
+      const [, name, version] = /^(.+)-([\d.]+)\.tgz$/.exec(file);
+      return [name.replace(/^paxakos-/, '@paxakos/'), version];
+    }),
+  );
+
 /** Returns the file names of the tarballs in a folder that have a released version, but another content. */
 export const changedTarballs = (folder, released = releasedDigests()) =>
   Object.entries(digestsIn(folder))

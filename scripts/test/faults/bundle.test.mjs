@@ -13,7 +13,8 @@ import { writeArchive, writeTarballs } from '../../pack/tarballs.mjs';
 import { raisePeerRanges } from '../../peer-ranges.mjs';
 import { digestsIn } from '../../releases/tarball-digests.mjs';
 import { addCarriersChangeset, addContentsChangeset, versionsOfPackages } from '../../versions.mjs';
-import { publicPackages } from '../workspace.mjs';
+import { publicPackages, run } from '../workspace.mjs';
+import { serveFolder } from './folder-registry.mjs';
 
 const range = 'workspace:>=0.1.0 <1.0.0';
 const importsCore = "import '@paxakos/core';\n";
@@ -141,7 +142,7 @@ test('an installation from git inlines the same versions of other projects as th
   t.like(devDependencies, foreign);
 });
 
-test('raisePeerRanges: a range rises only to the first version that has what the package uses', (t) => {
+test('raisePeerRanges: a range begins at the previous release if that has what the package uses, and else at the new version', (t) => {
   const workspace = workspaceOf(t);
   const before = versionsOfPackages(workspace);
   const pathOf = (name, file = 'package.json') => join(workspace, 'packages', name, file);
@@ -153,16 +154,16 @@ test('raisePeerRanges: a range rises only to the first version that has what the
     cpSync(pathOf('core', '.'), join(workspace, 'release/@paxakos/core'), { recursive: true });
     const path = join(workspace, `${at}.tar`);
     writeArchive(path, join(workspace, 'release'));
-    return { path };
+    return path;
   });
   raise('cron', '0.1.1');
   writeFileSync(
     pathOf('cron', 'tsconfig.json'),
     '{"compilerOptions":{"rootDir":".","lib":["es5"]},"files":["cron.ts"]}',
   );
-  for (const [member, from] of Object.entries({ a: '0.1.0', b: '0.2.0', c: '0.3.0' })) {
+  for (const [member, from] of Object.entries({ a: '0.2.0', b: '0.2.0', c: '0.3.0' })) {
     writeFileSync(pathOf('cron', 'cron.ts'), `import { host } from '@paxakos/core';\nhost.${member};`);
-    raisePeerRanges(before, workspace, archives.slice(0, 2));
+    raisePeerRanges(before, workspace, archives[1]);
     t.deepEqual(read('cron').peerDependencies, { '@paxakos/core': `workspace:>=${from} <1.0.0` });
   }
   t.deepEqual(read('tool').peerDependencies, { '@paxakos/core': range });
@@ -189,10 +190,46 @@ test('raisePeerRanges: a package needs the new core if it uses a new export of a
   cpSync(pathOf('cron', 'tsconfig.json'), pathOf('tool', 'tsconfig.json'));
   writeFileSync(pathOf('tool', 'cron.ts'), 'export {};');
   writeFileSync(pathOf('cron', 'cron.ts'), "export { added } from '@paxakos/requests';");
-  raisePeerRanges(before, workspace, [{ path }]);
+  raisePeerRanges(before, workspace, path);
   // The tarball of `tool` carries `cron`.
   for (const name of ['cron', 'tool'])
     t.deepEqual(read(name).peerDependencies, { '@paxakos/core': 'workspace:>=0.2.0 <1.0.0' });
+});
+
+test('a registry: npm refuses an old plugin with a new core or paxakos, and a plugin with a release that lacks its needs', async (t) => {
+  const workspace = workspaceOf(t);
+  const pathOf = (name) => join(workspace, 'packages', name, 'package.json');
+  const change = (name, fields) =>
+    writeFileSync(pathOf(name), JSON.stringify({ ...JSON.parse(readFileSync(pathOf(name), 'utf8')), ...fields }));
+  const released = versionsOfPackages(workspace);
+  const publish = () =>
+    writeTarballs(join(workspace, 'registry'), [], { workspace, released });
+  change('cron', { dependencies: {} });
+  await publish();
+  change('cron', { version: '0.1.1' });
+  await publish();
+  for (const name of ['core', 'paxakos']) change(name, { version: '0.2.0' });
+  for (const name of ['cron', 'tool'])
+    change(name, { version: '0.2.0', peerDependencies: { '@paxakos/core': 'workspace:>=0.2.0 <1.0.0' } });
+  await publish();
+
+  const url = await serveFolder(t, join(workspace, 'registry'));
+  const outcomeOf = async (holder, plugin) => {
+    const cwd = mkdtempSync(join(workspace, 'project-'));
+    writeFileSync(join(cwd, 'package.json'), '{}');
+    const registry = [`--registry=${url}`, `--@paxakos:registry=${url}`, '--noproxy=127.0.0.1'];
+    const flags = [...registry, '--no-audit', '--no-update-notifier', `--cache=${join(workspace, 'cache')}`];
+    const { output } = await run('npm', ['install', ...flags, holder, `@paxakos/cron@${plugin}`], { cwd });
+    return /ERESOLVE|added 2 packages/.exec(output)?.[0] ?? output;
+  };
+  for (const holder of ['paxakos', '@paxakos/core'])
+    for (const [version, plugin, outcome] of [
+      ['0.2.0', '0.1.0', 'ERESOLVE'],
+      ['0.1.0', '0.2.0', 'ERESOLVE'],
+      ['0.2.0', '0.2.0', 'added 2 packages'],
+      ['0.1.0', '0.1.1', 'added 2 packages'],
+    ])
+      t.is(await outcomeOf(`${holder}@${version}`, plugin), outcome, `${holder} ${version}, plugin ${plugin}`);
 });
 
 test('addCarriersChangeset: a tarball gets a new version with each package that it carries', (t) => {

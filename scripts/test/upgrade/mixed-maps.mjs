@@ -10,7 +10,7 @@ const changes = {
   expiring: ({ maps }, id) => maps.m.set(`expiring/${id}`, 1, { ttlMs: hourMs }),
   increment: ({ maps }) => maps.m.increment('increment'),
   transaction: ({ maps }) =>
-    maps.transaction(async ({ m }) => m.set('transaction', ((await m.get('transaction'))?.value ?? 0) + 1)),
+    maps.transaction(({ m }) => m.set('transaction', (m.get('transaction') ?? 0) + 1)),
   locked: ({ locks, maps }) => locks.using('counter', () => maps.m.increment('locked')),
 };
 
