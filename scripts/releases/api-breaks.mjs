@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import ts from 'typescript-5.4';
 import { root } from '../bootstrap.mjs';
-import { TypeComparison } from './type-comparison.mjs';
+import { isDeprecated, TypeComparison } from './type-comparison.mjs';
 
 const options = {
   target: ts.ScriptTarget.ES2022,
@@ -75,7 +75,7 @@ export function apiBreaks(released, present, { entryPoints, words }) {
     if (!present.modules.has(entryPoint)) return [`${entryPoint}: is removed`];
     const nows = exportsOf(present.checker, present.modules.get(entryPoint));
     return [...exportsOf(released.checker, module)]
-      .filter(([name]) => shown.has(name))
+      .filter(([name, { symbol }]) => shown.has(name) && !isDeprecated(symbol))
       .flatMap(([name, old]) => [...exportBreaks(entryPoint, name, old, nows.get(name))]);
   });
   return [...new Set(breaks)];

@@ -21,8 +21,8 @@ export function notesSince(released, workspace) {
 }
 
 /** Returns each break that the list lacks, and each entry of the list that is needless or has no upgrade step in `notes`. */
-export function unexcusedBreaks(breaks, { deliberate, notShown }, notes) {
-  const listed = [...Object.keys(deliberate), ...notShown];
+export function unexcusedBreaks(breaks, { deliberate, harmless }, notes) {
+  const listed = Object.keys({ ...deliberate, ...harmless });
   const broken = breaks.map(placeOf);
   const hasStep = (step) => step !== '' && inOneLine(notes).includes(step);
   return [

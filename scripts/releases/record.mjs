@@ -71,7 +71,7 @@ try {
     'formats.json': goldenSamplesOf(workspace),
     'controls.json': await controlsOf(workspace),
     'documented.json': documentedIn(workspace),
-    'breaks.json': { deliberate: {}, notShown: [] },
+    'breaks.json': { deliberate: {}, harmless: {} },
   };
   for (const [name, list] of Object.entries(lists))
     writeFileSync(join(record, name), `${JSON.stringify(list, null, 2)}\n`);

@@ -29,6 +29,9 @@ const isHandle = ({ symbol }) => handles.has(symbol?.name) || (symbol?.flags & S
 const isConditional = (type) => has(type, TypeFlags.Conditional);
 const isObject = (type) => has(type, TypeFlags.Object) && !isGenericMapping(type);
 
+/** The manual teaches no deprecated name, although it may have the same word for something else. */
+export const isDeprecated = (symbol) => symbol.declarations?.some((each) => ts.getJSDocDeprecatedTag(each)) ?? false;
+
 /** Returns true if Node.js, the language or another project declares the symbol. */
 const isForeign = (symbol) =>
   symbol?.declarations?.some((each) =>
@@ -278,7 +281,8 @@ export class TypeComparison {
     const typeOf = (checker, owner, symbol) => checker.getTypeOfSymbol(owner.getProperty(symbol.name) ?? symbol);
     const properties = [...olds].flatMap(([name, symbol]) => {
       // A key such as `[asyncIterator]` is used without its name.
-      if (!this.#shown.has(name) && !name.startsWith('[')) return [];
+      const isShown = this.#shown.has(name) || name.startsWith('[');
+      if (!isShown || isDeprecated(symbol)) return [];
       const [other, place] = [nows.get(name), `${where}.${name}`];
       if (other === undefined) {
         const rivals = possiblePartsOf(this.#after, now).flatMap((part) => part.getProperty(name) ?? []);

@@ -32,12 +32,15 @@ test('the previous release: nothing that its manual shows is removed or narrowed
 
 test('unexcusedBreaks: accepts only a listed break, and a deliberate one only with its upgrade step', (t) => {
   const breaks = ['A.a: is removed', 'A.b: is removed'];
-  const problemsOf = (deliberate, notShown) =>
-    unexcusedBreaks(breaks, { deliberate, notShown }, 'Call `c`\n  instead.');
-  t.deepEqual(problemsOf({ 'A.a': 'Call `c` instead' }, ['A.b']), []);
-  t.deepEqual(problemsOf({}, ['A.b', 'A.c']), ['A.a: is removed', 'A.c: is listed, but not broken']);
+  const problemsOf = (deliberate, harmless) =>
+    unexcusedBreaks(breaks, { deliberate, harmless }, 'Call `c`\n  instead.');
+  t.deepEqual(problemsOf({ 'A.a': 'Call `c` instead' }, { 'A.b': 'not shown' }), []);
+  t.deepEqual(problemsOf({}, { 'A.b': 'not shown', 'A.c': 'not shown' }), [
+    'A.a: is removed',
+    'A.c: is listed, but not broken',
+  ]);
   for (const step of ['Call `d`', ''])
-    t.deepEqual(problemsOf({ 'A.a': step }, ['A.b']), [
+    t.deepEqual(problemsOf({ 'A.a': step }, { 'A.b': 'not shown' }), [
       `A.a: no changeset or changelog has the upgrade step "${step}"`,
     ]);
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { StorageError } from '@paxakos/core/contracts';
 
-// Reads the files of the early storage format, which `migrate` converts. Segments have the layout in docs/format.md of storage-fs. Snapshots differ
+// Reads the files of the early storage format, which `migrate` converts. Segments have the layout in format.md of storage-fs. Snapshots differ
 // from that layout: they have no blocks, and the checksum in the header also covers the data.
 
 /** The content of a directory: its latest snapshot, and the records that follow it. */

@@ -202,8 +202,7 @@ test('a registry: npm refuses an old plugin with a new core or paxakos, and a pl
   const change = (name, fields) =>
     writeFileSync(pathOf(name), JSON.stringify({ ...JSON.parse(readFileSync(pathOf(name), 'utf8')), ...fields }));
   const released = versionsOfPackages(workspace);
-  const publish = () =>
-    writeTarballs(join(workspace, 'registry'), [], { workspace, released });
+  const publish = () => writeTarballs(join(workspace, 'registry'), [], { workspace, released });
   change('cron', { dependencies: {} });
   await publish();
   change('cron', { version: '0.1.1' });

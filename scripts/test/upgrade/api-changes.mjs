@@ -129,6 +129,10 @@ export const harmless = {
     "export type A = { type: 'a' } | { type: 'hidden' };",
     "export type A = { type: 'a' };",
   ],
+  'a removed member that was deprecated': [
+    'export interface A { a: 1;\n/** @deprecated */ b: 1 }',
+    'export interface A { a: 1 }',
+  ],
   'a new method of an interface': ['export interface A { a(): 1 }', 'export interface A { a(): 1; b(): 1 }'],
   'a member of a result that is no longer optional': [
     'export interface A { a?: 1 } export function f(): A;',

@@ -9,8 +9,7 @@ const changes = {
   set: ({ maps }, id) => maps.m.set(`set/${id}`, 1),
   expiring: ({ maps }, id) => maps.m.set(`expiring/${id}`, 1, { ttlMs: hourMs }),
   increment: ({ maps }) => maps.m.increment('increment'),
-  transaction: ({ maps }) =>
-    maps.transaction(({ m }) => m.set('transaction', (m.get('transaction') ?? 0) + 1)),
+  transaction: ({ maps }) => maps.transaction(({ m }) => m.set('transaction', (m.get('transaction') ?? 0) + 1)),
   locked: ({ locks, maps }) => locks.using('counter', () => maps.m.increment('locked')),
 };
 
