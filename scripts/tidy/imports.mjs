@@ -101,7 +101,7 @@ const ambient = ['Date', 'Math.random', 'performance', 'crypto', ...timers];
 const coordination = 'packages/coordination/src/';
 const folderOf = (path) => /^([\w-]+)\//.exec(path.slice(coordination.length))?.[1];
 /** The layers of coordination. Every other folder is a recipe, in layer 4. */
-const layers = { state: 0, shared: 1, locks: 2, maps: 2, recipe: 3, own: 3, connect: 5 };
+const layers = { state: 0, shared: 1, locks: 2, maps: 2, recipe: 3, 'application-state': 3, connect: 5 };
 const layerOf = (folder) => folder && (layers[folder] ?? 4);
 
 /** Within `state` and `maps`, a folder imports only from folders with a lower number. */
