@@ -9,6 +9,7 @@ export { defineInternalDecoration, type InternalHost, internalHost } from '../co
 export { type FakeClock, type FakeTime, fakeTime } from '../platform/fake-time.ts';
 export { longMsMax } from '../plugin-kit/checked-ms.ts';
 export { type DecodedMulticast, messageToNobody, ReceiverLists, readMulticast } from '../plugin-kit/receiver-lists.ts';
+export { fieldOf } from '../plugin-kit/thrown-fields.ts';
 export { Fifo } from '../protocol/collections/fifo.ts';
 export { causesOf, causesText, thrownText } from './causes.ts';
 export { cleanNames, type TypedNames } from './clean-names.ts';

@@ -30,7 +30,7 @@ const fieldsMax = 12;
 const valueLengthMax = 1_000;
 
 /** Returns a property, or `undefined` if its getter throws. */
-export function fieldOf(value: unknown, name: string): unknown {
+export function fieldOf(value: unknown, name: PropertyKey): unknown {
   try {
     return Object(value)[name];
   } catch {

@@ -1,6 +1,5 @@
 import { escapeText } from '@paxakos/core/contracts';
 import { causesOf, thrownText } from '@paxakos/core/internal';
-import { thrownFields } from '@paxakos/core/plugin-kit';
 
 /**
  * `detailsOf` shows at most `errorsMax` errors of a chain of causes. It clips the message and the stack of each error to `detailLengthMax`
@@ -12,7 +11,7 @@ const detailLengthMax = 16_384;
 const clipped = (text: string): string =>
   text.length <= detailLengthMax ? text : `${text.slice(0, detailLengthMax / 2)} … ${text.slice(-detailLengthMax / 2)}`;
 
-function stackOf(error: unknown): string | undefined {
+export function stackOf(error: unknown): string | undefined {
   try {
     const { stack } = error as Error;
     return typeof stack === 'string' ? stack : undefined;
@@ -24,15 +23,6 @@ function stackOf(error: unknown): string | undefined {
 function framesOf(error: unknown): string {
   const frames = stackOf(error)?.match(/(?<=\n {1,8})at .*/g) ?? [];
   return frames.map((frame) => `\n  ${frame}`).join('');
-}
-
-/**
- * Returns the field `err` for a logger. A logger such as pino writes all of it, and a thrown response has the credentials of its request. So an object
- * that is no `Error` keeps only its stack and the fields that are safe to show.
- */
-export function loggedError(error: unknown): unknown {
-  const [fields, stack] = [thrownFields(error), stackOf(error)];
-  return fields === undefined ? error : { ...fields, ...(stack !== undefined && { stack }) };
 }
 
 /**

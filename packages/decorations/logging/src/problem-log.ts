@@ -1,7 +1,8 @@
 import { type Clock, type CommunicatorTrouble, isPaxakosError } from '@paxakos/core/contracts';
 import { causesText, thrownText } from '@paxakos/core/internal';
 import { escapeText } from '@paxakos/settings';
-import { detailsOf, loggedError } from './error-details.ts';
+import { detailsOf } from './error-details.ts';
+import { loggedError } from './logged-error.ts';
 import { type Logger, type LoggerOption, loggerOf } from './logger.ts';
 
 /** The same line is logged at most once in this many milliseconds. Lines that differ only in their numbers count as the same. */

@@ -1,6 +1,7 @@
 // Goal: the usual loggers get each line as their message. Method: log through the real winston, NestJS and pino.
 import { PassThrough } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
+import { inspect } from 'node:util';
 import { ConsoleLogger, Logger, type LoggerService } from '@nestjs/common';
 import { TestClock, until } from '@paxakos/testing';
 import test from 'ava';
@@ -82,6 +83,72 @@ test('logger: gets the stack of a thrown object that is no Error, but not its ne
   const shown = { message: err.message, stack: err.stack };
   log.trouble({ type: 'warning', reason: 'a job has failed', error: { ...shown, config: { token: 'hunter2' } } });
   t.deepEqual(errors, [shown]);
+});
+
+const response = { status: 402, config: { headers: { Authorization: 'Bearer hunter2' } } };
+
+class PaymentError extends Error {
+  readonly attempt = 3;
+
+  constructor(cause: unknown) {
+    super('the payment has failed');
+    this.cause = cause;
+  }
+}
+
+class ClientError extends Error {
+  readonly #response = response;
+
+  toJSON(): object {
+    return this.#response;
+  }
+}
+
+const circular = new PaymentError(undefined);
+const thrownErrors: Record<string, Error> = {
+  'a cause that is a field': new PaymentError(response),
+  'the cause of a cause': new PaymentError(new Error('inner', { cause: response })),
+  'the errors of an AggregateError': new AggregateError([response, new PaymentError(response)]),
+  'a field of its own': Object.assign(new Error('refused'), { response, apiKey: 'hunter2' }),
+  'a symbol': Object.assign(new Error('refused'), { [Symbol('response')]: response }),
+  'an inherited field': Object.setPrototypeOf(new Error('refused'), Object.assign(new Error(''), { response })),
+  toJSON: new ClientError('refused'),
+  'a circular error': Object.assign(circular, { cause: circular, response }),
+};
+
+for (const [place, error] of Object.entries(thrownErrors))
+  test(`logger: gets no nested value of an Error from ${place}`, async (t) => {
+    const lines: string[] = [];
+    const stream = new PassThrough().on('data', (line) => lines.push(String(line)));
+    const write = (fields: object) => void lines.push(inspect(fields, { depth: null, showHidden: true }));
+    const loggers = [
+      pino({}, { write: (line) => void lines.push(line) }),
+      winston.createLogger({ transports: new winston.transports.Stream({ stream }) }),
+      { warn: write, error: write },
+    ];
+    for (const logger of loggers)
+      new ProblemLog(logger, new TestClock().view(), 'a').trouble({
+        type: 'warning',
+        reason: 'a job has failed',
+        error,
+      });
+    await until('the lines', () => lines.length === loggers.length);
+    for (const line of lines) t.notRegex(line, /hunter2/);
+  });
+
+test('logger: pino gets the class, the stack, the plain fields and the causes of an Error with nested values', (t) => {
+  const lines: object[] = [];
+  const logger = pino({}, { write: (line) => void lines.push(JSON.parse(line).err) });
+  const error = Object.assign(new PaymentError(response), { errors: [response] });
+  new ProblemLog(logger, new TestClock().view(), 'a').trouble({ type: 'warning', reason: 'a job has failed', error });
+  t.like(lines[0], {
+    type: 'PaymentError',
+    message: error.message,
+    stack: error.stack,
+    attempt: 3,
+    cause: { status: 402 },
+    aggregateErrors: [{ status: 402 }],
+  });
 });
 
 test('logger: each kind of logger gets the causes of an error in its message', async (t) => {
