@@ -94,7 +94,7 @@ test('H114: an outcome that no message holds is not encoded, and its entry is co
   const commit = await clock.run(client.append(entry()));
   await t.throwsAsync(commit.applied(), {
     code: 'PAXAKOS_INVALID',
-    message: /was applied, but an outcome can be up to 16 MiB/,
+    message: /has taken effect.*An outcome can be up to 16 MiB/,
   });
   // The session reads up to its limit. The copy for the caller reads each row twice, but shares its text.
   t.is(takeRead(), 16 + 2 * 100);

@@ -127,7 +127,7 @@ export function escaped(value: unknown, path: Path): unknown {
         `only plain objects, arrays, StateMap, BytesMap and Uint8Array are allowed, and no ${classOf(value)}`,
       );
     case 'undefined':
-      throw refused(value, path, 'leave the property out, or use null');
+      throw refused(value, path, 'use null, because JSON can leave out only a property of an object');
     case 'bigint':
       throw refused(value, path, 'JSON has no such number; use a string');
     default:
@@ -174,6 +174,8 @@ function escapedObject(object: object, path: Path): unknown {
     // biome-ignore lint/suspicious/noPrototypeBuiltins: In a for-in loop, V8 optimises this call away, but not `Object.hasOwn`.
     if (!Object.prototype.hasOwnProperty.call(properties, key)) continue;
     const item = properties[key];
+    // `JSON.stringify` leaves such a property out.
+    if (item === undefined) continue;
     const isSpecial = isSpecialKey(key);
     if (isLeaf(item) && !isSpecial) continue;
     path.push(key);

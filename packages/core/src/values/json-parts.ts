@@ -119,9 +119,12 @@ function itemsOf(value: object, path: Path): Iterable<readonly [string | number,
   return Array.isArray(value) ? value.entries() : propertiesOf(value);
 }
 
+/** Skips the properties that are `undefined`, so that a value is divided into the same parts as its decoded copy. */
 function* propertiesOf(value: object): Generator<readonly [string, unknown]> {
-  for (const key in value)
-    if (Object.hasOwn(value, key)) yield [key, (value as Readonly<Record<string, unknown>>)[key]];
+  for (const key in value) {
+    const item = Object.hasOwn(value, key) ? (value as Readonly<Record<string, unknown>>)[key] : undefined;
+    if (item !== undefined) yield [key, item];
+  }
 }
 
 /** Estimates the length of a value in JSON. Stops counting at `partWeight`, so it is fast for any value. */

@@ -63,7 +63,7 @@ test('jsonCodec: keeps the order of properties, as JSON.stringify does', (t) => 
 test('H63: jsonCodec: refuses values that would not round-trip, and reports their path', (t) => {
   const cases: readonly (readonly [unknown, RegExp])[] = [
     [undefined, /^value is undefined/],
-    [{ a: { b: [1, undefined] } }, /^value\.a\.b\[1\] is undefined: leave the property out/],
+    [{ a: { b: [1, undefined] } }, /^value\.a\.b\[1\] is undefined: use null/],
     [{ a: 1n }, /^value\.a is 1n: JSON has no such number; use a string/],
     [[Number.NaN], /^value\[0\] is NaN/],
     [{ x: Number.POSITIVE_INFINITY }, /^value\.x is Infinity/],
@@ -172,4 +172,20 @@ test('jsonCodec: puts each of several long byte arrays in its place, beside look
     `{"1":[${json(two)},{"$$bytes":1},-0,"{\\"$bytes\\":1}",{"length":813},${json(one)}],"z":${json(three)},"y":${json(two)}}`,
   );
   t.deepEqual(again(value), value);
+});
+
+test('jsonCodec: leaves out an undefined property, so that a value and its decoded copy have the same parts', (t) => {
+  t.is(
+    textOf({ a: undefined, b: { $map: undefined, c: Uint8Array.of(0), d: undefined } }),
+    '{"b":{"c":{"$bytes":"AA=="}}}',
+  );
+  const rows = Array.from({ length: 5_000 }, (_, id) => ({ id, note: undefined }));
+  const large = {
+    first: undefined,
+    rows,
+    byId: Object.fromEntries(rows.map(({ id }) => [`k${id}`, id % 2 ? id : undefined])),
+  };
+  const parts = [...jsonCodec.encodeParts(large)];
+  t.true(parts.length > 5);
+  t.deepEqual(parts, [...jsonCodec.encodeParts(JSON.parse(JSON.stringify(large)))]);
 });

@@ -127,9 +127,9 @@ test('encodeParts: a large StateMap may have the key __proto__, like a small one
 
 test('H63: encodeParts: reports the path of a value that it refuses', (t) => {
   const value = {
-    a: { items: Array.from({ length: 500 }, (_, index) => ({ text, x: index === 400 ? undefined : 1 })) },
+    a: { items: Array.from({ length: 500 }, (_, index) => ({ text, x: index === 400 ? Number.NaN : 1 })) },
   };
-  t.throws(() => [...jsonCodec.encodeParts(value)], { message: /^value\.a\.items\[400\]\.x is undefined/ });
+  t.throws(() => [...jsonCodec.encodeParts(value)], { message: /^value\.a\.items\[400\]\.x is NaN/ });
   const unsafe = JSON.parse(`{"__proto__":1,"b":"${text.repeat(50)}"}`);
   t.throws(() => [...jsonCodec.encodeParts(unsafe)], { message: /^value\.__proto__ is 1/ });
   t.throws(() => [...jsonCodec.encodeParts(new Map([[1, text.repeat(99)]]))], { message: /only plain objects/ });
