@@ -70,7 +70,7 @@ test('maps: a change still returns its result if the node only learns of it from
     a.interference.afterCommit = undefined;
     await a.eject(new Error('test'));
     await b.append({ id: 'x', type: 'map/expire', keys: [] });
-    await a.installSnapshot(await b.takeSnapshot());
+    await a.installSnapshot(await b.takeSnapshot({ consistency: 'stale' }));
   };
   t.deepEqual(await clock.run(a.maps.config.set('limit', 1)), { version: 1 });
   t.is((await clock.run(b.maps.config.get('limit')))?.version, 1);

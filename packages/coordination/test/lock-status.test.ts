@@ -151,7 +151,7 @@ test('locks.watch: does not go back in time if its node installs an earlier snap
   const { clock } = cluster;
   const [a, b] = [cluster.node('a'), cluster.node('b')];
   await clock.run(a.locks.using('other', () => {}));
-  const snapshot = await clock.run(b.takeSnapshot());
+  const snapshot = await clock.run(b.takeSnapshot({ consistency: 'stale' }));
   // The node applies this many entries in several turns.
   await clock.run(Promise.all(Array.from({ length: 1_500 }, () => a.append(add(1)))));
   await clock.run(a.locks.take('x'));

@@ -10,7 +10,7 @@ test('H26 the watches of a member wait after an ejection, and show no earlier st
   const take = (value: number) => clock.run(a.locks.take('election/x', { value }));
   const first = await take(1);
   await cluster.level();
-  const early = await clock.run(c.takeSnapshot());
+  const early = await clock.run(c.takeSnapshot({ consistency: 'stale' }));
   await clock.run(first.release());
   const second = await take(2);
   await cluster.level();

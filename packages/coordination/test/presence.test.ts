@@ -172,7 +172,7 @@ for (const kind of kinds) {
     const waiting = next();
     for (const id of ['a', 'b']) cluster.network.cut(id, 'c');
     await clock.run(first.leave().then(() => a.presence.join('api', 2)));
-    await clock.run(cluster.node('c').installSnapshot(await a.takeSnapshot()));
+    await clock.run(cluster.node('c').installSnapshot(await a.takeSnapshot({ consistency: 'stale' })));
     t.is(textOf(await clock.run(waiting)), 'a=2');
     cluster.network.heal();
     await clock.run(Promise.all(Array.from({ length: 2_100 }, () => a.presence.join('api'))));

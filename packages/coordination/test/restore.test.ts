@@ -13,7 +13,7 @@ const step = async (cluster: ClientCluster, { locks, maps } = cluster.node('a'))
 async function lostCluster(): Promise<{ readonly backup: Snapshot; readonly last: readonly number[] }> {
   const cluster = await startedCluster();
   await step(cluster);
-  const backup = await cluster.node('a').takeSnapshot();
+  const backup = await cluster.node('a').takeSnapshot({ consistency: 'stale' });
   await step(cluster);
   return { backup, last: await step(cluster) };
 }

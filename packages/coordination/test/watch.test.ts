@@ -39,7 +39,7 @@ test('watch: yields the changes in a snapshot as soon as it is installed', async
   await clock.run(a.maps.config.set('limit', 2));
   await clock.run(a.maps.config.set('limit', 3));
   t.deepEqual(reader.texts, ['limit=1']);
-  await clock.run(c.installSnapshot(await a.takeSnapshot()));
+  await clock.run(c.installSnapshot(await a.takeSnapshot({ consistency: 'stale' })));
   t.deepEqual(reader.texts, ['limit=1', 'limit=2', 'limit=3']);
   await cluster.stopAll();
 });
@@ -150,7 +150,9 @@ test('watch: continues without gaps or duplicates while leaders change, nodes re
     if (turn % 4 === 1) {
       // Node a restarts, which ends its reader. The next reader continues after the last change that the previous one has seen.
       await cluster.stop('a');
-      await cluster.start('a', { starting: { as: 'recover', snapshot: await cluster.node('b').takeSnapshot() } });
+      await cluster.start('a', {
+        starting: { as: 'recover', snapshot: await cluster.node('b').takeSnapshot({ consistency: 'stale' }) },
+      });
       const after = moving.at(-1)?.changes.at(-1)?.version ?? 0;
       moving.push(new ChangeReader(cluster.node('a').maps.stock.watch(undefined, { after })));
       await clock.until(() => cluster.node('a').participation.type === 'active');
@@ -159,7 +161,7 @@ test('watch: continues without gaps or duplicates while leaders change, nodes re
       // Node c misses some changes, and gets them in a snapshot.
       network.partition(['a', 'b'], ['c']);
       await setFive('a');
-      await cluster.node('c').installSnapshot(await cluster.node('a').takeSnapshot());
+      await cluster.node('c').installSnapshot(await cluster.node('a').takeSnapshot({ consistency: 'stale' }));
       network.heal();
     }
   }

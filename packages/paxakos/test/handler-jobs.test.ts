@@ -157,7 +157,7 @@ test('H112: the backup after a throw has the open jobs, but no finished one, and
       throw new Error('a bug');
     }),
   );
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   const restored = await Planning.of(['a'], { ...options, starting: { as: 'founder', snapshot } });
   t.deepEqual(await restored.keys(), ['open']);
 });

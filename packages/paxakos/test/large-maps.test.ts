@@ -12,7 +12,7 @@ test('large maps: a snapshot takes no third more, and a restart gets each value'
   const { clock } = cluster;
   const node = (id: string) => cluster.node(id) as unknown as StartedNode<{ maps: { data: string } }>;
   const share = async (id: string) =>
-    (await clock.run(Promise.resolve(node(id).takeSnapshot()))).bytes.length / (count * length);
+    (await clock.run(Promise.resolve(node(id).takeSnapshot({ consistency: 'stale' })))).bytes.length / (count * length);
   await cluster.startAll(undefined, { maps });
   await clock.run(Promise.all(Array.from({ length: count }, (_, at) => node('a').maps.data.set(`${at}`, textOf(at)))));
   // Small changes replace the large ones in the history.

@@ -42,7 +42,7 @@ test('watch: never goes back while an ejected node passes through earlier states
   const [{ clock }, a, c] = [cluster, cluster.node('a'), cluster.node('c')];
   await clock.run(a.append(pay('ada', 1)));
   await clock.pass(1_000);
-  const early = await clock.run(c.takeSnapshot());
+  const early = await clock.run(c.takeSnapshot({ consistency: 'stale' }));
   // The node applies so many entries in several slices.
   await clock.run(Promise.all(Array.from({ length: 2_500 }, () => a.append(pay('bob', 1)))));
   await clock.run(a.append(pay('ada', 1)));

@@ -147,11 +147,11 @@ test('H125 read cache: a snapshot, the loss of the state and a stop each invalid
   network.partition(['a', 'x'], ['b', 'c']);
   await peer.maps.m.set('k', 2);
   t.deepEqual(await read('k', stale), [1, 'hit']);
-  await node.installSnapshot(await peer.takeSnapshot());
+  await node.installSnapshot(await peer.takeSnapshot({ consistency: 'stale' }));
   t.deepEqual(await read('k', stale), [2, 'miss']);
   await node.eject(new Error('a test'));
   t.is(feed.unread.length, 1);
-  await node.installSnapshot(await peer.takeSnapshot());
+  await node.installSnapshot(await peer.takeSnapshot({ consistency: 'stale' }));
   await read('k', stale);
   await node.stop();
   t.is(feed.unread.length, 1);

@@ -106,7 +106,7 @@ export class Cluster {
       }),
     takeSnapshot: (id) =>
       this.#call(id, 'takeSnapshot()', async ({ node }) => {
-        const snapshot = await node.takeSnapshot();
+        const snapshot = await node.takeSnapshot({ consistency: 'stale' });
         this.#snapshot = { from: id, round: snapshot.round, bytes: await bytesOf(snapshot) };
         return `round ${snapshot.round}, ${this.#snapshot.bytes.length} bytes`;
       }),

@@ -21,7 +21,7 @@ async function send({ node, reply, signal }: Call): Promise<void> {
   // than none.
   const isBehind = !(await node.isCurrent(currentMs, signal));
   const isRebuilt = node.host.node.status === 'disoriented';
-  const snapshot = await node.host.node.takeSnapshot();
+  const snapshot = await node.host.node.takeSnapshot({ consistency: 'stale' });
   const isStale = isBehind && !(isRebuilt && isLatest(await node.survey(), snapshot.round));
   reply.begin('application/octet-stream', {
     'paxakos-round': snapshot.round,

@@ -32,7 +32,7 @@ async function backedUp(t: ExecutionContext) {
   await node.members.add('never-started');
   // The state has several parts, and the file several chunks.
   for (const key of ['x', 'y', 'z']) await node.maps.config.set(key, key.repeat(500_000));
-  const bytes = await bytesOf(await node.takeSnapshot());
+  const bytes = await bytesOf(await node.takeSnapshot({ consistency: 'stale' }));
   writeFileSync(join(folder, 'backup'), bytes);
   return { folder, node, bytes, file: join(folder, 'backup') };
 }

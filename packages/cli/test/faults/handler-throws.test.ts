@@ -150,7 +150,7 @@ test('H105 a handler throws: a snapshot has each earlier entry once, also those 
   await using copy = await startNode({
     ...alone(dataFolder(t)),
     member,
-    starting: { as: 'founder', snapshot: await node.takeSnapshot() },
+    starting: { as: 'founder', snapshot: await node.takeSnapshot({ consistency: 'stale' }) },
   });
   t.is(await free(copy), 70);
 });
@@ -167,7 +167,7 @@ test('H105 a handler throws: a snapshot is right although all results of create 
   const state = { create: () => thaw(initial), thaw };
   await using node = await startNode({ ...alone(dataFolder(t)), state });
   await Promise.all([book(node, 60), t.throwsAsync(book(node, 13))]);
-  const starting = { as: 'founder', snapshot: await node.takeSnapshot() } as const;
+  const starting = { as: 'founder', snapshot: await node.takeSnapshot({ consistency: 'stale' }) } as const;
   await using copy = await startNode({ ...alone(dataFolder(t)), state, starting });
   t.deepEqual(await copy.read((seen) => seen.freeze(), { consistency: 'linearizable' }), { free: 40 });
 });

@@ -35,7 +35,7 @@ async function backedUp(t: ExecutionContext, ids: readonly string[]) {
   const first = nodes[0] as (typeof nodes)[number];
   await first.maps.config.set('kept', 7);
   const file = join(folder, 'backup');
-  writeFileSync(file, await bytesOf(await first.takeSnapshot()));
+  writeFileSync(file, await bytesOf(await first.takeSnapshot({ consistency: 'stale' })));
   const token = await first.locks.using('job', (lock) => lock.token);
   const stop = () => Promise.all(nodes.map((node) => node.stop()));
   const restore = (...args: string[]) => ran(t, ['restore', file, '--yes', ...args]);

@@ -88,7 +88,9 @@ test('maps: if the leader is gone, another node deletes expired keys, even ones 
   const { stock } = cluster.node('a').maps;
   await clock.run(Promise.all(Array.from({ length: 4_096 }, (_, count) => stock.set('apple', count))));
   await cluster.stop('b');
-  await cluster.start('b', { starting: { as: 'recover', snapshot: await cluster.node('a').takeSnapshot() } });
+  await cluster.start('b', {
+    starting: { as: 'recover', snapshot: await cluster.node('a').takeSnapshot({ consistency: 'stale' }) },
+  });
   await clock.until(() => cluster.node('b').participation.type === 'active');
   t.is((await clock.run(cluster.node('b').maps.config.get('b')))?.value, 1);
   cluster.kill('a');

@@ -45,7 +45,7 @@ for (const [user, mapsOf] of Object.entries(mapUsers)) {
     await clock.run(
       Promise.all([a.maps.config.delete('big/0'), a.maps.config.set('k/3', 3), a.maps.config.set('q/1', 4)]),
     );
-    await clock.run(cluster.node('c').installSnapshot(await a.takeSnapshot()));
+    await clock.run(cluster.node('c').installSnapshot(await a.takeSnapshot({ consistency: 'stale' })));
     network.heal();
     for (const value of [2, 3]) t.like(await clock.run(slow.next()), { value: { value } });
     await clock.until(() => quiet.items.length === 1);
@@ -106,7 +106,7 @@ test('watch: fails if a snapshot skips a selected change that the cluster has fo
   network.partition(['a', 'b'], ['c', 'w']);
   await clock.run(cluster.node('a').maps.config.set('k', 1));
   await overflow(cluster);
-  await clock.run(cluster.node('c').installSnapshot(await cluster.node('a').takeSnapshot()));
+  await clock.run(cluster.node('c').installSnapshot(await cluster.node('a').takeSnapshot({ consistency: 'stale' })));
   for (const error of await clock.run(Promise.all(ends), 100)) t.like(error, { code: 'PAXAKOS_MAP_COMPACTED' });
 });
 
@@ -181,7 +181,7 @@ test('watch: a busy client fails, and skips nothing, if a snapshot takes its mem
   cluster.network.partition(['a', 'b'], ['c', 'w']);
   await clock.run(config.set('k', 1));
   await overflow(cluster);
-  await clock.run(cluster.node('c').installSnapshot(await cluster.node('a').takeSnapshot()));
+  await clock.run(cluster.node('c').installSnapshot(await cluster.node('a').takeSnapshot({ consistency: 'stale' })));
   cluster.network.heal();
   const { end } = await resume();
   t.like(await clock.run(end), { code: 'PAXAKOS_MAP_COMPACTED' });

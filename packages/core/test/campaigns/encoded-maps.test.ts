@@ -301,7 +301,7 @@ for (const [name, codec] of Object.entries({ whole: v8, 'one part': inParts(v8, 
     const node: Shape = await clock.run(createNode<Shape>(options).start());
     const add = async (id: string) => await (await node.append({ id, type: 'add' })).applied();
     await clock.run(add('1'));
-    const snapshot = await clock.run<Shape>(node.takeSnapshot());
+    const snapshot = await clock.run<Shape>(node.takeSnapshot({ consistency: 'stale' }));
     await clock.run(add('2'));
     await clock.run(buffer(snapshot));
     t.deepEqual(rows, ['1', '2']);

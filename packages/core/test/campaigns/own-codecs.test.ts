@@ -115,7 +115,7 @@ async function start({ codec, state }: Shape, disk?: TestDisk, more?: object) {
     backUp: () =>
       clock.run<Shape>(
         node
-          .takeSnapshot()
+          .takeSnapshot({ consistency: 'stale' })
           .then(buffer)
           .catch(({ cause }: Shape) => cause?.code),
       ),
@@ -263,7 +263,7 @@ test.serial('H82: no entry is applied while a trial decodes, and a stop cancels 
     };
     const { add, clock, node } = await start({ state: { ...shop.state, thaw }, codec: { ...shop.codec, decodeParts } });
     await add(['a']);
-    const backup = node.takeSnapshot().catch(() => {});
+    const backup = node.takeSnapshot({ consistency: 'stale' }).catch(() => {});
     await clock.pass(10);
     await clock.run(node.append({ id: 'late', type: 'add', map: 'rows', added: ['b'] }));
     t.is(shop.counts.applied, 1);

@@ -14,10 +14,10 @@ test('takeSnapshot: rejects while the state is more than 131,072 entries behind 
   const stop = b.on('apply', () => cluster.clock.stall(8));
   await cluster.clock.until(() => b.committed >= 140_000, 10_000_000);
   t.true(b.round < 8_000);
-  await t.throwsAsync(b.takeSnapshot(), { code: 'PAXAKOS_SNAPSHOT' });
+  await t.throwsAsync(b.takeSnapshot({ consistency: 'stale' }), { code: 'PAXAKOS_SNAPSHOT' });
   stop();
   await cluster.level();
-  t.true((await b.takeSnapshot()).round >= 140_000);
+  t.true((await b.takeSnapshot({ consistency: 'stale' })).round >= 140_000);
   await cluster.stopAll();
 });
 

@@ -60,7 +60,7 @@ for (const hasLeader of [true, false])
     const n = await cluster.start('n');
     await cluster.clock.pass(10_000);
     cluster.kill('c');
-    await cluster.clock.run(n.installSnapshot(await cluster.node('a').takeSnapshot()));
+    await cluster.clock.run(n.installSnapshot(await cluster.node('a').takeSnapshot({ consistency: 'stale' })));
     t.is(await cluster.append('a', add()), 101);
   });
 

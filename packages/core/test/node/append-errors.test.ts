@@ -380,7 +380,7 @@ test('converged: the effect is unknown, and the append is not retried, if the no
   await cluster.clock.pass(10);
   await cluster.append('b', add());
   await cluster.append('b', add());
-  const snapshot = await cluster.clock.run(cluster.node('b').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('b').takeSnapshot({ consistency: 'stale' }));
   await cluster.clock.run(cluster.node('a').installSnapshot(snapshot));
   const error = await cluster.clock.failure(appended);
   t.like(error, { code: 'PAXAKOS_CONVERGED', effect: 'unknown', caughtUp: false });

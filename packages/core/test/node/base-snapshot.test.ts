@@ -27,7 +27,7 @@ test('members that joined later can restart without the founder', async (t) => {
 test('a cluster that was restored from a backup can restart without the backup', async (t) => {
   const old = await startedCluster({ disks: true });
   for (let count = 0; count < 5; count += 1) await old.append('a', add());
-  const snapshot = await old.node('a').takeSnapshot();
+  const snapshot = await old.node('a').takeSnapshot({ consistency: 'stale' });
   await old.stopAll();
   const cluster = new TestCluster({ disks: true, seed: 9 });
   await cluster.startAll({ starting: { as: 'founder', snapshot } });
@@ -75,7 +75,7 @@ for (const at of ['a', 'b'])
 test('a node in a restored cluster has no state if it has lost the backup, even after a restart', async (t) => {
   const old = await startedCluster({ disks: true });
   await old.append('a', add());
-  const snapshot = await old.node('a').takeSnapshot();
+  const snapshot = await old.node('a').takeSnapshot({ consistency: 'stale' });
   await old.stopAll();
   const cluster = new TestCluster({ disks: true, seed: 9 });
   await cluster.startAll({ starting: { as: 'founder', snapshot } });
@@ -120,7 +120,7 @@ test('members.remove(): waits for a remaining member that has installed a snapsh
   await cluster.level();
   cluster.kill('c');
   for (let count = 0; count < 10; count += 1) await cluster.append('a', add());
-  const snapshot = await cluster.node('a').takeSnapshot();
+  const snapshot = await cluster.node('a').takeSnapshot({ consistency: 'stale' });
   cluster.network.cut('c');
   const c = await cluster.start('c', { storage: withoutSnapshots(cluster.disks.get('c') as TestDisk) });
   c.installSnapshot(snapshot).catch(() => {});
@@ -158,7 +158,7 @@ test('P8: a leader accepts and stores an entry that it must propose again, even 
 test('if a restored cluster crashes before it has stored the backup, it stores the backup after the restart', async (t) => {
   const old = await startedCluster({ disks: true });
   for (let count = 0; count < 5; count += 1) await old.append('a', add());
-  const snapshot = await old.node('a').takeSnapshot();
+  const snapshot = await old.node('a').takeSnapshot({ consistency: 'stale' });
   await old.stopAll();
   const cluster = new TestCluster({ disks: true, seed: 9 });
   const starting = { as: 'founder', snapshot } as const;

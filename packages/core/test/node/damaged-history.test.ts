@@ -54,7 +54,7 @@ test('a node reports damaged entries once, and the peer is stranded if no other 
     t.is(reasons.length, 1, id);
     t.regex(reasons[0] ?? '', /^the entries of rounds 2 to 21 cannot be read from the storage/);
   }
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   await cluster.clock.run(cluster.node('c').installSnapshot(snapshot));
   await cluster.level();
   t.deepEqual(cluster.logs('c'), cluster.logs('a'));

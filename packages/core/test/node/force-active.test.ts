@@ -9,7 +9,7 @@ test('forceActive: makes a passive node vote under the incarnation that the log 
   const cluster = await startedCluster({ window: 8 });
   await cluster.append('a', add());
   await cluster.level();
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   cluster.kill('b');
   cluster.kill('c');
   // Node b is down, and node c has lost its data. Nothing can be committed until an operator intervenes.

@@ -10,7 +10,7 @@ import { add } from './test-state.ts';
 async function backup(): Promise<Snapshot> {
   const old = await startedCluster({ disks: true });
   for (let count = 0; count < 5; count += 1) await old.append('a', add(100));
-  const snapshot = await old.node('a').takeSnapshot();
+  const snapshot = await old.node('a').takeSnapshot({ consistency: 'stale' });
   await old.stopAll();
   return snapshot;
 }

@@ -165,7 +165,7 @@ test('health: names a voter that is too far behind, if the majority needs it', a
   for (let count = 0; count < 40; count += 1) await cluster.append('a', add());
   await cluster.level();
   for (const id of ['a', 'b']) {
-    await cluster.clock.run(cluster.node(id).takeSnapshot());
+    await cluster.clock.run(cluster.node(id).takeSnapshot({ consistency: 'stale' }));
     await cluster.stop(id);
   }
   await cluster.startAll();

@@ -60,7 +60,7 @@ for (const how of ['add', 'promote'] as const)
     t.regex(textOf(ofA, 'memberStranded'), remedy);
     t.regex(textOf(ofB, 'stranded'), remedy);
 
-    await cluster.clock.run(b.installSnapshot(await a.takeSnapshot()));
+    await cluster.clock.run(b.installSnapshot(await a.takeSnapshot({ consistency: 'stale' })));
     if (how === 'promote') await cluster.clock.run(a.members.promote('b'));
     await cluster.clock.until(() => b.participation.type === 'active');
     t.is(await cluster.append('b', add()), 201);

@@ -114,7 +114,7 @@ test('an outdated node refuses appends and reads with errors that name the entry
   const cluster = await startedCluster({ disks: true, tuning: { recentBytesMax: 1 } });
   await cluster.append('a', add());
   await cluster.level();
-  const early = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const early = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   await cluster.restart('b', former);
   await cluster.append('a', bytes());
   await informed(cluster, 'b');
@@ -133,11 +133,14 @@ test('an outdated node refuses appends and reads with errors that name the entry
     t.true(error instanceof OutdatedError);
     t.like(error, { code: 'PAXAKOS_OUTDATED', effect: 'none', round: 2, entryType: 'bytes' });
   }
-  const late = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const late = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   const unreadable = await cluster.clock.failure(b.installSnapshot(late));
   t.regex(String(unreadable), /contains an entry of type "bytes" in round 2, but this node does not handle that type/);
   t.like(await cluster.clock.failure(b.installSnapshot(early)), { code: 'PAXAKOS_SNAPSHOT' });
-  t.regex(String(await cluster.clock.failure(b.takeSnapshot())), /all entries after round 1 in memory/);
+  t.regex(
+    String(await cluster.clock.failure(b.takeSnapshot({ consistency: 'stale' }))),
+    /all entries after round 1 in memory/,
+  );
   t.is(cluster.ledger('b').sum, 1);
   await cluster.stopAll();
 });

@@ -71,7 +71,11 @@ test('session: an append gets its outcome from an installed snapshot that contai
   const entry = add(4);
   const appending = cluster.node('c').append(entry, { session: ticket });
   const first = await resultOf(cluster, 'a', entry, ticket);
-  await cluster.clock.run(cluster.node('c').installSnapshot(await cluster.clock.run(cluster.node('a').takeSnapshot())));
+  await cluster.clock.run(
+    cluster
+      .node('c')
+      .installSnapshot(await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }))),
+  );
   const commit = await cluster.clock.run(appending);
   t.deepEqual([commit.round, await commit.applied()], first);
   cluster.network.heal();
@@ -106,7 +110,10 @@ test('session: an outcome that the codec refuses reaches the first caller, and a
   t.is(outcome, 13);
   const again = await cluster.clock.run(cluster.node('a').append(add(13), { session: ticket }));
   t.is(again.round, round as number);
-  await t.throwsAsync(again.applied(), { code: 'PAXAKOS_INVALID', message: /outcome of round \d+ was not kept/ });
+  await t.throwsAsync(again.applied(), {
+    code: 'PAXAKOS_INVALID',
+    message: /outcome of round \d+ was not kept: the entry has taken effect/,
+  });
   t.is(cluster.ledger('a').sum, 13);
   await cluster.stopAll();
 });

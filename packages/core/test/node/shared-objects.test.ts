@@ -184,7 +184,7 @@ for (const [what, make, codec] of [
     const node = await start();
     const add = (to: typeof node, key: number) => clock.run(to.append(entry(key)).then((commit) => commit.applied()));
     await add(node, 1_999);
-    const backup = await node.takeSnapshot();
+    const backup = await node.takeSnapshot({ consistency: 'stale' });
     for (const key of [0, 1_000, 1_999]) await add(node, key);
     t.is(await node.read((state) => state.sum(), stale), 4);
     // The second restore shows that the first one has not changed the backup through the argument of `thaw`.
@@ -229,7 +229,7 @@ test('H82: while entries wait for the copy of a large state, the node commits an
   const { clock, entry, start } = soleMember(plain(40_000));
   const node = await start();
   await clock.run(node.append(entry(0)).then((commit) => commit.applied()));
-  await node.takeSnapshot();
+  await node.takeSnapshot({ consistency: 'stale' });
   const appended = node.append(entry(0)).then(async (commit) => ({
     commit,
     sum: await node.read((state) => state.sum(), stale),

@@ -51,7 +51,7 @@ async function withUnstoredSnapshot(): Promise<{ readonly cluster: TestCluster; 
   cluster.network.cut('c');
   await append(cluster, 20);
   diskOf(cluster, 'c').mode = 'isShort';
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   return { cluster, error: await cluster.clock.failure(cluster.node('c').installSnapshot(snapshot)) };
 }
 

@@ -38,7 +38,7 @@ test('P12: installSnapshot: rejects while the node is stopping', async (t) => {
   await cluster.level();
   cluster.network.cut('b');
   for (let count = 0; count < 4; count += 1) await cluster.append('a', add());
-  const given = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const given = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   const b = cluster.node('b');
   const stopping = b.stop();
   const refused = t.throwsAsync(b.installSnapshot(given), { code: 'PAXAKOS_STOPPED' });
@@ -54,7 +54,7 @@ test('P12: installSnapshot: rejects before the node has started', async (t) => {
   await cluster.level();
   cluster.network.cut('b');
   for (let count = 0; count < 4; count += 1) await cluster.append('a', add());
-  const given = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const given = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   cluster.kill('b');
   let refusal: unknown;
   const early = defineDecoration()({
@@ -76,7 +76,7 @@ test('P10: resume: accepts only the final snapshot of a stopped node', async (t)
   const cluster = await startedCluster();
   await cluster.append('a', add());
   await cluster.level();
-  const early = await cluster.clock.run(cluster.node('c').takeSnapshot());
+  const early = await cluster.clock.run(cluster.node('c').takeSnapshot({ consistency: 'stale' }));
   const { incarnation } = cluster.node('c');
   cluster.kill('c');
   const error = await t.throwsAsync(cluster.start('c', { starting: { as: 'resume', snapshot: early } }));
@@ -92,7 +92,7 @@ test('if eject() is called right after installSnapshot(), the snapshot is kept, 
   const cluster = await startedCluster();
   await cluster.append('a', add());
   await cluster.level();
-  const given = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const given = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   const b = cluster.node('b');
   const installing = b.installSnapshot(given);
   const ejecting = b.eject('the state is wrong');

@@ -11,7 +11,7 @@ test("installSnapshot: brings a node that is behind up to the snapshot's round",
   await cluster.level();
   cluster.network.cut('c');
   for (let count = 0; count < 20; count += 1) await cluster.append('a', add());
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   t.is(snapshot.round, 21);
   await cluster.clock.run(cluster.node('c').installSnapshot(snapshot));
   t.deepEqual(cluster.events('c', 'install'), [{ type: 'install', round: 21 }]);
@@ -39,7 +39,11 @@ test('stranded: a node can continue from a snapshot if it needs entries that no 
   t.is(stranded?.round, 2);
   t.true((stranded?.retained ?? 0) > 2);
   t.is(cluster.node('c').status, 'lagging');
-  await cluster.clock.run(cluster.node('c').installSnapshot(await cluster.clock.run(cluster.node('b').takeSnapshot())));
+  await cluster.clock.run(
+    cluster
+      .node('c')
+      .installSnapshot(await cluster.clock.run(cluster.node('b').takeSnapshot({ consistency: 'stale' }))),
+  );
   await cluster.level();
   t.is(cluster.node('c').status, 'following');
   t.is(await cluster.append('c', add()), 52);
@@ -52,7 +56,7 @@ test('H62: a snapshot can be installed from its bytes, and later changes to thes
   await cluster.level();
   cluster.network.cut('c');
   await cluster.append('a', add(1));
-  const bytes = await bytesOf(await cluster.clock.run(cluster.node('a').takeSnapshot()));
+  const bytes = await bytesOf(await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' })));
   await cluster.clock.run(cluster.node('c').installSnapshot(bytes));
   bytes.fill(0);
   t.is(await cluster.node('c').read((state) => state.sum, { consistency: 'stale' }), 10);
@@ -67,7 +71,7 @@ test('installSnapshot: refuses damaged, truncated and invalid snapshots', async 
   await cluster.level();
   cluster.network.cut('c');
   await cluster.append('a', add());
-  const bytes = await bytesOf(await cluster.clock.run(cluster.node('a').takeSnapshot()));
+  const bytes = await bytesOf(await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' })));
   const c = cluster.node('c');
   const damaged = bytes.map((byte, at) => (at === bytes.length >> 1 ? byte ^ 1 : byte));
   for (const wrong of [damaged, bytes.slice(0, -1), bytes.slice(0, 9), new Uint8Array(), new Uint8Array(100)]) {
@@ -86,18 +90,18 @@ test('installSnapshot: refuses damaged, truncated and invalid snapshots', async 
 test('installSnapshot: refuses a snapshot from another cluster, and one that is not ahead of the node', async (t) => {
   const cluster = await startedCluster();
   await cluster.append('a', add());
-  const old = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const old = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   await cluster.append('a', add());
   await cluster.level();
   const error = await cluster.clock.failure(cluster.node('b').installSnapshot(old));
   t.true(error instanceof SnapshotError);
   t.regex(String(error), /is at round 1, but this node is already at round 2/);
-  const same = await cluster.clock.run(cluster.node('b').takeSnapshot());
+  const same = await cluster.clock.run(cluster.node('b').takeSnapshot({ consistency: 'stale' }));
   t.regex(String(await cluster.clock.failure(cluster.node('b').installSnapshot(same))), /already at round 2/);
   const others = new TestCluster();
   await others.startAll({ cluster: 'other' });
   for (let count = 0; count < 3; count += 1) await others.append('a', add());
-  const foreign = await others.clock.run(others.node('a').takeSnapshot());
+  const foreign = await others.clock.run(others.node('a').takeSnapshot({ consistency: 'stale' }));
   t.regex(
     String(await cluster.clock.failure(cluster.node('b').installSnapshot(foreign))),
     /belongs to the cluster "other", and this node to "paxakos"/,
@@ -108,15 +112,18 @@ test('installSnapshot: refuses a snapshot from another cluster, and one that is 
 test('takeSnapshot: rejects before the cluster is founded, without a state, and after the node has stopped', async (t) => {
   const cluster = new TestCluster();
   const a = await cluster.start('a');
-  t.regex(String(await cluster.clock.failure(a.takeSnapshot())), /has not joined a cluster yet/);
+  t.regex(
+    String(await cluster.clock.failure(a.takeSnapshot({ consistency: 'stale' }))),
+    /has not joined a cluster yet/,
+  );
   await cluster.start('b');
   await cluster.start('c');
   await cluster.clock.until(() => a.participation.type === 'active');
-  t.is((await cluster.clock.run(a.takeSnapshot())).round, 0);
+  t.is((await cluster.clock.run(a.takeSnapshot({ consistency: 'stale' }))).round, 0);
   await cluster.clock.run(a.eject('wrong'));
-  t.regex(String(await cluster.clock.failure(a.takeSnapshot())), /there is no state/);
+  t.regex(String(await cluster.clock.failure(a.takeSnapshot({ consistency: 'stale' }))), /there is no state/);
   await cluster.stop('a');
-  t.like(await cluster.clock.failure(a.takeSnapshot()), { code: 'PAXAKOS_STOPPED' });
+  t.like(await cluster.clock.failure(a.takeSnapshot({ consistency: 'stale' })), { code: 'PAXAKOS_STOPPED' });
   t.like(await cluster.clock.failure(a.installSnapshot(new Uint8Array())), {
     code: 'PAXAKOS_STOPPED',
   });
@@ -127,11 +134,14 @@ test('H65: if a state cannot be frozen or thawed, the call rejects with a Snapsh
   const cluster = await startedCluster();
   await cluster.append('a', add());
   const cause = new Error('freeze broke');
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   cluster.ledger('a').freeze = () => {
     throw cause;
   };
-  t.like(await cluster.clock.failure(cluster.node('a').takeSnapshot()), { code: 'PAXAKOS_SNAPSHOT', cause });
+  t.like(await cluster.clock.failure(cluster.node('a').takeSnapshot({ consistency: 'stale' })), {
+    code: 'PAXAKOS_SNAPSHOT',
+    cause,
+  });
   t.is(await cluster.append('a', add()), 2);
   delete (cluster.ledger('a') as Partial<Ledger>).freeze;
   const state = {
@@ -196,7 +206,7 @@ test('applied: rejects if the node installs a snapshot of a later round', async 
   applied.catch(() => {});
   cluster.network.cut('a');
   for (let count = 0; count < 6; count += 1) await cluster.append('b', add());
-  const snapshot = await cluster.clock.run(cluster.node('b').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('b').takeSnapshot({ consistency: 'stale' }));
   if (cluster.node('a').round >= 5) return t.fail('node a has already applied round 5');
   await cluster.clock.run(cluster.node('a').installSnapshot(snapshot));
   const error = await cluster.clock.failure(applied, 0);
@@ -209,7 +219,7 @@ test('a node that has ejected its state continues from a snapshot, even an older
   const cluster = await startedCluster({ disks: true });
   await cluster.append('a', add(1));
   await cluster.level();
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   await cluster.append('a', add(2));
   await cluster.level();
   await cluster.clock.run(cluster.node('c').eject('it smelled'));
@@ -237,7 +247,7 @@ test('if apply() throws, every node ejects its state, and applied() rejects', as
   const cluster = await startedCluster();
   await cluster.append('a', add(1));
   await cluster.level();
-  const good = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const good = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   const commit = await cluster.clock.run(cluster.node('a').append(breakIt('throw')));
   t.like(await cluster.clock.failure(commit.applied()), { code: 'PAXAKOS_DISORIENTED' });
   await cluster.clock.until(() => cluster.nodes.every(({ status }) => status === 'disoriented'));
@@ -263,7 +273,7 @@ test('a snapshot contains the members and the window', async (t) => {
   const cluster = await startedCluster({ window: 4 });
   await cluster.append('a', setMembers('a', 'b'));
   for (let count = 0; count < 10; count += 1) await cluster.append('a', add());
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   cluster.network.cut('b');
   await cluster.clock.run(cluster.node('b').eject('repair'));
   await cluster.clock.run(cluster.node('b').installSnapshot(snapshot));
@@ -273,5 +283,35 @@ test('a snapshot contains the members and the window', async (t) => {
   t.is(await cluster.append('b', add()), 11);
   cluster.network.cut('c');
   t.is(await cluster.append('b', add()), 12);
+  await cluster.stopAll();
+});
+
+test('takeSnapshot: has every acknowledged write, or rejects, unless a stale snapshot is asked for', async (t) => {
+  const cluster = await startedCluster();
+  const c = cluster.node('c');
+  await cluster.append('a', add());
+  await cluster.level();
+  cluster.network.cut('c');
+  const acknowledged = await cluster.append('a', add());
+  t.like(await cluster.clock.failure(c.takeSnapshot()), { code: 'PAXAKOS_NO_QUORUM' });
+  t.like(await cluster.clock.failure(c.takeSnapshot({ signal: AbortSignal.abort() })), { code: 'PAXAKOS_ABORTED' });
+  t.is((await cluster.clock.run(c.takeSnapshot({ consistency: 'stale' }))).round, acknowledged - 1);
+  cluster.network.heal();
+  t.true((await cluster.clock.run(c.takeSnapshot())).round >= acknowledged);
+  for (const options of [{ consistency: 'lease' }, { stale: true }])
+    t.like(await cluster.clock.failure(c.takeSnapshot(options as never)), { code: 'PAXAKOS_INVALID' });
+  await cluster.stopAll();
+});
+
+test('takeSnapshot: after a handler has thrown, only a stale snapshot has the state before its entry', async (t) => {
+  const cluster = await startedCluster({ disks: true });
+  const a = cluster.node('a');
+  const before = await cluster.append('a', add());
+  await cluster.clock.run(a.append(breakIt('throw')));
+  await cluster.clock.until(() => a.status === 'disoriented');
+  const refusal = await cluster.clock.failure(a.takeSnapshot());
+  t.like(refusal, { code: 'PAXAKOS_SNAPSHOT' });
+  t.regex(String(refusal), /could not be applied.*pass \{ consistency: 'stale' \}/);
+  t.is((await cluster.clock.run(a.takeSnapshot({ consistency: 'stale' }))).round, before);
   await cluster.stopAll();
 });

@@ -102,7 +102,7 @@ for (const withSnapshot of [false, true]) {
     for (let count = 0; count < 5; count += 1) await cluster.append('a', add());
     await cluster.level();
     const { incarnation } = cluster.node('c');
-    const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+    const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
     cluster.kill('c');
     await cluster.append('a', add());
     cluster.network.cut('c');
@@ -221,7 +221,7 @@ test("founder: a new cluster starts from a backup's state and continues its roun
   const cluster = await startedCluster({ disks: true, window: 8 });
   for (let count = 0; count < 5; count += 1) await cluster.append('a', add());
   const { clusterId } = cluster.node('a');
-  const backup = await bytesOf(await cluster.clock.run(cluster.node('b').takeSnapshot()));
+  const backup = await bytesOf(await cluster.clock.run(cluster.node('b').takeSnapshot({ consistency: 'stale' })));
   await cluster.append('a', add(100));
   for (const id of cluster.ids) {
     cluster.kill(id);
@@ -241,7 +241,7 @@ test("founder: a new cluster starts from a backup's state and continues its roun
   cluster.disks.set('b', new TestDisk());
   const b = await cluster.start('b');
   await cluster.clock.until(() => b.status === 'disoriented');
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   await cluster.clock.run(b.installSnapshot(snapshot));
   await cluster.clock.until(() => b.participation.type === 'active');
   t.is(await cluster.append('b', add()), 8);
@@ -251,9 +251,9 @@ test("founder: a new cluster starts from a backup's state and continues its roun
 test('founders with different backups report the difference, and do not form a cluster', async (t) => {
   const cluster = await startedCluster();
   await cluster.append('a', add());
-  const early = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const early = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   await cluster.append('a', add());
-  const late = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const late = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   for (const id of cluster.ids) cluster.kill(id);
   for (const id of cluster.ids)
     await cluster.start(id, { starting: { as: 'founder', snapshot: id === 'c' ? late : early } });
@@ -322,7 +322,7 @@ test('H71: clusterId: a node refuses the storage of a cluster with a different i
 test('H71: clusterId: a node refuses the snapshot of a cluster with a different id', async (t) => {
   const first = await startedCluster();
   const second = await startedCluster({ seed: 2 });
-  const snapshot = await second.node('a').takeSnapshot();
+  const snapshot = await second.node('a').takeSnapshot({ consistency: 'stale' });
   const clusterId = first.node('a').clusterId as string;
   first.kill('a');
   const starting = { as: 'recover', snapshot } as const;

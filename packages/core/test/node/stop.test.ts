@@ -157,7 +157,7 @@ test('calls to a stopped node reject', async (t) => {
   t.like(await cluster.clock.failure(a.append(add())), { code: 'PAXAKOS_SHUT_DOWN', effect: 'none' });
   for (const call of [
     () => a.read(() => 1, { consistency: 'stale' }),
-    () => a.takeSnapshot(),
+    () => a.takeSnapshot({ consistency: 'stale' }),
     () => a.installSnapshot(new Uint8Array()),
     () => a.forceActive(),
     () => a.eject('late'),

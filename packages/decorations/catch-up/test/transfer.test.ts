@@ -98,7 +98,7 @@ test('catchUp: ends a transfer if the node has caught up without it', async (t) 
   const cluster = await leftBehind({ catchUp: chunks });
   cluster.network.heal();
   await cluster.clock.until(() => (cluster.progress('c').at(-1)?.bytesReceived ?? 0) > 50_000);
-  const snapshot = await cluster.clock.run(cluster.node('b').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('b').takeSnapshot({ consistency: 'stale' }));
   await cluster.clock.run(cluster.node('c').installSnapshot(snapshot));
   const seen = cluster.progress('c').length;
   await cluster.clock.pass(5_000);
@@ -117,7 +117,9 @@ test('catchUp: ends a transfer as soon as the node has caught up, although it st
   await cluster.clock.pass(100);
   cluster.network.heal();
   const node = cluster.node('c');
-  await cluster.clock.run(node.installSnapshot(await cluster.clock.run(cluster.node('b').takeSnapshot())));
+  await cluster.clock.run(
+    node.installSnapshot(await cluster.clock.run(cluster.node('b').takeSnapshot({ consistency: 'stale' }))),
+  );
   await cluster.clock.until(() => node.status === 'following');
   await cluster.clock.pass(1);
   t.deepEqual([node.catchUp.isCatchingUp, node.catchUp.progress], [false, undefined]);
@@ -133,7 +135,7 @@ test('catchUp: asks for each chunk once, with at most chunksInFlightMax in fligh
     cluster.start('c'),
   ]);
   await cluster.append('b', fill(100 * 4_096));
-  const taken = await cluster.clock.run(cluster.node('b').takeSnapshot());
+  const taken = await cluster.clock.run(cluster.node('b').takeSnapshot({ consistency: 'stale' }));
   const snapshot = await cluster.clock.run(bytesOf(taken));
   const name = { round: 9, length: snapshot.length, high: 1, low: 2 };
   const count = Math.ceil(snapshot.length / 4_096);
@@ -315,7 +317,7 @@ test('catchUp: serves no snapshot of a state that was ejected', async (t) => {
     peer.of('opened').map(({ nonce }) => nonce),
     [1],
   );
-  const snapshot = await cluster.clock.run(cluster.node('c').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('c').takeSnapshot({ consistency: 'stale' }));
   await cluster.clock.run(cluster.node('b').installSnapshot(snapshot));
   peer.send('b', { type: 'find', nonce: 3, atLeast: 0 });
   await cluster.clock.until(() => peer.of('have').length > 0);
@@ -331,7 +333,7 @@ test('catchUp: serves no snapshot of a state that was replaced during the check'
   await cluster.clock.until(() => peer.of('pending').length > 0);
   cluster.network.cut('b');
   await cluster.append('a', add());
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   await cluster.clock.run(cluster.node('b').installSnapshot(snapshot));
   cluster.network.heal();
   release(true);

@@ -204,7 +204,7 @@ test('delegation: applied() rejects if the node ejects its state, skips the roun
     t.is(commit.round, 3);
     t.is(b.round, 2, how);
     const applied = cluster.clock.failure(commit.applied());
-    const snapshot = await cluster.clock.run(cluster.node('c').takeSnapshot());
+    const snapshot = await cluster.clock.run(cluster.node('c').takeSnapshot({ consistency: 'stale' }));
     if (how === 'eject') await cluster.clock.run(b.eject('a test'));
     else if (how === 'install') await cluster.clock.run(b.installSnapshot(snapshot));
     else if (how === 'outdated') {

@@ -363,7 +363,7 @@ test('leaser: a waiter gets its lease even if a snapshot skips the round in whic
   cluster.network.partition(['c'], ['a', 'b']);
   await cluster.clock.run(first.release());
   for (let at = 0; at < 20; at += 1) await cluster.append('a', { id: `n${at}`, type: 'note', text: 'x' });
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   await cluster.clock.run(cluster.node('c').installSnapshot(snapshot));
   const lease = await cluster.clock.run(waiting);
   t.true(lease.isHeld);
@@ -402,7 +402,7 @@ test('leaser: takeLease on a node without a state waits until the node has a sta
   const refused = cluster.failure(cluster.node('b').leaser.takeLease('y', { ...duration, waitMs: 2_000 }));
   await cluster.clock.pass(5_000);
   t.like(await refused, { code: 'PAXAKOS_LEASE_TIMEOUT', cause: { code: 'PAXAKOS_DISORIENTED' } });
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   await cluster.clock.run(cluster.node('b').installSnapshot(snapshot));
   t.true((await cluster.clock.run(waiting)).isHeld);
   await cluster.stopAll();
@@ -537,7 +537,7 @@ test('leaser: a waiter does not get a lease just because an older snapshot names
   cluster.network.cut('b');
   await cluster.clock.run(first.release());
   t.is(cluster.table('a').holderOf('x')?.holder, 'b');
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   // `b` cannot extend its claim, so the claim is cleared, and `a` takes the lease again.
   await cluster.clock.pass(4_000);
   await clear(cluster, 'a');

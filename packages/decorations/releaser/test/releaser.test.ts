@@ -274,7 +274,7 @@ test('releaser: an installed snapshot gives all sessions their full duration aga
   const claim = claimOf(cluster, 'a');
   cluster.kill('c');
   await cluster.clock.pass(3_000);
-  const snapshot = await cluster.clock.run(cluster.node('b').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('b').takeSnapshot({ consistency: 'stale' }));
   await cluster.clock.run(cluster.node('a').eject(new Error('wrong')));
   await cluster.clock.run(cluster.node('a').installSnapshot(snapshot));
   const before = cluster.clock.now;
@@ -366,7 +366,11 @@ test('releaser: a node without a state clears nothing, and begins to clear sessi
   await cluster.clock.run(cluster.node('b').eject(new Error('wrong')));
   await cluster.clock.pass(5_000);
   t.deepEqual(cluster.errors('b'), []);
-  await cluster.clock.run(cluster.node('b').installSnapshot(await cluster.clock.run(cluster.node('a').takeSnapshot())));
+  await cluster.clock.run(
+    cluster
+      .node('b')
+      .installSnapshot(await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }))),
+  );
   await cluster.taken('a');
   const claim = claimOf(cluster, 'c');
   cluster.kill('a');

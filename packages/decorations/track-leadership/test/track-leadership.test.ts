@@ -172,7 +172,7 @@ test('trackLeadership: after a snapshot, names no leader until the node receives
   await nodes.clock.run(
     nodes
       .node('b')
-      .takeSnapshot()
+      .takeSnapshot({ consistency: 'stale' })
       .then((snapshot) => c.installSnapshot(snapshot)),
   );
   await nodes.clock.pass(1);
@@ -202,7 +202,7 @@ test('trackLeadership: a heartbeat names the leader of the next rounds, even if 
   await nodes.clock.run(
     nodes
       .node('b')
-      .takeSnapshot()
+      .takeSnapshot({ consistency: 'stale' })
       .then((snapshot) => c.installSnapshot(snapshot)),
   );
   nodes.network.heal();
@@ -234,7 +234,7 @@ test('trackLeadership: suspends both views while the node has no state', async (
   await nodes.clock.run(
     nodes
       .node('a')
-      .takeSnapshot()
+      .takeSnapshot({ consistency: 'stale' })
       .then((snapshot) => c.installSnapshot(snapshot)),
   );
   await nodes.append('a', add());

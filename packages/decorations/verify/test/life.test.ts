@@ -170,7 +170,7 @@ test('verify: digests for an ejected state do not count against the next state',
   say({ ...wrong, round: 11 });
   await cluster.clock.pass(100);
   t.deepEqual(heard, []);
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   await cluster.clock.run(cluster.node('a').eject('by hand'));
   say({ ...wrong, round: 11 });
   await cluster.clock.pass(100);

@@ -117,7 +117,7 @@ test('verify: a node that skips checkpoints because of a snapshot continues with
   await cluster.appendTo('a', 15);
   await cluster.clock.run(cluster.node('c').eject('by hand'));
   await cluster.appendTo('a', 34);
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   await cluster.clock.run(cluster.node('c').installSnapshot(snapshot));
   t.is(cluster.node('c').verify.lastConfirmed, undefined);
   await cluster.appendTo('a', 41);

@@ -230,7 +230,7 @@ test('verify.confirms(): resolves to false if the state is replaced during the c
   const asked = cluster.node('c').verify.confirms();
   await cluster.clock.pass(500);
   await cluster.appendTo('a', 5);
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   await cluster.clock.run(cluster.node('c').installSnapshot(snapshot));
   cluster.network.heal();
   t.true(await cluster.clock.run(cluster.node('c').verify.confirms()));
@@ -242,7 +242,7 @@ test('verify.confirms(): compares the current states if no node can append', asy
   const cluster = await startedCluster({ verify: { everyRounds: never, intervalMs: never } });
   await cluster.append('b', add());
   await cluster.level();
-  const snapshot = await cluster.clock.run(cluster.node('b').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('b').takeSnapshot({ consistency: 'stale' }));
   cluster.kill('a');
   for (const id of ['b', 'c']) await cluster.clock.run(cluster.node(id).eject('by hand'));
   await cluster.start('a', { starting: { as: 'recover', snapshot } });
@@ -256,7 +256,8 @@ test('verify.confirms(): an earlier digest of the same round does not confirm a 
   await cluster.append('a', add());
   await cluster.level();
   // Each node gets its own snapshot, because a copy of the other's would be no second opinion.
-  const own = async (id: string) => [id, await cluster.clock.run(cluster.node(id).takeSnapshot())] as const;
+  const own = async (id: string) =>
+    [id, await cluster.clock.run(cluster.node(id).takeSnapshot({ consistency: 'stale' }))] as const;
   const snapshots = [await own('a'), await own('b')];
   for (const id of cluster.ids) cluster.kill(id);
   // Both nodes are passive, and there is no active node that could let them vote.

@@ -43,7 +43,7 @@ test('logger: a node that joins a restored cluster logs no error', async (t) => 
   const { lines, options } = member();
   const lost = await startNode(options);
   await lost.maps.config.set('key', 1);
-  const snapshot = await bytesOf(await lost.takeSnapshot());
+  const snapshot = await bytesOf(await lost.takeSnapshot({ consistency: 'stale' }));
   await lost.stop();
   await using a = await startNode({
     ...options,

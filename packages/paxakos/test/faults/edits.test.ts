@@ -478,7 +478,7 @@ test('H108 a member that dies before it has stored an installed snapshot refuses
   await book(a, 20);
   t.is(await b.query('all'), 63);
   await b.eject('damaged memory');
-  await t.throwsAsync(b.installSnapshot(await a.takeSnapshot()), { message: 'held' });
+  await t.throwsAsync(b.installSnapshot(await a.takeSnapshot({ consistency: 'stale' })), { message: 'held' });
   await book(b, 30);
   await b.query('all');
   await shop.crash(b);

@@ -180,7 +180,9 @@ test('H121: a job joins its group at its date, also if no process runs then, and
   await lost.clock.pass(200);
   const all = 'a1 a2 a3 a4 a5 a6'.split(' ');
   for (const [at, after] of ['', ...all].entries()) t.is(await listOf(lost, { after }), all.slice(at).join(' '));
-  const snapshot = await lost.clock.run(Readable.from(await lost.node('a').takeSnapshot()).toArray());
+  const snapshot = await lost.clock.run(
+    Readable.from(await lost.node('a').takeSnapshot({ consistency: 'stale' })).toArray(),
+  );
   const cluster = await new JobCluster('members', 8).begin(10, { starting: { as: 'founder', snapshot } });
   cluster.handleAll();
   await cluster.clock.pass(3_000);

@@ -94,7 +94,9 @@ test('a restore runs the open jobs of its backup, and thousands that wait cost n
   await lost.plan('running', 3);
   await lost.plan('waiting', 20);
   const { token } = await lost.started(2);
-  const snapshot = await lost.clock.run(Readable.from(await lost.node('a').takeSnapshot()).toArray());
+  const snapshot = await lost.clock.run(
+    Readable.from(await lost.node('a').takeSnapshot({ consistency: 'stale' })).toArray(),
+  );
   const cluster = new JobCluster('members', 8);
   cluster.step(10_000);
   for (const id of cluster.ids) await cluster.start(id, { starting: { as: 'founder', snapshot } });

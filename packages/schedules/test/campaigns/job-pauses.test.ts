@@ -80,7 +80,9 @@ test('H111: a backup has the pause', async (t) => {
   await lost.clock.run(lost.api.pauseKind('mail'));
   await lost.plan('a');
   await lost.clock.pass(200);
-  const snapshot = await lost.clock.run(Readable.from(await lost.node('a').takeSnapshot()).toArray());
+  const snapshot = await lost.clock.run(
+    Readable.from(await lost.node('a').takeSnapshot({ consistency: 'stale' })).toArray(),
+  );
   const cluster = new JobCluster('members', 8);
   for (const id of cluster.ids) await cluster.start(id, { starting: { as: 'founder', snapshot } });
   cluster.handleAll();

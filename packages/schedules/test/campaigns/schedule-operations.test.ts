@@ -67,7 +67,7 @@ for (const kind of kinds) {
       const lost = await scheduleCluster(kind);
       lost.joinAll(plan);
       await lost.passTo(2.9);
-      const snapshot: Snapshot = await lost.node('a').takeSnapshot();
+      const snapshot: Snapshot = await lost.node('a').takeSnapshot({ consistency: 'stale' });
       await lost.passTo(5.9);
       const cluster = await new ScheduleCluster(kind, 8).begin(10, { starting: { as: 'founder', snapshot } });
       cluster.joinAll(plan);

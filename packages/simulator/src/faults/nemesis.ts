@@ -362,7 +362,7 @@ export class Nemesis {
   /** Installs a snapshot of one node on another node. Resolves to true if that succeeds. */
   async #transfer(from: Host, to: Host): Promise<boolean> {
     try {
-      const snapshot = await from.node?.takeSnapshot();
+      const snapshot = await from.node?.takeSnapshot({ consistency: 'stale' });
       const { node } = to;
       if (snapshot === undefined || node === undefined || from === to) return false;
       await node.installSnapshot(snapshot);

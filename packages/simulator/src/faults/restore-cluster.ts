@@ -9,7 +9,7 @@ const useMs = 1_000;
 /** Shuts the cluster down as if all its disks were lost. The founders then start a new cluster from a backup. */
 export async function restoreCluster(world: World): Promise<void> {
   const keeper = world.hosts.find(({ node }) => node?.status === 'leading');
-  const snapshot = await keeper?.node?.takeSnapshot();
+  const snapshot = await keeper?.node?.takeSnapshot({ consistency: 'stale' });
   if (snapshot === undefined) return;
   const backup = await whileRunning(world, backupOf(snapshot, world.factory, world.codec));
   world.shutDown();

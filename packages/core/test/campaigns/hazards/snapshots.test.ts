@@ -10,7 +10,7 @@ import { add } from '../../node/test-state.ts';
 /** Installs a snapshot of the node `from` at the node `to`. Does nothing if the snapshot is not ahead of `to`. */
 async function repairAt(to: string, from: string, cluster: TestCluster): Promise<void> {
   try {
-    const snapshot = await cluster.clock.run(cluster.node(from).takeSnapshot());
+    const snapshot = await cluster.clock.run(cluster.node(from).takeSnapshot({ consistency: 'stale' }));
     await cluster.clock.run(cluster.node(to).installSnapshot(snapshot));
   } catch (error) {
     if (!isPaxakosError(error, 'PAXAKOS_SNAPSHOT')) throw error;
@@ -118,7 +118,7 @@ test('H40: a snapshot that takes minutes to transfer and store does not disturb 
   const changes: string[] = [];
   cluster.node('a').on('statusChange', ({ to }) => changes.push(to));
   const working = load(cluster, ['a'], 1);
-  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot());
+  const snapshot = await cluster.clock.run(cluster.node('a').takeSnapshot({ consistency: 'stale' }));
   const installed = cluster.node('c').installSnapshot(snapshot);
   for (let minute = 0; minute < 2; minute += 1) {
     await cluster.clock.pass(200);

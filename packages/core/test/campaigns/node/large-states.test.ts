@@ -162,7 +162,7 @@ test('H82: a node encodes and decodes a large state in slices when it stores, se
   const [a, c] = [nodes.get('a'), nodes.get('c')];
   if (a === undefined || c === undefined) return t.fail();
   await clock.run(c.eject('to install a snapshot'));
-  await clock.run(c.installSnapshot(await clock.run(a.takeSnapshot())));
+  await clock.run(c.installSnapshot(await clock.run(a.takeSnapshot({ consistency: 'stale' }))));
   await clock.until(() => c.round === a.round);
   t.deepEqual(await itemsOf(c), await itemsOf(a));
   for (const [id, { most }] of meters)

@@ -182,7 +182,7 @@ test('a read and an append on a new member wait while it applies the log', async
 
 test('founders restore a backup from before the first entry', async (t) => {
   const lost = await startedCluster();
-  const snapshot = await lost.node('a').takeSnapshot();
+  const snapshot = await lost.node('a').takeSnapshot({ consistency: 'stale' });
   t.is(snapshot.round, 0);
   const bytes = await lost.clock.run(bytesOf(snapshot));
   await lost.stopAll();
