@@ -38,11 +38,17 @@ async function startCluster(a, b) {
 
 for (const a of ['former', 'present'])
   for (const b of ['former', 'present']) {
-    test.serial(`H41: the first changes succeed right after a restart (a is ${a}, b is ${b})`, async (t) => {
+    // In its first second, a member of 0.10 does not know the formats of a peer that is down.
+    test.serial(`H41: a first change succeeds just after a restart, with c down (a is ${a}, b is ${b})`, async (t) => {
       const world = await startCluster(a, b);
-      await world.stop('c');
-      await world.start('c', 'former');
-      t.deepEqual(await world.failuresOfEveryChange(), []);
+      await world.clock.pass(3_000);
+      await world.kill('c');
+      for (const id of ['y', 'a']) await world.stop(id);
+      await world.start('a', a);
+      await world.start('y', 'present', { members: ['a'] });
+      world.change(world.processes.get('y'), 'set');
+      await world.allEnd();
+      t.like(world.calls, [{ result: 'success' }]);
       await assertNothingIsLost(t, world);
     });
 

@@ -70,9 +70,9 @@ export class TwoReleases {
     for (const id of clientIds) await this.start(id, releaseOf(id));
   }
 
-  async start(id, release) {
+  async start(id, release, more = {}) {
     const [clock, transport] = [this.clock.view(), this.network.transport(id)];
-    const own = this.optionsOf(release, clock);
+    const own = { ...this.optionsOf(release, clock), ...more };
     const options = { id, members: memberIds, clock, transport, random: this.#fork(), logger: false, ...own };
     const { connect, startNode } = this.#releases[release];
     const limit = this.keepsWayBack && release === 'present' && { formatVersionMax: previousFormatMax };
