@@ -116,4 +116,33 @@ export const snapshotMutants = [
     ],
     codecs,
   ),
+  ...mutantsOf(
+    'packages/core/src/node/snapshots/take-snapshot.ts',
+    [
+      [
+        'H129 a backup lacks acknowledged writes',
+        "consistency = 'linearizable', signal",
+        "consistency = 'stale', signal",
+      ],
+      [
+        'H129 a backup ends before a handler that has thrown, unasked',
+        "if (consistency === 'stale') return await",
+        "if (fault !== undefined || consistency === 'stale') return await",
+      ],
+    ],
+    ['core', 'node/snapshots'],
+  ),
+  ...mutantsOf(
+    'packages/core/src/values/encode-json.ts',
+    [['H63 a snapshot loses an undefined property', 'isState && hasUndefined', 'isState && hasUndefined && false']],
+    ['core', 'node/json-codec'],
+  ),
+  ...mutantsOf(
+    'packages/decorations/logging/src/logged-error.ts',
+    [
+      ['H130 a logger gets the nested values of an error', '? copy : thrown', '? thrown : thrown'],
+      ['H130 a logger gets a whole cause', 'loggedError(cause, depth + 1)', 'cause'],
+    ],
+    ['decorations/logging', 'loggers'],
+  ),
 ];

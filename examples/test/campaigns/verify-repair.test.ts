@@ -144,9 +144,9 @@ async function corrupting(nodes: number, seeds: number, from: number) {
       look();
       // The simulated operator must not give a corrupted snapshot to other nodes.
       const takeSnapshot = node.takeSnapshot.bind(node);
-      node.takeSnapshot = async () => {
+      node.takeSnapshot = async (options) => {
         if (health.taint > 0) throw new Error('this node has a corrupted state, which must not reach other nodes');
-        return takeSnapshot();
+        return takeSnapshot(options);
       };
       node.on('apply', look);
       node.on('install', () => {

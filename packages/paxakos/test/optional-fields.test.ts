@@ -24,7 +24,7 @@ function shop(orders: Order[] = []) {
 const member = defineMember({ state: { create: () => shop(), thaw: shop }, queries: { all: ({ orders }) => orders } });
 const entry = (type: string, fields: Order) => ({ id: crypto.randomUUID(), type, ...fields });
 
-test('an undefined property is left out of entries, outcomes, queries and snapshots', async (t) => {
+test('an undefined property is left out of entries, outcomes and queries, and does not stop a backup', async (t) => {
   const cluster = await new MemberCluster(['a']).startAll(member);
   const { clock } = cluster;
   const client = await cluster.connect(member);
@@ -38,7 +38,7 @@ test('an undefined property is left out of entries, outcomes, queries and snapsh
     for await (const chunk of await cluster.node('a').takeSnapshot()) chunks.push(chunk);
   };
   await clock.run(backUp());
-  t.true(Buffer.concat(chunks).includes('[{"item":"tea"},{"item":"jam"},{"item":"oil"}]'));
+  t.regex(String(Buffer.concat(chunks)), /"tea".*"jam".*"oil"/);
 });
 
 test('if an outcome cannot be sent, the error says that the entry has taken effect', async (t) => {
@@ -50,4 +50,32 @@ test('if an outcome cannot be sent, the error says that the entry has taken effe
     message: /the entry has taken effect, so do not repeat it.*value\.at is an object/,
   });
   t.deepEqual(await cluster.clock.run(client.query('all')), [{ item: 'tea' }]);
+});
+
+/** A later entry fills in the note. If a snapshot lost the property, a restored member would have its properties in another order. */
+function notes(orders: { note: string | undefined; item: string }[] = []) {
+  return {
+    entryTypes: ['order', 'note'],
+    apply({ type, item, note }: Order & { readonly id: string; readonly type: string }): void {
+      if (type === 'order') orders.push({ note, item });
+      else for (const order of orders) order.note = note;
+    },
+    freeze: () => orders,
+  };
+}
+
+test('H63: a member that has loaded a snapshot with an undefined property keeps the same state as the others', async (t) => {
+  const cluster = await new MemberCluster().startAll(defineMember({ state: { create: () => notes(), thaw: notes } }));
+  const { clock } = cluster;
+  const [a, c] = [cluster.node('a'), cluster.node('c')];
+  await clock.run(a.append(entry('order', { item: 'tea' })));
+  await clock.pass(1_000);
+  await clock.run(c.eject('to load a snapshot'));
+  await clock.pass(10_000);
+  const ejections: unknown[] = [];
+  c.on('eject', ({ reason }) => ejections.push(reason));
+  await clock.run(a.append(entry('note', { item: 'tea', note: 'a gift' })));
+  await clock.pass(120_000);
+  t.is(c.round, a.round);
+  t.deepEqual(ejections, []);
 });

@@ -5,6 +5,7 @@ import { InvalidError } from '../contracts/index.ts';
 import { BytesMap } from './bytes-map.ts';
 import { isPlain } from './immutable.ts';
 import { StateMap } from './state-map.ts';
+import { insertUndefined, undefinedKey, withUndefinedListed } from './undefined-properties.ts';
 
 /**
  * The keys that mark bytes and maps: an object with one of these as its only key stands for a `Uint8Array`, a `StateMap` or a
@@ -84,11 +85,11 @@ function textOf(plain: unknown): string {
   }
 }
 
-/** Decodes JSON. `depth` is the nesting level of the value itself. */
-export function decodeJson(bytes: Uint8Array, depth = 0): unknown {
+/** Decodes JSON. `depth` is the nesting level of the value itself. `isState` restores the properties that are `undefined`. */
+export function decodeJson(bytes: Uint8Array, depth = 0, isState = false): unknown {
   const text = decodeUtf8(bytes);
   const value: unknown = JSON.parse(text);
-  return mayHoldSpecialKeys(text) ? restored(value, depth) : value;
+  return mayHoldSpecialKeys(text) ? restored(value, depth, isState) : value;
 }
 
 /**
@@ -101,9 +102,9 @@ function mayHoldSpecialKeys(text: string): boolean {
 
 /**
  * Returns a copy of the value in which bytes, maps and keys such as `$bytes` are replaced, or the value itself if it contains none. Error
- * messages contain `path`, the value's location.
+ * messages contain `path`, the value's location. A property that is `undefined` is left out, unless the value `isState`.
  */
-export function escaped(value: unknown, path: Path): unknown {
+export function escaped(value: unknown, path: Path, isState = false): unknown {
   switch (typeof value) {
     case 'string':
     case 'boolean':
@@ -114,13 +115,13 @@ export function escaped(value: unknown, path: Path): unknown {
     case 'object':
       if (value === null) return value;
       if (path.length >= depthMax) throw tooDeep(value, path);
-      if (Array.isArray(value)) return escapedArray(value, path);
+      if (Array.isArray(value)) return escapedArray(value, path, isState);
       // Most objects are literals, which need none of the slower checks below.
-      if (Object.getPrototypeOf(value) === Object.prototype) return escapedObject(value, path);
+      if (Object.getPrototypeOf(value) === Object.prototype) return escapedObject(value, path, isState);
       if (isBytes(value)) return value.length < longBytesMin ? { [bytesKey]: toBase64(value) } : new LongBytes(value);
-      if (value instanceof StateMap) return { [mapKey]: escaped([...frozenMap(value, path)], path) };
-      if (value instanceof BytesMap) return { [bytesMapKey]: escaped([...frozenMap(value, path)], path) };
-      if (isPlain(value)) return escapedObject(value, path);
+      if (value instanceof StateMap) return { [mapKey]: escaped([...frozenMap(value, path)], path, isState) };
+      if (value instanceof BytesMap) return { [bytesMapKey]: escaped([...frozenMap(value, path)], path, isState) };
+      if (isPlain(value)) return escapedObject(value, path, isState);
       throw refused(
         value,
         path,
@@ -150,13 +151,13 @@ function tooDeep(value: object, path: Path): InvalidError {
   return refused(value, path.slice(0, end), 'remove this reference, or use an id', `is circular, and so ${problem}`);
 }
 
-function escapedArray(array: readonly unknown[], path: Path): unknown {
+function escapedArray(array: readonly unknown[], path: Path, isState: boolean): unknown {
   let copy: unknown[] | undefined;
   for (let index = 0; index < array.length; index++) {
     const item = array[index];
     if (isLeaf(item)) continue;
     path.push(index);
-    const plain = escaped(item, path);
+    const plain = escaped(item, path, isState);
     path.pop();
     if (plain === item) continue;
     copy ??= array.slice();
@@ -166,29 +167,32 @@ function escapedArray(array: readonly unknown[], path: Path): unknown {
   return copy ?? array;
 }
 
-function escapedObject(object: object, path: Path): unknown {
+function escapedObject(object: object, path: Path, isState: boolean): unknown {
   checkKeys(object, path);
   const properties = object as Readonly<Record<string, unknown>>;
+  let hasUndefined = false;
   let changes: Map<string, [string, unknown]> | undefined;
   for (const key in properties) {
     // biome-ignore lint/suspicious/noPrototypeBuiltins: In a for-in loop, V8 optimises this call away, but not `Object.hasOwn`.
     if (!Object.prototype.hasOwnProperty.call(properties, key)) continue;
     const item = properties[key];
-    // `JSON.stringify` leaves such a property out.
-    if (item === undefined) continue;
     const isSpecial = isSpecialKey(key);
     if (isLeaf(item) && !isSpecial) continue;
     path.push(key);
     if (key === '__proto__') throw refused(item, path, 'this key is not safe to decode; rename it');
-    const plain = escaped(item, path);
+    // `JSON.stringify` leaves out a property that is `undefined`.
+    const plain = item === undefined ? undefined : escaped(item, path, isState);
     path.pop();
-    const plainKey = isSpecial && likeSpecialKey.test(key) ? `$${key}` : key;
+    hasUndefined ||= item === undefined;
+    const plainKey = isSpecial && item !== undefined && likeSpecialKey.test(key) ? `$${key}` : key;
     if (plain === item && plainKey === key) continue;
     changes ??= new Map();
     changes.set(key, [plainKey, plain]);
   }
-  if (changes === undefined) return object;
-  return Object.fromEntries(Object.entries(properties).map((property) => changes.get(property[0]) ?? property));
+  const listsUndefined = isState && hasUndefined;
+  if (changes === undefined && !listsUndefined) return object;
+  const changed = Object.entries(properties).map((property) => changes?.get(property[0]) ?? property);
+  return Object.fromEntries(listsUndefined ? withUndefinedListed(changed) : changed);
 }
 
 /** Throws an `InvalidError` if JSON would lose an enumerable property: one with a symbol as its key, or an extra one of an array. */
@@ -215,15 +219,15 @@ function isLeaf(value: unknown): boolean {
   );
 }
 
-function restored(value: unknown, depth: number): unknown {
+function restored(value: unknown, depth: number, isState: boolean): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (depth >= depthMax) throw new InvalidError('encoded value', value, `it is nested deeper than ${depthMax} levels`);
-  if (Array.isArray(value)) return value.map((item: unknown) => restored(item, depth + 1));
+  if (Array.isArray(value)) return value.map((item: unknown) => restored(item, depth + 1, isState));
   const keys = Object.keys(value);
   if (!keys.some(isSpecialKey)) {
     // The value comes from `JSON.parse`, so it is safe to change it in place.
     const own = value as Record<string, unknown>;
-    for (const key of keys) own[key] = restored(own[key], depth + 1);
+    for (const key of keys) own[key] = restored(own[key], depth + 1, isState);
     return own;
   }
   const properties: [string, unknown][] = [];
@@ -238,12 +242,13 @@ function restored(value: unknown, depth: number): unknown {
       if (keys.length > 1 || !Array.isArray(item))
         throw new InvalidError(key, item, 'use a list of entries, and no other key in the same object');
       // Each map checks the types of its entries.
-      const entries = restored(item, depth + 1) as readonly (readonly [string, never])[];
+      const entries = restored(item, depth + 1, isState) as readonly (readonly [string, never])[];
       return (key === mapKey ? new StateMap(entries) : new BytesMap(entries)).freeze();
     }
     if (key === '__proto__') continue;
-    properties.push([likeEscapedKey.test(key) ? key.slice(1) : key, restored(item, depth + 1)]);
+    properties.push([likeEscapedKey.test(key) ? key.slice(1) : key, restored(item, depth + 1, isState)]);
   }
+  if (isState && keys.includes(undefinedKey)) insertUndefined(properties, Reflect.get(value, undefinedKey));
   return Object.fromEntries(properties);
 }
 

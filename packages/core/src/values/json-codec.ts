@@ -10,7 +10,9 @@ import { decodeJsonParts, encodeJsonParts } from './json-parts.ts';
  *
  * It accepts only values that decode to an equal value: null, booleans, finite numbers (even `-0`), strings, bytes, frozen maps of both
  * kinds, arrays, and plain objects that contain these. Equal objects are encoded to the same bytes only if their keys are in the same order.
- * Decoding ignores the key `__proto__`. Encoding leaves out a property that is `undefined` or not enumerable, and extra properties of bytes and maps.
+ * Decoding ignores the key `__proto__`. Encoding ignores non-enumerable properties, and extra properties of bytes and maps.
+ *
+ * `encode` leaves out a property that is `undefined`, as JSON does. `encodeParts` keeps it, so that a state is the same after a snapshot.
  *
  * @throws `InvalidError` (`PAXAKOS_INVALID`) for any other value, for the key `__proto__`, for symbol keys, for extra properties of an array
  * with up to 100,000 items, and for more than 500 nested levels. The message says where in the value the problem is.

@@ -24,7 +24,8 @@ type Container = 'array' | 'object' | 'map' | 'bytesMap';
  *
  * - `['=', value]` is a value that is not divided.
  * - `['array']`, `['object']`, `['map']` or `['bytesMap']` begins a collection, and `['end']` ends it.
- * - `['+', items]` adds items to the current collection. The items of objects and maps are pairs of a key and a value.
+ * - `['+', items]` adds items to the current collection. The items of objects and maps are pairs of a key and a value. A property that is
+ *   `undefined` has only its key.
  * - `['key', key]` is the key of the next value, if that value is itself divided.
  *
  * The items of a `BytesMap` are not in `'+'` steps, but in binary parts (see `encodeBinaryPart`). So are the items of an array from
@@ -46,7 +47,7 @@ export function* encodeJsonParts(value: unknown): Generator<Uint8Array> {
 function* stepsOf(value: unknown, path: Path): Generator<Step | Uint8Array> {
   const container = containerOf(value);
   if (container === undefined || path.length >= depthMax || weigh(value) < partWeight)
-    return yield ['=', escaped(value, path)];
+    return yield ['=', escaped(value, path, true)];
   if (!isMap(value)) checkKeys(value as object, path);
   yield [container];
   if (value instanceof BytesMap) yield* binaryPartsOf(viewsOf(frozenMap(value, path)), partWeight);
@@ -92,8 +93,11 @@ function* itemStepsOf(value: object, container: Container, path: Path): Generato
     if (itemWeight >= partWeight) {
       if (container !== 'array') yield ['key', key];
       yield* stepsOf(item, path);
+    } else if (item === undefined && container === 'object') {
+      items.push([key]);
+      weight += itemWeight;
     } else {
-      const plain = escaped(item, path);
+      const plain = escaped(item, path, true);
       items.push(container === 'array' ? plain : [key, plain]);
       weight += itemWeight;
     }
@@ -119,12 +123,9 @@ function itemsOf(value: object, path: Path): Iterable<readonly [string | number,
   return Array.isArray(value) ? value.entries() : propertiesOf(value);
 }
 
-/** Skips the properties that are `undefined`, so that a value is divided into the same parts as its decoded copy. */
 function* propertiesOf(value: object): Generator<readonly [string, unknown]> {
-  for (const key in value) {
-    const item = Object.hasOwn(value, key) ? (value as Readonly<Record<string, unknown>>)[key] : undefined;
-    if (item !== undefined) yield [key, item];
-  }
+  for (const key in value)
+    if (Object.hasOwn(value, key)) yield [key, (value as Readonly<Record<string, unknown>>)[key]];
 }
 
 /** Estimates the length of a value in JSON. Stops counting at `partWeight`, so it is fast for any value. */
@@ -151,7 +152,7 @@ export async function decodeJsonParts(parts: AsyncIterable<Uint8Array>): Promise
   const builder = new ValueBuilder();
   for await (const part of parts) {
     if (isBinaryPart(part)) builder.takeBytes(part);
-    else builder.take(decodeJson(part, -stepDepth) as Step);
+    else builder.take(decodeJson(part, -stepDepth, true) as Step);
   }
   return builder.value();
 }

@@ -1,10 +1,12 @@
 // A value that the default codec encodes and decodes is equal to the original one. If the codec cannot encode a value, its error
 // names the place of the problem in the value.
+import { Readable } from 'node:stream';
 import test from 'ava';
 import fc from 'fast-check';
 import { useNativeBytes } from '../../src/bytes/base64.ts';
 import { decodeUtf8, encodeUtf8 } from '../../src/bytes/utf8.ts';
 import { jsonCodec } from '../../src/values/json-codec.ts';
+import { StateMap } from '../../src/values/state-map.ts';
 
 const again = (value: unknown): unknown => jsonCodec.decode(jsonCodec.encode(value));
 const textOf = (value: unknown): string => decodeUtf8(jsonCodec.encode(value));
@@ -174,18 +176,31 @@ test('jsonCodec: puts each of several long byte arrays in its place, beside look
   t.deepEqual(again(value), value);
 });
 
-test('jsonCodec: leaves out an undefined property, so that a value and its decoded copy have the same parts', (t) => {
-  t.is(
-    textOf({ a: undefined, b: { $map: undefined, c: Uint8Array.of(0), d: undefined } }),
-    '{"b":{"c":{"$bytes":"AA=="}}}',
+test('jsonCodec: encode leaves out an undefined property, and decode makes none', (t) => {
+  const value = { a: undefined, b: { $map: undefined, c: Uint8Array.of(0), d: undefined } };
+  t.is(textOf(value), '{"b":{"c":{"$bytes":"AA=="}}}');
+  t.deepEqual(jsonCodec.decode(encodeUtf8('{"a":1,"__proto__":[[0,"b"]]}')), { a: 1 });
+});
+
+test('H63: jsonCodec: a state in parts keeps each undefined property in its position', async (t) => {
+  const row = (id: number) => ({ 7: undefined, first: undefined, id, $map: undefined, $bytes: 1, last: undefined });
+  for (const length of [2, 5_000]) {
+    const rows = Array.from({ length }, (_, id) => row(id));
+    const byId = Object.fromEntries(rows.map(({ id }) => [`k${id}`, id % 2 ? id : undefined]));
+    const state = { none: undefined, rows, byId, map: new StateMap([['a', row(0)]]).freeze() };
+    const parts = [...jsonCodec.encodeParts(state)];
+    const decoded = (await jsonCodec.decodeParts(Readable.from(parts))) as typeof state;
+    const shapeOf = (each: typeof state) => [each, each.byId, ...each.rows, each.map.get('a') ?? {}].map(Object.keys);
+    t.deepEqual(shapeOf(decoded), shapeOf(state));
+    t.deepEqual([decoded.rows, decoded.byId], [rows, byId]);
+    t.deepEqual([...jsonCodec.encodeParts(decoded)], parts);
+  }
+});
+
+test('H41: jsonCodec: a release that ignores the key __proto__ reads a state without its undefined properties', (t) => {
+  const parts = [...jsonCodec.encodeParts({ note: undefined, item: 'tea' })];
+  t.deepEqual(
+    parts.map((part) => decodeUtf8(part)),
+    ['["=",{"item":"tea","__proto__":[[0,"note"]]}]'],
   );
-  const rows = Array.from({ length: 5_000 }, (_, id) => ({ id, note: undefined }));
-  const large = {
-    first: undefined,
-    rows,
-    byId: Object.fromEntries(rows.map(({ id }) => [`k${id}`, id % 2 ? id : undefined])),
-  };
-  const parts = [...jsonCodec.encodeParts(large)];
-  t.true(parts.length > 5);
-  t.deepEqual(parts, [...jsonCodec.encodeParts(JSON.parse(JSON.stringify(large)))]);
 });

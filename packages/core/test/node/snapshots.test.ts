@@ -286,7 +286,7 @@ test('a snapshot contains the members and the window', async (t) => {
   await cluster.stopAll();
 });
 
-test('takeSnapshot: has every acknowledged write, or rejects, unless a stale snapshot is asked for', async (t) => {
+test('H129: takeSnapshot: has every acknowledged write, or rejects, unless a stale snapshot is asked for', async (t) => {
   const cluster = await startedCluster();
   const c = cluster.node('c');
   await cluster.append('a', add());
@@ -303,7 +303,7 @@ test('takeSnapshot: has every acknowledged write, or rejects, unless a stale sna
   await cluster.stopAll();
 });
 
-test('takeSnapshot: after a handler has thrown, only a stale snapshot has the state before its entry', async (t) => {
+test('H129: takeSnapshot: after a handler has thrown, only a stale snapshot has the state before its entry', async (t) => {
   const cluster = await startedCluster({ disks: true });
   const a = cluster.node('a');
   const before = await cluster.append('a', add());

@@ -117,7 +117,7 @@ const thrownErrors: Record<string, Error> = {
 };
 
 for (const [place, error] of Object.entries(thrownErrors))
-  test(`logger: gets no nested value of an Error from ${place}`, async (t) => {
+  test(`H130: logger: gets no nested value of an Error from ${place}`, async (t) => {
     const lines: string[] = [];
     const stream = new PassThrough().on('data', (line) => lines.push(String(line)));
     const write = (fields: object) => void lines.push(inspect(fields, { depth: null, showHidden: true }));
