@@ -66,7 +66,7 @@ class ClientProcess {
   #start(): void {
     const world = this.#world;
     const ordinal = (this.#life?.ordinal ?? 0) + 1;
-    const clock = { rate: 1, base: this.#random.below(1_000_000), hasWall: world.plan.hasWallClocks };
+    const clock = { rate: 1, base: this.#random.below(1_000_000), wallNow: world.wallClockOf(this.#id) };
     const life = new Life(world.scheduler, this.#id, ordinal, clock);
     this.#life = life;
     const context = world.driveContext(life, this.#random.fork(`application ${ordinal}`));

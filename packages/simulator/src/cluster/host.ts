@@ -148,7 +148,7 @@ export class Host {
     if (this.processStatus !== 'down' || this.isDead || world.isOver) return;
     this.#lives += 1;
     const base = this.#random.below(1_000_000);
-    const clock = { rate: this.rate, base, hasWall: world.plan.hasWallClocks };
+    const clock = { rate: this.rate, base, wallNow: world.wallClockOf(this.id) };
     const life = new Life(world.scheduler, this.id, this.#lives, clock, this.#diskName);
     if (this.hasOldCode) life.unknownType = world.newType;
     const starting = this.#starting();

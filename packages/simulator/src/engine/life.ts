@@ -30,14 +30,14 @@ export class Life implements Clock {
   #base: number;
   #baseAt: number;
 
-  /** The wall clock, which always shows the simulated time. `undefined` if the node has no wall clock. */
+  /** The wall clock; `undefined` if the node has no wall clock. */
   readonly wallNow?: () => number;
 
   constructor(
     scheduler: Scheduler,
     node: string,
     ordinal: number,
-    clock: { readonly rate: number; readonly base: number; readonly hasWall?: boolean },
+    clock: { readonly rate: number; readonly base: number; readonly wallNow?: (() => number) | undefined },
     disk: string = node,
   ) {
     this.#scheduler = scheduler;
@@ -47,7 +47,7 @@ export class Life implements Clock {
     this.#rate = clock.rate;
     this.#base = clock.base;
     this.#baseAt = scheduler.now;
-    if (clock.hasWall) this.wallNow = () => scheduler.now;
+    if (clock.wallNow !== undefined) this.wallNow = clock.wallNow;
   }
 
   get isPaused(): boolean {

@@ -31,7 +31,7 @@ export interface Plan {
   readonly tuning: Partial<Tuning>;
   /** The speed of each node's clock, relative to simulated time. */
   readonly clockRates: ReadonlyMap<string, number>;
-  /** True if nodes also have a wall clock that is always correct. */
+  /** True if nodes also have a wall clock. It is always correct, unless the option `wallClock` replaces it. */
   readonly hasWallClocks: boolean;
   /** The average number of appends per second. `burstMax` is the greatest number of appends at once. */
   readonly appendsPerSecond: number;

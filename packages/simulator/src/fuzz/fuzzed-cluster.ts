@@ -83,7 +83,7 @@ export class FuzzedCluster {
   }
 
   async #start(id: string): Promise<void> {
-    const life = new Life(this.scheduler, id, 1, { rate: 1, base: 0, hasWall: false }, id);
+    const life = new Life(this.scheduler, id, 1, { rate: 1, base: 0 }, id);
     const transport = this.#network.transport(life);
     const tapped: typeof transport = {
       ...transport,

@@ -3,7 +3,7 @@
 import { type AnyLogEntry, defineDecoration, InvalidError } from '@paxakos/core/contracts';
 import { seedCount } from '@paxakos/testing';
 import test from 'ava';
-import { campaign, simulate } from '../../src/index.ts';
+import { campaign, type DriveContext, simulate } from '../../src/index.ts';
 
 /** Creates a decoration that appends its own entries, and counts the committed ones. */
 const appending = () =>
@@ -132,4 +132,27 @@ test('tuning: applies to the simulated nodes', async (t) => {
     tuning: { openBytesMax: 1, queuedBytesMax: 1 },
   });
   t.true((coverage.get('append: PAXAKOS_OVERLOADED') ?? 0) > 0, JSON.stringify([...coverage]));
+});
+
+test('wallClock: gives nodes and client processes wall clocks that are skewed, and that step', async (t) => {
+  const stepAt = 500;
+  const offsetOf = (id: string, worldMs: number): number => (id === 'a' ? 120_000 : 0) - (worldMs >= stepAt ? 400 : 0);
+  const seen = new Set<string>();
+  const watch = ({ clock, id, worldMs }: DriveContext, who: string): void => {
+    const look = (): void => void seen.add(`${who} ${Math.round((clock.wallNow?.() ?? Number.NaN) - worldMs())}`);
+    if (who === 'a client' || id === 'a') for (const afterMs of [0, 2 * stepAt]) clock.after(afterMs, look);
+  };
+  const result = await simulate({
+    seed: 1,
+    nodes: 3,
+    profile: 'none',
+    wallClock:
+      ({ id, worldMs }) =>
+      () =>
+        worldMs() + offsetOf(id, worldMs()),
+    drive: (_, context) => watch(context, 'node a'),
+    driveClient: (context) => watch(context, 'a client'),
+  });
+  t.is(result.violation, undefined);
+  t.deepEqual([...seen].sort(), ['a client -400', 'a client 0', 'node a 119600', 'node a 120000']);
 });
