@@ -1,8 +1,7 @@
-// Detects durations that have two readings, such as `6M` (minutes or months). If the parser accepts such a text, it only gets a warning and keeps its
-// meaning, because scripts may rely on that meaning.
+// Refuses durations that have two readings, such as `6M` (minutes or months).
 import { showText } from '@paxakos/settings';
+import { UsageError } from './command-error.ts';
 import { durationMsOf } from './duration.ts';
-import { say } from './terminal/output.ts';
 
 /** One possible meaning of a duration, and an unambiguous way to write it. */
 type Reading = readonly [meaning: string, spelling: string];
@@ -17,7 +16,7 @@ const reading = (...parts: readonly (readonly [count: string, unit: keyof typeof
   parts.map(([count, unit]) => `${Number(count)}${unit}`).join(''),
 ];
 
-/** Returns both readings of an ambiguous text. If the text is a valid duration, the program uses the first. */
+/** Returns both readings of an ambiguous text. */
 function readingsOf(text: string): readonly [Reading, Reading] | undefined {
   // Match a capital M that may mean months: only in the first part of the text, and not before seconds. Elsewhere, it can only mean minutes.
   const [, months, rest = ''] = /^P?(\d+(?:\.\d+)?) ?M( ?\d[\d.]* ?[wdhmWDH].*)?$/.exec(text) ?? [];
@@ -41,20 +40,9 @@ function readingsOf(text: string): readonly [Reading, Reading] | undefined {
   return [reading([(fraction * 60).toFixed(1), small]), reading([whole, large], [digits, small])];
 }
 
-/** The warnings that were printed. A command may read an option several times, but must warn only once. */
-const warned = new Set<string>();
-
-/**
- * Explains both readings of an ambiguous duration. If the text is valid, prints a warning. Otherwise, returns a suffix for the caller's error
- * message.
- */
-export function checkAmbiguity(name: string, text: string, warn: (line: string) => void = say): string {
-  const readings = readingsOf(text);
-  if (readings === undefined) return '';
-  const remedy = `write ${readings.map(([meaning, spelling]) => `${spelling} for ${meaning}`).join(', or ')}`;
-  if (Number.isNaN(durationMsOf(text))) return `; ${remedy}`;
-  const line = `warning: ${name} is ${showText(text)}, which counts as ${readings[0][0]}: ${remedy}`;
-  if (!warned.has(line)) warn(line);
-  warned.add(line);
-  return '';
+/** Throws a `UsageError` that explains both readings if the duration in the option `name` is ambiguous. */
+export function refuseAmbiguity(name: string, text: string): void {
+  const choices = readingsOf(text)?.map(([meaning, spelling]) => `${spelling} for ${meaning}`);
+  if (choices === undefined) return;
+  throw new UsageError(`${name} is ${showText(text)}, which has two readings: write ${choices.join(', or ')}`);
 }

@@ -2,7 +2,7 @@
 import { InvalidError } from '@paxakos/core/contracts';
 import { showText } from '@paxakos/settings';
 import * as shared from 'paxakos/environment';
-import { checkAmbiguity } from '../ambiguous-time.ts';
+import { refuseAmbiguity } from '../ambiguous-time.ts';
 import { UsageError } from '../command-error.ts';
 import { durationMsOf } from '../duration.ts';
 
@@ -46,12 +46,12 @@ export function millisecondsOf(
   max: number = dayMs,
 ): number | undefined {
   if (text === undefined) return undefined;
-  const readings = checkAmbiguity(name, text);
+  refuseAmbiguity(name, text);
   const ms = Math.round(durationMsOf(text));
   if (ms >= min && ms <= max) return ms;
   const range =
     max === Number.MAX_SAFE_INTEGER
       ? ''
       : `, from ${min}ms to ${max > dayMs ? `${Math.floor(max / dayMs)}d` : `${max / 1_000}s`}`;
-  throw new UsageError(`${name} is ${showText(text)}: use a time with its unit, such as 30s or 10m${range}${readings}`);
+  throw new UsageError(`${name} is ${showText(text)}: use a time with its unit, such as 30s or 10m${range}`);
 }

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { type ProfileName, profileNames } from '@paxakos/simulator';
-import { checkAmbiguity } from '../ambiguous-time.ts';
+import { refuseAmbiguity } from '../ambiguous-time.ts';
 import { UsageError } from '../command-error.ts';
 import { parseDuration } from '../duration.ts';
 import type { RunSettings } from './run-settings.ts';
@@ -78,10 +78,10 @@ function campaignOf(given: SimulateArguments, settings: RunSettings): CampaignTa
   const { endless: isEndless, time, shrink: shrinks } = given;
   refuseOptions(given, ['keep', 'trace'], 'needs a single run', 'select the run with --seed');
   if (isEndless) refuseOptions(given, ['seeds', 'time'], 'cannot be combined with --endless', 'leave out one of them');
-  const readings = checkAmbiguity('--time', time ?? '');
+  refuseAmbiguity('--time', time ?? '');
   const timeMs = time === undefined ? Number.POSITIVE_INFINITY : parseDuration(time);
   if (timeMs === undefined || (timeMs > timeMsMax && time !== undefined))
-    throw new UsageError(`--time is ${time}: use a duration such as 90s, 10m or 1.5h, at most 500h${readings}`);
+    throw new UsageError(`--time is ${time}: use a duration such as 90s, 10m or 1.5h, at most 500h`);
   const from = integer('from', given.from ?? '0', 0, Number.MAX_SAFE_INTEGER);
   const most = Math.min(Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER - from + 1);
   const isOpen = isEndless || (time !== undefined && given.seeds === undefined);
