@@ -5,7 +5,7 @@ import { dataFolder } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { UsageError } from '../src/command-error.ts';
 import { authorizeBy, type Operation } from '../src/serve/client-rules.ts';
-import { absentRecipes } from '../src/serve/rule-methods.ts';
+import { checkRecipes } from '../src/serve/rule-methods.ts';
 import { rulesOf } from '../src/serve/rules-file.ts';
 
 function rulesWith(t: ExecutionContext, content: unknown, warn: (message: string) => void = () => {}) {
@@ -161,16 +161,21 @@ test('rules: a method in the place of an operation is refused, with the rule tha
   t.is(saidAbout(t, '{ "deny": "set", "name": "paxakos/limits" }'), '');
 });
 
-test('rules: the operation of a recipe that the member lacks gets a warning', (t) => {
-  const file = join(dataFolder(t), 'rules.json');
-  writeFileSync(file, JSON.stringify([{ deny: ['queues.push', 'config.set'] }, { allow: '*' }]));
-  const [warning = '', ...others] = absentRecipes(rulesOf(file), { queues: {} });
-  t.regex(warning, /rule 1 in line 1 .* "config.set", but this member has no recipe "config"/);
-  t.deepEqual(others, []);
+test('rules: the operation of a recipe that the member lacks is an error in a deny rule', (t) => {
+  const warningsOf = (rule: object): readonly string[] => {
+    const [file, said] = [join(dataFolder(t), 'rules.json'), [] as string[]];
+    writeFileSync(file, JSON.stringify([rule, { allow: 'read' }]));
+    checkRecipes(rulesOf(file) ?? [], ['queues'], (message) => said.push(message));
+    return said;
+  };
+  const message = /rule 1 in line 1 .* "config.set", but this member has no recipe "config"/;
+  t.throws(() => warningsOf({ deny: ['queues.push', 'config.set'] }), { instanceOf: UsageError, message });
+  t.regex(warningsOf({ allow: 'config.set' }).join(), message);
+  t.deepEqual([warningsOf({ deny: 'queues.push' }), warningsOf({ deny: 'config.set', asWritten: true })], [[], []]);
 });
 
-test('rules: a text that matches less than it seems to gets its line, and the spelling that was meant', (t) => {
-  for (const [field, text, meant, level = 'warning'] of [
+test('rules: a text that matches less than it seems to is an error in a deny rule, with its line and the spelling that was meant', (t) => {
+  for (const [field, text, meant, ofAllow = 'warning'] of [
     ['client', 'web-1, web-2', '["web-1", "web-2"]'],
     ['client', 'web-1 web-2', '["web-1", "web-2"]'],
     ['client', "['web-1','web-2']", '["web-1", "web-2"]'],
@@ -199,22 +204,30 @@ test('rules: a text that matches less than it seems to gets its line, and the sp
     ['clients', 'a', 'write "client"', 'error'],
   ] as const) {
     const said = saidAbout(t, JSON.stringify({ deny: '*', [field]: text }));
-    t.regex(said, new RegExp(`^${level}: .*rule 2 in line 3 of .*$`), text);
-    t.true(said.endsWith(meant), said);
+    t.regex(said, /^error: .*rule 2 in line 3 of .*$/, text);
+    t.true(said.replace(/[.] If you mean .*/, '').endsWith(meant), said);
+    const allowing = saidAbout(t, JSON.stringify({ allow: '*', [field]: text }));
+    // The last rule of the file allows the operations of elections and schedules anyway.
+    if (/^(election|paxakos)\//.test(text)) t.is(allowing, '');
+    else t.regex(allowing, new RegExp(`^${ofAllow}: .*rule 2 in line 3 of .*$`), text);
+    if (ofAllow === 'warning') t.is(saidAbout(t, JSON.stringify({ deny: '*', [field]: text, asWritten: true })), '');
   }
 });
 
 test('rules: a field or a rule without effect gets its line and its remedy', (t) => {
   for (const [rule, message, first] of [
-    ['{ "deny": "set", "deny": "delete" }', /^warning: .*line 3 .* twice.*"deny": \["set", "delete"\]/],
+    ['{ "deny": "set", "deny": "delete" }', /^error: .*line 3 .* twice.*"deny": \["set", "delete"\]/],
+    ['{ "key": "a", "key": "b", "deny": "set", "asWritten": true }', /^error: .*"key" twice/],
+    ['{ "allow": "set", "allow": "delete" }', /^warning: .*line 3 .* twice/],
+    ['{ "deny": "set", "asWritten": "yes" }', /^error: "asWritten" .* is no boolean/],
     ['{ "deny": "set, Delete" }', /^error: .*line 3 .*\["set", "delete"\]$/],
     ['{ “deny”: "set" }', /^error: .*line 3, column 3 .*straight double quotes/],
     ['['.repeat(100_000), /^error: .*nested too deeply/],
     ['{ "deny": "append", "name": "a" }', /^warning: .*line 3 .*rule 1 in line 2 decides the same/],
     ['{ "allow": "watch" }', /^warning: .*line 3 .*never applies, .*before rule 1 in line 2/, '{ "deny": "read" }'],
-    ['{ "deny": ["read", "set"], "key": "a" }', /^warning: .*line 3 .*never applies to "read"/, '{ "allow": "read" }'],
-    ['{ "deny": "*", "client": ["a", "b"] }', /never applies to "b"/, '{ "allow": "*", "client": "b*" }'],
-    ['{ "deny": ["read", "set"] }', /^warning: rule 3 .*never applies, /, '{ "allow": "read" }, { "allow": "set" }'],
+    ['{ "deny": ["read", "set"], "key": "a" }', /^error: .*line 3 .*never applies to "read"/, '{ "allow": "read" }'],
+    ['{ "deny": "*", "client": ["a", "b"] }', /^error: .*never applies to "b"/, '{ "allow": "*", "client": "b*" }'],
+    ['{ "deny": ["read", "set"] }', /^error: rule 3 .*never applies, /, '{ "allow": "read" }, { "allow": "set" }'],
   ] as const)
     t.regex(saidAbout(t, rule, first), message);
   const said: string[] = [];

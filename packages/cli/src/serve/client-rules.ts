@@ -18,6 +18,8 @@ export interface Rule {
   /** True if the operations were written as `*`. */
   readonly isForAll: boolean;
   readonly isProven: boolean | undefined;
+  /** True if the author has confirmed that the texts of the rule are no typos. */
+  readonly isAsWritten: boolean;
   readonly clients: readonly Range[];
   readonly names: readonly Range[];
   readonly keys: readonly Range[];
@@ -27,6 +29,8 @@ export interface Rule {
    */
   readonly isFilter?: boolean;
 }
+
+export const asWrittenAdvice = 'If you mean exactly this, add "asWritten": true to the rule';
 
 /** Stands for all operations that recipes define, such as `queues.push`. */
 export const ofRecipes = '*.*';

@@ -7,7 +7,6 @@ import { isPaxakosError, StoppedError } from 'paxakos';
 import { adminPortDefault, type TokenArguments, tokenOf } from '../cluster/connection.ts';
 import { type OutputArguments, print, say } from '../terminal/output.ts';
 import { freePorts } from './free-ports.ts';
-import { absentRecipes } from './rule-methods.ts';
 import { rulesOf } from './rules-file.ts';
 import { failureOf, type ServedMember, startMember } from './start-member.ts';
 
@@ -24,7 +23,6 @@ const ids = ['a', 'b', 'c'];
 /** Runs three members in this process until a signal stops them, or one fails. Prints how to reach them once they are ready. */
 export async function dev(given: DevArguments): Promise<void> {
   const rules = rulesOf(given.rules);
-  for (const warning of absentRecipes(rules, {})) say(warning);
   const busPorts = await freePorts('--port', given.port ?? '7101', ids.length);
   const adminPorts = await freePorts('--admin-port', given.adminPort ?? `${adminPortDefault}`, ids.length);
   const ownToken = tokenOf(given);

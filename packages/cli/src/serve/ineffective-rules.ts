@@ -65,17 +65,26 @@ export function overruling(rule: Rule, earlier: readonly Rule[]): Rule | undefin
   );
 }
 
-/** Returns a problem for each rule that is wholly or partly without effect. Each text continues a sentence that begins with the rule's name. */
-export function ineffectiveRules(rules: readonly Rule[]): readonly (readonly [Rule, string])[] {
+/** A rule that is wholly or partly without effect. */
+export interface IneffectiveRule {
+  readonly rule: Rule;
+  /** Continues a sentence that begins with the rule's name. */
+  readonly problem: string;
+  /** True if the rule only repeats the decision of earlier rules. */
+  readonly isHarmless?: true;
+}
+
+export function ineffectiveRules(rules: readonly Rule[]): readonly IneffectiveRule[] {
   const earlier: Rule[] = [];
   return rules.flatMap((rule) => {
-    const problems = [shadowOf(rule, earlier), rawNameOf(rule, rules), partialListOf(rule, rules)];
+    const shadow = shadowOf(rule, earlier);
+    const problems = [rawNameOf(rule, rules), partialListOf(rule, rules)].flatMap((problem) => problem ?? []);
     earlier.push(...withImplied(rule));
-    return problems.flatMap((problem) => (problem === undefined ? [] : [[rule, problem] as const]));
+    return [...(shadow === undefined ? [] : [shadow]), ...problems.map((problem) => ({ rule, problem }))];
   });
 }
 
-function shadowOf(rule: Rule, earlier: readonly Rule[]): string | undefined {
+function shadowOf(rule: Rule, earlier: readonly Rule[]): IneffectiveRule | undefined {
   const fields = fieldsOf(rule);
   const opponentIn = (deciders: Set<Rule> | undefined): Rule | undefined =>
     earlier.find((each) => each.allows !== rule.allows && deciders?.has(each));
@@ -84,20 +93,23 @@ function shadowOf(rule: Rule, earlier: readonly Rule[]): string | undefined {
   const deciders = decidersOf(earlier, fields);
   if (deciders !== undefined) {
     const [opponent, first] = [opponentIn(deciders), [...deciders][0] as Rule];
-    if (opponent !== undefined) return `never applies, ${moveBefore(opponent)}`;
-    return `never applies, because rule ${first.number} in line ${first.line} decides the same first: delete it, or narrow that rule`;
+    if (opponent !== undefined) return { rule, problem: `never applies, ${moveBefore(opponent)}` };
+    const problem = `never applies, because rule ${first.number} in line ${first.line} decides the same first: delete it, or narrow that rule`;
+    return { rule, problem, isHarmless: true };
   }
   // The rule applies to some requests. Now look for one value in its lists that earlier rules always decide, at least one of them in the opposite
   // way. `*` is exempt, because it is meant as a catch-all.
   for (const [at, values] of fields.entries())
     for (const value of values.length === 1 || (at === 0 && rule.isForAll) ? [] : values) {
       const opponent = value.text === '*' ? undefined : opponentIn(decidersOf(earlier, fields.with(at, [value])));
-      if (opponent !== undefined) return `never applies to ${JSON.stringify(value.text)}, ${moveBefore(opponent)}`;
+      if (opponent !== undefined)
+        return { rule, problem: `never applies to ${JSON.stringify(value.text)}, ${moveBefore(opponent)}` };
     }
   return undefined;
 }
 
 function rawNameOf(rule: Rule, rules: readonly Rule[]): string | undefined {
+  if (rule.isAsWritten) return undefined;
   for (const name of rule.names)
     for (const { prefix, raw, operations } of translations) {
       if (!prefix.test(name.text) || !raw.some((each) => rule.operations.includes(each))) continue;

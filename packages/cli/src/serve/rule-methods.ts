@@ -1,6 +1,7 @@
 // Translates method names into operations, for error messages. Authors of rules often write a method such as `maps.setLimits`, which would
 // otherwise be accepted as the operation of a recipe, because it has a dot.
-import { type Operation, ofRecipes, type Rule } from './client-rules.ts';
+import { UsageError } from '../command-error.ts';
+import { asWrittenAdvice, type Operation, ofRecipes, type Rule } from './client-rules.ts';
 import { spelled, wordLike } from './rule-spelling.ts';
 
 /** For each API, the operations that a rule must name to match a call of a method. Each inner key is a list of methods, separated by spaces. */
@@ -73,16 +74,22 @@ export function fieldsForMethod(verb: string, text: string): string | undefined 
 }
 
 /**
- * Returns a warning for each operation such as `queues.push` if the node has no API of that name (`queues`). It is no error, because a plugin may
- * name its operations differently from its API.
+ * Checks that the member has a recipe for each operation such as `queues.push`. Otherwise, throws a `UsageError` for a deny rule, and warns for an
+ * allow rule. A plugin may name its operations differently from itself, which `asWritten` confirms.
  */
-export function absentRecipes(rules: readonly Rule[] | undefined, node: object): readonly string[] {
-  return (rules ?? []).flatMap(({ line, number, operations }) =>
-    operations.flatMap((operation) => {
-      const [recipe = '', rest] = operation.split('.');
-      if (rest === undefined || operation === ofRecipes || recipe in node) return [];
+export function checkRecipes(
+  rules: readonly Rule[],
+  recipes: readonly string[],
+  warn: (message: string) => void,
+): void {
+  for (const { allows, line, number, operations } of rules.filter((rule) => !rule.isAsWritten))
+    for (const operation of operations) {
+      const [recipe = '', verb] = operation.split('.');
+      if (verb === undefined || operation === ofRecipes || recipes.includes(recipe)) continue;
       const problem = `has "${operation}", but this member has no recipe "${recipe}", so it may never match`;
-      return `warning: rule ${number} in line ${line} of --rules ${problem}: add the recipe to --member, or put a map, lock, query or type of entry into "name"`;
-    }),
-  );
+      const remedy = 'add the recipe to --member, or put a map, lock, query or type of entry into "name"';
+      const message = `rule ${number} in line ${line} of --rules ${problem}: ${remedy}. ${asWrittenAdvice}`;
+      if (!allows) throw new UsageError(message);
+      warn(`warning: ${message}`);
+    }
 }

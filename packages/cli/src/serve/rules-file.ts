@@ -1,12 +1,12 @@
-// Reads the file of `--rules`. A rule that never matches protects nothing. So anything unknown in the file is an error, and a valid rule that is
-// probably a mistake gets a warning.
+// Reads the file of `--rules`. A deny rule that matches too little protects too little, so each doubt about one is an error. A doubtful allow rule
+// only refuses too much, and gets a warning.
 import { showText } from '@paxakos/settings';
-import type { Node } from 'jsonc-parser';
+import { findNodeAtLocation, type Node } from 'jsonc-parser';
 import { pathOf } from '../cli/options.ts';
 import { contentOf, settingOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import { say } from '../terminal/output.ts';
-import { type Operation, ofRecipes, type Range, type Rule } from './client-rules.ts';
+import { asWrittenAdvice, type Operation, ofRecipes, type Range, type Rule } from './client-rules.ts';
 import { ineffectiveRules, overruling } from './ineffective-rules.ts';
 import { fieldsForMethod } from './rule-methods.ts';
 import { itemsIn, likelyTypoIn, spelled, type TextField, wordLike } from './rule-spelling.ts';
@@ -14,7 +14,7 @@ import { example, parseRules } from './rules-syntax.ts';
 
 /** The number of rules is limited, because a member may have to try all of them for each request. */
 const rulesMax = 1_000;
-const fieldNames = ['allow', 'deny', 'client', 'proven', 'name', 'key', 'comment'];
+const fieldNames = ['allow', 'deny', 'client', 'proven', 'name', 'key', 'asWritten', 'comment'];
 
 const hasKeys: Readonly<Record<Operation, boolean>> = {
   read: true,
@@ -52,7 +52,8 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
 interface Source {
   /** Describes where a part of the rule is, such as `rule 2 in line 5 of --rules FILE`. */
   locationOf(node: Node): string;
-  warn(problem: string): void;
+  /** Reports a likely mistake: throws a `UsageError` for a deny rule, and warns for an allow rule. */
+  doubt(problem: string): void;
 }
 
 /** Returns the rules in the file that the option or its variable names. Throws a `UsageError` if one is invalid. */
@@ -67,10 +68,14 @@ export function rulesOf(given: string | undefined, warn: (message: string) => vo
     throw new UsageError(`${file} is no list of up to ${rulesMax} rules: write one such as ${example}`);
   const nameOf = ({ number, line }: Pick<Rule, 'number' | 'line'>): string =>
     `rule ${number} in line ${line} of ${file}`;
+  const doubt = (mayLeak: boolean, problem: string): void => {
+    if (mayLeak) throw new UsageError(problem);
+    warn(`warning: ${problem}`);
+  };
   const rules = nodes.map((node, at): Rule => {
     const source: Source = {
       locationOf: (part) => nameOf({ number: at + 1, line: lineOf(part) }),
-      warn: (problem) => warn(`warning: ${problem}`),
+      doubt: (problem) => doubt(findNodeAtLocation(node, ['deny']) !== undefined, problem),
     };
     return { number: at + 1, line: lineOf(node), ...ruleOf(source, node) };
   });
@@ -83,7 +88,8 @@ export function rulesOf(given: string | undefined, warn: (message: string) => vo
         `${nameOf(rule)} never applies, because the first match decides: move it before rule ${earlier.number} in line ${earlier.line}`,
       );
   }
-  for (const [rule, problem] of ineffectiveRules(rules)) warn(`warning: ${nameOf(rule)} ${problem}`);
+  for (const { rule, problem, isHarmless } of ineffectiveRules(rules))
+    doubt(!rule.allows && !isHarmless, `${nameOf(rule)} ${problem}`);
   return rules;
 }
 
@@ -92,9 +98,7 @@ function ruleOf(source: Source, node: Node): Omit<Rule, 'number' | 'line'> {
   const allows = fields.has('allow');
   if (allows === fields.has('deny'))
     throw new UsageError(`${source.locationOf(node)} needs either "allow" or "deny", as in ${example}`);
-  const proven = fields.get('proven');
-  if (proven !== undefined && proven.type !== 'boolean')
-    throw new UsageError(`"proven" in ${source.locationOf(proven)} is no boolean: write true or false`);
+  const isAsWritten = booleanOf(source, 'asWritten', fields) === true;
   const verb = allows ? 'allow' : 'deny';
   const named = textsOf(source, verb, fields.get(verb) as Node);
   const operations = named.flatMap((text) =>
@@ -104,11 +108,18 @@ function ruleOf(source: Source, node: Node): Omit<Rule, 'number' | 'line'> {
     allows,
     operations,
     isForAll: named.some(({ value }) => value === '*'),
-    isProven: proven?.value,
-    clients: rangesOf(source, 'client', fields.get('client')),
-    names: rangesOf(source, 'name', fields.get('name')),
-    keys: rangesOf(source, 'key', fields.get('key')),
+    isProven: booleanOf(source, 'proven', fields),
+    isAsWritten,
+    clients: rangesOf(source, 'client', fields.get('client'), isAsWritten),
+    names: rangesOf(source, 'name', fields.get('name'), isAsWritten),
+    keys: rangesOf(source, 'key', fields.get('key'), isAsWritten),
   };
+}
+
+function booleanOf(source: Source, field: string, fields: ReadonlyMap<string, Node>): boolean | undefined {
+  const node = fields.get(field);
+  if (node === undefined || node.type === 'boolean') return node?.value;
+  throw new UsageError(`"${field}" in ${source.locationOf(node)} is no boolean: write true or false`);
 }
 
 /** Returns the value of each field. If a field occurs twice, the last value counts, as in `JSON.parse`. */
@@ -127,8 +138,8 @@ function fieldsOf(source: Source, rule: Node): ReadonlyMap<string, Node> {
       const both = [
         ...new Set([former, value].flatMap((each) => each.children ?? each).map((each) => `${each.value}`)),
       ];
-      const remedy = name === 'proven' ? 'delete one' : `write "${name}": ${spelled(both)}, or two rules`;
-      source.warn(`${source.locationOf(key)} has "${name}" twice, and only the last one counts: ${remedy}`);
+      const remedy = value.type === 'boolean' ? 'delete one' : `write "${name}": ${spelled(both)}, or two rules`;
+      source.doubt(`${source.locationOf(key)} has "${name}" twice, and only the last one counts: ${remedy}`);
     }
     fields.set(name, value);
   }
@@ -155,18 +166,18 @@ function operationsOf(verb: string, location: string, text: string, hasKey: bool
   );
 }
 
-function rangesOf(source: Source, field: TextField, given: Node | undefined): readonly Range[] {
+function rangesOf(source: Source, field: TextField, given: Node | undefined, isAsWritten: boolean): readonly Range[] {
   if (given === undefined) return [{ text: '', isPrefix: true }];
   return textsOf(source, field, given).map((node) => {
     const text: string = node.value;
     const isInvalid = text.slice(0, -1).includes('*');
     const typo = likelyTypoIn(text, field);
-    if (typo !== undefined || isInvalid) {
+    if ((typo !== undefined && !isAsWritten) || isInvalid) {
       const { problem = 'is no pattern', meant = 'use * only at the end' } = typo ?? {};
       const remedy = typeof meant === 'string' ? meant : `write ${spelled(meant)}`;
       const message = `"${field}" in ${source.locationOf(node)} has ${showText(text)}, which ${problem}: ${remedy}`;
       if (isInvalid) throw new UsageError(message);
-      source.warn(message);
+      source.doubt(`${message}. ${asWrittenAdvice}`);
     }
     return { text: text.replace(/\*$/, ''), isPrefix: text.endsWith('*') };
   });

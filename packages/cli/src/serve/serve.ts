@@ -2,7 +2,6 @@ import { createServer } from 'node:http';
 import { recoveryAdvice } from '@paxakos/core/contracts';
 import { IdentityError, isPaxakosError } from 'paxakos';
 import { type OutputArguments, print, say } from '../terminal/output.ts';
-import { absentRecipes } from './rule-methods.ts';
 import type { MemberSettings } from './serve-settings.ts';
 import { failureOf, startMember } from './start-member.ts';
 
@@ -13,7 +12,6 @@ export async function serve(settings: MemberSettings, given: OutputArguments): P
   });
   if (member === undefined) return;
   const { node, url } = member;
-  for (const warning of absentRecipes(settings.rules, node)) say(warning);
   print(given, { id: node.id, url }, [`${node.id} runs; its status page is ${url}`]);
   if (settings.admin.token === undefined) say('without PAXAKOS_TOKEN, the admin endpoint is read-only');
   await failureOf(member);

@@ -3,6 +3,7 @@ import { isPaxakosError, loadMember, type StartedNode, startNode } from 'paxakos
 import { CommandError, exitCodes } from '../command-error.ts';
 import { say } from '../terminal/output.ts';
 import { authorizeBy } from './client-rules.ts';
+import { checkRecipes } from './rule-methods.ts';
 import type { MemberSettings } from './serve-settings.ts';
 
 /** A running member, and the address of its status page. */
@@ -44,6 +45,8 @@ export async function failureOf({ node }: ServedMember): Promise<void> {
 
 async function start({ rules, member, ...settings }: MemberSettings): Promise<ServedMember> {
   const definition = member && (await loadMember(member.file)).definition;
+  const recipes = (definition?.decorations ?? []).map((decoration) => Object(decoration).name);
+  checkRecipes(rules ?? [], recipes, say);
   // Use the default bus only if the member module defines no transport.
   const busDefault = definition?.transport === undefined ? member?.busDefault : undefined;
   const node = await startNode({

@@ -119,6 +119,25 @@ test('dev: exits with 1 if its members fail', async (t) => {
   t.is(await run.ended(), 1);
 });
 
+test('serve and dev: a doubtful deny rule stops the start, and nothing is written', async (t) => {
+  const folder = dataFolder(t);
+  const [file, data] = [join(folder, 'rules.json'), join(folder, 'data')];
+  for (const [rule, message] of [
+    [{ deny: 'read', key: 'secret/' }, /rule 1 in line 1 .*write "secret\/\*"/],
+    [{ deny: 'config.read' }, /rule 1 in line 1 .*has no recipe "config"/],
+  ] as const)
+    for (const command of [
+      ['serve', '--id=a', `--members=a=tcp://127.0.0.1:${await freePort()}`, '--admin-port=0'],
+      ['dev', '--port=0', '--admin-port=0'],
+    ]) {
+      writeFileSync(file, JSON.stringify([rule, { allow: '*' }]));
+      const { code, err } = await ran(t, [...command, '--data', data, '--rules', file]);
+      t.is(code, 2, err);
+      t.regex(err, message);
+      t.false(existsSync(data));
+    }
+});
+
 test('serve --member: runs the state and the queries of a module, over its transport and under the rules', async (t) => {
   const [folder, unused, port] = [dataFolder(t), await freePort(), await freePort()];
   const [file, rules, transport] = [join(folder, 'sum.mjs'), join(folder, 'rules.json'), `tcp://a@127.0.0.1:${port}`];
