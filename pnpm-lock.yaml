@@ -1440,6 +1440,9 @@ importers:
       '@paxakos/schemas':
         specifier: workspace:^
         version: link:../decorations/schemas
+      '@paxakos/settings':
+        specifier: workspace:^
+        version: link:../settings
       croner:
         specifier: 11.2.2
         version: 11.2.2

@@ -10,14 +10,14 @@ import {
   placeOf,
 } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
+import { shellCommand } from '@paxakos/settings/internal';
 import type { Problem } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
 
 type Host = Pick<InternalHost, 'checkedAddress' | 'node'>;
 
-/** Returns a command that can be pasted into a shell. */
-export const command = (...words: readonly string[]): string =>
-  `paxakos members ${words.map((word) => (/^[\w.:/@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(' ')}`;
+export const command = (verb: string, ...operands: readonly string[]): string =>
+  shellCommand(`paxakos members ${verb}`, operands);
 
 const conflict = (problem: string, remedy: string): Refusal => new Refusal('PAXAKOS_MEMBERS', problem, remedy, 'none');
 
@@ -100,6 +100,6 @@ function taken(host: Host, { id, address = '' }: NodeInfo, node: NodeInfo, chang
     problem,
     changed === node.id
       ? `first use ${command('set-address', id, 'ADDRESS')}; if they swap their addresses, force the change`
-      : `if ${node.id} takes its place, use ${command('replace', id, node.id, '--address', node.address ?? address)}`,
+      : `if ${node.id} takes its place, use ${shellCommand('paxakos members replace', [id, node.id], ['--address', node.address ?? address])}`,
   );
 }

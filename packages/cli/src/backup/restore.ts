@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Member } from '@paxakos/core';
 import type { SnapshotImage } from '@paxakos/core/protocol';
+import { shellWord } from '@paxakos/settings/internal';
 import { gitIgnoreName, makeDirectory, shareFile } from '@paxakos/storage-fs/shared';
 import { membersOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
@@ -94,7 +95,9 @@ function checkNamed(members: readonly Member[], { facts }: SnapshotImage): void 
     if (address?.includes(':') === false)
       say(`warning: the address of ${id} is ${address}: over TCP or ZeroMQ, write tcp://host:port`);
     if (address === undefined && facts.members.every((member) => member.address !== undefined))
-      say(`warning: the members of the backup have addresses, but ${id} gets none: write ${id}=ADDRESS in --members`);
+      say(
+        `warning: the members of the backup have addresses, but ${id} gets none: write ${shellWord(`${id}=ADDRESS`)} in --members`,
+      );
   }
 }
 

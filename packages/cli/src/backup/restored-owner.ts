@@ -1,7 +1,9 @@
 // A restore under sudo must leave files that the service can use.
+
 import { lstatSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import { shellCommand } from '@paxakos/settings/internal';
 import { say } from '../terminal/output.ts';
 
 /**
@@ -27,5 +29,6 @@ export function reportOwner(directory: string, sample: string): void {
   if (process.geteuid?.() !== 0) return;
   const { uid } = lstatSync(sample);
   const owner = uid === 0 ? 'root' : `the user ${uid}`;
-  say(`The files belong to ${owner}. If the program runs as another user, first give it ${directory} with chown -R.`);
+  const command = shellCommand('chown -R', ['USER', directory]);
+  say(`The files belong to ${owner}. If the program runs as another user, first run ${command}`);
 }

@@ -1,10 +1,11 @@
 // What a command says about a change of the members: for whom the change waits, and what the cluster can stand afterwards.
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterStatus, MemberStatus, NodeStatus, Problem } from '@paxakos/admin';
 import { majorityOf } from '@paxakos/core/plugin-kit';
+import { shellCommand } from '@paxakos/settings/internal';
 import { countOf } from '../terminal/output.ts';
 import { withProgress } from '../terminal/progress.ts';
-import { shellWord } from '../terminal/shell-word.ts';
 import type { AdminClient } from './admin-client.ts';
 
 const pollMs = 1_000;
@@ -62,5 +63,5 @@ function warningOf(voter: MemberStatus): string | undefined {
   let [cause, remedy] = ['has no state yet, or is catching up', 'stop no other member until it is ready'];
   if (!isReachable) [cause, remedy] = ['does not answer', 'start it'];
   else if (status === 'outdated') [cause, remedy] = ['cannot apply the log', 'restart it with the current code'];
-  return `warning: ${id} counts towards the majority, but ${cause}: ${remedy}, or use paxakos members remove ${shellWord(id)}`;
+  return `warning: ${id} counts towards the majority, but ${cause}: ${remedy}, or use ${shellCommand('paxakos members remove', [id])}`;
 }

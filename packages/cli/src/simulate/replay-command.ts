@@ -1,5 +1,5 @@
+import { shellWord } from '@paxakos/settings/internal';
 import type { SimulationResult } from '@paxakos/simulator';
-import { shellWord } from '../terminal/shell-word.ts';
 import type { RunSettings } from './run-settings.ts';
 
 /** Returns the shell command that repeats the run. */

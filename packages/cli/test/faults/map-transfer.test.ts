@@ -1,5 +1,6 @@
 // Goal: maps leave and enter through the command line unchanged, a bad input changes nothing, and deadlines are visible. Method: run the
 // program beside replicas and nodes of this process.
+import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
@@ -129,6 +130,17 @@ test('map import: reads UTF-16 with a byte order mark, and names the first line 
   }
 });
 
+test('map import: a shell takes the name of the map in the suggested command literally', async (t) => {
+  for (const map of ['prices$usd', "it's $(echo run) `echo run`", 'two\nlines']) {
+    const { node, env } = await start(t, true, { maps: { [map]: true } });
+    await (Reflect.get(node.maps, map) as ClusterMap).setLimits({ keysMax: 1 });
+    const { err } = await ran(t, ['map', 'import', map, '-'], { env, input: linesOf(2) });
+    const [, words] = /as in: paxakos (.*)/.exec(err) ?? [];
+    const printed = execFileSync('bash', ['-c', `printf '%s|' ${words}`], { encoding: 'utf8' });
+    t.is(printed, `map|limits|--map|${map}|--keys|2|`);
+  }
+});
+
 test('map import: a mistake after the first request names its line, and changes nothing', async (t) => {
   const schema = schemaOf((value) => (value === 'bad' ? { issues: [{ message: 'no good' }] } : { value: value || 1 }));
   const { node, to, cli, file } = await start(t, schema);
@@ -138,7 +150,7 @@ test('map import: a mistake after the first request names its line, and changes 
   const mistakes = [
     ['{"key":"x","value":"bad"}', 2, /nothing was imported from \S+ line 1102 is refused .*no good/],
     ['{"key":"k7","value":2}', 2, /line 1102 repeats the key "k7" of line 8/],
-    [`${tooLarge}\n{"key":"y","value":1}`, 6, /line 1102 would exceed .* --map "to" --keys 1102 --bytes 1MiB$/m],
+    [`${tooLarge}\n{"key":"y","value":1}`, 6, /line 1102 would exceed .* --map to --keys 1102 --bytes 1MiB$/m],
   ] as const;
   const further = [
     ['{"key":"x","value":"\xe9"}', 2, /line 1102 is not UTF-8/],

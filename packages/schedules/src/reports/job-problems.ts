@@ -2,6 +2,7 @@ import type { MemberContext } from '@paxakos/coordination';
 import { currentMaps } from '@paxakos/coordination/jobs';
 import { type DecorationProblem, showText } from '@paxakos/core/contracts';
 import { internalHost } from '@paxakos/core/internal';
+import { shellCommand } from '@paxakos/settings/internal';
 import type { JobQueue } from '../jobs/job-queue.ts';
 import type { QueuedJob } from '../jobs/queued-job.ts';
 import { hidesNames, listOf } from './problem-text.ts';
@@ -96,11 +97,12 @@ export class JobProblems {
     return hidesNames(this.#context.host);
   }
 
-  /** Returns a command of `paxakos jobs` for a remedy. It names the kind if there is only one, which clients may see, and which needs no quotes. */
-  #commandFor(verb: string, [kind = '', other]: Iterable<string>, flags = ''): string {
-    return !this.#isRestricted && other === undefined && /^\w[\w.:/@-]*$/.test(kind)
-      ? `"paxakos jobs ${verb} ${kind}${flags}"`
-      : `"paxakos jobs ${verb}${flags}" with a kind that "paxakos jobs list" shows`;
+  /** Returns a command of `paxakos jobs` for a remedy. It names the kind if there is only one, and if clients may see it. */
+  #commandFor(verb: string, [kind = '', other]: Iterable<string>, options: readonly string[] = []): string {
+    const head = `paxakos jobs ${verb}`;
+    return !this.#isRestricted && other === undefined
+      ? `"${shellCommand(head, [kind], options)}"`
+      : `"${shellCommand(head, [], options)}" with a kind that "paxakos jobs list" shows`;
   }
 
   #failedProblem(): DecorationProblem | undefined {
@@ -119,7 +121,7 @@ export class JobProblems {
     return {
       code: 'jobsFailed',
       message: blocked === 0 ? message : `${message}, and ${waiting}`,
-      remedy: `see ${this.#commandFor('list', failed.keys(), ' --state failed')}, and retry or cancel them`,
+      remedy: `see ${this.#commandFor('list', failed.keys(), ['--state', 'failed'])}, and retry or cancel them`,
       isTolerated: true,
     };
   }
