@@ -1,12 +1,13 @@
 // Goal: settings and values mean what people type, and users' text stays text. Method: call the functions that read and print them.
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { mock } from 'node:test';
 import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
-import { checkAmbiguity } from '../src/ambiguous-time.ts';
 import { millisecondsOf } from '../src/cli/settings.ts';
 import { clientsOf } from '../src/cluster/connection.ts';
-import { conversionWarning, valueIn } from '../src/cluster/map-values.ts';
+import { conversionWarning, printValue, valueIn } from '../src/cluster/map-values.ts';
 import { UsageError } from '../src/command-error.ts';
 import { settingsOf } from '../src/serve/serve-settings.ts';
 import { jsonOf, tableOf } from '../src/terminal/output.ts';
@@ -78,7 +79,7 @@ test('a value is JSON or text, and a time needs its unit', (t) => {
     ['250ms', '1.5s', '0'].map((text) => millisecondsOf('--wait', text, 0)),
     [250, 1_500, 0],
   );
-  t.throws(() => millisecondsOf('--wait', '30'), { message: /with its unit/ });
+  t.throws(() => millisecondsOf('--wait', '1.5'), { message: /with its unit/ });
 });
 
 test('tables and JSON contain no character that a terminal obeys', (t) => {
@@ -94,6 +95,16 @@ test('tables and JSON contain no character that a terminal obeys', (t) => {
   );
 });
 
+test('a terminal gets a text with escapes, even with --raw', (t) => {
+  const { isTTY } = process.stdout;
+  const write = mock.method(process.stdout, 'write', () => true);
+  process.stdout.isTTY = true;
+  printValue('a\u001b[2J\nb', { raw: true });
+  process.stdout.isTTY = isTTY;
+  write.mock.restore();
+  t.is(write.mock.calls[0]?.arguments[0], 'a\\u001b[2J\\nb\n');
+});
+
 test('a time may be zero, have days, or have several parts', (t) => {
   const msOf = (text: string) => millisecondsOf('--ttl', text, 0, Number.MAX_SAFE_INTEGER);
   t.deepEqual(
@@ -105,20 +116,14 @@ test('a time may be zero, have days, or have several parts', (t) => {
   t.throws(() => millisecondsOf('--timeout', '0s'), { message: /from 1ms/ });
 });
 
-test('a time with two readings gets a message that names both', (t) => {
-  const said = (text: string): string => {
-    const lines: string[] = [];
-    checkAmbiguity('--ttl', text, (line) => lines.push(line));
-    return lines.join();
-  };
-  t.is(said('6M'), 'warning: --ttl is "6M", which counts as 6 minutes: write 6m for 6 minutes, or 180d for 6 months');
-  t.is(millisecondsOf('--ttl', '6M'), 360_000);
-  t.regex(said('1M15d'), /1m15d for 1 minute, or 30d15d for 1 month$/);
-  t.regex(said('1.500s'), /1.5s for 1.5 s, or 1500s for 1500 s$/);
-  t.regex(said('1.30h'), /78m for 78 minutes, or 1h30m for 1 hour and 30 minutes$/);
+test('a time with two readings is refused with a message that names both', (t) => {
   for (const plain of ['6m', '6MIN', '500MS', '1H30M', '6M30S', '1.5h', '1.25h', '0.250s', '0'])
-    t.is(said(plain), '', plain);
+    t.notThrows(() => millisecondsOf('--ttl', plain, 0), plain);
   for (const [text, message] of [
+    ['6M', '--wait is "6M", which has two readings: write 6m for 6 minutes, or 180d for 6 months'],
+    ['1M15d', /1m15d for 1 minute, or 30d15d for 1 month$/],
+    ['1.500s', /1.5s for 1.5 s, or 1500s for 1500 s$/],
+    ['1.30h', /78m for 78 minutes, or 1h30m for 1 hour and 30 minutes$/],
     ['30', /30s for 30 seconds, or 30ms for 30 milliseconds$/],
     ['1:30', /1h30m for 1 hour and 30 minutes, or 1m30s for 1 minute and 30 seconds$/],
     ['1,500ms', /1.5ms for 1.5 ms, or 1500ms for 1500 ms$/],
@@ -127,13 +132,15 @@ test('a time with two readings gets a message that names both', (t) => {
     t.throws(() => millisecondsOf('--wait', text), { instanceOf: UsageError, message });
 });
 
-test('a value gets a warning only if it may become something else than was meant', (t) => {
+test('a value is refused if it would not come back, and gets a warning if it may be meant as JSON', (t) => {
+  for (const text of ['1.10', '1.0', '12e3', '-0', '1e-999', '{"a":[0.12345678901234567890]}', '{"a":1,"a":2}'])
+    t.throws(() => valueIn(text), { instanceOf: UsageError, message: /--text/ }, text);
+  // Inside JSON, a number is meant as a number, so only its value counts. Python writes 20.0.
+  t.deepEqual(valueIn('{"price":1.10,"limit":20.0}'), { price: 1.1, limit: 20 });
   const warningOf = (text: string) => conversionWarning(text, valueIn(text)) ?? '';
   for (const [texts, pattern] of [
-    [['1.10', '1.0', '12e3', '-0', '1e-999', '{"a":[0.12345678901234567890]}'], /becomes the number/],
     [['', ' \n'], /is empty/],
     [['"open', `'{"a":1}'`, '"a":1}', '// note\n[1]', 'True', '1,5', '.5'], /not valid JSON/],
-    [['{"a":1,"a":2}'], /repeats a field/],
     [['1.1', '1.10.0', '"1.10"', '{ "a\\"1.0": [true, -2] }', "it's on", '.', JSON.stringify('\n'.repeat(1e6))], /^$/],
   ] as const)
     for (const text of texts) t.regex(warningOf(text), pattern, text.slice(0, 40));

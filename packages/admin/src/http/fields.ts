@@ -2,8 +2,8 @@ import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
 import { InvalidError } from '@paxakos/core/contracts';
 import { checkedInteger, checkNames, whenAborted } from '@paxakos/core/plugin-kit';
+import { jsonLossIn } from '@paxakos/settings/internal';
 import { type Exchange, mountRemedy } from './exchange.ts';
-import { inexactIntegerIn } from './json-losses.ts';
 import { Refusal } from './refusal.ts';
 
 /** The default size limit of a request body, in MiB. A value in a map has up to 1 MiB, and a client's JSON for that value may be longer. */
@@ -85,9 +85,14 @@ function parsed(text: string): unknown {
   } catch {
     return undefined;
   }
-  const changed = inexactIntegerIn(text);
-  if (changed === undefined) return body;
-  throw new InvalidError('a number in the body', changed, 'it would lose digits, so send it as a string');
+  refuseLosses('the body', text);
+  return body;
+}
+
+/** Throws an `InvalidError` if parsing loses a part of this valid JSON. */
+export function refuseLosses(name: string, json: string): void {
+  const loss = jsonLossIn(json);
+  if (loss !== undefined) throw new InvalidError(name, undefined, loss.remedy, loss.problem);
 }
 
 function readBytes(request: IncomingMessage, signal: AbortSignal, mibMax: number): Promise<Buffer> {

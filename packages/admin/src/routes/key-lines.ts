@@ -3,7 +3,7 @@
 import type { StoredKey } from '@paxakos/coordination';
 import { jsonCodec } from '@paxakos/core';
 import { InvalidError, showText } from '@paxakos/core/contracts';
-import { inexactIntegerIn, repeatedFieldIn, roundedNumberIn } from '../http/json-losses.ts';
+import { jsonLossIn } from '@paxakos/settings/internal';
 import { Refusal } from '../http/refusal.ts';
 import { lineError, shown } from './line-errors.ts';
 import { expiryOf, type LineExpiry } from './line-expiry.ts';
@@ -13,8 +13,6 @@ export interface KeyLine extends LineExpiry {
   readonly line: number;
   readonly key: string;
   readonly value: unknown;
-  /** The first number in the line that loses digits when it is parsed. */
-  readonly rounded: string | undefined;
 }
 
 const example = 'write one object in each line, such as {"key":"a","value":1}';
@@ -58,7 +56,7 @@ export function keyLineOf(given: string, line: number): KeyLine | undefined {
   if (key === undefined || value === undefined)
     throw lineError(line, `lacks the field "${key === undefined ? 'key' : 'value'}"`, example);
   if (typeof key !== 'string') throw lineError(line, `has the key ${shown(key)}`, 'write the key as a JSON string');
-  return { line, key, value, rounded: roundedNumberIn(text), ...expiryOf(fields, line) };
+  return { line, key, value, ...expiryOf(fields, line) };
 }
 
 function fieldsOf(text: string, line: number): Readonly<Record<string, unknown>> {
@@ -67,12 +65,8 @@ function fieldsOf(text: string, line: number): Readonly<Record<string, unknown>>
     throw lineError(line, `is ${showText(text, 60)}, which is no complete JSON object`, remedy);
   }
   const fields = decoded(text, line);
-  const inexact = inexactIntegerIn(text);
-  if (inexact !== undefined)
-    throw lineError(line, `has the number ${inexact.slice(0, 60)}, which would lose digits`, 'write it as a string');
-  const repeated = repeatedFieldIn(text);
-  if (repeated !== undefined)
-    throw lineError(line, `has the field ${showText(repeated)} twice, and would lose one value`, 'keep one of them');
+  const loss = jsonLossIn(text);
+  if (loss !== undefined) throw lineError(line, loss.problem, loss.remedy);
   return fields;
 }
 

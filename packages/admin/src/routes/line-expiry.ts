@@ -1,6 +1,5 @@
 // Decides when an imported key expires. A line has the time to live that remained at the export, the date of expiry, or both.
 import { longMsMax } from '@paxakos/core/internal';
-import type { LineWarning } from '../answers.ts';
 import { lineError, shown } from './line-errors.ts';
 
 /** The `expiresInMs` and the `expiresAt` of a line. */
@@ -17,15 +16,24 @@ type LineFields = Readonly<Record<string, unknown>>;
  * to live above it is probably a date.
  */
 const dateMsMin = 1e12;
-const tenYearsMs = longMsMax / 10;
+/** A time to live from `dateMsMin` up to this date in 2049 counts as a date, unless it is a whole number of years. `map.set` refuses such a time. */
+const dateMsMax = 2.5e12;
+const yearMs = 365 * 86_400_000;
 /** ISO 8601 with a time zone, also as PostgreSQL and Python write it. */
 const isoDate = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?)(?:Z|([+-]\d\d)(?::?(\d\d))?)$/;
+
+const looksLikeDate = (ms: number): boolean => ms >= dateMsMin && ms < dateMsMax && ms % yearMs !== 0;
 
 /** Returns the time to live and the date of expiry of one line of an import. Throws a `Refusal` with the line number if either is invalid. */
 export function expiryOf(fields: LineFields, line: number): LineExpiry {
   const [ttlMs, deadline] = [ttlMsOf(fields, line), deadlineOf(fields, line)];
   if (ttlMs === undefined && deadline !== undefined && deadline > Date.now() + longMsMax)
     throw lineError(line, 'expires in more than 100 years', 'leave "expiresAt" out for a permanent key');
+  if (ttlMs !== undefined && deadline === undefined && looksLikeDate(ttlMs)) {
+    const years = Math.round((100 * ttlMs) / longMsMax);
+    const problem = `has a time to live of ${years} years, which looks like the date ${new Date(ttlMs).toISOString()}`;
+    throw lineError(line, problem, 'if it is a date, name the field "expiresAt"');
+  }
   return { ttlMs, deadline };
 }
 
@@ -34,23 +42,10 @@ export function expiryOf(fields: LineFields, line: number): LineExpiry {
  * both a time to live and a date gets the whole time to live again.
  */
 export function remainingMsOf({ ttlMs, deadline }: LineExpiry, restartsTtl: boolean): number | undefined {
-  if (deadline === undefined || (restartsTtl && ttlMs !== undefined)) return ttlMs;
-  return Math.min(ttlMs ?? longMsMax, deadline - Date.now());
-}
-
-/** Returns a warning for a time to live without a date. Such a line is still valid, because other programs may export no dates. */
-export function expiryWarning(
-  { ttlMs, deadline }: LineExpiry,
-  restartsTtl: boolean,
-): Pick<LineWarning, 'code' | 'message'> | undefined {
-  if (ttlMs === undefined || deadline !== undefined) return undefined;
-  if (ttlMs >= dateMsMin && ttlMs <= Date.now() + tenYearsMs) {
-    const years = Math.round((100 * ttlMs) / longMsMax);
-    const problem = `has a time to live of ${years} years, which looks like the date ${new Date(ttlMs).toISOString()}`;
-    return { code: 'dateAsTtl', message: `${problem}: if it is a date, name the field "expiresAt"` };
-  }
-  const problem = 'has no "expiresAt", so its time to live starts again, even if its deadline has passed';
-  return restartsTtl ? undefined : { code: 'undated', message: `${problem}: add that date, or export the map again` };
+  if (deadline === undefined) return ttlMs;
+  const ms = restartsTtl && ttlMs !== undefined ? ttlMs : Math.min(ttlMs ?? longMsMax, deadline - Date.now());
+  // The date of the line proves that the key is meant to last for decades, so its time gets a form that `map.set` accepts.
+  return looksLikeDate(ms) ? Math.ceil(ms / yearMs) * yearMs : ms;
 }
 
 function ttlMsOf(fields: LineFields, line: number): number | undefined {

@@ -15,7 +15,7 @@ import type { Call, Route } from '../http/route.ts';
 import { inTimeSlice } from '../http/time-slice.ts';
 import { type KeyLine, keyLineOf, lineOf } from './key-lines.ts';
 import { lineError } from './line-errors.ts';
-import { expiryWarning, remainingMsOf } from './line-expiry.ts';
+import { remainingMsOf } from './line-expiry.ts';
 import { mapIn, readOptions } from './map-routes.ts';
 
 /** The maximum number of lines in one import request. Their changes fit into one log entry. */
@@ -33,22 +33,14 @@ async function exportPage(call: Call): Promise<MapExportAnswer> {
   return { lines, isStale: fields.flag('stale'), ...(hasMore && { cursor }) };
 }
 
-/** Returns one warning for each warning code: that of the first affected line, with the number of all affected lines. */
+/** Warns of the lines that have a time to live but no date. They are valid, because other programs may export no dates. */
 function warningsOf(lines: readonly KeyLine[], restartsTtl: boolean): readonly LineWarning[] {
-  const warnings = new Map<string, LineWarning>();
-  const add = (line: number, { code, message }: Pick<LineWarning, 'code' | 'message'>): void => {
-    const first = warnings.get(code) ?? { code, message: `line ${line} ${message}`, line, count: 0 };
-    warnings.set(code, { ...first, count: first.count + 1 });
-  };
-  for (const each of lines) {
-    const { line, rounded } = each;
-    const warning = expiryWarning(each, restartsTtl);
-    if (warning !== undefined) add(line, warning);
-    if (rounded === undefined) continue;
-    const problem = `has the number ${rounded.slice(0, 60)}, which is rounded to ${Number(rounded)}`;
-    add(line, { code: 'rounded', message: `${problem}: to keep all digits, write it as a string` });
-  }
-  return [...warnings.values()];
+  const undated = lines.filter(({ ttlMs, deadline }) => ttlMs !== undefined && deadline === undefined);
+  const line = undated[0]?.line;
+  if (line === undefined || restartsTtl) return [];
+  const problem = 'has no "expiresAt", so its time to live starts again, even if its deadline has passed';
+  const message = `line ${line} ${problem}: add that date, or export the map again`;
+  return [{ code: 'undated', message, line, count: undated.length }];
 }
 
 /** Calls `work` concurrently for all unexpired lines, so that their changes share a log entry. Rejects with the error of the first failed line. */

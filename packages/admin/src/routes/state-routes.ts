@@ -1,6 +1,7 @@
 // Shows the application's own state, and the entries that have led to it.
 import { InvalidError, type LoggedEntry } from '@paxakos/core/contracts';
 import type { LogAnswer, LogItem, QueryAnswer } from '../answers.ts';
+import { refuseLosses } from '../http/fields.ts';
 import { jsonOf } from '../http/json.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
@@ -15,23 +16,27 @@ const shownBytesMax = { listed: 64 * 1_024, alone: 4 * 1_024 * 1_024 };
 
 async function query(call: Call): Promise<QueryAnswer> {
   const { fields, node, signal } = call;
+  const [name, argument] = [fields.text('name'), argumentIn(call)];
   const queries = node.host.uses.ownQueries;
   if (queries === undefined) {
     const remedy = 'pass queries to defineMember(), and start the member with that module';
     throw new Refusal('PAXAKOS_ADMIN_NOT_FOUND', 'this member has no queries', remedy, 'none');
   }
-  const [name, argument, options] = [fields.text('name'), argumentIn(call), await readOptions(call)];
+  const options = await readOptions(call);
   const result: unknown = await inTimeSlice(signal, () => queries.query(name, argument, options));
   return { result: result ?? null, isStale: fields.flag('stale') };
 }
 
 function argumentIn({ fields }: Call): unknown {
   if (fields.any('argument') === undefined) return undefined;
+  let argument: unknown;
   try {
-    return JSON.parse(fields.text('argument'));
+    argument = JSON.parse(fields.text('argument'));
   } catch {
     throw new InvalidError('argument', fields.any('argument'), 'pass JSON, in which a text has quotes');
   }
+  refuseLosses('argument', fields.text('argument'));
+  return argument;
 }
 
 async function log(call: Call): Promise<LogAnswer> {

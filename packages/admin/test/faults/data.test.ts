@@ -86,7 +86,7 @@ test('import: both routes name the line of each kind of mistake, and change noth
     ['{"key":"a","value":1,"expiresAt":"2040-02-30T10:00:00Z"}', /"expiresAt" "2040-02-30/],
     ['{"key":"a","value":1,"expiresAt":2208988800}', /"expiresAt" 2208988800/],
     ['{"key":"a","value":1,"expiresAt":"9999-12-31T00:00:00Z"}', /more than 100 years/],
-    ['{"key":"a","value":1e999}', /Infinity/],
+    ['{"key":"a","value":1e999}', /1e999, which would lose digits/],
     ['{"key":"a","value":{"$bytes":"not base64"}}', /valid base64/],
     ['{"key":"a","value":{"\\u005f_proto__":1}}', /__proto__/],
     [`{"key":"a","value":"${'\\"'.repeat(600_000)}1234567890123456"}`, /up to 1 MiB/],
@@ -103,17 +103,45 @@ test('import: both routes name the line of each kind of mistake, and change noth
   t.deepEqual(await node.maps.config.entries(), []);
 });
 
+test('each route refuses JSON that would lose digits or a field, and an import refuses a date as a time to live', async (t) => {
+  const node = await startAlone(t);
+  const refused = async (message: RegExp, path: string, body?: unknown) => {
+    const { json, status } = await ask(node, path, body);
+    t.is(status, 400, `${path} ${JSON.stringify(body)}`);
+    t.regex(`${json.message}: ${json.remedy}`, message);
+  };
+  const importing = (rest: string) => ({ map: 'config', lines: [`{"key":"a","value":${rest}}`] });
+  for (const value of [
+    '1152921504606846976',
+    '0.12345678901234567891',
+    '7.32189744448016455e17',
+    '1e-400',
+    '[1e400]',
+    '{"a":1,"a":2}',
+  ]) {
+    const message = value.startsWith('{') ? /the field "a" twice/ : /would lose digits/;
+    for (const path of ['/api/map/set', '/api/map/check-set'])
+      await refused(message, path, `{"map":"config","key":"a","value":${value}}`);
+    for (const path of ['/api/map/check-import', '/api/map/import']) await refused(message, path, importing(value));
+    await refused(message, `/api/query?${new URLSearchParams({ name: 'any', argument: value })}`);
+  }
+  for (const field of ['expiresInMs', 'ttlMs'])
+    for (const path of ['/api/map/check-import', '/api/map/import'])
+      await refused(
+        /line 1 .* looks like the date .*"expiresAt"/,
+        path,
+        importing(`1,"${field}":${Date.now() + 60_000}`),
+      );
+  t.deepEqual(await node.maps.config.entries(), []);
+});
+
 test('import: both routes warn of a line that may not mean what it says, and only of such a line', async (t) => {
   const node = await startAlone(t);
   const date = Date.now() + 60_000;
   const expected: [string, string?][] = [
-    [`1,"expiresInMs":${date}`, 'dateAsTtl'],
-    [`1,"ttlMs":${date}`, 'dateAsTtl'],
     ['1,"expiresInMs":3155760000000', 'undated'],
+    [`1,"expiresInMs":${57 * 365 * 86_400_000}`, 'undated'],
     [`1,"expiresInMs":${date},"expiresAt":"${new Date(2 * date).toISOString()}"`],
-    ['0.12345678901234567891', 'rounded'],
-    ['7.32189744448016455e17', 'rounded'],
-    ['1e-400', 'rounded'],
     ['[0.10000000000000001, 0.30000000000000004, 1.50000000000000000000, 9.9999999999999992e+22, 5e-324, -0.0e100]'],
     ['[9223372036854775808.0, 100000000000000000000000.0, "0.12345678901234567891"]'],
     ['{"a":{"a":1},"b":["a","a"],"c":"a","b": ["a", "a"]}'],

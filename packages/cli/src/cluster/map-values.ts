@@ -1,7 +1,9 @@
-// Converts values between the command line and a map. Each conversion that the user may not expect gets a warning.
+// Converts values between the command line and a map. A value comes back as it was typed, or is refused.
+
 import { showText } from '@paxakos/settings';
+import { jsonLossIn } from '@paxakos/settings/internal';
 import { CommandError, UsageError } from '../command-error.ts';
-import { jsonOf, print, say, visible } from '../terminal/output.ts';
+import { jsonOf, print, say } from '../terminal/output.ts';
 
 /** The options that say how to read or print a value. */
 export interface ValueArguments {
@@ -10,55 +12,46 @@ export interface ValueArguments {
 }
 
 const inputBytesMax = 2 * 1_048_576;
-/** The strings, colons and numbers of valid JSON. */
-const jsonTokens = /"[^"\\]*(?:\\.[^"\\]*)*"|:|-?\d[\d.e+-]*/gi;
 /** Matches text that was probably meant as JSON: a fragment, JSON with leftover shell quotes, or a literal of another language. */
 const nearlyJson =
   /^["'`“‘]|"\s*:|[}\]][,;]?$|^(true|false|null|none|undefined|nan|-?infinity|[+-]?\d*[.,]\d*(?<=\d.?))[,;]?$/i;
 
 /** Resolves to the value that the argument of `map set` stands for. */
 export async function readValue(typed: string, given: ValueArguments): Promise<unknown> {
+  // Node.js replaces the bytes of an argument that are not UTF-8 by this character.
+  if (typed.includes('\ufffd'))
+    throw new UsageError(`the value ${showText(typed)} is not UTF-8: convert it, or pass it through standard input`);
   const exact = typed === '-' ? await standardInput() : typed;
   if (given.raw === true) return exact;
-  const text = typed === '-' ? exact.replace(/^\ufeff|\r?\n$/g, '') : exact;
-  const value = given.text === true ? text : valueIn(text);
-  const warning = given.text === true ? undefined : conversionWarning(text, value);
+  // A single line, as `echo` writes it, is the value without its line end. Text of several lines keeps every byte.
+  const line = typed === '-' ? exact.replace(/^\ufeff|\r?\n$/g, '') : exact;
+  const value = given.text === true ? line : argumentIn(line);
+  return value === line && line.includes('\n') ? exact : value;
+}
+
+/** Returns `valueIn(text)`, and warns if the user may mean something else. */
+export function argumentIn(text: string): unknown {
+  const value = valueIn(text);
+  const warning = conversionWarning(text, value);
   if (warning !== undefined) say(`warning: ${warning}`);
-  if (value === text && text.includes('\n') && typed === '-' && exact.endsWith('\n'))
-    say('warning: the last line end is not stored: pass --raw to keep every byte');
   return value;
 }
 
-/** Returns a warning if `value`, which was parsed from `text`, may differ from what the user means. */
+/** Returns a warning if `text` stays a text, although the user may mean JSON or has passed an unset variable. */
 export function conversionWarning(text: string, value: unknown): string | undefined {
   if (text.trim() === '')
     return `the input is empty, so the value becomes ${showText(text)}: pass --text if you mean that`;
-  if (value === text) {
-    if (!nearlyJson.test(text.trim())) return undefined;
-    return `${showText(text)} is not valid JSON, so it becomes text: correct it, or pass --text`;
-  }
-  const tokensOf = (json: string): readonly string[] => json.match(jsonTokens) ?? [];
-  const tokens = tokensOf(text);
-  const number = tokens.find((token) => /^[-\d]/.test(token) && `${Number(token)}` !== token);
-  if (number !== undefined)
-    return `${showText(number)} becomes the number ${Number(number)}: to keep it, pass --text or quote it as a JSON string`;
-  if (tokens.length === tokensOf(JSON.stringify(value)).length) return undefined;
-  return 'the JSON repeats a field, and only its last value is kept: name each field once';
+  if (value !== text || !nearlyJson.test(text.trim())) return undefined;
+  return `${showText(text)} is not valid JSON, so it becomes text: correct it, or pass --text`;
 }
 
-/** Prints a value. A terminal never gets control characters, not even with `--raw`. */
+/** Prints a value. A pipe or a file gets a text exactly, without an added line end. A terminal never gets control characters. */
 export function printValue(value: unknown, { raw = false }: ValueArguments): void {
   const text = typeof value === 'string' ? value : jsonOf(value);
-  if (process.stdout.isTTY) print({}, value, [text]);
-  else if (raw) {
-    if (/\p{Cs}/u.test(text))
-      throw new CommandError('the value has a lone surrogate, which UTF-8 cannot hold: pass --json');
-    process.stdout.write(text);
-  } else {
-    if (visible(text) !== text)
-      say('warning: line ends and invisible characters are printed as escapes: pass --raw for the exact text');
-    print({}, value, [text]);
-  }
+  if (process.stdout.isTTY || (typeof value !== 'string' && !raw)) return print({}, value, [text]);
+  if (/\p{Cs}/u.test(text))
+    throw new CommandError('the value has a lone surrogate, which UTF-8 cannot hold: pass --json');
+  process.stdout.write(text);
 }
 
 async function standardInput(): Promise<string> {
@@ -77,21 +70,21 @@ async function standardInput(): Promise<string> {
 }
 
 /**
- * Parses `text` as JSON, or returns it unchanged if it is no JSON. Throws a `UsageError` if the result would differ from what the user means: for a
- * number that would lose digits, and for invalid JSON that begins with `[` or `{`.
+ * Parses `text` as JSON, or returns it unchanged if it is no JSON. Throws a `UsageError` if the value would not come back as it was typed, and for
+ * invalid JSON that begins with `[` or `{`.
  */
 export function valueIn(text: string): unknown {
-  const exact = (_key: string, value: unknown): unknown => {
-    if (typeof value !== 'number' || Math.abs(value) <= Number.MAX_SAFE_INTEGER) return value;
-    throw new UsageError(
-      `the value ${showText(text)} has a number that would lose digits: pass --text, or quote the number`,
-    );
-  };
+  let value: unknown;
   try {
-    return JSON.parse(text, exact);
+    value = JSON.parse(text);
   } catch (cause) {
-    if (cause instanceof UsageError) throw cause;
     if (!/^\s*[[{]/.test(text)) return text;
     throw new UsageError(`the value ${showText(text)} is not valid JSON: correct it, or pass --text`, { cause });
   }
+  const loss = jsonLossIn(text);
+  if (loss !== undefined) throw new UsageError(`the value ${loss.problem}: ${loss.remedy}, or pass --text`);
+  // A word such as `1.10` or `4172e03` may be a version or a hash. Inside an array or an object, its writer has chosen a number.
+  if (typeof value === 'number' && String(value) !== text.trim())
+    throw new UsageError(`${showText(text)} becomes the number ${value}: write ${value}, or pass --text to keep it`);
+  return value;
 }

@@ -5,7 +5,7 @@ import { integerOf } from '../cli/settings.ts';
 import { UsageError } from '../command-error.ts';
 import { jsonOf, print, say, tableOf } from '../terminal/output.ts';
 import { addReadingCommand, type ConnectionArguments, connect, withoutMajority } from './connection.ts';
-import { conversionWarning, valueIn } from './map-values.ts';
+import { argumentIn, printValue } from './map-values.ts';
 import { warnIfStale } from './pages.ts';
 
 interface StateArguments extends ConnectionArguments {
@@ -37,14 +37,8 @@ async function runQuery(name: string, typed: string | undefined, given: StateArg
     throw new UsageError('the argument exceeds 4 KiB: pass a smaller one, or run the query from a program');
   const answer = await (await connect(given)).get<QueryAnswer>('/api/query', { name, argument, stale: given.stale });
   warnIfStale(answer);
-  print(given, answer, [typeof answer.result === 'string' ? answer.result : jsonOf(answer.result)]);
-}
-
-function argumentIn(typed: string): unknown {
-  const value = valueIn(typed);
-  const warning = conversionWarning(typed, value);
-  if (warning !== undefined) say(`warning: ${warning}`);
-  return value;
+  if (given.json === true) print(given, answer, []);
+  else printValue(answer.result, {});
 }
 
 async function printLog(given: StateArguments): Promise<void> {

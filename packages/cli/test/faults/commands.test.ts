@@ -34,8 +34,8 @@ test('dev: shows a, b and c, keeps the maps that the shell and clients name, and
   const watch = new DemoRun(t, ['map', 'watch', 'config'], { env });
   await until('the watch has begun', () => watch.out !== '');
   t.like(await ran(t, ['map', 'set', 'config', 'text', '-'], { env, input: `${hostile}\n` }), { code: 0 });
-  t.is((await client.maps.config.get('text'))?.value, hostile);
-  t.is((await cli('map', 'get', 'config', 'text')).out, `${shown}\n`);
+  t.is((await client.maps.config.get('text'))?.value, `${hostile}\n`);
+  t.is((await cli('map', 'get', 'config', 'text')).out, `${hostile}\n`);
   t.like(await cli('map', 'set', 'config', 'text', '-1', '--if', 'absent'), { code: 6 });
   t.like(await cli('map', 'delete', 'config', 'text', '--token', 'wrong'), { code: 4 });
   t.like(await cli('map', 'delete', 'config', 'text'), { code: 0 });

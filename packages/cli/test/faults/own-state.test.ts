@@ -38,7 +38,8 @@ test('query: takes JSON or text, and names each mistake; both commands need the 
   t.like(await query('count'), { code: 0, out: '1\n' });
   t.like(await query('echo', '{"a":["+&"]}', '--json'), { out: '{"result":{"a":["+&"]},"isStale":false}\n' });
   t.like(await query('echo', '--text', '7', '--json', '--stale'), { out: '{"result":"7","isStale":true}\n' });
-  t.regex((await query('echo', 'a\u001b[2J')).out, /^a\\\w+\[2J\n$/);
+  t.like(await query('echo', 'two\nlines'), { code: 0, out: 'two\nlines' });
+  t.like(await query('echo', '1.10'), { code: 2, out: '' });
   t.regex((await query('cuont')).err, /its queries are: count, echo, failing/);
   t.regex((await query('echo', 'x'.repeat(5_000))).err, /exceeds 4 KiB/);
   const { code, err } = await query('failing');

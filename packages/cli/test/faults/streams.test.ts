@@ -80,22 +80,47 @@ if (isVerifying)
     t.regex(unwritable.err, /writing standard output has failed/);
   });
 
-test.serial('map: --raw carries any text there and back, and without it each change gets a warning', async (t) => {
+test.serial('map: what is typed comes back or is refused, and a pipe or a file gets the exact text', async (t) => {
   const { cwd, node, sh } = await startShell(t);
   for (const text of ['', '1.10', '\ufeff{a\r\n\\n\0\u001b👩\u200d💻\n\n']) {
     writeFileSync(join(cwd, 'in'), text);
-    t.deepEqual(await sh('paxakos map set m k --raw - < in > out; paxakos map get m k --raw'), {
+    t.deepEqual(await sh('paxakos map set m k --raw - < in > out; paxakos map get m k'), {
       code: 0,
       out: text,
       err: '',
     });
   }
-  t.regex((await sh('paxakos map get m k')).err, /^warning: .*--raw/);
-  t.regex((await sh('paxakos map set m k --text - < in')).err, /^warning: the last line end.*--raw/);
-  t.regex((await sh('paxakos map set m k 1.10 --ttl 400d')).err, /^warning: "1.10" becomes the number 1.1: .*--text/);
-  t.is((await node.maps.m.get('k'))?.value, 1.1);
+  const lines = 'first\r\n\tsecond\n';
+  writeFileSync(join(cwd, 'in'), lines);
+  t.like(await sh('paxakos map set m k - < in; paxakos map get m k > back; cmp in back'), { code: 0, err: '' });
+  for (const typed of ['1.10', '20.0', '4172e03']) {
+    const { code, err } = await sh(`paxakos map set m k ${typed}`);
+    t.is(code, 2, typed);
+    t.regex(err, /becomes the number .*--text/);
+  }
+  t.like(await sh(String.raw`paxakos map set m k "$(printf 'caf\351')"`), { code: 2 });
+  t.is((await node.maps.m.get('k'))?.value, lines);
+  t.like(await sh('echo 4172e03 | paxakos map set m k --text - > out; paxakos map get m k'), { out: '4172e03' });
+  t.like(await sh('echo 20 | paxakos map set m k - > out; paxakos map get m k'), { out: '20\n' });
   await node.maps.m.set('k', '\ud800');
-  t.like(await sh('paxakos map get m k --raw'), { code: 1, out: '' });
+  t.like(await sh('paxakos map get m k'), { code: 1, out: '' });
+});
+
+test.serial('each flag with a duration refuses one that has two readings', async (t) => {
+  const { node, sh } = await startShell(t);
+  for (const line of [
+    'map set m k 1 --ttl 6M',
+    'map get m long --timeout 6M',
+    'ready --wait 6M',
+    'locks run --wait 6M a -- true',
+    'locks run --ttl 1M a -- true',
+    'simulate --seeds 1 --time 6M',
+  ]) {
+    const { err, code } = await sh(`paxakos ${line}`);
+    t.not(code, 0, line);
+    t.regex(err, /^paxakos.*: --\w+ is "\dM".*: write \dm for \d minutes?, or \d+d for \d months?$/m);
+  }
+  t.is(await node.maps.m.get('k'), undefined);
 });
 
 test.serial('restore and inspect: read pipes, and a restore goes beside lost+found', async (t) => {

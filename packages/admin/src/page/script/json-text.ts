@@ -1,6 +1,6 @@
 // Converts between a value and the text in the editor.
+import { jsonLossIn } from '@paxakos/settings/internal';
 import { refusal } from './failure.ts';
-import { clipped } from './texts.ts';
 
 const escaped = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
@@ -10,11 +10,7 @@ export const jsonOf = (value: unknown): string =>
     found.split('').map(escaped).join(''),
   );
 
-const isInexact = (token: string): boolean =>
-  token[0] !== '"' &&
-  (!Number.isFinite(Number(token)) || (/^-?\d{16,}$/.test(token) && String(Number(token)) !== token));
-
-/** Throws a `Failure` if the text is no JSON, or has a number that would change. */
+/** Throws a `Failure` if the text is no JSON, or if parsing would lose a part of it. */
 export function parsed(text: string): unknown {
   let value: unknown;
   try {
@@ -22,7 +18,7 @@ export function parsed(text: string): unknown {
   } catch (error) {
     throw refusal(`this is not valid JSON (${(error as Error).message})`, 'correct it. A text needs double quotes');
   }
-  const inexact = text.match(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.e+-]*/gi)?.find(isInexact);
-  if (inexact !== undefined) throw refusal(`the number ${clipped(inexact, 40)} would lose digits`, 'put it in quotes');
+  const loss = jsonLossIn(text);
+  if (loss !== undefined) throw refusal(`the value ${loss.problem}`, loss.remedy);
   return value;
 }
