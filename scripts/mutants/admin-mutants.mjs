@@ -37,6 +37,11 @@ export const adminMutants = [
       ],
       ['P14 this machine needs no admin token', "access === 'local' && isLocal(request)", 'isLocal(request)'],
       ['P14 another machine needs no admin token to read', ' && isLocal(request)) return false', ') return false'],
+      [
+        'P14 a visitor behind a bare proxy needs no admin token',
+        'if (this.#digest !== undefined)\n',
+        "if (this.#digest !== undefined && !(access === 'local' && isLocal(request)))\n",
+      ],
       ['P14 the admin endpoint accepts a foreign Host', "!this.#isOwnName(hostIn(host) ?? '', members)", 'false'],
       ['P14 the admin endpoint accepts a foreign Origin', 'origin !== undefined &&', 'false &&'],
       ['P14 another site can try tokens on loopback', '!this.#isPrivate && this', 'this'],
@@ -87,5 +92,26 @@ export const adminMutants = [
       ],
     ],
     ['cli', 'faults/joining'],
+  ),
+  ...mutantsOf(
+    'packages/cli/src/serve/rules-file.ts',
+    [['P14 a doubtful deny rule only gets a warning', 'if (mayLeak) throw', 'if (mayLeak && false) throw']],
+    ['cli', 'rules'],
+  ),
+  ...mutantsOf(
+    'packages/cli/src/cluster/map-values.ts',
+    [['P12 a version or a hash is stored as another number', 'String(value) !== text.trim()', 'text === ""']],
+    ['cli', 'settings'],
+  ),
+  ...mutantsOf(
+    'packages/settings/src/shell-word.ts',
+    [
+      [
+        'P14 a shell expands a name in a suggested command',
+        '/^[\\w@%+:,./-][\\w@%+:,./=-]*$/',
+        '/^[\\w@%+:,./-][\\w@%+:,./=$-]*$/',
+      ],
+    ],
+    ['settings', 'shell-word'],
   ),
 ];

@@ -135,7 +135,7 @@ export const orderMutants = [
     'packages/link/src/member/client-attempt.ts',
     [
       [
-        'H123 the appends of a client overtake a large one on the way to an older leader',
+        'H123 the appends of a client overtake a large one on the way to a leader that cannot restore the order',
         '!host.overlapsLargeEntries',
         'false',
       ],
@@ -143,7 +143,7 @@ export const orderMutants = [
     order,
   ),
   ...mutantsOf(
-    'packages/link/src/connection/request-sender.ts',
+    'packages/link/src/connection/transmission.ts',
     [
       [
         'H53 a copy at another life of the member does not count',

@@ -278,8 +278,8 @@ export interface CheckedLine {
 
 /** A warning about lines of an import that are valid, but probably mistakes. */
 export interface LineWarning {
-  /** `undated`: a time to live comes without `expiresAt`. `dateAsTtl`: a time to live looks like a date. `rounded`: a number loses digits. */
-  readonly code: 'undated' | 'dateAsTtl' | 'rounded';
+  /** `undated`: a time to live comes without `expiresAt`. */
+  readonly code: 'undated';
   /** The cause and the remedy for the first line that has this warning. `line` is the number of that line. */
   readonly message: string;
   readonly line: number;
@@ -368,8 +368,6 @@ export interface Overview {
   readonly recentProblems: readonly RecentProblem[];
   /** True if the request had the token. */
   readonly showsValues: boolean;
-  /** False if no token is configured on the node. */
-  readonly takesToken: boolean;
 }
 
 /** The lines that any stream can have. `alive` comes once a second, and `error` ends the stream. */

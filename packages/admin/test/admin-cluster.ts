@@ -66,6 +66,14 @@ export async function startAlone(t: ExecutionContext, options?: AdminOptions) {
   return node;
 }
 
+/** Starts a member with the token, and one without, which shows its own machine what holds no data. */
+export async function startWithViewer(t: ExecutionContext) {
+  const cluster = testCluster(t, ['a', 'b']);
+  const [node, viewer] = await Promise.all([cluster.start('a'), cluster.start('b', { port: 0 })]);
+  await node.maps.config.get('founded');
+  return { node, viewer };
+}
+
 export async function startThree(t: ExecutionContext) {
   const cluster = testCluster(t, ['a', 'b', 'c']);
   const [a, b, c] = await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c')]);

@@ -74,6 +74,9 @@ test('fields: an integer that would lose digits is refused, and not stored as an
 });
 
 test('fields: a token in the query is refused, and not shown', async (t) => {
-  const { json } = await ask(await startAlone(t), `/api/status?token=${token}`, undefined, {});
+  const node = await startAlone(t);
+  const { status, text } = await ask(node, `/api/status?token=${token}`, undefined, {});
+  t.deepEqual([status, text.includes(token)], [401, false]);
+  const { json } = await ask(node, `/api/status?token=${token}`);
   t.is(json.message, 'token is no field: send "Authorization: Bearer TOKEN"');
 });

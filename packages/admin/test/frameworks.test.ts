@@ -81,7 +81,7 @@ test('errors: an answer has the option and the reason of the error as fields', a
 });
 
 test('handler: over HTTP/2, the authority counts as the Host', async (t) => {
-  const { admin } = await startAlone(t, { token });
+  const { admin } = await startAlone(t, {});
   const app = Fastify({ http2: true }).all('/*', admin.handler);
   const session = connect(await app.listen({ port: 0, host: '127.0.0.1' }));
   t.teardown(() => app.close());

@@ -129,12 +129,11 @@ export class Endpoint {
     limit.onEnd(() => this.#running.set(kind, (this.#running.get(kind) as number) - 1));
   }
 
-  #callOf(parts: Omit<Call, 'node' | 'installed' | 'takesToken'>): Call {
+  #callOf(parts: Omit<Call, 'node' | 'installed'>): Call {
     const installed = this.node;
     return {
       ...parts,
       installed,
-      takesToken: this.#guard.takesToken === true,
       get node(): AdminNode {
         if (installed?.host.signal.aborted) throw stopped('none');
         if (installed?.hasStarted) return installed;

@@ -8,13 +8,13 @@ import { type CheckedOptions, isLocalName } from '../admin-options.ts';
 import { Refusal } from './refusal.ts';
 
 /**
- * Who may use a route. `'open'`: anyone, so that probes and Prometheus need no secret. `'local'`: this machine, and anyone with the token.
- * `'token'`: only a request with the token.
+ * Who may use a route. `'open'`: anyone, so that probes and Prometheus need no secret. `'local'`: a request with the token, or
+ * this machine if the node has no token. `'token'`: only a request with the token.
  */
 export type Access = 'open' | 'local' | 'token';
 
 /** Decides which requests an endpoint admits. */
-export type Admission = Pick<Guard, 'checkSite' | 'admit'> & { readonly takesToken?: boolean };
+export type Admission = Pick<Guard, 'checkSite' | 'admit'>;
 
 /** Tokens are compared by their digests. All digests have the same length, so the duration of a comparison reveals nothing about the token. */
 const digestOf = (text: string): Buffer => createHash('sha256').update(text).digest();
@@ -44,10 +44,6 @@ export class Guard {
     this.#isPrivate = options.port !== undefined && isLocalName(options.host);
   }
 
-  get takesToken(): boolean {
-    return this.#digest !== undefined;
-  }
-
   /** Refuses a request from a page of another site (CSRF), also if that site has pointed its own name at this machine (DNS rebinding). */
   checkSite(request: IncomingMessage, members: readonly Member[], isProbe: boolean): void {
     const [host, { origin }] = [hostOf(request), request.headers];
@@ -75,9 +71,10 @@ export class Guard {
     if (this.#hasToken(request)) return true;
     if (tokensOf(request).length > 0 && this.#digest !== undefined)
       throw new Refusal('PAXAKOS_ADMIN_TOKEN', 'the token is wrong', 'send the admin.token of this node');
-    if (access === 'local' && isLocal(request)) return false;
+    // This machine is no exception, because a request that a local proxy passes on can look exactly like one of a local program.
     if (this.#digest !== undefined)
       throw new Refusal('PAXAKOS_ADMIN_TOKEN', 'this request needs the token', 'send "Authorization: Bearer TOKEN"');
+    if (access === 'local' && isLocal(request)) return false;
     const problem = 'this node has no token, so it is read-only, shows no values, and answers only its own machine';
     throw new Refusal('PAXAKOS_ADMIN_READ_ONLY', problem, 'restart the node with admin.token (PAXAKOS_TOKEN)');
   }

@@ -11,8 +11,6 @@ export interface Call {
   readonly installed: AdminNode | undefined;
   readonly fields: Fields;
   readonly hasToken: boolean;
-  /** False if no token is configured. */
-  readonly takesToken: boolean;
   readonly acceptsJson: boolean;
   /** Aborted when the time is up, the connection closes, or the node stops. */
   readonly signal: AbortSignal;

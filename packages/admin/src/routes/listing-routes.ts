@@ -109,7 +109,6 @@ async function overview(call: Call): Promise<Overview> {
     ...(node.host.uses.maps && { maps: await mapSummaries(call, limit, isStale).catch(() => null) }),
     recentProblems: hasToken ? node.recent.all : node.recent.all.map(plainProblem),
     showsValues: hasToken,
-    takesToken: call.takesToken,
   };
 }
 

@@ -6,7 +6,7 @@ import { launchBrowser, openPage, type Page } from '@paxakos/browser';
 import { livenessMs, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { answerWith, ask, token } from '../admin-cluster.ts';
-import { saveScreenshots, see } from './page-helpers.ts';
+import { afterLogin, saveScreenshots, see } from './page-helpers.ts';
 
 /** Other dashboards have broken on names with these characters. */
 const [kind, key] = ['<b>mail</b>/eu+1 & #2', '<img src=x>/a%2F+b?c#d'];
@@ -32,7 +32,7 @@ async function openShop(t: ExecutionContext, failedCount: number, width = 1_200)
     page,
     url,
     /** The browser reports each refused request on its console. */
-    problems: () => problems.filter((problem) => !problem.includes('409 (Conflict)')),
+    problems: () => afterLogin(problems).filter((problem) => !problem.includes('409 (Conflict)')),
     press: (name: string) => page.getByRole('button', { name, exact: true }).click(),
     logged: (text: string) => until(text, () => log.includes(`the status page at 127.0.0.1 has requested ${text}`)),
     log: () => log,
@@ -195,7 +195,7 @@ test.serial('page: an edit or a deletion overwrites no newer change, and keeps t
   for (const [text, message] of [
     ['{ a: 1 }', 'not valid JSON'],
     ['[12345678901234567891]', 'would lose digits'],
-    ['1e999', 'The number 1e999'],
+    ['1e999', 'the number 1e999'],
   ] as const) {
     await editor.fill(text);
     await press('Save');

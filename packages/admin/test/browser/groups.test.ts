@@ -4,7 +4,7 @@ import { launchBrowser, openPage } from '@paxakos/browser';
 import { livenessMs, until } from '@paxakos/testing';
 import test from 'ava';
 import { startAlone, token } from '../admin-cluster.ts';
-import { saveScreenshots, see } from './page-helpers.ts';
+import { afterLogin, saveScreenshots, see } from './page-helpers.ts';
 
 const browser = await launchBrowser();
 test.after.always(() => browser.close());
@@ -31,11 +31,11 @@ test('page: shows due and delayed jobs apart, lists a group in its order, and ru
   const { page, problems } = await openPage(browser, `${node.admin.url}`, { viewport: { width: 1_200, height: 700 } });
   page.setDefaultTimeout(livenessMs);
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  await page.fill('#token', token);
+  await press('Unlock');
   await see(page, '#jobs thead', 'KindDueDelayedRunningFailed');
   await see(page, '#jobs tr', /^mail2 · for \d+\s\w+1nonenone$/);
   await see(page, '#jobs tr', /^hooknone30 · next in \d+\sminnonenone$/);
-  await page.fill('#token', token);
-  await press('Unlock');
   await saveScreenshots(page, 'backlog');
 
   await page.getByRole('link', { name: 'hook' }).click();
@@ -84,5 +84,5 @@ test('page: shows due and delayed jobs apart, lists a group in its order, and ru
   t.deepEqual(sent, [keys[0], ...keys.slice(2, -1)]);
   await see(page, '#view .empty', 'This group has no job.');
   t.is(await page.locator('main b').count(), 0);
-  t.deepEqual(problems, []);
+  t.deepEqual(afterLogin(problems), []);
 });

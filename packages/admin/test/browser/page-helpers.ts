@@ -6,6 +6,10 @@ import { livenessMs } from '@paxakos/testing';
 export const see = (page: Page, selector: string, hasText: string | RegExp) =>
   page.locator(selector, { hasText }).first().waitFor({ timeout: livenessMs });
 
+/** Leaves out the refusals that the browser reports on its console until the token is entered. */
+export const afterLogin = (problems: readonly string[]): readonly string[] =>
+  problems.filter((problem) => !problem.includes('403 (Forbidden)'));
+
 export async function saveScreenshots(page: Page, scene: string, fullPage = true) {
   const folder = process.env.SCREENSHOTS;
   if (folder === undefined) return;

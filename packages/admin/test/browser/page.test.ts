@@ -10,7 +10,7 @@ import { dataFolder, livenessMs } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { admin, type ProcessStatus } from '../../src/index.ts';
 import { answerWith, serve, startAlone, token } from '../admin-cluster.ts';
-import { saveScreenshots, see } from './page-helpers.ts';
+import { afterLogin, saveScreenshots, see } from './page-helpers.ts';
 
 const name = '<script>document.title="broken"</script><img src=x>';
 const browser = await launchBrowser();
@@ -29,6 +29,10 @@ test('page: follows a failover, a lost majority and the death of its own node', 
   const start = (id: string) => startProcess(t, id, folder);
   const [own, first, other] = await Promise.all([start('a'), start('b'), start('c')]);
   const { page, problems } = await openPage(browser, own.url, { viewport: { width: 360, height: 700 } });
+  await see(page, '#notice', 'Enter the admin token');
+  t.is((await page.textContent('main'))?.trim(), '');
+  await page.fill('#token', token);
+  await page.click('button');
   await see(page, '#verdict', 'Can lose 1 more member');
   await see(page, '#locks tr', /^<script>document\.title="broken"<\/script><img src=x>(<b>[abc]<\/b>.*){3}/);
   await see(page, '#elections tr', 'billing');
@@ -37,21 +41,17 @@ test('page: follows a failover, a lost majority and the death of its own node', 
   await see(page, '#schedules tr', /nightly-report.*paused/);
   const failure = page.locator('.strip .run.bad').first();
   t.regex((await failure.getAttribute('title', { timeout: livenessMs })) ?? '', /failed on . · attempt 1 · \d+ ms$/);
-  await see(page, '#jobs tr', /^<b>mail<\/b>nonenone13$/);
+  await see(page, '#jobs tr', /^<b>mail<\/b>nonenone1slow.*3<i>banner/);
   await see(page, '#jobs tr', /^expire overdue3 · for/);
   await see(page, '#jobs tr', /^sms paused/);
-  await see(page, '#presence tr', 'api3abc');
+  await see(page, '#presence tr', /^api3a.*b.*c/);
   await see(page, 'h1', 'Cluster <b>shop</b>');
   t.regex(await page.title(), /a · <b>shop<\/b>$/);
-  await see(page, '#maps tr', /^config6 of 100needs the token$/);
+  await see(page, '#maps tr', /^config6 of 100/);
   t.true(
     await page.evaluate('document.documentElement.scrollWidth <= innerWidth'),
     'a narrow page does not scroll sideways',
   );
-  t.notRegex((await page.textContent('main')) ?? '', /a value|"port"|banner|no paper/);
-  await saveScreenshots(page, 'anonymous');
-  await page.fill('#token', token);
-  await page.click('button');
   await see(page, '#presence', '"<i>a value</i>"');
   await see(page, '#schedules td', /^succeeded \d+\ss ago\d+ of \d+ failed\d+\ss ago: .*<b>no paper<\/b>/);
   await see(page, '#jobs tr', /slow on . for .*<i>banner a<\/i>: .*<b>no paper<\/b>/);
@@ -75,7 +75,7 @@ test('page: follows a failover, a lost majority and the death of its own node', 
   await see(page, '#locks', 'may be stale');
   await see(page, '#maps', /may be stale.*config/);
   await saveScreenshots(page, 'outage');
-  t.deepEqual(problems, []);
+  t.deepEqual(afterLogin(problems), []);
   await page.getByRole('button', { name: 'Resume the schedule "nightly-report"' }).click();
   await see(page, '#toast .bad', /no majority.*Start the missing members/i);
   await page.getByRole('button', { name: 'Dismiss' }).click();
@@ -88,12 +88,11 @@ test('page: follows a failover, a lost majority and the death of its own node', 
   await saveScreenshots(page, 'silent');
 });
 
-test('page: works below a prefix, asks another machine for the token, and notices a silent node', async (t) => {
+test('page: works below a prefix, asks for the token, and notices a silent node', async (t) => {
   const node = await startAlone(t, { token });
   let isSilent = false;
   const url = await serve(t, (request, response) => {
     if (isSilent) return;
-    request.headers['x-forwarded-for'] = '192.0.2.1';
     if (!request.url?.startsWith('/ops')) return void response.writeHead(404).end();
     node.admin.handler(Object.assign(request, { url: request.url.slice('/ops'.length) || '/' }), response);
   });
@@ -141,7 +140,7 @@ test('page: lists the processes of a single machine, and asks for no token if no
 });
 
 test('the head of the page is not green while a job has failed permanently, and a map shows its evictions', async (t) => {
-  const node = await startAlone(t);
+  const node = await startAlone(t, { port: 0 });
   void node.schedules.handle('mail', () => Promise.reject(new Error('no server')));
   await node.schedules.plan('mail', 'ada');
   const { page } = await openPage(browser, `${node.admin.url}`);
@@ -151,4 +150,6 @@ test('the head of the page is not green while a job has failed permanently, and 
   node.maps.config.countEvictions(1_250);
   await see(page, '#maps tr', '1,250 evicted');
   t.is(await page.isVisible('#verdict.warn'), false);
+  await node.maps.config.set('key', 'a value');
+  await see(page, '#maps tr', /not shown$/);
 });

@@ -119,21 +119,20 @@ test.serial('page: shows the status of a foreign answer, keeps its token, and re
   t.like(await node.maps.config.get('mode'), { value: 'live' });
 });
 
-for (const [caller, headers] of Object.entries({ this: {}, another: { 'x-forwarded-for': '192.0.2.1' } }))
-  test.serial(`page: works on ${caller} machine if a proxy drops the header of its token`, async (t) => {
-    const node = await startAlone(t, { token });
-    await node.maps.config.set('mode', 'test');
-    const url = await serve(t, (request, response) => {
-      delete Object.assign(request.headers, headers)['paxakos-token'];
-      node.admin.handler(request, response);
-    });
-    const page = await open(t, url);
-    await unlock(page, 'wrong');
-    await see(page, '#wrong', 'wrong token');
-    await unlock(page);
-    await page.getByRole('link', { name: 'config' }).click();
-    await page.getByRole('button', { name: 'Delete the key "mode"' }).click();
-    await page.getByRole('button', { name: 'Delete the key', exact: true }).click();
-    await see(page, '#toast', 'is deleted');
-    t.is(await node.maps.config.get('mode'), undefined);
+test.serial('page: works if a proxy drops the header of its token', async (t) => {
+  const node = await startAlone(t, { token });
+  await node.maps.config.set('mode', 'test');
+  const url = await serve(t, (request, response) => {
+    delete request.headers['paxakos-token'];
+    node.admin.handler(request, response);
   });
+  const page = await open(t, url);
+  await unlock(page, 'wrong');
+  await see(page, '#wrong', 'wrong token');
+  await unlock(page);
+  await page.getByRole('link', { name: 'config' }).click();
+  await page.getByRole('button', { name: 'Delete the key "mode"' }).click();
+  await page.getByRole('button', { name: 'Delete the key', exact: true }).click();
+  await see(page, '#toast', 'is deleted');
+  t.is(await node.maps.config.get('mode'), undefined);
+});

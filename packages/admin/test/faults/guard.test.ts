@@ -104,7 +104,8 @@ test('guard: without the token, with a wrong one or from another site, no route 
   const before = await fingerprint();
   const locked = { open: 200, local: 401, token: 401 };
   const foreign = { open: 403, local: 403, token: 403 };
-  await checkRoutes(t, url, hold, {}, { open: 200, local: 200, token: 401 });
+  // A bare `proxy_pass` of nginx sends each visitor's request from loopback, without a header that shows the proxy.
+  await checkRoutes(t, url, hold, {}, locked);
   await checkRoutes(t, url, hold, { authorization: `Bearer ${token.slice(0, -1)}` }, locked);
   await checkRoutes(t, url, hold, { 'paxakos-token': token.slice(0, -1) }, { open: 200, local: 403, token: 403 });
   await checkRoutes(t, url, hold, { ...bearer, origin: 'https://other.example' }, foreign);
@@ -113,7 +114,7 @@ test('guard: without the token, with a wrong one or from another site, no route 
   for (const wrong of [`${token}x`, token.toUpperCase()])
     t.is(await statusWith({ authorization: `Bearer ${wrong}` }), 401);
   t.is(await statusWith({ 'x-forwarded-for': '192.0.2.1' }), 401);
-  t.is(await statusWith({ 'paxakos-token': '' }), 200);
+  t.is(await statusWith({ 'paxakos-token': '' }), 403);
   t.is(await statusWith({ 'paxakos-token': '', 'x-forwarded-for': '192.0.2.1' }), 403);
   t.is(await statusWith({ 'paxakos-token': token, origin: 'https://other.example' }), 403);
   // A proxy may send a token of its own, or add that of the node.
@@ -134,6 +135,13 @@ test('guard: a node without a token is read-only, whatever token a request sends
   const before = await fingerprint();
   const headers = { authorization: 'Bearer undefined' };
   await checkRoutes(t, node.admin.url as string, '', headers, { open: 200, local: 200, token: 403 });
+  await checkRoutes(
+    t,
+    node.admin.url as string,
+    '',
+    { 'x-forwarded-for': '192.0.2.1' },
+    { open: 200, local: 403, token: 403 },
+  );
   t.deepEqual(await fingerprint(), before);
 });
 

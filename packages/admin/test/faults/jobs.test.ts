@@ -1,10 +1,10 @@
 // Goal: an operator sees, retries and cancels jobs, in answers of a bounded size. Method: requests to a real endpoint.
 import test from 'ava';
 import { allRoutes } from '../../src/routes/all-routes.ts';
-import { answerWith, ask, startAlone } from '../admin-cluster.ts';
+import { answerWith, ask, startAlone, startWithViewer } from '../admin-cluster.ts';
 
 test('jobs: a failed job shows its key and error only with the token, and can be retried or cancelled', async (t) => {
-  const node = await startAlone(t);
+  const { node, viewer } = await startWithViewer(t);
   let isBroken = true;
   void node.schedules.handle('mail', () => {
     if (isBroken) throw new Error('SECRET error');
@@ -19,7 +19,7 @@ test('jobs: a failed job shows its key and error only with the token, and can be
   t.like(jobs.kinds, [{ kind: 'mail', first: { 0: { key: 'SECRET 0', data: undefined } } }, { waiting: 1 }]);
   t.regex(JSON.stringify(jobs), /SECRET error/);
   for (const path of ['/api/overview', '/api/jobs', '/api/jobs/list?kind=mail'])
-    t.notRegex((await ask(node, path, undefined, {})).text, /SECRET/, path);
+    t.notRegex((await ask(viewer, path, undefined, {})).text, /SECRET/, path);
   t.like((await ask(node, '/api/jobs/get?kind=mail&key=SECRET 1')).json.job, { state: 'failed', data: 'SECRET data' });
 
   isBroken = false;
@@ -53,20 +53,20 @@ test('jobs: a page ends at its limit or at 1 MiB, and the next one continues it'
 });
 
 test('jobs: a group is listed in its order, and its name needs the token', async (t) => {
-  const node = await startAlone(t);
+  const { node, viewer } = await startWithViewer(t);
   void node.schedules.handle('mail', () => Promise.reject(new Error('it is down')));
   for (const key of ['c', 'b', 'a']) await node.schedules.plan('mail', key, { group: 'SECRET' });
   await node.schedules.plan('mail', 'd', { at: new Date('8000-01-01') });
   await answerWith(node, '/api/jobs', ({ kinds }) => kinds[0].blocked === 2);
   const { jobs } = (await ask(node, '/api/jobs/list?kind=mail&group=SECRET&after=c')).json;
   t.like(jobs, [{ key: 'b', group: 'SECRET' }, { key: 'a' }, undefined]);
-  const open = async () => (await ask(node, '/api/overview', undefined, {})).text;
+  const open = async () => (await ask(viewer, '/api/overview', undefined, {})).text;
   await answerWith(node, '/api/overview', (json) => JSON.stringify(json).includes('2 jobs wait behind a failed job'));
   t.notRegex(await open(), /SECRET/);
 });
 
 test('jobs: no route shows the key of a running job without the token, or tells it from another key', async (t) => {
-  const node = await startAlone(t);
+  const { node, viewer } = await startWithViewer(t);
   const hang = ({ signal }: { signal: AbortSignal }) =>
     new Promise((_, fail) => signal.addEventListener('abort', () => fail(signal.reason)));
   let runs = 0;
@@ -79,7 +79,7 @@ test('jobs: no route shows the key of a running job without the token, or tells 
   for (const { name } of await node.locks.list({ prefix: 'paxakos/' })) await node.locks.revoke(name);
   await answerWith(node, '/api/jobs/get?kind=mail&key=SECRET', ({ job }) => runs === 6 && job.state === 'running');
   t.regex((await ask(node, '/api/overview')).text, /SECRET/);
-  const open = async (path: string) => await ask(node, path, undefined, {});
+  const open = async (path: string) => await ask(viewer, path, undefined, {});
   const paths = allRoutes()
     .filter(({ method, access }) => method === 'GET' && access !== 'token')
     .map(({ path }) => path);

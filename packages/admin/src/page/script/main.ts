@@ -74,7 +74,7 @@ function show(next: Overview): void {
   fill('live', 'chip good', 'live');
   fill('notice', '');
   byId('main').className = '';
-  byId('login').hidden = next.showsValues || !next.takesToken;
+  byId('login').hidden = true;
   if (isUnlocking) navigate();
   else page.render();
 }

@@ -3,7 +3,7 @@ import type { LockStatus, PresenceGroup } from '@paxakos/coordination';
 import type { JobSummaries, MapLimitsAnswer, MapSummary } from '../../answers.ts';
 import { type Content, chip, h, link, none, shownValue, soft, some, type Tone } from './elements.ts';
 import { type JobState, jobStates } from './jobs-view.ts';
-import { canAct, page } from './page-state.ts';
+import { canAct } from './page-state.ts';
 import { counted, number, oneLine, runningOn, span, timeOf } from './texts.ts';
 
 type Claim = LockStatus['waiters'][number] & Partial<LockStatus['holders'][number]>;
@@ -30,7 +30,7 @@ const jobItem = ({ error, key, running }: KindSummary['first'][number]): HTMLEle
   h('div.brief', key, soft(running ? runningOn(running) : error && `: ${oneLine(error)}`));
 
 export function kindCells(summary: KindSummary): Content[] {
-  const { blocked, due = 0, delayed = 0, first, isOverdue, isPaused, kind, nextAt, oldestDueAt } = summary;
+  const { blocked, due, delayed, first, isOverdue, isPaused, kind, nextAt, oldestDueAt } = summary;
   const isAhead = nextAt !== null && Date.parse(nextAt) > Date.now();
   const linked = (state: JobState, content: Content): Content => (canAct() ? link({ kind, state }, content) : content);
   const jobsIn = (state: JobState, tone: Tone): Content =>
@@ -80,7 +80,5 @@ export const mapCells = ({ evictedCount, first, keyCount, limits, name }: MapSum
     limits && ownLimit(limits),
     evictedCount !== undefined && h('div.soft', `${number(evictedCount)} evicted through this member`),
   ],
-  keyCount > 0 && first.length === 0
-    ? h('span.none', page.overview?.takesToken ? 'needs the token' : 'not shown')
-    : some(first, keyCount, mapItem),
+  keyCount > 0 && first.length === 0 ? h('span.none', 'not shown') : some(first, keyCount, mapItem),
 ];

@@ -1,5 +1,5 @@
 // Sends requests to the node. Names travel in the query or the body, never in the path.
-import type { ErrorAnswer, Overview } from '../../answers.ts';
+import type { ErrorAnswer } from '../../answers.ts';
 import { type Failure, refusal } from './failure.ts';
 
 const base = location.pathname.replace(/\/?$/, '/');
@@ -17,7 +17,7 @@ export const token = {
 interface Reply {
   readonly status: number;
   /** `undefined` unless the body is a JSON object. */
-  readonly json: Partial<ErrorAnswer & Overview> | undefined;
+  readonly json: Partial<ErrorAnswer> | undefined;
 }
 
 function objectIn(text: string): object | undefined {
@@ -46,8 +46,7 @@ async function send(path: string, options: RequestInit): Promise<Reply | undefin
 const isError = ({ json }: Reply): boolean => typeof json?.code === 'string' && typeof json.remedy === 'string';
 
 /** Returns true if the node has not seen the `paxakos-token` header. Otherwise, it would have accepted the token or answered 403. */
-const hasMissedToken = ({ json, status }: Reply): boolean =>
-  (status === 401 && json?.code === 'PAXAKOS_ADMIN_TOKEN') || (json?.showsValues === false && json.takesToken === true);
+const hasMissedToken = ({ json, status }: Reply): boolean => status === 401 && json?.code === 'PAXAKOS_ADMIN_TOKEN';
 
 function foreignFailure(status: number): Failure {
   const answer = status === 0 ? 'a redirect' : `the HTTP status ${status}`;
