@@ -4,7 +4,40 @@ import { mutantsOf } from './mutants-of.mjs';
 const src = 'packages/storage-fs/src';
 const conversion = ['storage-fs', 'faults/directory-version'];
 
+const copies = ['paxakos', 'faults/copies'];
+
 export const directoryMutants = [
+  ...mutantsOf(
+    'packages/core/src/node/copied-storage.ts',
+    [
+      ['H116 a voter votes on a copy', 'if (isSole(core)) {', 'if (core) {'],
+      ['H116 a copy ignores that its cluster has grown', '...options.members, ', ''],
+    ],
+    copies,
+  ),
+  ...mutantsOf(
+    'packages/core/src/node/start-core.ts',
+    [['H116 a copy returns to its old incarnation after a crash', 'core.marks.use(secret);', 'void secret;']],
+    copies,
+  ),
+  ...mutantsOf(
+    'packages/core/src/node/lost-writes.ts',
+    [
+      ['H116 the tokens of a sole copy repeat', 'if (this.isOnCopy)', 'if (!this.repairs)'],
+      ['H116 a restart forgets a forced vote', 'if (this.#wasForced)', 'if (!this.repairs)'],
+    ],
+    copies,
+  ),
+  ...mutantsOf(
+    'packages/core/src/node/lost-writes.ts',
+    [['H116 a waiting call overtakes the jump', 'leadFirstMsMax = 5_000', 'leadFirstMsMax = 0']],
+    ['coordination', 'restore'],
+  ),
+  ...mutantsOf(
+    `${src}/lock/held-lock.ts`,
+    [['H116 a crash hides a copy', '!this.#copies.includes(name)', "name !== ''"]],
+    copies,
+  ),
   ...mutantsOf(
     `${src}/old-formats/version-1.ts`,
     [
@@ -31,7 +64,7 @@ export const directoryMutants = [
   ),
   ...mutantsOf(
     `${src}/lock/copied-claim.ts`,
-    [['H116 a copy goes unnoticed', 'return true;', 'return false;']],
+    [['H116 a copy goes unnoticed', 'copies.push(claim);', 'void claim;']],
     ['storage-fs', 'copies'],
   ),
   ...mutantsOf(

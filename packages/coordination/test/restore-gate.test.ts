@@ -10,7 +10,7 @@ test('RestoreGate: a block of 31 s fails no waiting call', async (t) => {
     clock: clock.view(),
     signal: new AbortController().signal,
     node: { clusterId: undefined as string | undefined, round: 7, waitingFor: [] },
-    format: () => ({}),
+    onLostWrites() {},
     poll: (step: () => Promise<unknown>) => steps.push(step),
   };
   const opened = new RestoreGate(host as never).opened(undefined);

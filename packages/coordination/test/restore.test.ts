@@ -46,6 +46,27 @@ async function restored(
 const exceeds = (later: readonly number[], earlier: readonly number[]): boolean =>
   later.every((number, at) => number > (earlier[at] as number));
 
+test('H116 a forced vote: the jump precedes the calls that wait on another member, which would win the election', async (t) => {
+  const cluster = new ClientCluster();
+  let abstainsUntil = 0;
+  const voter: Voter<AnyLogEntry> = {
+    contemplateCandidate: ({ candidate }) => ({
+      vote: candidate === 'b' && cluster.clock.now < abstainsUntil ? 'abstain' : 'yea',
+    }),
+  };
+  await cluster.startLed({ voter });
+  await step(cluster);
+  for (const id of ['b', 'c']) await cluster.clock.run(cluster.node(id).stop());
+  const empty = await cluster.start('b');
+  await cluster.clock.until(() => empty.round > 0 && empty.round === cluster.node('a').round);
+  await cluster.clock.pass(15_000);
+  abstainsUntil = cluster.clock.now + 2_000;
+  const forced = empty.forceActive();
+  const first = await step(cluster);
+  await forced;
+  t.true(exceeds(first, [2 ** 32, 2 ** 32]), first.join());
+});
+
 for (const user of ['member', 'client'])
   test(`restore: the first token and version of a ${user} exceed those of the lost cluster, and of an earlier restore`, async (t) => {
     let { backup, last } = await lostCluster();

@@ -1,26 +1,30 @@
-// Goal: a storage says once that its directory is a copy, however that was made, and never says so of the original (H116). Method: the
+// Goal: a storage says that its directory is a copy until that is accepted, however the copy was made, and never says so of the original (H116). Method: the
 // real `cp`, `tar` and `mv`, on a directory that is in use and on one that is not.
+import assert from 'node:assert';
 import { execFileSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { Storage } from '@paxakos/core/contracts';
+import { skipUnless } from '@paxakos/testing';
 import test from 'ava';
 import { fsStorage } from '../src/index.ts';
 import { temporaryDirectory } from './temporary-directory.ts';
 
 /** Resolves to the trouble that a storage reports. `meanwhile` runs while it holds the directory. */
-async function visit(directory: string, meanwhile = (): unknown => undefined): Promise<string> {
+async function visit(directory: string, meanwhile = (_: Storage): unknown => undefined): Promise<string> {
   const storage = fsStorage({ directory, segmentBytes: 4_096 });
-  await storage.open();
+  const { isCopy } = await storage.open();
   const found: string[] = [];
   storage.onTrouble?.(({ type, reason }) => found.push(`${type}: ${reason}`));
   await storage.append([{ parts: [Uint8Array.of(1)] }]);
-  // It is synchronous, so the sync mark cannot move under the copy.
-  meanwhile();
+  // A copy is made synchronously, so the sync mark cannot move under it.
+  await meanwhile(storage);
   await storage.close();
+  assert.equal(isCopy, found.length > 0);
   return found.join();
 }
 
-const warning = /^copied: ".*data" is a copy .* repeat their tokens.*"paxakos backup"/;
+const warning = /^copied: ".*data" is a copy .* jump ahead.*"paxakos force-active"/;
 
 const copies = {
   'cp -a': ['cp -a data copy', 'mv data original && mv copy data'],
@@ -32,7 +36,7 @@ const copies = {
 
 for (const [name, [copy, putBack]] of Object.entries(copies))
   for (const isBusy of [true, false])
-    test(`H116 a copy of a ${isBusy ? 'busy' : 'closed'} directory by ${name} is reported once`, async (t) => {
+    test(`H116 a copy of a ${isBusy ? 'busy' : 'closed'} directory by ${name} is reported until it is accepted`, async (t) => {
       const cwd = await temporaryDirectory(t);
       const [data, run] = [
         join(cwd, 'data'),
@@ -43,6 +47,7 @@ for (const [name, [copy, putBack]] of Object.entries(copies))
       t.is(await visit(data), '');
       run(putBack);
       t.regex(await visit(data), warning);
+      t.regex(await visit(data, (storage) => storage.acceptCopy?.()), warning);
       t.is(await visit(data), '');
     });
 
@@ -56,7 +61,18 @@ test('H116 a directory that was renamed, or has another device or boot, is no co
   t.is(await visit(join(cwd, 'data')), '');
 });
 
-test('H116 a copy of a directory that release 0.5 was using is reported', async (t) => {
+const onLinux = skipUnless(process.platform === 'linux', 'Linux', test);
+
+onLinux('H116 a volume that a new mount has given other inode numbers is no copy', async (t) => {
+  const data = await temporaryDirectory(t);
+  await visit(data);
+  const path = join(data, 'claim-1');
+  const claim = await readFile(path, 'utf8');
+  await writeFile(path, claim.replace(/"(inode|file)":"\d+:\d+/g, '"$1":"7:7'));
+  t.is(await visit(data), '');
+});
+
+test('H116 a copy is reported if its claim does not record its own file', async (t) => {
   const cwd = await temporaryDirectory(t);
   await visit(join(cwd, 'original'), () => execFileSync('cp', ['-a', 'original', 'data'], { cwd }));
   const path = join(cwd, 'data/claim-1');

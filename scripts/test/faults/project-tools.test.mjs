@@ -118,12 +118,12 @@ for (const entrance of ['replica', 'node']) {
     t.true(output.includes(`to "${join(scratch, `${entrance}-data`)}", outside the program's folder`), output);
   });
 
-  test.serial(`H116: a ${entrance} that starts on a copy of a busy directory warns, and names backup`, async (t) => {
-    t.is(await project.run(t, `node service.js ${entrance} ${entrance} copy 2>/dev/null`), '0 keys, 99 seats\n');
-    t.is(await project.run(t, `node service.js ${entrance} ${entrance}`), '0 keys, 98 seats\n');
-    t.regex(
-      await project.run(t, `node service.js ${entrance} ${entrance}-copy`),
-      /-copy" is a copy .*"paxakos backup"/,
-    );
-  });
+  test.serial(
+    `H116: a ${entrance} that starts on a copy of a busy directory warns, and says that tokens jump`,
+    async (t) => {
+      t.is(await project.run(t, `node service.js ${entrance} ${entrance} copy 2>/dev/null`), '0 keys, 99 seats\n');
+      t.is(await project.run(t, `node service.js ${entrance} ${entrance}`), '0 keys, 98 seats\n');
+      t.regex(await project.run(t, `node service.js ${entrance} ${entrance}-copy`), /-copy" is a copy .*jump ahead/);
+    },
+  );
 }

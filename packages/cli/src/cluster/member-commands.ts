@@ -60,7 +60,7 @@ export function addMemberCommands(program: Command): void {
   const force = addClusterCommand(
     program,
     'force-active [ID]',
-    'Makes a member with an empty disk vote, if most disks are lost',
+    'Makes a member vote, if most disks are lost or were moved',
   );
   addSwitch(force, '--force', 'Do so even if a majority runs, or if the member lags');
   addConfirmation(force);
@@ -116,8 +116,8 @@ async function forceActive(named: string | undefined, given: ChangeArguments): P
   const { client, id } = await memberNamed(named, given);
   await confirm(given, [
     `${id} will vote although it has forgotten its earlier votes. Entries that only the lost disks had are gone,`,
-    'even acknowledged ones, and their fencing tokens can be issued again. If a lost disk returns, the cluster can split.',
-    'Go on only if most disks are permanently gone, and every member that still has its disk is running.',
+    'even acknowledged ones, so fencing tokens jump ahead. If a lost disk returns, the cluster can split.',
+    'Go on only if most disks are permanently gone or were moved, and every member that still has its disk is running.',
   ]);
   if (!force) await withProgress(() => `waiting until ${id} has fetched the log`, caughtUp(client, id, given));
   const answer = await client.post<NodeStatus>('/api/force-active', { id, force });
@@ -150,7 +150,9 @@ async function caughtUp(client: AdminClient, id: string, given: ConnectionArgume
   for (; performance.now() < end; await sleep(200)) {
     const { hasMajority, members } = await client.get<ClusterStatus>('/api/cluster');
     const own = members.find((member) => member.id === id);
-    const survivors = members.filter((member) => member.id !== id && member.isVoting);
+    // If all members run and none votes, as after a move of all directories, there is no voter to wait for.
+    const isMoved = members.every((member) => member.isReachable && !member.isVoting);
+    const survivors = isMoved ? members : members.filter((member) => member.id !== id && member.isVoting);
     const hasAll = survivors.every(({ appliedRound }) => (appliedRound ?? 0) <= (own?.appliedRound ?? 0));
     // If a majority runs, stop waiting: the member will refuse the forced vote anyway.
     if (hasMajority || (own?.isCaughtUp === true && survivors.length > 0 && hasAll)) return;

@@ -4,7 +4,7 @@ import type { LogRecord, RoundNum, RoundRange, Storage, StorageError, StoredLog,
  * Wraps the storage of a stopped service for the stand-in: the temporary member that a command runs in its own process.
  *
  * Appended records stay in memory until `letThrough` is called, so a read or a refused change writes nothing. `append` resolves before such records
- * are durable. That is safe, because a stand-in sends no message to other members. Snapshots, notes and format conversions never reach the directory:
+ * are durable. That is safe, because a stand-in sends no message to other members. Snapshots and notes never reach the directory:
  * a command only appends to the log, so the stored state and its formats stay as the service has written them.
  */
 export class HeldStorage implements Storage {

@@ -98,8 +98,7 @@ async function load(directory: string, purpose: Purpose, member: DefinedMember |
     if (purpose === 'read') return loaded;
     const refused = changeRefusal(loaded);
     if (refused !== undefined) throw refused;
-    // If the directory is a copy of another one, print the storage's warning here. The storage recognizes a copy by its lock file, which this
-    // command's first write replaces, so the service could not warn later.
+    // On a copy, the stand-in lets the versions jump ahead, so say why. The directory still counts as a copy when its service starts.
     stopped.storage.onTrouble?.(({ reason, type }) => {
       if (type === 'copied') say(`warning: ${reason}`);
     });

@@ -1,13 +1,15 @@
 // Goal: one `restore` command restores one machine, no entrance begins empty beside restored data, and the remedy for a damaged directory
 // fits the number of members. Method: real directories and the real command; the tests follow each remedy, and then read the data.
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createNode } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
+import { freePort } from '@paxakos/servers';
 import { fsStorage } from '@paxakos/storage-fs';
 import { bytesOf, dataFolder, isVerifying, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { startNode, startReplica } from 'paxakos';
+import { DemoRun } from '../demo-run.ts';
 import { ran } from '../run-command.ts';
 
 const common = { locks: true, maps: { config: true }, logger: false } as const;
@@ -46,6 +48,39 @@ function damage(directory: string): void {
   const path = join(directory, readdirSync(directory).find((name) => name.endsWith('.state')) ?? '');
   writeFileSync(path, readFileSync(path).fill(7, 20, 30));
 }
+
+/** Replaces a directory with its copy, as a move to another disk does. */
+function move(directory: string): void {
+  renameSync(directory, `${directory}.original`);
+  cpSync(`${directory}.original`, directory, { recursive: true });
+}
+
+test('H116 serve: members that were all moved vote after force-active, and their versions jump', async (t) => {
+  const [folder, ids] = [dataFolder(t), ['a', 'b']];
+  const env = { PAXAKOS_TOKEN: 'the-token-of-this-test-cluster' };
+  const ports: Record<string, number> = { a: await freePort(), b: await freePort() };
+  const on = (id: string, ...args: string[]) => ran(t, [...args, '--url', `http://127.0.0.1:${ports[id]}`], { env });
+  const serveAll = () =>
+    ids.map((id) => {
+      const place = ['--id', id, '--members', ids.join(), '--bus', `tcp+unix://${folder}`];
+      return new DemoRun(t, ['serve', ...place, '--admin-port', String(ports[id]), '--data', join(folder, id)], {
+        env,
+      });
+    });
+  const ready = (id: string) => until(`${id} is ready`, async () => (await on(id, 'ready')).code === 0);
+  const before = serveAll();
+  for (const id of ids) await ready(id);
+  t.like(await on('a', 'map', 'set', 'config', 'kept', 'seven'), { code: 0 });
+  for (const run of before) run.process.kill('SIGTERM');
+  for (const run of before) await run.ended();
+  for (const id of ids) move(join(folder, id));
+  for (const run of serveAll()) await run.says(/is a copy .*paxakos force-active/);
+  t.not((await on('a', 'ready')).code, 0);
+  for (const id of ids) await until('the vote', async () => (await on(id, 'force-active', id, '--yes')).code === 0);
+  await ready('a');
+  t.regex((await on('b', 'map', 'get', 'config', 'kept')).out, /seven/);
+  t.regex((await on('a', 'map', 'set', 'config', 'kept', 'eight', '--json')).out, /"version": ?\d{10}/);
+});
 
 const corrupt = { code: 'PAXAKOS_STORAGE_CORRUPT' };
 

@@ -209,6 +209,12 @@ export interface InternalHost<N extends Needs = Needs> extends DecorationHost<An
     initial: Value,
     check: (value: unknown) => Value,
   ): () => Value;
+  /**
+   * Calls `repair` whenever the cluster may have lost committed entries: when this node is forced to vote, and when it starts on a copy as the only
+   * member. Until the repair has ended, the node tries to lead, so that the entry that `append` gets precedes those of other members. `append`
+   * resolves once that entry is applied, and rejects only if the node stops. The next start repeats a repair that has not ended.
+   */
+  onLostWrites(this: void, repair: (append: (entry: AnyLogEntry) => Promise<void>) => Promise<void>): void;
   /** Emits a `trouble` event. The `logging` decoration prints its reason, which should be one sentence with the cause and the remedy. */
   reportTrouble(this: void, trouble: CommunicatorTrouble): void;
 }

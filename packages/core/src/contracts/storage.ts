@@ -76,6 +76,11 @@ export interface StoredLog {
    * `starting.snapshot`. It can be read once, and is absent as soon as the storage has a snapshot.
    */
   readonly backup?: AsyncIterable<Uint8Array>;
+  /**
+   * True if the storage is a copy, and may lack what its original has stored since. The node then casts no vote with it before its peers have
+   * confirmed it. Each `open` must report this until `acceptCopy` is called.
+   */
+  readonly isCopy?: boolean;
   /** Absent if the storage cannot identify its holders. */
   readonly holders?: StorageHolders;
 }
@@ -168,6 +173,8 @@ export interface Storage {
   writeNote?(name: string, bytes: Uint8Array): Promise<void>;
   /** Resolves to the note that was written last under this name, or to `undefined`. */
   readNote?(name: string): Promise<Uint8Array | undefined>;
+  /** Called once the node has dealt with `isCopy`. From then on, the storage counts as the original. */
+  acceptCopy?(): Promise<void>;
   /** Makes all appended records durable and releases the storage. Idempotent. */
   close(): Promise<void>;
 }

@@ -1,8 +1,8 @@
-import type { FoundingSnapshot, IncarnationId, LifeId, NodeInfo } from '../contracts/index.ts';
+import type { FoundingSnapshot, IncarnationId, NodeInfo } from '../contracts/index.ts';
 import { readEntry } from '../formats/proposals.ts';
 import { changeOf, noopEntry, rejoinEntry, replacedBy, replacementEntry } from '../formats/system-entries.ts';
 import type { Origin, ProtocolSettings } from '../protocol/index.ts';
-import { isMarkedId } from './marked-id.ts';
+import { type IdMarks, isMarkedId } from './marked-id.ts';
 import type { CheckedOptions } from './runtime/node-options.ts';
 
 /** The identity of a node, which is known before its protocol is created. */
@@ -10,8 +10,7 @@ export interface NodeIdentity {
   readonly self: NodeInfo;
   readonly incarnation: IncarnationId;
   readonly isNewIncarnation: boolean;
-  readonly secret: string;
-  readonly life: LifeId;
+  readonly marks: IdMarks;
   readonly origin: Origin;
   /** The snapshot with which a founder restores a cluster. */
   readonly snapshot: FoundingSnapshot | undefined;
@@ -20,18 +19,24 @@ export interface NodeIdentity {
 /** Builds the protocol's settings from its node's options, identity and voter. */
 export function protocolSettings(
   { cluster, clusterId, concurrency, members, random }: CheckedOptions,
-  identity: NodeIdentity,
+  { marks, ...identity }: NodeIdentity,
   hooks: Pick<ProtocolSettings, 'bidGuard' | 'tuning' | 'voter' | 'votesWanted'>,
 ): ProtocolSettings {
-  const { secret, snapshot } = identity;
+  const { snapshot } = identity;
   return {
     ...identity,
     ...hooks,
     initial: { members, concurrency, ...(snapshot && { snapshot }) },
     cluster,
     clusterId,
-    createdLife: (life) => isMarkedId('life', life, secret),
-    createdIncarnation: (incarnation) => isMarkedId('incarnation', incarnation, secret),
+    get secret() {
+      return marks.secret;
+    },
+    get life() {
+      return marks.life;
+    },
+    createdLife: (life) => isMarkedId('life', life, marks.secret),
+    createdIncarnation: (incarnation) => isMarkedId('incarnation', incarnation, marks.secret),
     random,
     entries: {
       noop: noopEntry,

@@ -6,10 +6,11 @@ import { lstat, stat } from '../files/file-calls.ts';
 import type { Claim } from './claim-file.ts';
 import type { Claimant } from './claimant.ts';
 
-/** Resolves to true if one of these claim files is a copy of the file that its holder wrote. If that is uncertain, resolves to false. */
-export async function hasCopiedClaim(directory: string, claims: readonly Claim[], self: Claimant): Promise<boolean> {
-  for (const claim of claims) if (await isCopy(directory, claim, self).catch(() => false)) return true;
-  return false;
+/** Resolves to those claim files that are a copy of the file that their holder wrote. A claim for which that is uncertain is left out. */
+export async function copiedClaims(directory: string, claims: readonly Claim[], self: Claimant): Promise<Claim[]> {
+  const copies: Claim[] = [];
+  for (const claim of claims) if (await isCopy(directory, claim, self).catch(() => false)) copies.push(claim);
+  return copies;
 }
 
 /**
@@ -26,13 +27,15 @@ async function isCopy(directory: string, { path, text }: Claim, self: Claimant):
   // Find out whether birth times are real: without the system call statx, Node.js reports the change time as the birth time. Locking has just changed
   // the directory, so its real birth time differs from its change time.
   const knowsBirths = folder.birthtimeNs !== 0n && folder.birthtimeNs !== folder.ctimeNs;
+  // On Linux, no program can set a birth time. So it proves the original, even if a new mount has given the file another inode number.
+  if (knowsBirths && self.platform === 'linux') return birthNs !== String(found.birthtimeNs);
   // Compare the birth time too, because a copy often reuses the inode number of a deleted original.
   return (self.isLocal && ino !== String(found.ino)) || (knowsBirths && birthNs !== String(found.birthtimeNs));
 }
 
 export function copiedDirectory(directory: string): StorageTrouble {
-  const problem = `${showText(directory)} is a copy of the directory that the node last used. If the original ran on after it was copied, those changes are missing here, and locks repeat their tokens`;
+  const problem = `${showText(directory)} is a copy of the directory that the node last used, or was moved to another disk, so it may lack changes`;
   const remedy =
-    'For a sole member, stop its callers, run "paxakos backup", and restore that backup: its tokens then jump. A member with peers must start on an empty directory instead. If you have only moved a stopped node, all is well';
+    'A sole member lets its fencing tokens and versions jump ahead. A member with peers votes again once they have confirmed it. If they are no majority, as after a move of all members, run "paxakos force-active"';
   return { type: 'copied', reason: `${problem}. ${remedy}` };
 }

@@ -126,8 +126,8 @@ test('H73: a node that runs on a copied disk alongside the original is detected,
   await a.commit('before');
   await c.kill();
   const copied = join(dataFolder(t), 'c');
-  // A socket cannot be copied.
-  await cp(join(folder, 'c'), copied, { recursive: true, filter: (path) => !path.endsWith('.sock') });
+  // Without its lock files, the copy goes unnoticed, like a clone of the whole volume. A socket cannot be copied.
+  await cp(join(folder, 'c'), copied, { recursive: true, filter: (path) => !/\.sock$|claim-\d+$/.test(path) });
   const startBoth = () => Promise.all([start('c'), start('c', { data: copied })]);
   const idle = await startBoth();
   await until('one of the idle copies fails', () => idle.some(({ failure }) => failure !== undefined));

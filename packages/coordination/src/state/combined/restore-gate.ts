@@ -60,13 +60,16 @@ export function replacing<Target extends object>(target: Target, replaced: strin
 }
 
 /**
- * A cluster that was restored from a backup could repeat fencing tokens and versions that the lost cluster has issued. This gate appends an entry
+ * A cluster that has lost writes could repeat the fencing tokens and versions that they had. That happens after a restore from a backup, after a forced
+ * vote, and if a sole member starts on a copy. This gate appends an entry
  * that raises both, and holds back changes to locks and maps until that entry is applied. In any other cluster, it is open.
  */
 export class RestoreGate {
   readonly #host: InternalHost;
   readonly #waiting = new Set<(error?: AppendError) => void>();
   #isOpen = false;
+  /** The number of raises that this node is appending for another cause than a restore. */
+  #repairs = 0;
 
   constructor(host: InternalHost) {
     this.#host = host;
@@ -74,10 +77,21 @@ export class RestoreGate {
       for (const end of this.#waiting) end(new ShutDownError('none'));
     });
     host.poll(() => this.#step());
+    host.onLostWrites((append) => this.#repair(append));
+  }
+
+  async #repair(append: (entry: AnyLogEntry) => Promise<void>): Promise<void> {
+    this.#isOpen = false;
+    this.#repairs += 1;
+    // The state ignores a raise with the same name as the last one.
+    await append(this.#entryOf(randomId(this.#host.random)));
+    this.#repairs -= 1;
+    this.#host.poll(() => this.#step());
   }
 
   get isOpen(): boolean {
     if (this.#isOpen) return true;
+    if (this.#repairs > 0) return false;
     const { clusterId, round } = this.#host.node;
     // Until the cluster is founded, the gate is closed only on a node that starts from a backup. Only such a node has a round above 0 by then.
     if (clusterId === undefined) return round === 0;
@@ -114,7 +128,7 @@ export class RestoreGate {
     if (clusterId === undefined) return new UnfoundedError(waitingFor);
     const error = new NoQuorumError('none', { abstentions: [], rejections: [], discards: [], communicationErrors: [] });
     error.message =
-      'the restored cluster could not raise its tokens and versions within 30 s: check that a majority is running';
+      'the cluster may have lost writes, and could not raise its tokens and versions within 30 s: check that a majority is running';
     return error;
   }
 
@@ -132,6 +146,7 @@ export class RestoreGate {
     } catch (error) {
       if (!isPaxakosError(error)) throw error;
     }
+    if (this.#repairs > 0) return undefined;
     if (this.#isDone) {
       this.#open();
       return undefined;
@@ -140,13 +155,18 @@ export class RestoreGate {
   }
 
   async #raise(cluster: string): Promise<void> {
-    const { clock, node, random } = this.#host;
+    const { node } = this.#host;
     if ((await node.read((state) => combinedState(state).raisedIn, { consistency: 'linearizable' })) === cluster)
       return;
+    const commit = await node.append(this.#entryOf(cluster));
+    await commit.applied();
+  }
+
+  #entryOf(cluster: string): AnyLogEntry {
+    const { clock, random } = this.#host;
     // Base the new numbers on the wall clock, so that a second restore from the same backup gets higher tokens and versions than the first one.
     const atLeast = Math.floor(clock.wallNow?.() ?? 0) * 1_000;
     const entry: RaiseEntry = { id: randomId(random), type: 'coordination/raise', version: 2, cluster, atLeast };
-    const commit = await node.append(entry as AnyLogEntry);
-    await commit.applied();
+    return entry as AnyLogEntry;
   }
 }

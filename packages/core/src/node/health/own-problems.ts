@@ -46,17 +46,20 @@ export function votingProblem(core: HealthParts, hasQuorum: boolean): HealthProb
   if (participation.type !== 'active') {
     if (core.newcomers.isJoining || window.incarnationOf(self.id) === undefined)
       return because('it is new, and is catching up');
-    const found = because('it is new or has lost its disk');
+    const found = because('it is new, has lost its disk, or runs on a copy');
     const { incarnations } = nextEpochOf(core);
     if (!incarnations.has(self.id)) return found;
     if (incarnations.size !== 2)
       return hasQuorum
         ? found
-        : { ...found, remedy: `start the missing members. Only if no majority of the disks is left, ${forceRemedy}` };
+        : {
+            ...found,
+            remedy: `start the missing members. Only if no majority of the original disks is left, ${forceRemedy}`,
+          };
     // A voter that has lost its disk votes again only after its `rejoin` entry is committed. With two voters, the other one
     // cannot commit that alone.
     const remedy =
-      'if its disk is lost, and the other voter runs with its data, call forceActive() or paxakos force-active';
+      'if its disk is lost or copied, and the other voter runs with its data, call forceActive() or paxakos force-active';
     return { ...found, remedy };
   }
   if (!isConfirmed) return because('the other members have not confirmed its start');

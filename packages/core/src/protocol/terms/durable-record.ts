@@ -11,7 +11,8 @@ import type {
 
 /**
  * Names the node and the cluster to which this storage belongs. This is always the first record. A second one follows if an operator forces the
- * node to vote under the incarnation in the log, although the node has lost the promises of that incarnation.
+ * node to vote under the incarnation in the log, although the node has lost the promises of that incarnation. One with a new
+ * incarnation and a new secret follows if the storage is a copy.
  */
 export interface IdentityRecord {
   readonly type: 'identity';
