@@ -69,7 +69,41 @@ export const directoryMutants = [
   ),
   ...mutantsOf(
     `${src}/directory/program-package.ts`,
-    [['H116 a folder beside the package counts as its part', 'startsWith(join(folder, sep))', 'startsWith(folder)']],
+    [
+      [
+        'H116 a build folder counts as a package of a workspace',
+        '.some((name) => generated.test(name))',
+        ".some((name) => name === '?')",
+      ],
+    ],
     ['storage-fs', 'directory-setting'],
+  ),
+  ...mutantsOf(
+    'packages/storage-fs/src/directory/directory-setting.ts',
+    [
+      ['H116 cron founds a second cluster', '!hasData && !isTestRun()', '!hasData && isTestRun()'],
+      [
+        'H116 a cluster is founded in a build folder',
+        'if (!(await holdsData(located.directory))) throw',
+        'if (false) throw',
+      ],
+    ],
+    ['storage-fs', 'directory-setting'],
+  ),
+  ...mutantsOf(
+    'packages/paxakos/src/replica/separate-clusters.ts',
+    [['H116 each pod founds its own cluster', '|| isTestRun() ||', '|| !isTestRun() ||']],
+    ['cli', 'faults/refused-starts'],
+  ),
+  ...mutantsOf(
+    'packages/paxakos/src/member/keep-authorize.ts',
+    [
+      [
+        'H106 a script hosts without authorize',
+        'if (access.authorize !== undefined) return false;',
+        "if (source !== '?') return false;",
+      ],
+    ],
+    ['paxakos', 'faults/lost-authorize'],
   ),
 ];

@@ -10,7 +10,7 @@ const program = fileURLToPath(new URL('./present-program.js', import.meta.url));
 test('presence: an entry expires after SIGKILL, and leaves on SIGTERM', async (t) => {
   const transport = `tcp+unix://${dataFolder(t)}`;
   const members = [{ id: 'a' }, { id: 'b' }, { id: 'c' }];
-  const start = (id: string) => startNode({ id, members, transport, presence: true, logger: false });
+  const start = (id: string) => startNode({ id, members, transport, storage: false, presence: true, logger: false });
   const [a, b] = await Promise.all([start('a'), start('b')]);
   t.teardown(() => Promise.all([a.stop(), b.stop()]).then(() => {}));
   const [c, killed, stopped] = ['c', 'killed', 'stopped'].map((id) => {

@@ -33,7 +33,7 @@ for (const [heading, parameter] of [
       address.replaceAll('=a.', `=${id}.`).replaceAll('=', `=${folder}/`);
     const folder = await createFiles(t, heading);
     for (const { id } of members) {
-      const node = await startNode({ id, members, maps, transport: addressOf(id, folder) });
+      const node = await startNode({ id, members, maps, storage: false, transport: addressOf(id, folder) });
       t.teardown(async () => void (await node.stop()));
     }
     await using client = await connect({ id: 'worker', members, maps, transport: addressOf('worker', folder) });

@@ -109,6 +109,10 @@ export class SealedTransport implements AuthenticatedTransport {
     return this.#inner.addressesOf?.(nodes) ?? [];
   }
 
+  get isInMemory(): boolean {
+    return this.#inner.isInMemory === true;
+  }
+
   get frameBytesMax(): number {
     return Math.max(0, this.#inner.frameBytesMax - overheadBytes);
   }

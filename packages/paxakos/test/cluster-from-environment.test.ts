@@ -5,7 +5,14 @@ import { inspect } from 'node:util';
 import { freePort } from '@paxakos/servers';
 import { dataFolder } from '@paxakos/testing';
 import test from 'ava';
-import { clusterFromEnvironment, connect, InvalidError, startNode, startReplica } from '../src/index.ts';
+import {
+  clusterFromEnvironment,
+  connect,
+  flagsFromEnvironment,
+  InvalidError,
+  startNode,
+  startReplica,
+} from '../src/index.ts';
 
 const whole = { PAXAKOS_ID: 'a', PAXAKOS_MEMBERS: 'a,b,c', PAXAKOS_BUS: 'redis://127.0.0.1:6379' };
 const read = { id: 'a', members: [{ id: 'a' }, { id: 'b' }, { id: 'c' }], transport: whole.PAXAKOS_BUS };
@@ -84,4 +91,26 @@ test.serial('no entrance reads the variables unasked, and its own options stand 
   await using client = await connect({ ...laptop, ...clusterFromEnvironment({}) });
   await using replica = await startReplica({ storage: dataFolder(t), logger: false });
   for (const each of [node, client, replica]) t.is(await each.locks.using('a', async () => 1), 1);
+});
+
+test('clusterFromEnvironment: refuses a variable that a byte order mark hides, unless it would have no effect', (t) => {
+  for (const prefix of ['\ufeff', '\ufeffexport ', '\ufeff\n', '\ufeff# the disk\n'])
+    for (const read of [clusterFromEnvironment, flagsFromEnvironment])
+      t.throws(() => read({ [`${prefix}PAXAKOS_DATA`]: 'disk' }), {
+        message: /^PAXAKOS_DATA is hidden by the byte order mark/,
+      });
+  t.deepEqual(clusterFromEnvironment({ '\ufeffPAXAKOS_DATA': 'file', PAXAKOS_DATA: 'shell' }), { storage: 'shell' });
+  t.deepEqual(clusterFromEnvironment({ '\ufeff# PAXAKOS_DATA': 'old' }), {});
+});
+
+test('clusterFromEnvironment: refuses a comment in a value, unless the whole value is in quotes', (t) => {
+  for (const typed of ['shop # live', 'shop\t#live', '"shop" # live', ' # none'])
+    t.throws(() => clusterFromEnvironment({ ...whole, PAXAKOS_CLUSTER: typed }), {
+      message: /^PAXAKOS_CLUSTER contains a comment/,
+    });
+  for (const [typed, cluster] of [
+    ['"shop # live"', 'shop # live'],
+    ['shop#1', 'shop#1'],
+  ])
+    t.like(clusterFromEnvironment({ ...whole, PAXAKOS_CLUSTER: typed }), { cluster });
 });

@@ -7,7 +7,7 @@ const members = [{ id: 'a' }];
 
 test('connect: over tcp, a client needs no id and no address', async (t) => {
   const transport = `tcp://a@127.0.0.1:${await freePort()}`;
-  await using node = await startNode({ id: 'a', members, transport, maps: { config: true } });
+  await using node = await startNode({ id: 'a', members, transport, storage: false, maps: { config: true } });
   await using client = await connect({ members, transport, maps: { config: true } });
   await client.maps.config.set('limit', 10);
   t.is((await node.maps.config.get('limit'))?.value, 10);
@@ -19,6 +19,7 @@ test('startNode: over tcp, refuses a member that has no address, unlike a client
     id: 'b',
     members: [...members, { id: 'b' }],
     transport: `tcp://a@127.0.0.1:${await freePort()}`,
+    storage: false,
     locks: true,
   } as const;
   await t.throwsAsync(startNode(options), {
@@ -31,7 +32,7 @@ test('startNode: over tcp, refuses a member that has no address, unlike a client
 
 test('connect: over zmq+tcp, a client works if the address lists it', async (t) => {
   const transport = `zmq+tcp://a@127.0.0.1:${await freePort()},w@127.0.0.1:${await freePort()}`;
-  await using node = await startNode({ id: 'a', members, transport, maps: { config: true } });
+  await using node = await startNode({ id: 'a', members, transport, storage: false, maps: { config: true } });
   await using client = await connect({ id: 'w', members, transport, maps: { config: true } });
   await client.maps.config.set('limit', 10);
   t.is((await node.maps.config.get('limit'))?.value, 10);
@@ -56,7 +57,7 @@ for (const bus of ['memory:', 'tcp://'])
     const transport = bus === 'memory:' ? 'memory:twins' : `tcp://a@127.0.0.1:${await freePort()}`;
     const features = { clients: { authorize: ({ client, key }: ClientRequest) => client === 'w' && key === 'own' } };
     const common = { members, transport, maps: { config: true }, logger: false } as const;
-    await using _node = await startNode({ id: 'a', ...common, features });
+    await using _node = await startNode({ id: 'a', ...common, storage: false, features });
     await using client = await connect({ id: 'w', ...common });
     await t.throwsAsync(connect({ id: 'w', ...common }), { code: 'PAXAKOS_OCCUPIED' });
     await client.maps.config.set('own', 1);

@@ -2,7 +2,7 @@
 // Method: single members on a virtual clock, with a console that collects its lines.
 
 import { connect as connectPlain } from '@paxakos/client';
-import { createNode, flagsFromEnvironment, StoppedError } from '@paxakos/core';
+import { createNode, flagsFromEnvironment } from '@paxakos/core';
 import { defineInternalDecoration, type InternalHost } from '@paxakos/core/internal';
 import { memoryNetwork, volatileStorage } from '@paxakos/core/memory';
 import { add, printed, TestClock, testStates } from '@paxakos/testing';
@@ -77,8 +77,8 @@ test.serial('createNode: prints a hookError only if no listener takes it', async
 test.serial('createNode: prints why freeze fails, but not that the stop has ended a poll', async (t) => {
   const lines = printed(t);
   const create = () => ({ apply() {}, freeze: thrower('too warm') });
-  const waiting = audit(({ beforeStop, poll }) =>
-    poll(() => new Promise((_, reject) => beforeStop(() => reject(new StoppedError('the wait'))))),
+  const waiting = audit(({ poll, signal }) =>
+    poll(() => new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)))),
   );
   const { clock, node } = await bare(waiting, { state: { create, thaw: create } });
   await clock.run(node.append(add()));

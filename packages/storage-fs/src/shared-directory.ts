@@ -10,7 +10,9 @@ import { refuseEarlyFormat } from './old-formats/early-format.ts';
 import type { Located } from './stable-storage.ts';
 import { isShortage, storageErrors } from './storage-errors.ts';
 
+export { holdsData } from './directory/directory-setting.ts';
 export { gitIgnoreName, hideFromGit } from './directory/git-ignore.ts';
+export { isTestRun } from './directory/test-run.ts';
 export { hasAddressRoom } from './files/address-room.ts';
 export { giveToOwner, isOfGroup, shareFile } from './files/share-file.ts';
 export { type ClaimIdentity, deleteClaims, localClaimOf } from './lock/claim-file.ts';

@@ -1,6 +1,6 @@
 // Goal: `directory` is read as people type it, and data under a name that an earlier release took literally keeps opening. Method: open
 // storages in an empty working directory with its own home directory. The tests are serial, because they change both.
-import { mkdir, readdir, realpath, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, realpath, rm, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Storage, StorageTrouble } from '@paxakos/core/contracts';
@@ -16,6 +16,8 @@ async function enterFolder(t: ExecutionContext): Promise<string> {
   const folder = await realpath(await temporaryDirectory(t));
   process.chdir(folder);
   process.argv[1] = join(folder, 'program.js');
+  // Without the variables of the test runner, the process counts as a real program.
+  for (const name of Object.keys(process.env)) if (name !== 'TMPDIR') delete process.env[name];
   Object.assign(process.env, { HOME: join(folder, 'home') });
   return folder;
 }
@@ -131,58 +133,51 @@ test.serial(
   },
 );
 
-/** The program, the folder in which it is started, its `directory`, and the package that a warning must name. */
-const starts: readonly (readonly [string, string, string, string?])[] = [
+/** The program, the folder in which it is started, its `directory`, and the package whose data that start would miss. */
+const starts: readonly (readonly [string, string, string, string])[] = [
   ['shop/sell.js', '.', 'data', 'shop'],
   ['shop/sell', '.', './data/a', 'shop'],
   ['shop', '.', 'shop-data', 'shop'],
-  ['shop/src/sell.js', 'shop', '../data', 'shop'],
+  ['shop/src/sell.js', 'shop/src', 'data', 'shop'],
+  ['shop/dist/sell.js', 'shop/dist', 'data', 'shop'],
+  ['shop/.next/server.js', '.', 'data', 'shop'],
   ['shop/node_modules/.bin/tool', 'other', 'data', 'shop'],
+  ['shop/node_modules/tool/cli.js', '.', 'data', 'shop'],
+  ['build/src/sell.js', '.', 'data', 'build'],
   ['other/bundle.js', '.', 'data', 'other'],
   ['current/sell.js', '.', 'data', 'shop'],
-  ['current/sell.js', 'current', 'data'],
-  ['shop/sell.js', '.', 'shop/data'],
-  ['shop/src/sell.js', 'shop', 'data'],
-  ['shop/dist/sell.js', 'shop', 'data'],
-  ['build/src/sell.js', 'build', 'data'],
-  ['shop/.next/server.js', 'shop', 'data'],
-  ['shop/node_modules/tool/cli.js', 'shop', 'data'],
-  ['other/node_modules/tool/cli.js', '.', 'data'],
-  ['shop/sell.js', '.', '@/data'],
-  ['shop/sell.js', '.', '~/data'],
 ];
 
 for (const [program, cwd, directory, home] of starts)
-  test.serial(
-    `H116 directory: ${program} in ${cwd} ${home ? 'warns' : 'says nothing'} of a new ${directory}`,
-    async (t) => {
-      const folder = await enterFolder(t);
-      const manifests = ['build', 'shop', 'shop/dist', 'shop/.next', 'shop/node_modules/tool'].map(
-        (each) => `${each}/package.json`,
-      );
-      for (const file of [
-        ...manifests,
-        'build/src/sell.js',
-        'other/bundle.js',
-        'shop/src/sell.js',
-        'shop/node_modules/.bin/tool',
-      ]) {
-        await mkdir(dirname(file), { recursive: true });
-        await writeFile(file, '{}');
-      }
-      await mkdir('other/node_modules/tool', { recursive: true });
-      await symlink('shop', 'current');
-      process.argv[1] = join(folder, program);
-      process.chdir(cwd);
-      const { name, warnings } = await open(directory.replace('@', folder));
-      if (home === undefined) t.is(warnings, '');
-      else t.true(warnings.includes(`to "${name}", outside the program's folder "${join(folder, home)}"`), warnings);
-      t.like(await open(directory.replace('@', folder)), { warnings: '' }, 'the directory has data now');
-    },
-  );
+  test.serial(`H116 directory: ${program} in ${cwd} begins no new ${directory} once ${home} has one`, async (t) => {
+    const folder = await enterFolder(t);
+    const manifests = ['build', 'shop', 'shop/dist', 'shop/.next', 'shop/node_modules/tool'].map(
+      (each) => `${each}/package.json`,
+    );
+    for (const file of [
+      ...manifests,
+      'build/src/sell.js',
+      'other/bundle.js',
+      'shop/src/sell.js',
+      'shop/node_modules/.bin/tool',
+    ]) {
+      await mkdir(dirname(file), { recursive: true });
+      await writeFile(file, '{}');
+    }
+    await mkdir('other/node_modules/tool', { recursive: true });
+    await symlink('shop', 'current');
+    process.argv[1] = join(folder, program);
+    process.chdir(cwd);
+    const usual = resolve(folder, home, directory);
+    await open(usual);
+    const message = new RegExp(`to "${resolve(directory)}", and not to the data in "${usual}"`);
+    await t.throwsAsync(open(directory), { code: 'PAXAKOS_INVALID', message });
+    await rm(usual, { recursive: true });
+    t.like(await open(directory), { warnings: '' });
+  });
 
 test.serial(
-  'H116 directory: each start that misses the data in the package warns, also from a folder within it',
+  'H116 directory: a test run, and a start with data of its own, only warn that they miss the data in the package',
   async (t) => {
     const folder = await enterFolder(t);
     await mkdir('shop/src', { recursive: true });
@@ -193,6 +188,7 @@ test.serial(
       return open('data');
     };
     await from('shop');
+    process.env['NODE_ENV'] = 'test';
     for (const cwd of ['.', 'shop/src'])
       for (const effect of ['A node there begins empty', 'These are separate clusters']) {
         const { warnings } = await from(cwd);
@@ -206,3 +202,35 @@ test.serial(
     for (const cwd of ['shop', 'other']) t.like(await from(cwd), { warnings: '' });
   },
 );
+
+test.serial(
+  'H116 directory: a package of a workspace has its own data, although the workspace installs its tool',
+  async (t) => {
+    const folder = await enterFolder(t);
+    await mkdir('apps/web', { recursive: true });
+    await mkdir('node_modules');
+    for (const file of ['package.json', 'apps/web/package.json']) await writeFile(file, '{}');
+    process.argv[1] = join(folder, 'node_modules/tool');
+    await open('data');
+    process.chdir('apps/web');
+    t.like(await open('data'), { name: join(folder, 'apps/web/data') });
+  },
+);
+
+test.serial('H116 directory: data in a build folder still opens, and a link may lead out of that folder', async (t) => {
+  await enterFolder(t);
+  await leaveLiterally('.next/standalone/data');
+  const { texts, warnings } = await open('.next/standalone/data');
+  t.deepEqual(texts, ['old']);
+  t.regex(warnings, /the next build deletes: stop the node, move the directory/);
+  await t.throwsAsync(open('.next/standalone/new/data'), { message: /the next build deletes/ });
+  await mkdir('disk');
+  await symlink('../../disk', '.next/standalone/linked');
+  t.like(await open('.next/standalone/linked/a'), { warnings: '' });
+});
+
+test.serial('directory: data under a name with a comment opens, also once the comment is gone', async (t) => {
+  await enterFolder(t);
+  await leaveLiterally('data # the disk');
+  for (const text of ['data # the disk', 'data']) t.like(await open(text), { texts: ['old'] });
+});

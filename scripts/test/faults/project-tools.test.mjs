@@ -113,11 +113,6 @@ test.serial('H115: under nodemon, the first program starts once, and once for ea
 });
 
 for (const entrance of ['replica', 'node']) {
-  test.serial(`H116: a ${entrance} that is started from the folder above warns with the absolute path`, async (t) => {
-    const output = await project.run(t, `cd .. && node shop/service.js ${entrance} ${entrance}-data`);
-    t.true(output.includes(`to "${join(scratch, `${entrance}-data`)}", outside the program's folder`), output);
-  });
-
   test.serial(
     `H116: a ${entrance} that starts on a copy of a busy directory warns, and says that tokens jump`,
     async (t) => {

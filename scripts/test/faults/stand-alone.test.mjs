@@ -270,7 +270,10 @@ test.serial('a member whose certificate has expired logs the date', async (t) =>
   for (const [name, text] of Object.entries(await authority.issue('a', dates))) project.write(name, text);
   const transport = `tcp://a@127.0.0.1:${await freePort()}?tlsCa=ca&tlsCert=cert&tlsKey=key`;
   const options = JSON.stringify({ id: 'a', members: ['a'], transport });
-  for (const start of [`startNode({ ...${options}, locks: true })`, `startReplica({ ...${options}, storage: 'data' })`])
+  for (const start of [
+    `startNode({ ...${options}, storage: false, locks: true })`,
+    `startReplica({ ...${options}, storage: 'data' })`,
+  ])
     t.regex(
       await outputOf(t, project, `import * as paxakos from 'paxakos';\nawait (await paxakos.${start}).stop();`),
       /warn .*the certificate of this node .*expired at 2021-02-03T04:05:06/,

@@ -29,7 +29,8 @@ export const membersOf: typeof shared.membersOf = withUsageErrors(shared.members
 
 /** Returns the value of an option, or else that of its environment variable, such as PAXAKOS_URL for `--url`. */
 export function settingOf(option: string, given: string | undefined): Setting | undefined {
-  return new shared.SettingSource(process.env, { [option]: given }).get(option);
+  const source = new shared.SettingSource(process.env, { [option]: given });
+  return withUsageErrors(() => source.get(option))();
 }
 
 /** Returns a setting that may also be in a file, as with `--token` and `--token-file`. */

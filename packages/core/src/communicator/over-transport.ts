@@ -82,6 +82,7 @@ export function overTransport(transport: Transport, options: OverTransportOption
 const idleBatchesMax = 16;
 
 class TransportCommunicator implements Communicator {
+  readonly isInMemory: boolean;
   readonly #transport: Transport;
   readonly #cluster: string;
   readonly #messageBytesMax: number;
@@ -106,6 +107,7 @@ class TransportCommunicator implements Communicator {
   constructor(transport: Transport, options: OverTransportOptions) {
     const { clock, cluster, messageBytesMax, reassemblyBytesMax } = checkedOptions(options);
     this.#transport = transport;
+    this.isInMemory = transport.isInMemory === true;
     this.#cluster = cluster;
     this.#messageBytesMax = messageBytesMax;
     this.#defer = options.defer ?? realTime.queueMicrotask;

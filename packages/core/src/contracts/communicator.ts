@@ -47,6 +47,8 @@ export interface CommunicatorTrouble extends Omit<TransportTrouble, 'type'> {
  * No input from a peer can make a communicator throw or exceed its memory limits.
  */
 export interface Communicator {
+  /** True if all nodes on this bus run in one process. A node then needs no storage. */
+  readonly isInMemory?: boolean;
   /**
    * Starts receiving messages. Every frame contains `life`, which identifies this run of the node's process (rule P13), and `version`, the
    * version of the application's code, which is 1 by default.

@@ -72,7 +72,6 @@ export type HealthProblemCode =
   | 'outdated'
   | 'notMember'
   | 'slowStorage'
-  | 'noStorage'
   | 'unfounded'
   | 'unjoined'
   | 'occupied'

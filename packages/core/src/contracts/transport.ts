@@ -30,7 +30,7 @@ export interface Transport {
    * change later.
    */
   readonly frameBytesMax: number;
-  /** True if all nodes on this bus run in one process. `health()` then does not report a missing storage as a problem. */
+  /** True if all nodes on this bus run in one process. A node then needs no storage. */
   readonly isInMemory?: boolean;
   /**
    * Starts receiving frames from the other nodes in the cluster. Resolves when frames from peers can arrive. `deliver` never throws. Before

@@ -23,6 +23,7 @@ export {
   unknownVersionText,
 } from './format-exchange.ts';
 export { forwardedEntry } from './forwarded-entry.ts';
+export { refuseHiddenVariable } from './hidden-variable.ts';
 export { isSmallValue } from './is-small-value.ts';
 export { bypassSendQueue, KeptPlace, usesSendQueue } from './kept-place.ts';
 export { OutcomeSlot, type OutcomeWatcher } from './outcome-slot.ts';

@@ -1,4 +1,5 @@
 import { cleanSetting, InvalidError } from '../contracts/index.ts';
+import { refuseHiddenVariable } from '../internal/hidden-variable.ts';
 
 const listVariable = 'PAXAKOS_FLAGS';
 const singlePrefix = 'PAXAKOS_FLAG_';
@@ -15,6 +16,7 @@ const singlePrefix = 'PAXAKOS_FLAG_';
 export function flagsFromEnvironment(
   environment: Readonly<Record<string, string | undefined>>,
 ): Record<string, boolean> {
+  refuseHiddenVariable(environment);
   const flags = new Map<string, boolean>();
   for (const item of cleanSetting(environment[listVariable] ?? '')
     .split(',')

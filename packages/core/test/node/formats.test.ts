@@ -31,6 +31,7 @@ class FormatCluster extends TestCluster {
   withoutExchange(id: string): StartOptions {
     const inner = overTransport(this.network.transport(id), { cluster: 'paxakos' });
     const communicator: Communicator = {
+      isInMemory: true,
       open: (self, life, deliver) =>
         inner.open(self, life, (sender, message) => {
           if (!isOfExchange(message)) deliver(sender, message);

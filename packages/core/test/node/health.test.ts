@@ -1,6 +1,6 @@
 // Goal: `health()` and the errors of appends say what is wrong, with names and times.
 import test from 'ava';
-import type { AppendError, Health, RetryPolicy, Transport } from '../../src/index.ts';
+import { type AppendError, type Health, overTransport, type RetryPolicy, type Transport } from '../../src/index.ts';
 import { type StartOptions, startedCluster, TestCluster } from './test-cluster.ts';
 import { add } from './test-state.ts';
 
@@ -150,7 +150,7 @@ for (const [title, [optionsOf, cause]] of Object.entries(misconfigured))
     await cluster.stopAll();
   });
 
-test('health: a missing storage is a problem, unless it is intended or the bus is in memory', async (t) => {
+test('createNode: refuses a missing storage, unless it is intended or the bus is in memory', async (t) => {
   const codesOf = async (options: (cluster: TestCluster) => StartOptions) => {
     const cluster = new TestCluster({ ids: ['c'] });
     await cluster.startAll(options(cluster));
@@ -159,7 +159,21 @@ test('health: a missing storage is a problem, unless it is intended or the bus i
     return [isHealthy, ...details.map(({ code }) => code)];
   };
   const storage = undefined as never;
-  t.deepEqual(await codesOf((cluster) => ({ storage, transport: renamed(cluster) })), [false, 'noStorage']);
+  const refusal = { code: 'PAXAKOS_INVALID', message: /^storage is missing/ };
+  await t.throwsAsync(
+    codesOf((cluster) => ({ storage, transport: renamed(cluster) })),
+    refusal,
+  );
+  const over = (transport: Transport) => ({
+    storage,
+    transport: undefined as never,
+    communicator: overTransport(transport, { cluster: 'paxakos' }),
+  });
+  await t.throwsAsync(
+    codesOf((cluster) => over(renamed(cluster))),
+    refusal,
+  );
+  t.deepEqual(await codesOf((cluster) => over(cluster.network.transport('c'))), [true]);
   t.deepEqual(await codesOf((cluster) => ({ storage: false, transport: renamed(cluster) })), [true]);
   t.deepEqual(await codesOf(() => ({ storage })), [true]);
 });

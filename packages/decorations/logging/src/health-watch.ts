@@ -15,7 +15,6 @@ interface Watched {
  * from events.
  */
 const watched: Readonly<Partial<Record<HealthProblemCode, Watched>>> = {
-  noStorage: { graceMs: 0, ended: '' },
   unfounded: { graceMs: 7_000, ended: 'all founders have met' },
   unjoined: { graceMs: 7_000, ended: 'this node has joined the cluster' },
   notMember: { graceMs: 5_000, ended: 'this node is a member of the cluster' },
@@ -133,7 +132,7 @@ export class HealthWatch {
     if (now < since + (watched[code]?.graceMs ?? Number.POSITIVE_INFINITY)) return;
     const line = `${message}. ${remedy.charAt(0).toUpperCase()}${remedy.slice(1)}`;
     if (loggedAt === undefined) this.#log.always('warn', line, { code });
-    else if (code === 'noStorage' || now < loggedAt + (shapeOf(line) === shape ? remindMs : changeMs)) return;
+    else if (now < loggedAt + (shapeOf(line) === shape ? remindMs : changeMs)) return;
     else this.#log.limited('warn', line, { code });
     open.loggedAt = now;
     open.shape = shapeOf(line);

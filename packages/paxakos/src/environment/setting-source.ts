@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { InvalidError } from '@paxakos/core/contracts';
+import { refuseHiddenVariable } from '@paxakos/core/internal';
 import { cleanSetting, showPath, showText } from '@paxakos/settings';
 
 /** Variables by name, such as `process.env`. */
@@ -13,6 +14,17 @@ export interface Setting {
 
 /** Returns the name of the environment variable for a flag, such as `PAXAKOS_ADMIN_PORT` for `--admin-port`. */
 const variableOf = (flag: string): string => `PAXAKOS_${flag.slice(2).replaceAll('-', '_').toUpperCase()}`;
+
+/** A token may contain any character. The storage judges a directory itself, because only it knows whether data lies under that name. */
+const takesAnyText = ['--token', '--data'];
+
+/** Docker's `--env-file` and systemd keep a comment at the end of a line in the value. The error does not show the value, which may be a secret. */
+function refuseComment(name: string, typed: string): void {
+  const isQuoted = cleanSetting(typed) !== typed.trim();
+  if (isQuoted || !/(^|\s)#(?!\d)/.test(typed)) return;
+  const remedy = 'move it to a line of its own. If the cluster already uses this whole value, put quotes around it';
+  throw new InvalidError(name, undefined, remedy, 'contains a comment, which begins with #');
+}
 
 /**
  * Reads each setting from its command-line flag, or else from its environment variable. If the constructor gets no `flags`,
@@ -31,9 +43,12 @@ export class SettingSource {
   get(flag: string): Setting | undefined {
     const given = this.#flags?.[flag];
     if (given !== undefined) return { name: flag, text: given };
+    refuseHiddenVariable(this.#environment);
     const name = variableOf(flag);
     // Convert the value to a string, because a library that validates the environment may have turned it into a number or an array.
-    const text = cleanSetting(String(this.#environment[name] ?? ''));
+    const typed = String(this.#environment[name] ?? '');
+    if (!takesAnyText.includes(flag)) refuseComment(name, typed);
+    const text = cleanSetting(typed);
     return text === '' ? undefined : { name, text };
   }
 

@@ -1,10 +1,10 @@
 // Gives the `authorize` hook access to the application's state.
-import type { Authorize } from '@paxakos/client';
+import type { Authorize, ClientsOptions } from '@paxakos/client';
 import type { Features } from '../preset/features.ts';
 import type { DefinedMember } from './member-definition.ts';
 import { chainOf } from './member-versions.ts';
 
-const clientsOf = (features: Features | undefined) =>
+export const clientsOf = (features: Pick<Features, 'clients'> | undefined): ClientsOptions | undefined =>
   typeof features?.clients === 'object' ? features.clients : undefined;
 
 /** Returns the features with `authorize` wrapped, or `undefined` if they have no `authorize`. The wrapper keeps the function's `length`. */

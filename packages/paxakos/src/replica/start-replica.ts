@@ -8,9 +8,9 @@ import type { MemberDefinition, MemberOption, TypesOf } from '../member/member-d
 import type { UnseenMaps } from '../member/unseen-maps.ts';
 import { stopOnSignals } from '../preset/stop-on-signals.ts';
 import type { ReplicaHost } from './folder/host-watch.ts';
-import { platformWarning } from './platform-warning.ts';
 import { directoryOf, type ReplicaOptions, replicaParts } from './replica-options.ts';
 import type { ReplicaRun } from './replica-run.ts';
+import { refuseSeparateCluster } from './separate-clusters.ts';
 
 /** The condition of a replica. `members` lists only the member of this machine. */
 export interface ReplicaHealth extends ClientHealth {
@@ -104,10 +104,9 @@ export async function startReplica(options: ReplicaOptions): Promise<object> {
     const parts = replicaParts(options, options.member === undefined ? undefined : await loadMember(options.member));
     // Loaded on demand, so that a program without replicas imports paxakos sooner.
     const [{ directory, trouble }, loaded] = await Promise.all([locate(), import('./replica-run.ts')]);
+    if (parts.canHost && options.members === undefined) await refuseSeparateCluster(directory, parts.member.id);
     const run = new loaded.ReplicaRun({ ...parts, directory });
     if (trouble !== undefined) run.log.always('warn', trouble.reason, { code: trouble.type });
-    const warning = parts.canHost && options.members === undefined ? platformWarning(directory) : undefined;
-    if (warning !== undefined) run.log.always('warn', warning, { code: 'separateClusters' });
     return replicaOf(await run.start([options.signal, signalled]), run);
   });
 }

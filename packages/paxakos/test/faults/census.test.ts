@@ -127,7 +127,7 @@ test.serial('H126: a census misses neither a process nor a change of its card fo
     hasOwnState: false,
   });
   const card = new OwnCard(directory, content, () => {});
-  const census = new Census(directory);
+  const census = new Census(directory, { hasMember: false });
   const { readText, writeFile } = files;
   const restore = (): unknown => Object.assign(files, { readText, writeFile });
   t.teardown(() => [restore(), census.end(), card.close()].at(-1) as Promise<void>);

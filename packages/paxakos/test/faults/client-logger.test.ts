@@ -14,7 +14,7 @@ function collectingLogger() {
 test('connect: over tcp, names a wrong port and a wrong cluster while it connects', async (t) => {
   const members = [{ id: 'a' }];
   const transport = `tcp://a@127.0.0.1:${await freePort()}`;
-  await using _node = await startNode({ id: 'a', members, transport, locks: true, logger: false });
+  await using _node = await startNode({ id: 'a', members, transport, storage: false, locks: true, logger: false });
   const port = await freePort();
   // The client's time passes faster. Its limit of 30 s would end the wait, so the clock stops after 9 s.
   const fastClock = (): Clock => {

@@ -1,12 +1,12 @@
 // Goal: `startNode` logs to the logger of the program, and `paxakos` exports the errors that programs catch.
 import { freePort } from '@paxakos/servers';
-import { ApplicationFolder, until, withoutSlowness } from '@paxakos/testing';
+import { ApplicationFolder, withoutSlowness } from '@paxakos/testing';
 import test from 'ava';
 import { connectTransport, isPaxakosError, LeaseTimeoutError, MapConflictError, startNode } from '../../src/index.ts';
 
 const members = [{ id: 'a' }];
 
-test('startNode: over tcp, a missing storage is a warning and a problem, unless it is intended', async (t) => {
+test('startNode: needs storage on a real bus, and false asks for memory', async (t) => {
   const warnings: [object, string][] = [];
   const logger = {
     warn: (...line: [object, string]) => void (withoutSlowness(line[1]) && warnings.push(line)),
@@ -25,12 +25,10 @@ test('startNode: over tcp, a missing storage is a warning and a problem, unless 
     t.deepEqual((await node.health()).problems.filter(withoutSlowness), []);
   }
   t.deepEqual(warnings, []);
-  await using node = await start({ storage: process.env['PAXAKOS_TEST_UNSET'] });
-  await node.locks.using('x', () => {});
-  await until('a warning', () => warnings.length > 0);
-  t.like(await node.health(), { isHealthy: false, details: [{ code: 'noStorage' }] });
-  t.deepEqual(warnings[0]?.[0], { node: 'a', code: 'noStorage' });
-  t.regex(String(warnings[0]?.[1]), /no storage.*Set the storage option/);
+  await t.throwsAsync(start({ storage: process.env['PAXAKOS_TEST_UNSET'] }), {
+    code: 'PAXAKOS_INVALID',
+    message: /^storage is missing.*storage: 'data\/a'.*storage: false/,
+  });
 });
 
 test('startNode: logs to standard error by default, and nothing with logger: false', (t) => {

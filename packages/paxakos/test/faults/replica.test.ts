@@ -320,14 +320,6 @@ test('startReplica: a signal ends the wait for founders, and frees the directory
   await (await startNode({ ...options, storage: join(folder, 'a'), locks: true, logger: false })).stop();
 });
 
-test.serial('startReplica: warns on a platform of separate containers, unless members is set', async (t) => {
-  process.env['K_SERVICE'] = 'shop';
-  t.teardown(() => delete process.env['K_SERVICE']);
-  const storage = dataFolder(t);
-  t.regex((await start(t, storage)).lines.join(), /Separate directories are separate clusters.*paxakos serve/);
-  t.notRegex((await start(t, storage, { members: ['a'] })).lines.join(), /Separate/);
-});
-
 test('startReplica: refuses bad options by their names', async (t) => {
   const storage = dataFolder(t);
   for (const [options, message] of [

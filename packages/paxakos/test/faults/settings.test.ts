@@ -154,11 +154,12 @@ const parameters: Readonly<Record<string, (t: ExecutionContext) => string | Prom
   redis: () => '?prefix=Staging&protocol=2',
 };
 
-const common = { maps: { config: true }, logger: false } as const;
+const shared = { maps: { config: true }, logger: false } as const;
+const common = { ...shared, storage: false } as const;
 
 function clientOf({ id, transport, members, cluster }: Settings, clusterId?: string) {
   const pinned = clusterId === undefined ? {} : { clusterId: quoted(clusterId.toUpperCase()) };
-  return connect({ ...common, id: id.replace(/b/i, 'client'), transport, members, cluster, ...pinned });
+  return connect({ ...shared, id: id.replace(/b/i, 'client'), transport, members, cluster, ...pinned });
 }
 
 for (const [bus, addressOf] of Object.entries(buses)) {

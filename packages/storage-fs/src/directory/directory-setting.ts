@@ -7,9 +7,11 @@ import { readdir, realpath, stat } from '../files/file-calls.ts';
 import { isAbsence } from '../lock/claim-file.ts';
 import type { Located } from '../stable-storage.ts';
 import { codeOf, isShortage, unlessShortage } from '../storage-errors.ts';
+import { buildFolderOf } from './build-folder.ts';
 import { holdsBackup, isData, nodeAbove, nodesBelow } from './nested-nodes.ts';
-import { isWithin, programPackage } from './program-package.ts';
+import { isPackageWithin, programPackage } from './program-package.ts';
 import { type PathReading, pathProblemOf, readPath, separator } from './read-path.ts';
+import { isTestRun } from './test-run.ts';
 
 /**
  * Resolves the option `directory` to the directory that the node must use.
@@ -36,6 +38,17 @@ export class DirectorySetting {
 
   /** Chooses the directory, and changes nothing. Rejects with an `InvalidError` if the choice is not certain. */
   async locate(): Promise<Located> {
+    const located = await this.#choose();
+    const build = await buildFolderOf(located.directory);
+    if (build === undefined) return located;
+    const problem = `that directory lies in ${showText(build)}, which the next build deletes`;
+    const remedy = 'pass an absolute path outside the build';
+    if (!(await holdsData(located.directory))) throw this.#refusal(problem, remedy);
+    const { message } = this.#refusal(problem, `stop the node, move the directory, and ${remedy}`);
+    return { ...located, trouble: { type: 'misspelled', reason: message } };
+  }
+
+  async #choose(): Promise<Located> {
     const literal = resolve(this.#base, this.#text);
     if ('problem' in this.#reading) return await this.#locateSuspicious(literal, this.#reading.problem);
     const { expected } = this;
@@ -105,24 +118,21 @@ export class DirectorySetting {
   }
 
   /**
-   * Resolves to `directory`, and adds a warning if the option is a relative path that was probably meant to start at the program's package, and not
-   * at the working directory. There are two signs: starting at the package, the path leads to other data; or `directory` is empty and lies outside
-   * the package.
+   * Checks whether the option is a relative path that leads to other data if it starts at the program's package, and not at the working directory.
+   * Rejects if a node would begin empty because of that, and otherwise warns.
    */
   async #fromPackage(directory: string, hasData: boolean): Promise<Located> {
     const path = 'path' in this.#reading ? this.#reading.path : directory;
     const home = isAbsolute(path) ? undefined : await programPackage();
     if (home === undefined) return { directory };
     const usual = resolve(home, path);
-    const isMissed = await holdsOtherData(usual, directory);
-    if (!isMissed && (hasData || isWithin(home, directory))) return { directory };
-    const where = isMissed
-      ? `and not to the data in ${showText(usual)}`
-      : `outside the program's folder ${showText(home)}`;
+    if (!(await holdsOtherData(usual, directory))) return { directory };
     const effect = hasData ? 'These are separate clusters' : 'A node there begins empty';
-    const remedy = 'If that is a mistake, stop this process. Pass an absolute path to say which directory you mean';
-    const reason = `the relative path ${showText(this.#text)} leads from the current directory to ${showText(directory)}, ${where}. ${effect}. ${remedy}`;
-    return { directory, trouble: { type: 'misspelled', reason } };
+    const problem = `it leads from the current directory to ${showText(directory)}, and not to the data in ${showText(usual)}. ${effect}`;
+    const refusal = this.#refusal(problem, 'pass the absolute path of the directory that you mean');
+    // A test starts the program in a temporary folder on purpose. A package of a workspace may run a tool that the workspace has installed.
+    if (!hasData && !isTestRun() && !(await isPackageWithin(home, this.#base))) throw refusal;
+    return { directory, trouble: { type: 'misspelled', reason: refusal.message } };
   }
 
   #instead(directory: string, hasOtherData: boolean): Located {
@@ -143,7 +153,7 @@ export class DirectorySetting {
  * Resolves to true if a directory holds a node's data. An unreadable directory counts too, so that opening it reports the real error. A shortage
  * rejects instead: it may be over by then, and the node would begin empty in a directory that never existed (H126).
  */
-async function holdsData(directory: string): Promise<boolean> {
+export async function holdsData(directory: string): Promise<boolean> {
   try {
     return (await readdir(directory)).some(isData);
   } catch (error) {
@@ -194,7 +204,7 @@ async function misspellingsOf(directory: string, base: string): Promise<readonly
 
 /**
  * Descends from `parent` along the path segments in `names`, and resolves to the directories with data that it reaches. A name on disk also matches
- * if it differs only by surrounding quotes or spaces, or by invisible characters.
+ * if it differs only by surrounding quotes or spaces, by a comment, or by invisible characters.
  */
 async function follow(parent: string, names: readonly string[]): Promise<readonly string[]> {
   const [name = '', ...rest] = names;
@@ -207,7 +217,7 @@ async function follow(parent: string, names: readonly string[]): Promise<readonl
 
 function bareName(name: string): string {
   const visible = hasInvisible(name) ? name.replace(/./gsu, (each) => (hasInvisible(each) ? '' : each)) : name;
-  return visible.replace(/^[ "'`]+|[ "'`]+$/g, '');
+  return visible.replace(/ #(?!\d).*/s, '').replace(/^[ "'`]+|[ "'`]+$/g, '');
 }
 
 /** Returns the home directory, or `fallback` if there is none, as for some users in a container. */

@@ -1,11 +1,19 @@
 // A relative path begins at the current directory, which cron, systemd or a terminal may choose differently on each start (H116).
-import { basename, dirname, isAbsolute, join, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { realpath, stat } from '../files/file-calls.ts';
 
 /** Matches build folders, such as `.next`. Compilers and frameworks put a `package.json` there, but it is not the program's own. */
 const generated = /^(\..*|dist|build)$/;
 
-export const isWithin = (folder: string, path: string): boolean => join(path, sep).startsWith(join(folder, sep));
+/** Resolves to true if `folder` is a package of its own inside the package `home`. */
+export async function isPackageWithin(home: string, folder: string): Promise<boolean> {
+  const isBelow =
+    folder.startsWith(join(home, sep)) &&
+    !relative(home, folder)
+      .split(sep)
+      .some((name) => generated.test(name));
+  return isBelow && (await exists(join(folder, 'package.json')));
+}
 
 /**
  * Resolves to the folder of the package that contains the running script, or else to the folder of that script. For a tool such as Jest or

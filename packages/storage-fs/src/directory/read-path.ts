@@ -28,6 +28,8 @@ export function readPath(setting: string): PathReading {
 /** Returns the reason why a path probably contains a mistake, or `undefined` if it looks fine. */
 export function pathProblemOf(path: string): string | undefined {
   if (hasInvisible(path)) return 'it contains an invisible character';
+  // Docker's --env-file and systemd keep a comment at the end of a line in the value. A number, as in `Disk #2`, is no comment.
+  if (/(^|\s)#(?!\d)/.test(path)) return 'it contains a comment';
   if (path.split(separator).some((name) => margin.test(name)))
     return 'a name in it begins or ends with a quote or a space';
   return /^\$[A-Za-z_]|^%\w+%|\$\{/.test(path) ? 'it contains a variable that no shell has expanded' : undefined;

@@ -19,7 +19,7 @@ for (const transport of [
   redisTransport({ url: `redis://127.0.0.1:${closedPort}`, openMsMax: 100 }),
   await connectTransport(`zmq+ipc://${process.cwd()}/missing`),
 ])
-  await assert.rejects(startNode({ ...alone, transport, locks: true }), TransportError);
+  await assert.rejects(startNode({ ...alone, transport, storage: false, locks: true }), TransportError);
 
 class Locks implements State<LeaseEntry, FrozenLeases> {
   leases: LeaseTable;

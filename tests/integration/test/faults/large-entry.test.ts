@@ -71,7 +71,7 @@ for (const [name, bus] of casesOf(directBuses, 'TCP')) {
         const transport = observed(bus.listeningAt(`tcp://127.0.0.1:${ports[at]}`), (to, bytes) => {
           sentBytes.set(to, (sentBytes.get(to) ?? 0) + bytes);
         });
-        const node = await startNode({ id, members, state, transport });
+        const node = await startNode({ id, members, state, transport, storage: false });
         t.teardown(() => node.stop());
         return node;
       }),

@@ -12,7 +12,7 @@ import { floorProblem } from '../members/format-floor.ts';
 import { loopProblem, problem, tolerated } from '../runtime/health-problem.ts';
 import { AppendFailures } from './append-failures.ts';
 import type { Answers, HealthParts } from './health-parts.ts';
-import { nodeProblem, storageProblem, votingProblem } from './own-problems.ts';
+import { nodeProblem, votingProblem } from './own-problems.ts';
 import { lagProblem, quorumProblem } from './quorum-problems.ts';
 import { SlowStorage } from './slow-storage.ts';
 import { slownessOf } from './slowness.ts';
@@ -58,7 +58,6 @@ export class HealthCheck {
       stall,
       quorum,
       votingProblem(this.#core, hasQuorum),
-      storageProblem(this.#core),
       floorProblem(this.#core.formats.membersBelowFloor((id) => answers.has(id))),
       ...(driver.halted
         ? []

@@ -65,8 +65,3 @@ export function votingProblem(core: HealthParts, hasQuorum: boolean): HealthProb
   if (!isConfirmed) return because('the other members have not confirmed its start');
   return isBehind(core, self.id) ? because(`it is ${lagOf(core, self.id)} rounds behind`) : undefined;
 }
-
-export function storageProblem(core: HealthParts): HealthProblem | undefined {
-  const message = 'this node has no storage, so a restart of all nodes loses the state and repeats fencing tokens';
-  return core.options.lacksStorage ? problem('noStorage', message) : undefined;
-}

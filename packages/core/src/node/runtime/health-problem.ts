@@ -26,7 +26,6 @@ export const remedies: Readonly<Record<OwnCode, string>> = {
   outdated: 'until then, the node applies nothing, but keeps its vote if it has one',
   notMember: 'call members.add on a member, because the members option only creates a new cluster',
   slowStorage: 'append more slowly, or use a faster disk',
-  noStorage: 'set the storage option, or pass storage: false if that is intended',
   unfounded: 'all founders must run at the same time once, with the same members and cluster options, on the same bus',
   unjoined: 'start its members, and check the members and cluster options and the bus',
   occupied: 'stop one of them, or give each its own id',

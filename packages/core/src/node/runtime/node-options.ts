@@ -25,7 +25,7 @@ import { defaultTuning, type Tuning } from '../../protocol/index.ts';
 import { jsonCodec } from '../../values/json-codec.ts';
 import { formatFloor } from '../members/format-floor.ts';
 import { checkedConcurrency, checkedMembers, isNodeId } from './checked-members.ts';
-import { noStorage } from './no-storage.ts';
+import { missingStorage, noStorage } from './no-storage.ts';
 
 /** The type of the entries that a state applies. */
 export type EntryOf<S extends AnyState> = Parameters<S['apply']>[0] extends infer E extends AnyLogEntry ? E : never;
@@ -115,8 +115,8 @@ export interface NodeOptions<S extends AnyState> {
   readonly transport?: Transport;
   readonly communicator?: Communicator;
   /**
-   * Persists the node's promises and its log. Without storage, a restarted node cannot vote until it has rejoined its cluster, and a restart
-   * of all nodes loses the state. `health()` reports that as a problem, unless the bus is in memory or this option is `false`.
+   * Persists the node's promises and its log. Required, unless the bus is in memory. With `false`, a restarted node cannot vote until it
+   * has rejoined its cluster, and a restart of all nodes loses the state.
    */
   readonly storage?: Storage | false;
   /** Lets the application refuse candidates and proposals when this node votes. */
@@ -179,8 +179,6 @@ export interface CheckedOptions extends Omit<Filled, 'entryVersions' | 'voter'> 
   readonly checkMemberFields: () => undefined;
   readonly entryVersions: Readonly<Record<string, number | undefined>>;
   readonly storage: Storage;
-  /** True if the node has no storage, and nothing shows that this is intended. */
-  readonly lacksStorage: boolean;
   readonly voter: Voter<AnyLogEntry>;
   readonly isStartingGiven: boolean;
   readonly tuning: Tuning;
@@ -207,6 +205,7 @@ export function checkedOptions(options: Given): CheckedOptions {
   };
   if ((transport === undefined) === (communicator === undefined))
     throw new InvalidError('transport', transport, 'pass either a transport or a communicator');
+  if (options.storage === undefined && (transport ?? communicator)?.isInMemory !== true) throw missingStorage(id);
   const { version = 1 } = options;
   const entryVersions: CheckedOptions['entryVersions'] = { ...options.entryVersions };
   for (const [type, needed = 1] of Object.entries(entryVersions))
@@ -232,7 +231,6 @@ export function checkedOptions(options: Given): CheckedOptions {
     transport,
     communicator,
     storage: options.storage || noStorage(),
-    lacksStorage: options.storage === undefined && transport !== undefined && transport.isInMemory !== true,
     voter: (options.voter ?? {}) as Voter<AnyLogEntry>,
     clock: options.clock ?? systemClock,
     random: options.random ?? systemRandom,

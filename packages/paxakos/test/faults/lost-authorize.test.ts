@@ -1,0 +1,61 @@
+// Goal: no process serves a directory without the `authorize` that guards it. Method: replicas and nodes on real directories.
+import { dataFolder, until } from '@paxakos/testing';
+import test, { type ExecutionContext } from 'ava';
+import { defineMember, type ReplicaOptions, startNode, startReplica } from '../../src/index.ts';
+import { member } from './guarded-member.ts';
+
+const maps = { config: true } as const;
+const forbidden = { code: 'PAXAKOS_FORBIDDEN' };
+const services = {
+  'a member module': { member: new URL('./guarded-member.js', import.meta.url).href },
+  'the option features': { features: { clients: { authorize: member.authorize as never } } },
+};
+
+async function start(t: ExecutionContext, storage: string, more: Partial<ReplicaOptions> = {}) {
+  const replica = await startReplica<{ config: unknown }>({ storage, maps, logger: false, ...more } as never);
+  t.teardown(() => replica.stop());
+  return replica;
+}
+
+for (const [source, service] of Object.entries(services)) {
+  test(`a script does not host while the service restarts, whose authorize is in ${source}`, async (t) => {
+    const storage = dataFolder(t);
+    await (await start(t, storage, service)).stop();
+    await t.throwsAsync(start(t, storage), { code: 'PAXAKOS_INVALID', message: /authorize.*canHost: false/ });
+  });
+
+  test(`a script knows at once that it cannot host beside a service whose authorize is in ${source}`, async (t) => {
+    const storage = dataFolder(t);
+    const host = await start(t, storage, service);
+    const script = await start(t, storage);
+    t.like(await script.health(), { canHost: false, details: [{ code: 'unfit' }] });
+    await host.stop();
+    await start(t, storage, service);
+    await t.throwsAsync(script.maps.config.get('secret'), forbidden);
+  });
+
+  test(`a script that has founded the cluster leaves it to a service whose authorize is in ${source}`, async (t) => {
+    const storage = dataFolder(t);
+    const script = await start(t, storage);
+    const host = await start(t, storage, service);
+    await until('the service hosts', () => host.isHost);
+    await t.throwsAsync(script.maps.config.get('secret'), forbidden);
+  });
+}
+
+test('a new member module may drop authorize', async (t) => {
+  const storage = dataFolder(t);
+  const old = await start(t, storage, { member });
+  const next = await start(t, storage, { member: defineMember({ maps }) });
+  await old.stop();
+  t.is(await next.maps.config.get('secret'), undefined);
+});
+
+test('startNode: refuses a directory without the member module that has authorize, unless it serves no clients', async (t) => {
+  const options = { id: 'a', members: ['a'], transport: 'memory:guarded', storage: dataFolder(t), maps };
+  const refusal = { code: 'PAXAKOS_INVALID', message: /^member is missing, but .*authorize/ };
+  await (await startNode({ ...options, member })).stop();
+  await t.throwsAsync(startNode(options), refusal);
+  await (await startNode({ ...options, features: { clients: false } })).stop();
+  await t.throwsAsync(startNode(options), refusal);
+});
