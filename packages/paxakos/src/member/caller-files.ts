@@ -2,9 +2,9 @@ import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stackFiles } from '../packages/stack-files.ts';
 
-/** Returns the files on the call stack above `callee`. */
-export function callerFiles(callee: (...args: never) => unknown): readonly string[] {
-  const names = stackFiles(callee);
+/** Returns the files on the call stack above the function that calls this one. */
+export function callerFiles(): readonly string[] {
+  const names = stackFiles().slice(2);
   // Stop at the module loader. The frames beyond it are the importers, which differ between a service and the command line.
   const loaderAt = names.findIndex((name) => name.startsWith('node:internal/modules/'));
   return names

@@ -85,7 +85,7 @@ export function defineMember(given: object): object {
   return Object.freeze({
     ...parts,
     ...(state !== undefined && types.length > 0 && { state: listing(state, types) }),
-    [definedKey]: { runThread, jsonCodec, source: state && { files: callerFiles(defineMember), factory: state } },
+    [definedKey]: { runThread, jsonCodec, source: state && { files: callerFiles(), factory: state } },
   });
 }
 

@@ -3,7 +3,7 @@ import { stackFiles } from './stack-files.ts';
 
 /** Returns the file that contains this code. `import.meta` would break Jest and CommonJS bundles. */
 export function ownFile(): string {
-  const [file = ''] = stackFiles(stackFiles);
+  const [file = ''] = stackFiles();
   // A development server may evaluate modules from strings, which have no path. Fall back to a file in the current directory.
   return file.startsWith('file:') || isAbsolute(file) ? file : join(process.cwd(), 'x');
 }
