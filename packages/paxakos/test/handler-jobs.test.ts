@@ -2,7 +2,6 @@
 // clock, whose entries say what the handler does.
 import type { JobRun, Schedules } from '@paxakos/schedules';
 import '@paxakos/schedules';
-import { TestDisk } from '@paxakos/testing';
 import test from 'ava';
 import { applyWith, type ClusterMaps, defineMember, type HandlerContext, type LogEntry } from '../src/index.ts';
 import { collect, MemberCluster } from './member-cluster.ts';
@@ -96,7 +95,6 @@ test('H112: an invalid argument becomes a failed job and a warning, and the memb
 test('H112: a replay in which a handler plans other jobs loses no transaction, and revives no finished job', async (t) => {
   const cluster = await Planning.of(['a', 'b', 'c']);
   const maps = (id = 'a') => Reflect.get(cluster.node(id), 'maps') as ClusterMaps<{ config: number }>;
-  // A snapshot follows the first job.
   await cluster.act(({ plan }) => plan('mail', 'first'));
   await cluster.handle();
   await cluster.stop('c');
@@ -127,7 +125,6 @@ for (const [edit, before, after] of [
         for (const [at, group] of groups.entries()) plan('mail', `${at}`, { group });
       };
     };
-    // A snapshot follows the first job with a group.
     await cluster.act(({ plan }) => plan('post', 'first', { group: 'g' }));
     await cluster.clock.pass(100);
     await cluster.stop('c');
@@ -181,20 +178,6 @@ for (const [lack, more] of Object.entries({ maps: { locks: false }, schedules: {
     t.deepEqual(cluster.runs, ['kept 1']);
   });
 
-test('H112: a job of a handler beside an older member is reported, and runs after the upgrade', async (t) => {
-  const cluster = await Planning.of(['a', 'b', 'c']);
-  const codes = async () => (await cluster.clock.run(cluster.node('a').health())).details.map(({ code }) => code);
-  await cluster.restart('c', cluster.member, { ...options, formatVersionMax: 4 });
-  await cluster.act(() => {});
-  t.deepEqual(await codes(), []);
-  await cluster.act(({ plan }) => plan('mail', 'early', { data: 1 }));
-  t.deepEqual(await codes(), ['statesDiffer']);
-  t.regex(cluster.warnings.join(), /which an older release cannot store/);
-  await cluster.restart('c', cluster.member, options);
-  await cluster.handle();
-  t.deepEqual([await codes(), cluster.runs], [[], ['early 1']]);
-});
-
 test('H121: the groups of a handler keep the order of its calls, also after a restart', async (t) => {
   const cluster = await Planning.of(['a']);
   await cluster.act(({ plan }) => {
@@ -206,28 +189,6 @@ test('H121: the groups of a handler keep the order of its calls, also after a re
   await cluster.restart('a', cluster.member, options);
   await cluster.handle();
   t.is(cluster.runs.map((run) => run[0]).join(''), 'zyxw');
-});
-
-test('H121: a group of a handler beside a member of 0.6 is reported, also after other jobs', async (t) => {
-  const cluster = await Planning.of(['a', 'b', 'c']);
-  const codes = async () => (await cluster.clock.run(cluster.node('a').health())).details.map(({ code }) => code);
-  await cluster.restart('c', cluster.member, { ...options, formatVersionMax: 8 });
-  await cluster.act(({ plan }) => plan('mail', 'plain'));
-  t.deepEqual(await codes(), []);
-  await cluster.act(({ plan }) => plan('mail', 'early', { group: 'g' }));
-  t.deepEqual(await codes(), ['statesDiffer']);
-  t.regex(cluster.warnings.join(), /a job with a group in round \d+, which an older release cannot store/);
-});
-
-test('H112: a snapshot follows the first job, so that an older release cannot replay its entry', async (t) => {
-  const storage = new TestDisk().storage();
-  const cluster = await Planning.of(['a'], { ...options, storage });
-  const isStoredAfter = async (act: Act): Promise<boolean> => {
-    await cluster.act(act);
-    await cluster.clock.pass(10);
-    return (await cluster.clock.run(storage.openSnapshot())) !== undefined;
-  };
-  t.deepEqual([await isStoredAfter(() => {}), await isStoredAfter(({ plan }) => plan('mail', 'first'))], [false, true]);
 });
 
 test('H112: many jobs of handlers end no watch of a map', async (t) => {

@@ -13,7 +13,7 @@ export function watchHandlerJobs(host: InternalHost, hasSchedules: boolean): voi
   let jobs: HandlerJobs | undefined;
 
   const problem = (): DecorationProblem | undefined => {
-    if (hasSchedules || jobs?.first === undefined) return undefined;
+    if (hasSchedules || jobs?.hasPlanned !== true) return undefined;
     const message = 'a handler has planned a job, but this member has no schedules to run it';
     return { code: 'workOverdue', message, remedy: 'start it with schedules: true', isTolerated: true };
   };

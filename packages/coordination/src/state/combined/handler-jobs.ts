@@ -35,11 +35,8 @@ export class HandlerJobs {
    * replay.
    */
   calls: JobCall[] = [];
-  /**
-   * `version` is the highest version of the format `maps` that a handler's job has needed since this object was created. `round` is the first round
-   * that needed it, and `raisesFormat` is true if the maps had an older format until then.
-   */
-  first: { readonly round: RoundNum; readonly version: number; readonly raisesFormat: boolean } | undefined;
+  /** True if a handler has planned or cancelled a job since this object was created. */
+  hasPlanned = false;
   onFirst: (() => void) | undefined;
   onInvalid: ((error: Error) => void) | undefined;
   onDateWarning: ((topic: string, reason: string) => void) | undefined;
@@ -98,10 +95,9 @@ export class HandlerJobs {
 
   #commit(round: RoundNum): void {
     const version = this.#operations.some(storesGroupedJob) ? kindsVersion : jobsVersion;
-    const raisesFormat = this.#maps.format < version;
     this.#maps.changeJobs(this.#operations, round, version);
-    if (version <= (this.first?.version ?? 0)) return;
-    this.first = { round, version, raisesFormat };
+    if (this.hasPlanned) return;
+    this.hasPlanned = true;
     this.onFirst?.();
   }
 }
