@@ -35,7 +35,13 @@ export const directoryMutants = [
   ),
   ...mutantsOf(
     `${src}/lock/held-lock.ts`,
-    [['H116 a crash hides a copy', '!this.#copies.includes(name)', "name !== ''"]],
+    [
+      [
+        'H116 a crash hides a copy',
+        'if (this.#copySign !== undefined) await',
+        'if (names.length < 0 && this.#copySign) await',
+      ],
+    ],
     copies,
   ),
   ...mutantsOf(
@@ -64,7 +70,7 @@ export const directoryMutants = [
   ),
   ...mutantsOf(
     `${src}/lock/copied-claim.ts`,
-    [['H116 a copy goes unnoticed', 'copies.push(claim);', 'void claim;']],
+    [['H116 a copy goes unnoticed', 'return claim.path;', 'return undefined;']],
     ['storage-fs', 'copies'],
   ),
   ...mutantsOf(

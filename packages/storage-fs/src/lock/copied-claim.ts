@@ -1,16 +1,26 @@
 // A copy of a directory lacks everything that the node has acknowledged since the copy was made. The directory's lock file (claim) reveals such a
 // copy, because it records its own inode number and birth time, and copying changes them (H116).
+import { join } from 'node:path';
 import type { StorageTrouble } from '@paxakos/core/contracts';
 import { showText } from '@paxakos/settings';
 import { lstat, stat } from '../files/file-calls.ts';
+import { unlessShortage } from '../storage-errors.ts';
 import type { Claim } from './claim-file.ts';
 import type { Claimant } from './claimant.ts';
 
-/** Resolves to those claim files that are a copy of the file that their holder wrote. A claim for which that is uncertain is left out. */
-export async function copiedClaims(directory: string, claims: readonly Claim[], self: Claimant): Promise<Claim[]> {
-  const copies: Claim[] = [];
-  for (const claim of claims) if (await isCopy(directory, claim, self).catch(() => false)) copies.push(claim);
-  return copies;
+/** The name under which a copied claim stays in the directory, and outlasts each holder, until a node has dealt with the copy. */
+export const copyMarkPath = (directory: string): string => join(directory, 'claim-copied');
+
+/** Resolves to the path of a file that shows the directory to be a copy: the mark, or a claim that its holder did not write as this file. */
+export async function signOfCopy(
+  directory: string,
+  claims: readonly Claim[],
+  self: Claimant,
+): Promise<string | undefined> {
+  const mark = copyMarkPath(directory);
+  if (await lstat(mark).catch(unlessShortage(undefined))) return mark;
+  for (const claim of claims) if (await isCopy(directory, claim, self).catch(unlessShortage(false))) return claim.path;
+  return undefined;
 }
 
 /**

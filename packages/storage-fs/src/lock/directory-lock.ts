@@ -5,7 +5,7 @@ import type { HolderTraits } from '../files/file-system.ts';
 import { type Claim, ClaimFile, claimsIn } from './claim-file.ts';
 import { type Claimant, thisClaimant } from './claimant.ts';
 import { formatsIfSmall, formatsIn } from './claimed-formats.ts';
-import { copiedClaims } from './copied-claim.ts';
+import { signOfCopy } from './copied-claim.ts';
 import { deadHolder, releasedHolder } from './ended-holder.ts';
 import { HeldLock } from './held-lock.ts';
 import { HolderSocket, holderName, probeSocket } from './holder-socket.ts';
@@ -49,8 +49,8 @@ export async function lockDirectory(
       const [highest, ...lower] = await claimsIn(directory);
       if (highest?.holder?.id === self.id && (await rivalAmong(directory, lower, self)) === undefined) {
         const holders = { current: self.id, ended: await endedHolder(directory, lower, self) };
-        const copies = await copiedClaims(directory, lower, self);
-        return new HeldLock(directory, claim, socket, { holders, copies, isCommand }, onLost);
+        const copySign = await signOfCopy(directory, lower, self);
+        return new HeldLock(directory, claim, socket, { holders, copySign, isCommand }, onLost);
       }
       const lost = claim;
       claim = undefined;
