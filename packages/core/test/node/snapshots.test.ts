@@ -292,7 +292,7 @@ test('H129: takeSnapshot: has every acknowledged write, or rejects, unless a sta
   await cluster.append('a', add());
   await cluster.level();
   cluster.network.cut('c');
-  const acknowledged = await cluster.append('a', add());
+  const { round: acknowledged } = await cluster.clock.run(cluster.node('a').append(add()));
   t.like(await cluster.clock.failure(c.takeSnapshot()), { code: 'PAXAKOS_NO_QUORUM' });
   t.like(await cluster.clock.failure(c.takeSnapshot({ signal: AbortSignal.abort() })), { code: 'PAXAKOS_ABORTED' });
   t.is((await cluster.clock.run(c.takeSnapshot({ consistency: 'stale' }))).round, acknowledged - 1);
@@ -306,7 +306,7 @@ test('H129: takeSnapshot: has every acknowledged write, or rejects, unless a sta
 test('H129: takeSnapshot: after a handler has thrown, only a stale snapshot has the state before its entry', async (t) => {
   const cluster = await startedCluster({ disks: true });
   const a = cluster.node('a');
-  const before = await cluster.append('a', add());
+  const { round: before } = await cluster.clock.run(a.append(add()));
   await cluster.clock.run(a.append(breakIt('throw')));
   await cluster.clock.until(() => a.status === 'disoriented');
   const refusal = await cluster.clock.failure(a.takeSnapshot());

@@ -1,6 +1,8 @@
 // Goal: a node leaves a peer that is much slower than another one, and only then. Method: a real fetcher on a virtual clock. Each peer
 // sends one chunk after another, at its own pace.
-import type { DecorationHost, NodeInfo } from '@paxakos/core';
+
+import type { NodeInfo } from '@paxakos/core';
+import { type InternalHost } from '@paxakos/core/internal';
 import { TestClock } from '@paxakos/testing';
 import test from 'ava';
 import type { CatchUpMessage } from '../src/catch-up-message.ts';
@@ -42,7 +44,7 @@ async function fetchFrom(chunkMsOf: (peer: string, sent: number, serving: string
     },
   };
   const fetcher = new SnapshotFetcher({
-    host: { node, clock, signal, random: () => 0.5 } as unknown as DecorationHost,
+    host: { node, clock, signal, random: () => 0.5 } as unknown as InternalHost,
     mailbox,
     knownPeers: new KnownPeers(node as never),
     chunksInFlightMax: 16,

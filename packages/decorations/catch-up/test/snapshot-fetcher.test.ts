@@ -1,7 +1,9 @@
 // Goal: a fetcher works correctly even if its node catches up while the fetcher gets a snapshot. Method: a real fetcher. The test
 // takes the roles of its node and of a peer.
-import type { DecorationHost, NodeInfo, RoundNum, SnapshotSource } from '@paxakos/core';
+
+import type { NodeInfo, RoundNum, SnapshotSource } from '@paxakos/core';
 import { SnapshotError } from '@paxakos/core';
+import { type InternalHost } from '@paxakos/core/internal';
 import test from 'ava';
 import type { CatchUpMessage, SnapshotName } from '../src/catch-up-message.ts';
 import { KnownPeers } from '../src/known-peers.ts';
@@ -44,7 +46,7 @@ function fetcherOf(onWant: (index: number) => void, install: (snapshot: Snapshot
     }
   };
   const fetcher = new SnapshotFetcher({
-    host: host as unknown as DecorationHost,
+    host: host as unknown as InternalHost,
     mailbox,
     knownPeers: new KnownPeers(node as never),
     chunksInFlightMax: 2,

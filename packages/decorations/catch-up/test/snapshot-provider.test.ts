@@ -1,6 +1,8 @@
 // Goal: a peer gets a snapshot even if many peers that are now dead have asked for one before. Method: a provider without a node.
 // The test takes the role of peers that come and go.
-import { type DecorationHost, SnapshotError, StoppedError, StorageError, type StoredSnapshot } from '@paxakos/core';
+
+import { SnapshotError, StoppedError, StorageError, type StoredSnapshot } from '@paxakos/core';
+import { type InternalHost } from '@paxakos/core/internal';
 import { flushMicrotasks, TestClock } from '@paxakos/testing';
 import test from 'ava';
 import type { CatchUpMessage, SnapshotName } from '../src/catch-up-message.ts';
@@ -43,7 +45,7 @@ function testProvider(): TestProvider {
   const host = { clock: clock.view(), node, openSnapshot, signal: new AbortController().signal, reportError };
   const sent: CatchUpMessage[] = [];
   const provider = new SnapshotProvider({
-    host: host as unknown as DecorationHost,
+    host: host as unknown as InternalHost,
     chunkBytes: 1_024,
     snapshotEveryMs: () => 5_000,
     holdMs: () => 60_000,

@@ -1,5 +1,7 @@
 // Goal: an append follows the bids for leadership, but does not follow them forever. Method: the test reports the bids to the router.
-import { type Commit, type CoordNum, type DecorationHost, LostError } from '@paxakos/core/contracts';
+
+import { type Commit, type CoordNum, LostError } from '@paxakos/core/contracts';
+import { type InternalHost } from '@paxakos/core/internal';
 import { flushMicrotasks, TestClock } from '@paxakos/testing';
 import test from 'ava';
 import { AppendRouter } from '../src/append-router.ts';
@@ -28,7 +30,7 @@ function routerOfC() {
     stepDown: () => {
       seen.stepDowns += 1;
     },
-  } as unknown as DecorationHost;
+  } as unknown as InternalHost;
   const router = new AppendRouter(host, undefined);
   /** Reports the greatest bid, or that no leader is known for the moment. */
   const report = (number: CoordNum | undefined): void => {

@@ -177,6 +177,8 @@ test('verify: digests for an ejected state do not count against the next state',
   t.deepEqual(heard, [
     { type: 'blank', round: 11 },
     { type: 'blank', round: 11 },
+    { type: 'connected', round: 11 },
+    { type: 'connected', round: 11 },
   ]);
   await cluster.clock.run(cluster.node('a').installSnapshot(snapshot));
   say({ ...wrong, round: 10 });
@@ -204,7 +206,10 @@ test('verify: if an outdated node is asked about a later round, it answers that 
     encodeVerifyMessage({ type: 'digest', round: 5, digest: 'ffffffffffffffff', asks: true }),
   );
   await cluster.clock.pass(100);
-  t.deepEqual(heard, [{ type: 'blank', round: 5 }]);
+  t.deepEqual(heard, [
+    { type: 'blank', round: 5 },
+    { type: 'connected', round: 5 },
+  ]);
   await cluster.stopAll();
 });
 
