@@ -1,10 +1,12 @@
 // Goal: a correct codec pays nothing for the check of maps, even if it knows only its own state, and a lossy one is refused. Method: each seed
 // builds a codec for one shop. A plain round trip says whether it loses rows. The tests count calls, and use no real clock.
+
 import { buffer } from 'node:stream/consumers';
 import { deserialize, serialize } from 'node:v8';
 import test from 'ava';
 import { BytesMap, type Codec, createNode, StateMap } from '../../src/index.ts';
 import { memoryNetwork, volatileStorage } from '../../src/memory/index.ts';
+import { bytesOf } from '../node/snapshot-bytes.ts';
 import { seeded, TestClock } from '../node/test-clock.ts';
 import { TestDisk } from '../node/test-disk.ts';
 
@@ -218,7 +220,7 @@ for (const isWhole of [true, false]) {
       await add(['b'], 'coupons');
       const snapshot = await stop();
       t.deepEqual(refusals, coupons === 'nothing' ? ['PAXAKOS_INVALID'] : []);
-      t.is(snapshot?.bytes.length > 0, coupons !== 'nothing');
+      t.is(snapshot !== undefined && (await bytesOf(snapshot)).length > 0, coupons !== 'nothing');
     }
   });
 }

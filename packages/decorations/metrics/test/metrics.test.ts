@@ -94,6 +94,8 @@ test('metrics: names add no series, and the limits count them', async (t) => {
   const cluster = await new MeasuredCluster().settled();
   const { clock, network, founders: members } = cluster;
   const node = cluster.node('a');
+  // The quotas of schedules and jobs get their series with the first write.
+  await clock.run(node.maps.config.set(hostile, 0));
   const before = await cluster.scrape('a');
   const names = [hostile, ...Array.from({ length: 19 }, (_, index) => `name-${index}`)];
   const ids = names.map((_, index) => `client-${index}`);
@@ -110,7 +112,10 @@ test('metrics: names add no series, and the limits count them', async (t) => {
   t.deepEqual(Object.keys(after), Object.keys(before));
   t.notRegex(text, /script|name-|client-/);
   const used = (limit: string) => after[`limit_used{limit="${limit}"}`];
-  t.deepEqual(['lock_claims', 'lock_sessions', 'map_keys', 'schedules'].map(used), [20, 1, 40, 20]);
+  t.deepEqual(
+    ['lock_claims', 'lock_sessions', 'map_keys', 'library_map_keys', 'schedules'].map(used),
+    [20, 1, 20, 20, 20],
+  );
   t.is(used('clients'), (node as unknown as { clients: { count: number } }).clients.count);
   t.true((used('clients') as number) > 0);
   t.like(after, {
