@@ -2,7 +2,7 @@
 // sends one chunk after another, at its own pace.
 
 import type { NodeInfo } from '@paxakos/core';
-import { type InternalHost } from '@paxakos/core/internal';
+import type { InternalHost } from '@paxakos/core/internal';
 import { TestClock } from '@paxakos/testing';
 import test from 'ava';
 import type { CatchUpMessage } from '../src/catch-up-message.ts';

@@ -3,7 +3,7 @@
 
 import type { NodeInfo, RoundNum, SnapshotSource } from '@paxakos/core';
 import { SnapshotError } from '@paxakos/core';
-import { type InternalHost } from '@paxakos/core/internal';
+import type { InternalHost } from '@paxakos/core/internal';
 import test from 'ava';
 import type { CatchUpMessage, SnapshotName } from '../src/catch-up-message.ts';
 import { KnownPeers } from '../src/known-peers.ts';

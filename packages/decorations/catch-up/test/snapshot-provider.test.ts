@@ -2,7 +2,7 @@
 // The test takes the role of peers that come and go.
 
 import { SnapshotError, StoppedError, StorageError, type StoredSnapshot } from '@paxakos/core';
-import { type InternalHost } from '@paxakos/core/internal';
+import type { InternalHost } from '@paxakos/core/internal';
 import { flushMicrotasks, TestClock } from '@paxakos/testing';
 import test from 'ava';
 import type { CatchUpMessage, SnapshotName } from '../src/catch-up-message.ts';

@@ -1,7 +1,7 @@
 // Goal: an append follows the bids for leadership, but does not follow them forever. Method: the test reports the bids to the router.
 
 import { type Commit, type CoordNum, LostError } from '@paxakos/core/contracts';
-import { type InternalHost } from '@paxakos/core/internal';
+import type { InternalHost } from '@paxakos/core/internal';
 import { flushMicrotasks, TestClock } from '@paxakos/testing';
 import test from 'ava';
 import { AppendRouter } from '../src/append-router.ts';
