@@ -274,6 +274,8 @@ export interface CheckedLine {
   readonly addedBytes: number;
   /** Exists if the schema of the map would store another value. */
   readonly isChanged?: true;
+  /** Exists if that value would lack or replace a part of the line's value, and not only add fields to it. */
+  readonly isConverted?: true;
 }
 
 /** A warning about lines of an import that are valid, but probably mistakes. */

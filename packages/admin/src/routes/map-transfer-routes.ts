@@ -70,14 +70,27 @@ async function eachLine<Result>(
   return { results, expiredCount: lines.length - live.length, warnings: warningsOf(liveLines, restartsTtl) };
 }
 
+/** Returns true if `whole` differs from `part` only by further fields of objects. */
+function contains(whole: unknown, part: unknown): boolean {
+  if (Array.isArray(whole) && Array.isArray(part))
+    return whole.length === part.length && part.every((item, at) => contains(whole[at], item));
+  if (!isRecord(whole) || !isRecord(part)) return isDeepStrictEqual(whole, part);
+  return Object.entries(part).every(([name, field]) => contains(whole[name], field));
+}
+
+const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
+
 async function checkImport(call: Call): Promise<MapCheckImportAnswer> {
   const map = operatedMap(mapIn(call));
   const keepsExisting = call.fields.flag('keepExisting');
   const check = async ({ line, key, value }: KeyLine): Promise<CheckedLine> => {
-    const { isNew, addedBytes, output } = await map.trySet(key, value);
+    // The value is cloned, because a schema may mutate its input.
+    const { isNew, addedBytes, output } = await map.trySet(key, structuredClone(value));
     if (keepsExisting && !isNew) return { line, key, isNew, addedBytes: 0 };
-    const isChanged = output !== undefined && !isDeepStrictEqual(output(), value);
-    return { line, key, isNew, addedBytes, ...(isChanged && { isChanged }) };
+    const stored = output === undefined ? value : output();
+    if (isDeepStrictEqual(stored, value)) return { line, key, isNew, addedBytes };
+    return { line, key, isNew, addedBytes, isChanged: true, ...(!contains(stored, value) && { isConverted: true }) };
   };
   const { results, ...notes } = await eachLine(call, check);
   return { keys: results, ...notes };

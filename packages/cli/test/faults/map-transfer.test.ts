@@ -141,6 +141,27 @@ test('map import: a shell takes the name of the map in the suggested command lit
   }
 });
 
+test('map import: refuses lines whose schema would change or drop a part of them, unless --convert asks for that', async (t) => {
+  const schema = schemaOf((given) => {
+    const { name, price, stock = 0 } = given as { name: string; price?: number; stock?: number };
+    return { value: { name, stock, ...(price && { price: price * 100 }) } };
+  });
+  const { to, cli } = await start(t, schema);
+  const [plain, priced] = ['{"key":"a","value":{"name":"tea"}}\n', '{"key":"b","value":{"name":"jam","price":350}}\n'];
+  for (const line of [priced, '{"key":"b","value":{"name":"jam","note":"new"}}']) {
+    const { code, err } = await cli('import to -', plain + line);
+    t.is(code, 2, err);
+    t.regex(err, /nothing was imported .*1 value, first in line 2: .*--convert/);
+  }
+  t.deepEqual(await contentOf(to), []);
+  t.like(await cli('import to -', plain), { code: 0 });
+  t.like(await cli('import to - --convert', priced), { code: 0 });
+  t.deepEqual(Object.fromEntries(await contentOf(to)), {
+    a: { name: 'tea', stock: 0 },
+    b: { name: 'jam', stock: 0, price: 35_000 },
+  });
+});
+
 test('map import: a mistake after the first request names its line, and changes nothing', async (t) => {
   const schema = schemaOf((value) => (value === 'bad' ? { issues: [{ message: 'no good' }] } : { value: value || 1 }));
   const { node, to, cli, file } = await start(t, schema);
@@ -164,7 +185,7 @@ test('map import: a mistake after the first request names its line, and changes 
     t.is(run.code, code, run.err);
     t.regex(run.err, message);
   }
-  const tried = await cli('import to - --dry-run', `${linesOf(2)}{"key":"x","value":0}`);
+  const tried = await cli('import to - --dry-run --convert', `${linesOf(2)}{"key":"x","value":0}`);
   t.is(tried.out, 'would import 3 keys: 2 new, 1 replaced\n');
   t.regex(tried.err, /warning: the schema of the map changes 1 value, first in line 3/);
   if (isVerifying) t.regex((await cli('import from -', linesOf(70_000))).err, /line 65536 .* limits --keys 70001$/m);
