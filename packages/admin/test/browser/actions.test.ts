@@ -22,7 +22,7 @@ async function openShop(t: ExecutionContext, failedCount: number, width = 1_200)
   const { page, problems } = await openPage(browser, url, { viewport: { width, height: 700 } });
   t.teardown(() => page.close());
   page.setDefaultTimeout(livenessMs);
-  await see(page, '#verdict', /./);
+  await see(page, '#notice', 'Enter the admin token');
   t.deepEqual(await page.locator('button, a').allTextContents(), ['Unlock']);
   await page.keyboard.press('Tab');
   await page.keyboard.type(`${token}\n`);
@@ -235,7 +235,7 @@ test.serial('page: an edit or a deletion overwrites no newer change, and keeps t
   t.false(await editor.isEditable());
   await press('Close');
   await press('Lock the page');
-  await see(page, '#maps', 'needs the token');
+  await see(page, '#notice', 'Enter the admin token');
   t.notRegex(
     await page.evaluate<string>("document.querySelector('main').textContent + location"),
     /logo|link\/|SECRET|paper/,

@@ -34,8 +34,8 @@ test('page: shows due and delayed jobs apart, lists a group in its order, and ru
   await page.fill('#token', token);
   await press('Unlock');
   await see(page, '#jobs thead', 'KindDueDelayedRunningFailed');
-  await see(page, '#jobs tr', /^mail2 · for \d+\s\w+1nonenone$/);
-  await see(page, '#jobs tr', /^hooknone30 · next in \d+\sminnonenone$/);
+  await see(page, '#jobs tr', /^mail2 · for \d+\s\w+1nonenonePause$/);
+  await see(page, '#jobs tr', /^hooknone30 · next in \d+\sminnonenonePause$/);
   await saveScreenshots(page, 'backlog');
 
   await page.getByRole('link', { name: 'hook' }).click();

@@ -40,7 +40,10 @@ test('page: follows a failover, a lost majority and the death of its own node', 
   await see(page, '#schedules tr', /sync-stock overdue.*blocked/);
   await see(page, '#schedules tr', /nightly-report.*paused/);
   const failure = page.locator('.strip .run.bad').first();
-  t.regex((await failure.getAttribute('title', { timeout: livenessMs })) ?? '', /failed on . · attempt 1 · \d+ ms$/);
+  t.regex(
+    (await failure.getAttribute('title', { timeout: livenessMs })) ?? '',
+    /failed on . · attempt 1 · \d+ ms · Error: <b>no paper<\/b>$/,
+  );
   await see(page, '#jobs tr', /^<b>mail<\/b>nonenone1slow.*3<i>banner/);
   await see(page, '#jobs tr', /^expire overdue3 · for/);
   await see(page, '#jobs tr', /^sms paused/);

@@ -21,8 +21,8 @@ const node = await startNode({
   features: { clients: { authorize } },
 });
 const client = await connect(shared);
-const get = (path, headers = {}) => fetch(node.admin.url + path, { headers });
-const list = async (query, headers) => (await get(`/api/recipes/list?recipe=${query}`, headers)).json();
+const get = (path) => fetch(node.admin.url + path, { headers: { authorization: `Bearer ${token}` } });
+const list = async (query) => (await get(`/api/recipes/list?recipe=${query}`)).json();
 const seen = { calls: [] };
 for (const call of [
   () => node.queues.push('mail', 1),
@@ -45,9 +45,9 @@ for (const end = Date.now() + 60_000; Date.now() < end; await sleep(20)) {
   if (!/^paxakos_queue_pushes_total\S* [23]$/m.test(scrape)) break;
 }
 seen.metrics = Array.from(scrape.matchAll(/^(paxakos_queue_\w+)\S* (.*)/gm), ([, name, value]) => `${name} ${value}`);
-seen.plain = await list('queues&limit=1');
-seen.withToken = await list('queues&after=mail', { authorization: `Bearer ${token}` });
-const command = ['recipes', 'list', 'queues', '--url', node.admin.url];
+seen.firstPage = await list('queues&limit=1');
+seen.nextPage = await list('queues&after=mail');
+const command = ['recipes', 'list', 'queues', '--url', node.admin.url, '--token', token];
 seen.table = (await promisify(execFile)('node_modules/.bin/paxakos', command).catch((error) => error)).stdout;
 
 await Promise.all([node.presence.join('api'), node.locks.take('election/cron')]);
