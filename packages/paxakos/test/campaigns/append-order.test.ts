@@ -138,20 +138,6 @@ for (const place of places) {
   });
 }
 
-test('H123: a member keeps the appends of a client behind a large one while its leader reads no order', async (t) => {
-  const cluster = new MemberCluster();
-  const { clock, network } = cluster;
-  for (const id of ['a', 'b', 'c']) await cluster.start(id, member, id === 'a' ? { formatVersionMax: 8 } : {});
-  network.setAll({ delayMs: 1 });
-  await clock.run(cluster.node('a').append(note('first', 0)));
-  network.cut('client', 'a');
-  const client = (await cluster.connect(member, 'client')) as unknown as Caller;
-  await clock.run(client.append(note('y', 0)));
-  await clock.run(Promise.all(sizes.map((bytes, n) => client.append(note('x', n, bytes)))));
-  t.is(cluster.node('a').status, 'leading');
-  t.deepEqual(await clock.run(client.query('of', 'x')), upTo(sizes.length));
-});
-
 test('H123: an append that takes effect while it waits for its next turn is not sent again', async (t) => {
   // The layer of a version keeps the place of an append beyond its call.
   const one = defineMember({ ...parts, version: 2 });

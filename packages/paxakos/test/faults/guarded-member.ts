@@ -1,4 +1,6 @@
 // A member module that keeps its clients from the key `secret`.
-import { defineMember } from '../../src/index.ts';
+import { type ClientRequest, defineMember } from '../../src/index.ts';
 
-export const member = defineMember({ maps: { config: true }, authorize: ({ key }) => key !== 'secret' });
+export const authorize = ({ key }: ClientRequest): boolean => key !== 'secret';
+
+export const member = defineMember({ maps: { config: true }, authorize });

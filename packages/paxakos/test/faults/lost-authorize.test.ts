@@ -2,13 +2,13 @@
 import { dataFolder, until } from '@paxakos/testing';
 import test, { type ExecutionContext } from 'ava';
 import { defineMember, type ReplicaOptions, startNode, startReplica } from '../../src/index.ts';
-import { member } from './guarded-member.ts';
+import { authorize, member } from './guarded-member.ts';
 
 const maps = { config: true } as const;
 const forbidden = { code: 'PAXAKOS_FORBIDDEN' };
 const services = {
   'a member module': { member: new URL('./guarded-member.js', import.meta.url).href },
-  'the option features': { features: { clients: { authorize: member.authorize as never } } },
+  'the option features': { features: { clients: { authorize } } },
 };
 
 async function start(t: ExecutionContext, storage: string, more: Partial<ReplicaOptions> = {}) {
@@ -18,13 +18,13 @@ async function start(t: ExecutionContext, storage: string, more: Partial<Replica
 }
 
 for (const [source, service] of Object.entries(services)) {
-  test(`a script does not host while the service restarts, whose authorize is in ${source}`, async (t) => {
+  test(`H106: a script does not host while the service restarts, whose authorize is in ${source}`, async (t) => {
     const storage = dataFolder(t);
     await (await start(t, storage, service)).stop();
     await t.throwsAsync(start(t, storage), { code: 'PAXAKOS_INVALID', message: /authorize.*canHost: false/ });
   });
 
-  test(`a script knows at once that it cannot host beside a service whose authorize is in ${source}`, async (t) => {
+  test(`H106: a script knows at once that it cannot host beside a service whose authorize is in ${source}`, async (t) => {
     const storage = dataFolder(t);
     const host = await start(t, storage, service);
     const script = await start(t, storage);
@@ -34,7 +34,7 @@ for (const [source, service] of Object.entries(services)) {
     await t.throwsAsync(script.maps.config.get('secret'), forbidden);
   });
 
-  test(`a script that has founded the cluster leaves it to a service whose authorize is in ${source}`, async (t) => {
+  test(`H106: a script that has founded the cluster leaves it to a service whose authorize is in ${source}`, async (t) => {
     const storage = dataFolder(t);
     const script = await start(t, storage);
     const host = await start(t, storage, service);
