@@ -46,11 +46,12 @@ export async function unpack(t: ExecutionContext, name: string) {
       application.codec?.decode(recovered.parts[0] as Uint8Array) ?? (await jsonCodec.decodeParts(parts()));
     return { ...recovered, frozen: frozen as Frozen };
   };
-  /** Prepares one of today's nodes on a directory, with the options of the old program. */
+  /** Prepares one of today's nodes on a directory, with the state of the old program. The log overrides the option `members`. */
   const network = memoryNetwork();
   const nodeOn = (id: string, directory: string, others: object = {}) =>
     createNode({
       id,
+      members: [id],
       ...application,
       transport: network.transport(id),
       storage: fsStorage({ directory }),
