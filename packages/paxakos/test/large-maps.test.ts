@@ -1,4 +1,5 @@
 // Goal: a snapshot has the values of large maps as bytes. Method: members on a virtual clock.
+import { buffer } from 'node:stream/consumers';
 import test from 'ava';
 import type { StartedNode } from '../src/index.ts';
 import { MemberCluster } from './member-cluster.ts';
@@ -12,7 +13,8 @@ test('large maps: a snapshot takes no third more, and a restart gets each value'
   const { clock } = cluster;
   const node = (id: string) => cluster.node(id) as unknown as StartedNode<{ maps: { data: string } }>;
   const share = async (id: string) =>
-    (await clock.run(Promise.resolve(node(id).takeSnapshot({ consistency: 'stale' })))).bytes.length / (count * length);
+    (await clock.run(Promise.resolve(node(id).takeSnapshot({ consistency: 'stale' })).then(buffer))).length /
+    (count * length);
   await cluster.startAll(undefined, { maps });
   await clock.run(Promise.all(Array.from({ length: count }, (_, at) => node('a').maps.data.set(`${at}`, textOf(at)))));
   // Small changes replace the large ones in the history.
