@@ -20,6 +20,17 @@ export const scheduleMutants = [
     [['H51 a claimed tick stays in line', 'token: claim.token, waiting, running', 'token: claim.token, running']],
     ['schedules', 'run-transitions'],
   ),
+  ...mutantsOf(
+    'packages/schedules/src/record/tick-transitions.ts',
+    [
+      [
+        'H51 other rules for a zone repeat a local time',
+        'Math.max(record.cursor, localEndOf(record, timetable))',
+        'record.cursor',
+      ],
+    ],
+    ['schedules', 'zone-rules'],
+  ),
   ...of('timetable/cron-timetable', 'zone-changes', [
     'H51 a fixed time runs again in the repeated hour',
     'recent ? recent.at - 1 + recent.before',

@@ -8,4 +8,6 @@ export interface Timetable {
   latest(from: number, to: number, count: number): readonly number[];
   /** Returns the number of ticks in the range (`from`, `to`]. Beyond 1,000 days, the result may be too low. */
   count(from: number, to: number): number;
+  /** Returns the local time at `time`, or `undefined` if the rules of the time zone cannot move a tick to another hour. */
+  localOf?(time: number): number | undefined;
 }

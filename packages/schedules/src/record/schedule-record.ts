@@ -69,6 +69,11 @@ export interface ScheduleRecord extends Pick<ScheduleStatus, 'expression' | 'tim
   readonly cluster: ClusterId;
   /** Each tick up to this time was started or missed. The cursor moves back if the cluster time does. */
   readonly cursor: number;
+  /**
+   * The cursor after the last tick, and the local time that the writing process saw in it. Runtimes can have different rules for a zone, so another
+   * process may reach that local time later, and must not run its ticks again.
+   */
+  readonly localCursor?: readonly [cursor: number, local: number, timeZone: string] | undefined;
   /** Sorted ranges of time that cover every tick that was ever started, so that no tick repeats if the clocks step back. */
   readonly spans: readonly Span[];
   readonly nextAt: number | null;
@@ -130,6 +135,7 @@ export function isRecord(value: unknown): value is ScheduleRecord {
     record?.format === 1 &&
     isTime(record.cursor) &&
     isListOf(record.spans, (span) => isListOf(span, isTime) && span.length === 2) &&
+    (record.localCursor === undefined || [0, 1].every((at) => isTime(record.localCursor?.[at]))) &&
     (record.nextAt === null || isTime(record.nextAt)) &&
     Number.isSafeInteger(record.token) &&
     isListOf(record.waiting, isWaiting) &&

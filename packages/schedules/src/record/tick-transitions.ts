@@ -103,7 +103,8 @@ export const hasTimetable = (
 /** Returns the record of the paused schedule. Ticks that are already due, but have not started, count as missed. */
 export function paused(record: ScheduleRecord, time: ClusterTime): ScheduleRecord {
   if (isPaused(record)) return record;
-  const due = storedTimetable(record)?.count(positionOf(record, time), time.reached) ?? 0;
+  const timetable = storedTimetable(record);
+  const due = timetable?.count(positionOf(record, timetable, time), time.reached) ?? 0;
   const waiting = record.waiting.filter(({ attempt, isTriggered }) => isTriggered || attempt > 1);
   const counts = { ...record.counts, missed: record.counts.missed + due + record.waiting.length - waiting.length };
   return { ...record, spans: [pauseSpan, ...record.spans], nextAt: null, waiting, counts };
@@ -129,12 +130,25 @@ export function storedTimetable({ expression, timeZone }: ScheduleRecord): Timet
 }
 
 /** Returns the time from which to search for the next tick. It is never inside one of the `spans` of used ticks, so no tick starts twice. */
-function positionOf({ cursor, spans }: ScheduleRecord, { reached }: ClusterTime): number {
-  return spans.reduce((position, [first, last]) => (first <= reached ? Math.max(position, last) : position), cursor);
+function positionOf(record: ScheduleRecord, timetable: Timetable, { reached }: ClusterTime): number {
+  const from = Math.max(record.cursor, localEndOf(record, timetable));
+  return record.spans.reduce(
+    (position, [first, last]) => (first <= reached ? Math.max(position, last) : position),
+    from,
+  );
+}
+
+/** Returns the time at which this process reaches the local time of the last tick, by its own rules for the zone. */
+function localEndOf({ cursor, localCursor }: ScheduleRecord, timetable: Timetable): number {
+  if (localCursor === undefined) return cursor;
+  const [at, local, timeZone] = localCursor;
+  // If the clocks have stepped back, the cursor is before that tick again.
+  if (timeZone !== timetable.timeZone || at > cursor) return cursor;
+  return at + local - (timetable.localOf?.(at) ?? local);
 }
 
 export function nextTickOf(record: ScheduleRecord, timetable: Timetable, time: ClusterTime): number {
-  return isPaused(record) ? Number.POSITIVE_INFINITY : timetable.after(positionOf(record, time));
+  return isPaused(record) ? Number.POSITIVE_INFINITY : timetable.after(positionOf(record, timetable, time));
 }
 
 /** Returns the record with this timetable and its next tick. If the timetable differs from the stored one, the stored one becomes the `rival`. */
@@ -150,7 +164,7 @@ export function following(record: ScheduleRecord, timetable: Timetable, time: Cl
 function withDueTicks(record: ScheduleRecord, schedule: Schedule, time: ClusterTime, countMax: number): ScheduleRecord {
   const { timetable, missed, missedMax, lateMs } = schedule;
   const { reached } = time;
-  const position = positionOf(record, time);
+  const position = positionOf(record, timetable, time);
   const first = nextTickOf(record, timetable, time);
   if (first > reached) return record;
   const from = Math.max(position, overlapEndOf(record, schedule, first));
@@ -162,8 +176,11 @@ function withDueTicks(record: ScheduleRecord, schedule: Schedule, time: ClusterT
   const runs = due.map((scheduledAt) => ({ scheduledAt, attempt: 1, isTriggered: false }));
   const waiting = [...record.waiting, ...runs];
   const excess = Math.max(0, waiting.length - waitingMax);
+  const cursor = due.at(-1) ?? reached;
+  const local = timetable.localOf?.(cursor);
   const changes = {
-    cursor: due.at(-1) ?? reached,
+    cursor,
+    ...(local !== undefined && { localCursor: [cursor, local, timetable.timeZone] as const }),
     spans: due.reduce((spans, tick) => withTick(spans, tick, timetable), record.spans),
     waiting: waiting.slice(excess),
     counts: { ...record.counts, missed: record.counts.missed + dropped + excess },

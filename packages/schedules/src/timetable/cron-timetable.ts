@@ -36,6 +36,13 @@ function parse(expression: string): Parsed {
   return result;
 }
 
+/** It reads the text, because a process that starts thousands of schedules must not parse each of them. */
+function runsEachHour(expression: string): boolean {
+  const fields = expression.split(' ');
+  const hours = fields[fields.length > 5 ? 2 : 1] ?? expression;
+  return ['*', '*/1', '0-23', '@hourly'].includes(hours);
+}
+
 /** A time `from`, and the first tick after it. That tick is also the next tick for every time between the two. */
 type TickInterval = readonly [from: number, tick: number];
 
@@ -78,6 +85,11 @@ export class CronTimetable implements Timetable {
   /** Returns the expression in words. */
   describe(): string {
     return String(parse(this.expression).cron.describe());
+  }
+
+  localOf(time: number): number | undefined {
+    const { expression, timeZone } = this;
+    return timeZone === 'UTC' || runsEachHour(expression) ? undefined : time + offsetOf(timeZone, time);
   }
 
   after(time: number): number {
