@@ -51,12 +51,20 @@ export const jobRetryMutants = [
     ['schedules', 'campaigns/job-groups'],
   ),
   ...mutantsOf(
-    'packages/admin/src/routes/job-batches.ts',
+    'packages/schedules/src/jobs/job-calls.ts',
     [
-      ['H121 steering: cancel-all starts a job', 'jobs.slice(1).reverse()', 'jobs.slice(0)', 'cancel-all'],
-      ['H121 steering: run-now-all goes by key', ' || isDelayed(job))', ')', 'run-now-all'],
-      ['H121 steering: run-now-all takes a new plan', 'given.versionMax ?? ', '', 'planned meanwhile'],
+      [
+        'H111 a bulk run-now takes a job with a later date',
+        'onlyRetry && recordIn',
+        'false && recordIn',
+        'run-now-all',
+      ],
     ],
+    ['admin', 'faults/actions'],
+  ),
+  ...mutantsOf(
+    'packages/admin/src/routes/job-batches.ts',
+    [['H121 steering: cancel-all starts a job', 'jobs.slice(1).reverse()', 'jobs.slice(0)', 'cancel-all']],
     ['admin', 'faults/actions'],
   ),
 ];

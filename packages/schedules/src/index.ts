@@ -7,8 +7,9 @@ export type {
   JobRun,
   JobStatus,
   ListJobsOptions,
+  RunNowOptions,
 } from './jobs-api.ts';
-export type { Schedules, Schedules as SchedulesWithJobs } from './schedules.ts';
+export type { Schedules } from './schedules.ts';
 export type {
   OverviewSource,
   RunResult,

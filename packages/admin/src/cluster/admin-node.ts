@@ -1,6 +1,6 @@
 import {
   type InstalledRecipe,
-  type ManagedLocks,
+  type Locks,
   type MemberVersionApi,
   type QueryCalls,
   recipesOf,
@@ -10,7 +10,7 @@ import type { InternalHost } from '@paxakos/core/internal';
 import { TimeLimit, whenAborted } from '@paxakos/core/plugin-kit';
 import type { Leadership } from '@paxakos/leadership';
 import { ProblemLog } from '@paxakos/logging';
-import type { SchedulesWithJobs } from '@paxakos/schedules';
+import type { Schedules } from '@paxakos/schedules';
 import type { NodeStatus, ProcessStatus } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
 import { CatchUpCheck } from './catch-up-check.ts';
@@ -25,14 +25,14 @@ export type AdminNeeds = {
   readonly catchUp: Need<object, true>;
   readonly elections: Need<object, true>;
   readonly leadership: Need<Leadership, true>;
-  readonly locks: Need<ManagedLocks, true>;
+  readonly locks: Need<Locks, true>;
   readonly logging: Need<{ logAction?(this: void, level: 'warn' | 'info', message: string): void }, true>;
   readonly maps: Need<object, true>;
   readonly memberVersion: Need<MemberVersionApi, true>;
   readonly metrics: Need<{ readonly registry: { readonly contentType: string; metrics(): Promise<string> } }, true>;
   readonly ownQueries: Need<QueryCalls, true>;
   readonly presence: Need<object, true>;
-  readonly schedules: Need<SchedulesWithJobs, true>;
+  readonly schedules: Need<Schedules, true>;
   /** Present only if `startReplica` runs this node. */
   readonly sharedMember: Need<{ readonly hasBus?: boolean; processes?(): readonly ProcessStatus[] }, true>;
 };

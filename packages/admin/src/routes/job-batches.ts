@@ -1,11 +1,10 @@
 // Changes all jobs of a kind or of a group that are in one state. Each request handles one batch, so its time and memory are bounded.
-import { jobsMap, mapsIn } from '@paxakos/coordination/jobs';
 import { isPaxakosError } from '@paxakos/core/contracts';
 import type { JobStatus, ListJobsOptions } from '@paxakos/schedules';
 import type { JobBatchAnswer } from '../answers.ts';
 import { answerOf, Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
-import { cursorIn, cursorTextOf, type JobCursor, type OpenGroup } from './job-cursor.ts';
+import { cursorIn, cursorTextOf, type JobCursor } from './job-cursor.ts';
 
 type Change = 'cancel' | 'retry' | 'runNow';
 
@@ -14,8 +13,6 @@ const batchJobsMax = 500;
 const changesMax = 50;
 /** The maximum number of unfinished job groups in the cursor. The client sends the cursor back, so it must fit into a request. */
 const groupsMax = 250;
-/** The tolerated clock skew, in milliseconds. A date that has just passed on this node may still be in the future for the cluster. */
-const skewMsMax = 60_000;
 
 /** Returns the error for a batch in which one change has failed. Its effect is unknown, because other changes may have succeeded. */
 function partialFailure(error: unknown): Refusal {
@@ -28,19 +25,13 @@ function partialFailure(error: unknown): Refusal {
   );
 }
 
-/** Returns true for a job that has not started, and may still wait for its date. */
-const isDelayed = ({ at, last }: JobStatus): boolean =>
-  last === null && at !== null && Date.parse(at) > Date.now() - skewMsMax;
-
 /**
  * Handles one request of a bulk retry, cancel or run-now. The client repeats the request with the returned cursor until that is `null`.
  *
- * Jobs are normally changed in the order of their keys. But the waiting jobs of a group need a special order. `runNow` must follow the group's
- * order, because delayed jobs join their group in the order of the calls. `cancel` must remove the first job last, or the jobs behind it would
+ * Jobs are normally changed in the order of their keys. But `cancel` must remove the first waiting job of a group last, or the jobs behind it would
  * start. So the groups that occur in a page of keys go into the cursor, and are finished before the next page is read.
  *
- * A job that `runNow` has started may fail or plan itself again before the last request. Its version then exceeds the cursor's `versionMax`,
- * so no job is started twice.
+ * `runNow` takes only the jobs that wait for a retry. A job that is planned for a later date keeps that date.
  */
 class JobBatch {
   readonly #call: Call;
@@ -49,7 +40,6 @@ class JobBatch {
   readonly #state: JobStatus['state'];
   readonly #refusals: string[] = [];
   #count = 0;
-  #versionMax: number | undefined;
 
   constructor(call: Call, change: Change) {
     this.#call = call;
@@ -59,82 +49,47 @@ class JobBatch {
   }
 
   async run(): Promise<JobBatchAnswer> {
-    const { fields, node, signal } = this.#call;
-    const given = cursorIn(fields.text('after', ''), groupsMax);
-    const lastVersionIn = (state: unknown): number => mapsIn(state).lastJobVersion;
-    if (this.#change === 'runNow')
-      this.#versionMax =
-        given.versionMax ?? (await node.host.node.read(lastVersionIn, { consistency: 'linearizable', signal }));
+    const given = cursorIn(this.#call.fields.text('after', ''), groupsMax);
     const { key, groups } = given.groups.length > 0 ? given : await this.#changePage(given.key ?? '');
-    const open: OpenGroup[] = [];
+    const open: string[] = [];
     for (let at = 0; at < groups.length; at += changesMax) {
-      const steps = groups.slice(at, at + changesMax).map((group) => this.#changeGroup(group, groups.length));
+      const steps = groups.slice(at, at + changesMax).map((group) => this.#cancelGroup(group, groups.length));
       open.push(...(await Promise.all(steps)).filter((group) => group !== undefined));
     }
-    return this.#answer(cursorTextOf({ key, groups: open, versionMax: this.#versionMax }));
+    return this.#answer(cursorTextOf({ key, groups: open }));
   }
 
   /** Reads the next page of jobs, and changes those whose order does not matter. Resolves to a cursor with the groups of the other jobs. */
   async #changePage(after: string): Promise<JobCursor> {
     const group = this.#call.fields.any('group') as string | undefined;
     // If the request selects a group, list only its first job: no other job of a group can run, fail, or wait for its retry. The other waiting jobs
-    // are left to `#changeGroup`.
+    // are left to `#cancelGroup`.
     const found = await this.#list(group === undefined ? { after, limit: batchJobsMax + 1 } : { group, limit: 1 });
-    const eligible = new Set(await this.#eligible(found));
-    const groups = new Set(group !== undefined && this.#state === 'waiting' ? [group] : []);
+    const needsOrder = this.#change === 'cancel' && this.#state === 'waiting';
+    const groups = new Set(needsOrder && group !== undefined ? [group] : []);
     const taken: JobStatus[] = [];
     for (const job of found) {
       if (taken.length === batchJobsMax || groups.size === groupsMax) break;
       taken.push(job);
-      if (eligible.has(job) && this.#needsOrder(job)) groups.add(job.group as string);
+      if (needsOrder && job.group !== undefined) groups.add(job.group);
     }
-    await this.#changeEach(taken.filter((job) => eligible.has(job) && !this.#needsOrder(job)));
+    const unordered = taken.filter((job) => !needsOrder || job.group === undefined);
+    await this.#changeEach(unordered.filter(({ last }) => this.#change !== 'runNow' || last !== null));
     const key = found.length > taken.length ? (taken.at(-1) as JobStatus).key : null;
-    return { key, groups: Array.from(groups, (name) => [name, '', null]) };
+    return { key, groups: [...groups] };
   }
 
   /**
-   * Returns the jobs that may be changed. For `runNow`, those are the jobs that have a date, and have not changed since the first request of this
-   * bulk change. For `retry` and `cancel`, returns all jobs.
+   * Cancels the next jobs of one group. Each of the `groupCount` unfinished groups gets an equal share of the batch. Resolves to the group, or to
+   * `undefined` if it is finished.
    */
-  async #eligible(jobs: readonly JobStatus[]): Promise<readonly JobStatus[]> {
-    const versionMax = this.#versionMax;
-    if (versionMax === undefined) return jobs;
-    const look = (state: unknown): readonly JobStatus[] =>
-      jobs.filter(
-        ({ at, kind, key }) =>
-          at !== null && (mapsIn(state).get(jobsMap, `${kind}\n${key}`)?.version ?? 0) <= versionMax,
-      );
-    return this.#call.node.host.node.read(look, { consistency: 'stale' });
-  }
-
-  #needsOrder(job: JobStatus): boolean {
-    return job.group !== undefined && this.#state === 'waiting' && (this.#change === 'cancel' || isDelayed(job));
-  }
-
-  /**
-   * Changes the next jobs of one group. Each of the `groupCount` unfinished groups gets an equal share of the batch. Resolves to the group's entry
-   * for the next cursor, or to `undefined` if the group is finished.
-   */
-  async #changeGroup(open: OpenGroup, groupCount: number): Promise<OpenGroup | undefined> {
-    const [group, after, at] = open;
+  async #cancelGroup(group: string, groupCount: number): Promise<string | undefined> {
     const [share, width] = [Math.floor(batchJobsMax / groupCount), Math.ceil(changesMax / groupCount)];
-    if (this.#change === 'cancel') {
-      const jobs = await this.#list({ group, limit: share + 1 });
-      await this.#changeEach(jobs.slice(1).reverse(), width);
-      if (jobs.length > share) return open;
-      await this.#changeEach(jobs.slice(0, 1));
-      return undefined;
-    }
-    const jobs = await this.#list({ group, after, limit: share });
-    const { signal } = this.#call;
-    const anchor = after === '' ? undefined : await this.#call.node.use('schedules').job(this.#kind, after, { signal });
-    // `anchor` is the last job that the previous request processed. If its date has changed, it has run or was planned again, and may have moved
-    // behind jobs that were not processed yet. Continuing after it would skip those, so restart at the head of the group.
-    if (anchor !== undefined && anchor.at !== at) return [group, '', null];
-    const changed = await this.#changeEach((await this.#eligible(jobs)).filter(isDelayed), width);
-    const last = jobs[share - 1];
-    return last && [group, last.key, changed.includes(last) ? null : last.at];
+    const jobs = await this.#list({ group, limit: share + 1 });
+    await this.#changeEach(jobs.slice(1).reverse(), width);
+    if (jobs.length > share) return group;
+    await this.#changeEach(jobs.slice(0, 1));
+    return undefined;
   }
 
   #list(range: ListJobsOptions): Promise<readonly JobStatus[]> {
@@ -142,20 +97,19 @@ class JobBatch {
     return this.#call.node.use('schedules').jobs(this.#kind, { ...range, state: this.#state, signal });
   }
 
-  /** Changes `width` jobs at a time. Resolves to those that have changed. */
-  async #changeEach(jobs: readonly JobStatus[], width = changesMax): Promise<readonly JobStatus[]> {
-    const results: boolean[] = [];
-    for (let at = 0; at < jobs.length; at += width)
-      results.push(...(await Promise.all(jobs.slice(at, at + width).map(({ key }) => this.#changeOne(key)))));
-    const changed = jobs.filter((_, at) => results[at]);
-    this.#count += changed.length;
-    return changed;
+  /** Changes `width` jobs at a time. */
+  async #changeEach(jobs: readonly JobStatus[], width = changesMax): Promise<void> {
+    for (let at = 0; at < jobs.length; at += width) {
+      const results = await Promise.all(jobs.slice(at, at + width).map(({ key }) => this.#changeOne(key)));
+      this.#count += results.filter(Boolean).length;
+    }
   }
 
   async #changeOne(key: string): Promise<boolean> {
     const change = this.#change;
-    // The condition on the state keeps `cancel` from deleting a job that was planned again after the listing.
-    const options = { ...(change === 'cancel' && { state: this.#state }), signal: this.#call.signal };
+    // These conditions spare a job that was planned again after the listing.
+    const conditions = { cancel: { state: this.#state }, runNow: { onlyRetry: true }, retry: {} };
+    const options = { ...conditions[change], signal: this.#call.signal };
     const schedules = this.#call.node.use('schedules');
     try {
       return await schedules[change](this.#kind, key, options);

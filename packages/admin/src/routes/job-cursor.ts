@@ -1,18 +1,11 @@
 // The cursor of the bulk job routes, which travels as the text in the field `after`.
 import { InvalidError } from '@paxakos/core/contracts';
 
-/**
- * A group of jobs that a bulk change has not finished: its name, the key of the last job that was processed in it, and the date of that job after the
- * change.
- */
-export type OpenGroup = readonly [group: string, key: string, at: string | null];
-
 export interface JobCursor {
   /** The key after which the listing of the kind continues, or `null` if it is complete. */
   readonly key: string | null;
-  readonly groups: readonly OpenGroup[];
-  /** For `run-now-all`: the highest version that any job had at the first request. A job with a higher version has changed since, and is skipped. */
-  readonly versionMax?: number | undefined;
+  /** The groups whose waiting jobs are not all cancelled yet. */
+  readonly groups: readonly string[];
 }
 
 const prefix = 'paxakos/cursor:';
@@ -22,8 +15,8 @@ const prefix = 'paxakos/cursor:';
  * returns an empty text.
  */
 export function cursorTextOf(cursor: JobCursor): string | null {
-  const { key, groups, versionMax } = cursor;
-  const isPlain = groups.length === 0 && (key === null || (versionMax === undefined && !key.startsWith(prefix)));
+  const { key, groups } = cursor;
+  const isPlain = groups.length === 0 && (key === null || !key.startsWith(prefix));
   return isPlain ? key : prefix + JSON.stringify(cursor);
 }
 
@@ -31,7 +24,7 @@ export function cursorIn(text: string, groupsMax: number): JobCursor {
   if (!text.startsWith(prefix)) return { key: text, groups: [] };
   try {
     const cursor = JSON.parse(text.slice(prefix.length)) as JobCursor;
-    if (cursor.groups.length <= groupsMax && cursor.groups.every(Array.isArray)) return cursor;
+    if (cursor.groups.length <= groupsMax && cursor.groups.every((group) => typeof group === 'string')) return cursor;
   } catch {
     // Ignore the parser's error, because the error below also says what to do.
   }

@@ -1,4 +1,4 @@
-import type { JobStatus, SchedulesWithJobs } from '@paxakos/schedules';
+import type { JobStatus, Schedules } from '@paxakos/schedules';
 import type {
   JobAnswer,
   JobChangeAnswer,
@@ -34,7 +34,7 @@ export async function jobOverview(call: Call, limit: number, signal: AbortSignal
   return { kinds: await Promise.all(summaries), hasMore: all.length > limit, isStale: false };
 }
 
-async function schedulesOf(call: Call): Promise<SchedulesWithJobs> {
+async function schedulesOf(call: Call): Promise<Schedules> {
   const schedules = call.node.use('schedules');
   await call.node.demandMajority(call.signal);
   return schedules;

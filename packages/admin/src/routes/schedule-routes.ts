@@ -1,5 +1,5 @@
 import { isPaxakosError, showText } from '@paxakos/core/contracts';
-import type { OverviewSource, SchedulesWithJobs } from '@paxakos/schedules';
+import type { OverviewSource, Schedules } from '@paxakos/schedules';
 import type { HistoryAnswer, Overview, RemoveScheduleAnswer, SchedulesAnswer } from '../answers.ts';
 import { Refusal } from '../http/refusal.ts';
 import type { Call, Route } from '../http/route.ts';
@@ -16,7 +16,7 @@ async function runsOf(call: Call, name: string, signal: AbortSignal): Promise<Hi
 }
 
 export async function scheduleOverview(call: Call, signal: AbortSignal): Promise<Overview['schedules']> {
-  const first = await (call.node.use('schedules') as SchedulesWithJobs & OverviewSource).overview({ signal });
+  const first = await (call.node.use('schedules') as Schedules & OverviewSource).overview({ signal });
   if (call.hasToken) return { ...first, isStale: false };
   const histories = first.histories.map((runs) => runs.map(plainRun));
   return { schedules: first.schedules.map(plainSchedule), histories, hasMore: first.hasMore, isStale: false };

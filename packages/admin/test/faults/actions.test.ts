@@ -5,7 +5,6 @@ import { jobsMap } from '@paxakos/coordination/jobs';
 import { createNode } from '@paxakos/core';
 import { memoryNetwork } from '@paxakos/core/memory';
 import { logging } from '@paxakos/logging';
-import { until } from '@paxakos/testing';
 import test from 'ava';
 import { admin } from '../../src/index.ts';
 import { answerWith, ask, bearer, startAlone, token } from '../admin-cluster.ts';
@@ -71,52 +70,32 @@ for (const selection of [{}, { group: 'ada' }]) {
     t.true(counts.length > 1);
   });
 
-  test(`H121 jobs: run-now-all keeps the order of the delayed jobs of a group, with ${JSON.stringify(selection)}`, async (t) => {
+  test(`jobs: run-now-all ends the backoffs, and leaves the jobs with a later date, with ${JSON.stringify(selection)}`, async (t) => {
     const node = await startAlone(t);
-    const keys = shuffled(520);
-    const plan = (key: string, at: number, group?: string) =>
-      node.schedules.plan('mail', key, { group, at: new Date(Date.parse('8000-01-01') + at) });
-    // The later commits have the earlier dates, and each two jobs share one.
-    const pairs = keys.map((key, at) => [key, at >> 1] as const).sort((one, other) => other[1] - one[1]);
-    await Promise.all(pairs.map(([key, at]) => plan(key, at, 'ada')));
-    await Promise.all([plan('loose', 0), ...shuffled(60).map((group) => plan(`of ${group}`, 0, group))]);
+    const runs: string[] = [];
+    const options = { failed: 'retry', backoffMs: 3_600_000, durationMs: 600_000 } as const;
+    void node.schedules.handle('mail', ({ key }) => Promise.reject(new Error(`run ${runs.push(key)}`)), options);
+    const at = new Date('8000-01-01');
+    await Promise.all(
+      shuffled(520).map((key) => node.schedules.plan('mail', key, key === '0' ? { group: 'ada' } : {})),
+    );
+    for (const group of ['ada', 'bob', undefined]) await node.schedules.plan('mail', `later ${group}`, { group, at });
+    await answerWith(node, '/api/jobs', ({ kinds }) => runs.length === 520 && kinds[0].delayed === 523);
+    // Each job fails again at once, and must not be taken a second time.
     const counts = await changeAll(node, 'run-now', selection);
-    t.deepEqual([sumOf(counts), counts.length > 1], ['group' in selection ? 520 : 581, true]);
+    t.deepEqual(counts, 'group' in selection ? [1] : [500, 20]);
+    const later = await node.schedules.jobs('mail', { after: 'l' });
     t.deepEqual(
-      (await node.schedules.jobs('mail', { group: 'ada', limit: 1_000 })).map(({ key, at }) => [key, at]),
-      keys.map((key) => [key, null]),
+      later.map((job) => job.at),
+      [at, at, at].map((date) => date.toISOString()),
     );
     const one = async (key: string) => (await ask(node, '/api/jobs/run-now', { kind: 'mail', key })).json.isChanged;
-    t.deepEqual([await one('loose'), await one('absent')], ['group' in selection, false]);
-    for (const group of ['', 5, null])
-      t.is((await ask(node, '/api/jobs/run-now-all', { kind: 'mail', group })).status, 400);
+    t.false(await node.schedules.runNow('mail', 'later bob', { onlyRetry: true }));
+    t.deepEqual([await one('later bob'), await one('absent')], [true, false]);
+    for (const mistake of [{ group: '' }, { group: 5 }, { group: null }, { after: 'paxakos/cursor:[' }])
+      t.is((await ask(node, '/api/jobs/run-now-all', { kind: 'mail', ...mistake })).status, 400);
   });
 }
-
-test('jobs: run-now-all takes no job that its own handler has planned meanwhile', async (t) => {
-  const node = await startAlone(t);
-  const plan = (key: string, year: number) =>
-    node.schedules.plan('mail', key, { group: `${Number(key) % 260}`, at: new Date(`${year}-01-01`) });
-  const runs: string[] = [];
-  void node.schedules.handle('mail', ({ key }) => runs.push(key) && plan(key, 8_001), { durationMs: 600_000 });
-  await Promise.all(shuffled(520).map((key) => plan(key, 8_000)));
-  let count = 0;
-  for (let after = ''; after !== null && count <= 520; ) {
-    const { json } = await ask(node, '/api/jobs/run-now-all', { kind: 'mail', after });
-    [count, after] = [count + json.count, json.after];
-    // The next request finds these jobs planned again.
-    if (after !== null) await until('the runs', async () => runs.length === count);
-  }
-  t.is(count, 520);
-});
-
-test('jobs: run-now-all passes the due jobs of a long group in several requests', async (t) => {
-  const node = await startAlone(t);
-  await Promise.all(shuffled(1_100).map((key) => node.schedules.plan('mail', key, { group: 'ada' })));
-  await node.schedules.plan('mail', 'later', { group: 'ada', at: new Date('8000-01-01') });
-  t.deepEqual(await changeAll(node, 'run-now', { group: 'ada' }), [0, 0, 1]);
-  t.is((await ask(node, '/api/jobs/run-now-all', { kind: 'mail', after: 'paxakos/cursor:[' })).status, 400);
-});
 
 test('actions: each change is one line in the log of the node, as a warning if the page has made it', async (t) => {
   const lines: string[] = [];

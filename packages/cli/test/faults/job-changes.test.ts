@@ -27,7 +27,8 @@ async function startBlocked(t: ExecutionContext, name: string, error: Error, gro
 }
 
 test('jobs run-now: ends the backoff of one job, or of one group, and says why a job does not start', async (t) => {
-  const { cli, runs } = await startBlocked(t, 'run-now', new Error('it is down'));
+  const { cli, node, runs } = await startBlocked(t, 'run-now', new Error('it is down'));
+  await node.schedules.plan('mail', 'next year', { group: 'bob', at: new Date('8000-01-01') });
   t.like(await cli('run-now mail ada2'), {
     code: 0,
     out: 'the job is due already\n',
@@ -35,11 +36,12 @@ test('jobs run-now: ends the backoff of one job, or of one group, and says why a
   });
   t.like(await cli('run-now mail absent'), { code: 5 });
   t.like(await cli('run-now mail ada3 --group ada'), { code: 2 });
-  t.like(await cli('run-now mail --all --group bob'), { code: 0, out: '1 waiting job is due now\n' });
+  t.like(await cli('run-now mail --all --group bob'), { code: 0, out: '1 retry is due now\n' });
   await until('the group has run', () => runs.length === 5);
   t.like(await cli('run-now mail ada3'), { code: 0, out: 'the job is due now\n', err: '' });
   await until('the other group has run', () => runs.length === 8);
   t.is(runs.slice(2).join(' '), 'bob3 bob2 bob1 ada3 ada2 ada1');
+  t.like(await cli('run-now mail --all'), { code: 0, out: '0 retries are due now\n' });
 });
 
 test('jobs cancel and retry: take one group, and cancel asks first on a terminal', async (t) => {
