@@ -16,5 +16,5 @@ export { jobsMap, runsVersion } from './state/entries/map-entry.ts';
 export { recipeCodec, recipeTextOf } from './state/entries/recipe-codec.ts';
 export { jobLockOf } from './state/entries/reserved-names.ts';
 export { SortedKeys } from './state/items/sorted-keys.ts';
-export { doubtAboutDate, doubtAboutMs, warnOfDate } from './state/jobs/date-doubts.ts';
-export { checkedJobName, checkedPlan, type JobPlan, jobIdOf, jobPrefixOf, warnOfPlan } from './state/jobs/job-plans.ts';
+export { checkNoDate, refusalOfDate, refusalOfInterval } from './state/jobs/date-doubts.ts';
+export { checkedJobName, checkedPlan, type JobPlan, jobIdOf, jobPrefixOf } from './state/jobs/job-plans.ts';

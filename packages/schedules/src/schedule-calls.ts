@@ -7,7 +7,7 @@ import {
   type SignalOptions,
   warnInTransaction,
 } from '@paxakos/coordination';
-import { jobsBeside, RecordSender } from '@paxakos/coordination/jobs';
+import { jobsBeside, RecordSender, refusalOfDate } from '@paxakos/coordination/jobs';
 import { InvalidError, isPaxakosError, StoppedError } from '@paxakos/core/contracts';
 import { endWithin, pause } from '@paxakos/core/plugin-kit';
 import { HandlerTimeSlicer } from './jobs/handler-time-slicer.ts';
@@ -143,9 +143,12 @@ export class ScheduleCalls implements Omit<Schedules, keyof JobCalls>, OverviewS
       throw new InvalidError('run: the name', name, 'this process already runs that schedule; abort its signal first');
     if (former === undefined && this.#loops.size >= loopsMax)
       throw new InvalidError('run: the name', name, 'a process can run up to 12,000 schedules; abort some of them');
-    const ambiguity = dateOf(schedule.timetable) === undefined ? ambiguityOf(schedule.timetable) : undefined;
+    const date = dateOf(schedule.timetable);
+    const refusal = refusalOfDate('run: the date', date, this.#parts.clock.wallNow?.() ?? Date.now());
+    if (refusal !== undefined) throw refusal;
+    const ambiguity =
+      date === undefined && schedule.refusal === undefined ? ambiguityOf(schedule.timetable) : undefined;
     if (ambiguity !== undefined) this.#parts.reports.ambiguous(schedule, ambiguity);
-    this.#parts.reports.suspiciousArguments(schedule, expression);
     const loop = new ClaimLoop(this.#parts, schedule);
     this.#loops.set(name, loop);
     try {

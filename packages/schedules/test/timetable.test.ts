@@ -2,7 +2,7 @@
 import test from 'ava';
 import { Cron } from 'croner';
 import type { Timetable } from '../src/ticks.ts';
-import { ambiguityOf } from '../src/timetable/dialects.ts';
+import { ambiguityOf, refusalOf } from '../src/timetable/dialects.ts';
 import { timetableOf } from '../src/timetable/timetable.ts';
 
 function ticksOf(timetable: Timetable, from: number, count: number): number[] {
@@ -114,7 +114,12 @@ test('timetable: an expression may begin with its zone', (t) => {
   t.throws(() => timetableOf('TZ=Mars/Olympus @daily'), { message: /IANA/ });
 });
 
-test('dialects: an expression that another scheduler reads differently gets a warning, with spellings that get none', (t) => {
+function doubtOf(expression: unknown): string | undefined {
+  const timetable = timetableOf(expression);
+  return refusalOf(timetable)?.message ?? ambiguityOf(timetable);
+}
+
+test('dialects: an expression that another scheduler reads differently is refused or gets a warning, with spellings that pass', (t) => {
   for (const [expression, ...parts] of [
     ['0 12 * * ? *', 'AWS', "'0 12 * * *'", "'0 12 * * * *'"],
     ['0 10 ? * 2 *', 'AWS', "'0 10 * * MON'"],
@@ -127,10 +132,10 @@ test('dialects: an expression that another scheduler reads differently gets a wa
     ['0 0 9 ? * 6L', 'Quartz', 'FRIL'],
     ['0 0 9 ? * 6#3 2030', 'Quartz', 'FRI#3'],
   ] as const) {
-    const doubt = ambiguityOf(timetableOf(expression)) ?? '';
+    const doubt = doubtOf(expression) ?? '';
+    t.is(refusalOf(timetableOf(expression)) !== undefined, parts[0] === 'AWS');
     for (const part of parts) t.true(doubt.includes(part), `${part} in ${doubt}`);
-    for (const [, spelling] of [...doubt.matchAll(/'(.*?)'/g)].slice(1))
-      t.is(ambiguityOf(timetableOf(spelling)), undefined, spelling);
+    for (const [, spelling] of [...doubt.matchAll(/'(.*?)'/g)].slice(1)) t.is(doubtOf(spelling), undefined, spelling);
   }
   for (const plain of [
     '0 3 * * 1',
@@ -142,7 +147,7 @@ test('dialects: an expression that another scheduler reads differently gets a wa
     '@daily',
     50,
   ])
-    t.is(ambiguityOf(timetableOf(plain)), undefined, String(plain));
+    t.is(doubtOf(plain), undefined, String(plain));
 });
 
 test('dialects: the error for a foreign spelling gives ours', (t) => {

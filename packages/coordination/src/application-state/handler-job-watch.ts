@@ -2,14 +2,12 @@
 
 import type { DecorationProblem } from '@paxakos/core/contracts';
 import type { InternalHost } from '@paxakos/core/internal';
-import { warnOnce } from '../shared/warn-once.ts';
 import { currentState } from '../state/combined/coordinated.ts';
 import { type HandlerJobs, invalidKind } from '../state/combined/handler-jobs.ts';
 
 /** Warns if a job that one of the application's handlers has planned cannot run (H112). */
 export function watchHandlerJobs(host: InternalHost, hasSchedules: boolean): void {
   const warn = (reason: string): void => host.reportTrouble({ type: 'warning', reason });
-  const doubt = warnOnce((reason) => void Promise.resolve(reason).then(warn));
   let jobs: HandlerJobs | undefined;
 
   const problem = (): DecorationProblem | undefined => {
@@ -30,7 +28,6 @@ export function watchHandlerJobs(host: InternalHost, hasSchedules: boolean): voi
     jobs.onFirst = () => void Promise.resolve().then(onFirst);
     jobs.onInvalid = ({ message }) =>
       void Promise.resolve(`a handler's job is invalid, see "paxakos jobs list ${invalidKind}": ${message}`).then(warn);
-    jobs.onDateWarning = doubt;
     jobs.onFirst();
   };
   for (const type of ['init', 'install'] as const) host.onEvent(type, follow);

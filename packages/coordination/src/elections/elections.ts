@@ -4,6 +4,7 @@ import { whenAborted } from '@paxakos/core/plugin-kit';
 import { checkedLeaseNames } from '@paxakos/leaser';
 import {
   checkedSignal,
+  checkNoDate,
   checkReentrant,
   defineRecipe,
   disabledWatch,
@@ -161,6 +162,7 @@ class LockElections implements Elections {
     if (!isOver()) {
       // Check the options here, so that a refusal names `run`, and not the call of the lock.
       checkedLeaseNames(lock, { ...others, graceMs }, 'run');
+      checkNoDate('run.holdMsMax', others.holdMsMax);
       this.#checkNesting(name, reentrant);
     }
     while (!isOver()) {

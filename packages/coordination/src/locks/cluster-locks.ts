@@ -1,10 +1,9 @@
-import { AbortedError, InvalidError, StoppedError, showText } from '@paxakos/core/contracts';
+import { AbortedError, InvalidError, StoppedError } from '@paxakos/core/contracts';
 import { checkedInteger, randomId } from '@paxakos/core/plugin-kit';
 import type { RevokeEntry } from '@paxakos/leaser';
 import type { ClusterLink } from '@paxakos/link';
 import { warnInTransaction } from '../shared/running-transaction.ts';
-import type { WarnOnce } from '../shared/warn-once.ts';
-import { LeaseLocks, type LeaseLocksParts, warningsOf } from './lease-locks.ts';
+import { LeaseLocks, type LeaseLocksParts } from './lease-locks.ts';
 import { checkedSignal, type SignalOptions } from './lock-options.ts';
 import type { LockPage } from './lock-page.ts';
 import { statusOf, watchStatus } from './lock-reads.ts';
@@ -18,13 +17,11 @@ const nameLengthMax = 1_024;
 export class ClusterLocks extends LeaseLocks implements Locks {
   readonly #link: ClusterLink;
   readonly #append: AppendRevocation;
-  readonly #warn: WarnOnce;
 
   constructor(parts: LeaseLocksParts, append: AppendRevocation) {
     super(parts);
     this.#link = parts.link;
     this.#append = append;
-    this.#warn = warningsOf(parts.link);
   }
 
   async list(options: ListLocksOptions = {}): Promise<readonly LockStatus[]> {
@@ -54,9 +51,10 @@ export class ClusterLocks extends LeaseLocks implements Locks {
     const signal = checkedSignal('revoke', options, ['token']);
     if (options.token !== undefined) checkedInteger('revoke.token', options.token, 1, Number.MAX_SAFE_INTEGER);
     else if ('token' in options)
-      this.#warn(
-        name,
-        `revoke(${showText(name)}) got the token undefined, so it ends every holder: pass the token of one, or leave the option out`,
+      throw new InvalidError(
+        'revoke.token',
+        undefined,
+        'pass the token of one holder, or leave the option out to end every holder',
       );
     const { holders } = (await statusOf(this.#link, { name }, { mode: 'linearizable', signal })).status;
     const chosen = holders.filter(({ token }) => token === (options.token ?? token));

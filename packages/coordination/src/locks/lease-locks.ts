@@ -3,9 +3,8 @@ import { checkedLeaseNames, type LeaseCaller, type LeaserApi, type TakeLeaseOpti
 import { type ClusterLink, Probe } from '@paxakos/link';
 import { callerIn, type EnclosingLock, enclosingLocks, runEnclosed } from '../shared/enclosing-locks.ts';
 import { warnInTransaction } from '../shared/running-transaction.ts';
-import { type WarnOnce, warnOnce } from '../shared/warn-once.ts';
 import { isReserved } from '../state/entries/reserved-names.ts';
-import { warnOfDate } from '../state/jobs/date-doubts.ts';
+import { checkNoDate } from '../state/jobs/date-doubts.ts';
 import { checkedSignal, jobGraceMs, leaseOptions, type SignalOptions, type TakeLockOptions } from './lock-options.ts';
 import { holdersOf } from './lock-reads.ts';
 import type { Lock, LockHolder, Locks } from './locks-api.ts';
@@ -21,20 +20,15 @@ export interface LeaseLocksParts {
 
 type Name = string | readonly string[];
 
-const durationOptions = ['waitMs', 'holdMsMax', 'durationMs'] as const;
-
-export const warningsOf = (link: ClusterLink): WarnOnce =>
-  warnOnce((reason) => link.reportTrouble?.({ type: 'warning', reason }));
+const durationOptions = ['waitMs', 'holdMsMax'] as const;
 
 /** The calls with which a member or a client takes locks. */
 export class LeaseLocks implements Pick<Locks, 'using' | 'take' | 'holdersOf'> {
   readonly #parts: LeaseLocksParts;
   readonly #probe: Probe;
-  readonly #warn: WarnOnce;
 
   constructor(parts: LeaseLocksParts) {
     this.#parts = parts;
-    this.#warn = warningsOf(parts.link);
     this.#probe = parts.probe ?? new Probe();
     this.#probe.attachTo(this);
   }
@@ -85,7 +79,7 @@ export class LeaseLocks implements Pick<Locks, 'using' | 'take' | 'holdersOf'> {
   }
 
   #take(call: string, name: Name, options: TakeLeaseOptions, isReentrant = false): Promise<Lock> {
-    for (const option of durationOptions) warnOfDate(this.#warn, option, options[option]);
+    for (const option of durationOptions) checkNoDate(`${call}.${option}`, options[option]);
     return this.#observed('take', name, () => this.#acquire(call, name, options, isReentrant));
   }
 

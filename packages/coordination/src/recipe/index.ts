@@ -25,6 +25,7 @@ export {
   type RecipeNames,
   reservedNames,
 } from '../state/entries/reserved-names.ts';
+export { checkNoDate } from '../state/jobs/date-doubts.ts';
 export { defineRecipe, recipesOf } from './define-recipe.ts';
 export { type ClusterTime, type MemberClocks, memberClocksOf } from './member-clocks.ts';
 export type * from './recipe.ts';

@@ -1,5 +1,11 @@
 import type { ClusterLink, Lock, SignalOptions, VersionedMap } from '@paxakos/coordination';
-import type { EnclosingRun, JobPlan, RunCalls } from '@paxakos/coordination/jobs';
+import {
+  type EnclosingRun,
+  type JobPlan,
+  type RunCalls,
+  refusalOfDate,
+  UnrecoverableError,
+} from '@paxakos/coordination/jobs';
 import { endWithin, whenAborted } from '@paxakos/core/plugin-kit';
 import { briefEnd } from '../record/error-quota.ts';
 import { type ClaimedRun, type RunEnd, unreported } from '../record/schedule-record.ts';
@@ -254,6 +260,9 @@ export class JobAttempt {
     const job: ScheduledJob = (given) => {
       const { name: kind, scheduledAt, attempt, token, check } = given;
       void slicer.begin().then((blockedMs) => this.#owner.onRunBegun(this, blockedMs));
+      // `plan` has refused such a date, unless a handler of the application's state has called it.
+      const refusal = refusalOfDate('plan.at', run.scheduledAt, run.startedAt);
+      if (refusal !== undefined) throw new UnrecoverableError(refusal.message);
       const call = (data: unknown): unknown =>
         handling.handler({
           kind,

@@ -1,4 +1,4 @@
-import { doubtAboutDate, doubtAboutMs, type WarnOnce, warnOfDate, warnOnce } from '@paxakos/coordination/jobs';
+import { type WarnOnce, warnOnce } from '@paxakos/coordination/jobs';
 import { type CommunicatorTrouble, isPaxakosError, showText } from '@paxakos/core/contracts';
 import { repeats } from '../record/run-transitions.ts';
 import { type ClaimedRun, dateOf, isoOf, type RunEnd, type ScheduleRecord } from '../record/schedule-record.ts';
@@ -34,14 +34,14 @@ function sequelText({ key, attemptsMax }: Task, { attempt }: ClaimedRun, sequel:
 
 /** Reports the problems of one process's schedules and jobs as `trouble` events. */
 export class ScheduleReports {
-  readonly warnOnce: WarnOnce;
+  readonly #warnOnce: WarnOnce;
   readonly #reportTrouble: (trouble: CommunicatorTrouble) => void;
   /** The calls of `run` and `handle` that have already had the warning about `attemptsMax`, identified by their `origin`. */
   readonly #advised = new WeakSet<Error>();
 
   constructor(reportTrouble: (trouble: CommunicatorTrouble) => void) {
     this.#reportTrouble = reportTrouble;
-    this.warnOnce = warnOnce((reason) => reportTrouble({ type: 'warning', reason }));
+    this.#warnOnce = warnOnce((reason) => reportTrouble({ type: 'warning', reason }));
   }
 
   /**
@@ -71,16 +71,9 @@ export class ScheduleReports {
     this.#warn(policy, `ignores the date ${policy.timetable.expression}, because ${cause}. It may have run. ${remedy}`);
   }
 
-  /** Warns of numbers and dates in a call that are probably mistakes, such as a Unix time in seconds that is passed as an interval. */
-  suspiciousArguments(policy: RunPolicy & Partial<Schedule>, expression?: unknown): void {
-    for (const option of ['timeoutMs', 'lateMs'] as const)
-      warnOfDate(this.warnOnce, `${policy.call}.${option}`, policy[option]);
-    const ofInterval = doubtAboutMs(expression);
-    const remedy = `To run once at that date, pass new Date(${String(expression)} * 1000)`;
-    if (ofInterval !== undefined)
-      this.#warn(policy, `repeats every ${String(expression)} ms, which ${ofInterval}. ${remedy}`);
-    const ofDate = typeof expression === 'object' ? doubtAboutDate(Number(expression)) : undefined;
-    if (ofDate !== undefined) this.#warn(policy, `has a date that ${ofDate}`);
+  /** Reports a stored schedule whose expression would be refused for a new one. */
+  tolerated(policy: RunPolicy, refusal: Error): void {
+    this.#warn(policy, `keeps running, because it is stored. A new schedule would be refused: ${refusal.message}`);
   }
 
   ambiguous(policy: RunPolicy, warning: string): void {
@@ -122,7 +115,7 @@ export class ScheduleReports {
   overtaken({ name }: RunPolicy, key: string, group: string): void {
     const problem = `has planned its own job ${showText(key)} again, so other jobs of the group ${showText(group)} overtake it`;
     const remedy = 'To wait and keep the order, throw new RetryAfterError(ms) instead';
-    this.warnOnce(`${name}\novertaken`, `the handler of the jobs ${JSON.stringify(name)} ${problem}. ${remedy}`);
+    this.#warnOnce(`${name}\novertaken`, `the handler of the jobs ${JSON.stringify(name)} ${problem}. ${remedy}`);
   }
 
   /**

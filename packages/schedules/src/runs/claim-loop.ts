@@ -147,6 +147,8 @@ export class ClaimLoop extends WorkLoop {
   }
 
   #noteRegistered(): void {
+    const { refusal } = this.#schedule;
+    if (refusal !== undefined && this.isNew && !this.isEnding) this.#parts.reports.tolerated(this.#schedule, refusal);
     this.#onRegistered?.();
     this.#onRegistered = undefined;
   }
@@ -181,6 +183,13 @@ export class ClaimLoop extends WorkLoop {
    */
   #needsRead({ record, hasTrigger }: Stored): boolean {
     return this.#isOtherKind(record) || (this.hasDate && (this.isNew || isOver(record, hasTrigger)));
+  }
+
+  /** Throws the refusal of the schedule's expression, unless the record already has that expression. In a deployment, it may be the `rival`. */
+  #checkExpression(record: ScheduleRecord | undefined): void {
+    const { refusal, timetable } = this.#schedule;
+    if (refusal === undefined || !this.isNew) return;
+    if (![record, record?.rival].some((stored) => stored?.expression === timetable.expression)) throw refusal;
   }
 
   #isOtherKind(record: ScheduleRecord | undefined): boolean {
@@ -351,6 +360,7 @@ export class ClaimLoop extends WorkLoop {
         if (this.hasDate && !this.isNew) return { record: stored.record };
         throw otherKind(this.#schedule.name, this.hasDate);
       }
+      this.#checkExpression(stored.record);
       const record = this.hasDate && this.isNew ? dated(stored.record, this.#schedule, time) : stored.record;
       // Do not create the record of a schedule that runs once a second time. This process may have missed both its run and the removal of its record.
       if (this.hasDate && record === undefined) return { record };

@@ -1,10 +1,11 @@
 import { checkedSignal } from '@paxakos/coordination';
-import type { EnclosingRun } from '@paxakos/coordination/jobs';
+import { checkNoDate, type EnclosingRun } from '@paxakos/coordination/jobs';
 import { InvalidError, type Random } from '@paxakos/core/contracts';
 import { longMsMax } from '@paxakos/core/internal';
 import { checkedInteger, checkedMs } from '@paxakos/core/plugin-kit';
 import type { ScheduledJob, ScheduleOptions } from '../schedules-api.ts';
 import type { Timetable } from '../ticks.ts';
+import { refusalOf } from '../timetable/dialects.ts';
 import { timetableOf } from '../timetable/timetable.ts';
 
 /** The arguments that `run` and `handle` share, with all defaults filled in. */
@@ -32,6 +33,8 @@ export interface Task extends RunPolicy {
 /** The arguments of `run`, with all defaults filled in. */
 export interface Schedule extends Task, Required<Pick<ScheduleOptions, 'missed' | 'missedMax' | 'lateMs' | 'overlap'>> {
   readonly timetable: Timetable;
+  /** Defined if the expression is valid, but a mistake. Only a schedule that is already stored with that expression may run. */
+  readonly refusal: Error | undefined;
 }
 
 /** The maximum number of runs that may wait in a schedule's record. It is also the greatest value of the option `missedMax`. */
@@ -61,12 +64,14 @@ export function checkedSchedule(
   const timetable = timetableOf(expression, options.timeZone);
   if (typeof job !== 'function') throw new InvalidError('run: the job', job, 'pass a function that receives the run');
   const { missedMax = 100, lateMs = 2_000 } = options;
+  checkNoDate('run.lateMs', lateMs);
   const { choice, needs } = checksOf('run', options);
   const missed = choice('missed', 'last', 'skip', 'all');
   needs('missedMax', missed === 'all', "missed: 'all'");
   needs('lateMs', missed === 'skip', "missed: 'skip'");
   return {
     timetable,
+    refusal: refusalOf(timetable),
     job,
     missed,
     missedMax: checkedInteger('run.missedMax', missedMax, 1, waitingMax),
@@ -85,6 +90,7 @@ export function checkedPolicy(
 ): RunPolicy {
   const { attemptsMax = defaults.attemptsMax, graceMs = 2_000, signal } = options;
   const { backoffMs = 1_000, jitter = 0, timeoutMs = Number.POSITIVE_INFINITY, durationMs } = options;
+  checkNoDate(`${call}.timeoutMs`, timeoutMs);
   const { choice, needs } = checksOf(call, options);
   const interrupted = options.interrupted === undefined ? defaults.interrupted : choice('interrupted', 'skip', 'retry');
   const failed = choice('failed', 'skip', 'retry');

@@ -1,5 +1,7 @@
 // Helps with expressions that were written for another scheduler. Nothing here changes the meaning of an expression.
 
+import { refusalOfInterval } from '@paxakos/coordination/jobs';
+import { InvalidError } from '@paxakos/core/contracts';
 import type { Timetable } from '../ticks.ts';
 import { CronTimetable } from './cron-timetable.ts';
 
@@ -35,6 +37,16 @@ function fromAws(fields: readonly string[]): string | undefined {
   return year === '*' ? five : `0 ${five} ${year}`;
 }
 
+/** Returns the refusal of a valid expression that is certainly meant otherwise: one of AWS, or a date in Unix seconds in place of an interval. */
+export function refusalOf({ expression }: Timetable): InvalidError | undefined {
+  if (typeof expression === 'number') return refusalOfInterval('run: the interval in ms', expression);
+  const aws = fromAws(expression.split(' '));
+  if (aws === undefined) return undefined;
+  const problem = `'${expression}' reads as "${new CronTimetable(expression, 'UTC').describe()}". Its first field is the second, but in AWS the minute`;
+  const remedy = `write '${aws}' for the meaning of AWS, or '${expression.replaceAll('?', '*')}' for this one`;
+  return new InvalidError('run: the expression', expression, remedy, problem);
+}
+
 /** Returns a warning if a common scheduler reads a valid expression differently. */
 export function ambiguityOf({ expression }: Timetable): string | undefined {
   if (typeof expression === 'number') return undefined;
@@ -43,11 +55,6 @@ export function ambiguityOf({ expression }: Timetable): string | undefined {
 }
 
 function differenceIn(fields: readonly string[]): string | undefined {
-  const aws = fromAws(fields);
-  if (aws !== undefined) {
-    const own = fields.join(' ').replaceAll('?', '*');
-    return `Its first field is the second, but in AWS the minute. Write '${aws}' for the meaning of AWS, or '${own}' for this one`;
-  }
   const hasSeconds = fields.length > 5;
   const [dayAt, weekdayAt] = hasSeconds ? [3, 5] : [2, 4];
   const [day = '*', weekday = '*'] = [fields[dayAt], fields[weekdayAt]];

@@ -166,41 +166,47 @@ test('an UnrecoverableError ends the attempts of a job and of a tick', async (t)
   await cluster.started(2);
 });
 
+const unixSeconds = 1_800_000_017;
+
 for (const kind of kinds)
-  test(`${kind}: a date in Unix seconds causes a warning with both readings`, async (t) => {
+  test(`${kind}: a date in Unix seconds, or in place of a duration, is refused with both readings`, async (t) => {
     const cluster = await jobCluster(kind);
     const [id] = cluster.workers;
-    const { maps, schedules } = cluster.worker(id);
-    const seconds = 1_800_000_017;
-    const [at, date] = [new Date(seconds), '2027-01-15T08:00:17.000Z'];
-    const said: string[] = [];
-    (kind === 'members' ? cluster.node(id) : cluster.clients.get(id))?.on('trouble', ({ trouble }) =>
-      said.push(trouble.reason as string),
-    );
-    const calls: readonly [() => unknown, RegExp][] = [
-      [
-        () => cluster.join(id, { name: 'a', expression: seconds }),
-        /repeats every 1800000017 ms, which counts as 21 days/,
-      ],
-      [() => cluster.join(id, { name: 'b', expression: at }), /is 1970-01-21T20:00:00.017Z/],
-      [() => cluster.handle(id, { timeoutMs: seconds }), /^handle.timeoutMs is 1800000017, which counts as 21 days/],
-      [() => schedules.plan('one', 'k', { at }), /"one" runs at once, because its date is 1970-01-21/],
-      [() => maps.transaction((_, jobs) => jobs?.plan('two', 'k', { at })), /"two" runs at once/],
-      [
-        () => maps.holds.set('k', 1, { ttlMs: seconds }),
-        /^set.ttlMs is 1800000017 in map holds, which counts as 21 days/,
-      ],
-      [() => cluster.worker(id).locks.take('l', { waitMs: seconds }), /^waitMs is 1800000017/],
+    const { locks, maps, schedules } = cluster.worker(id);
+    const [at, dateMs] = [new Date(unixSeconds), unixSeconds * 1_000];
+    const calls: readonly [() => Promise<unknown>, RegExp][] = [
+      [() => cluster.join(id, { expression: unixSeconds }), /counts as 21 days/],
+      [() => cluster.join(id, { expression: at }), /is 1970-01-21T20:00:00.017Z/],
+      [() => cluster.join(id, { missed: 'skip', lateMs: dateMs }), /^run.lateMs .* 57 years/],
+      [() => cluster.handle(id, { timeoutMs: dateMs }), /^handle.timeoutMs .* 57 years/],
+      [() => schedules.plan('mail', 'k', { at }), /^plan.at is 1970-01-21/],
+      [() => maps.transaction((_, jobs) => jobs?.plan('mail', 'k', { at })), /^plan.at is 1970-01-21/],
+      [() => locks.take('l', { waitMs: dateMs }), /^take.waitMs .* 57 years/],
+      [() => locks.using('l', String, { holdMsMax: dateMs }), /^using.holdMsMax .* 57 years/],
     ];
-    for (const [call, text] of calls) {
-      void call();
-      await cluster.clock.pass(100);
-      t.true(
-        said.splice(0).some((line) => text.test(line) && line.includes(date)),
-        `${text}`,
-      );
+    for (const [call, message] of calls) {
+      const ended = Promise.race([
+        call(),
+        new Promise((resolve) => cluster.clock.view().after(1_000, () => resolve(0))),
+      ]);
+      const error = await t.throwsAsync(cluster.clock.run(ended), { code: 'PAXAKOS_INVALID', message });
+      t.regex(error.message, /2027-01-15T08:00:17.000Z/);
     }
-    void cluster.join(id, { name: 'c', expression: 21 * 86_400_000 });
-    await cluster.clock.pass(100);
-    t.deepEqual(said, []);
+    t.deepEqual([await cluster.jobs(), await cluster.list()], [[], []]);
   });
+
+test('a duration of 20 to 25 days causes neither an error nor a warning', async (t) => {
+  const cluster = await jobCluster('members');
+  const said: unknown[] = [];
+  cluster.node('a').on('trouble', ({ trouble }) => said.push(trouble.reason));
+  void cluster.join('a', { expression: 20.5 * 86_400_000 });
+  void cluster.handle('a', { timeoutMs: unixSeconds });
+  await cluster.clock.run(cluster.worker('a').locks.using('l', String, { waitMs: unixSeconds }));
+  t.deepEqual([(await cluster.list()).length, said], [1, []]);
+});
+
+test('a test whose clock begins in 1970 may plan a job for three weeks later', async (t) => {
+  const cluster = await new JobCluster('members').begin(-dateAt(0).getTime() / 1_000);
+  await cluster.clock.run(cluster.api.plan('mail', 'k', { at: new Date(unixSeconds) }));
+  t.like(await cluster.jobs(), [{ state: 'waiting' }]);
+});

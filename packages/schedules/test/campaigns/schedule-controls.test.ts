@@ -1,5 +1,6 @@
 // Goal: `pause`, `resume`, `remove` and `history` work from any process, and an expression ends with its last process. Method: members and
 // clients on a virtual clock.
+import { pluginMap, reservedNames } from '@paxakos/coordination';
 import test from 'ava';
 import { type Call, kinds, range, ScheduleCluster, scheduleCluster } from './schedule-cluster.ts';
 
@@ -173,11 +174,27 @@ for (const kind of kinds) {
     t.is((await cluster.history()).length, 20);
   });
 
-  test(`${kind}: an expression that AWS reads differently causes one warning, and keeps its meaning`, async (t) => {
+  test(`${kind}: an expression of AWS is refused, but a stored schedule keeps running with it`, async (t) => {
     const cluster = await scheduleCluster(kind);
-    void cluster.join(cluster.workers[0], { expression: 'CRON_TZ=Asia/Tokyo 0 12 * * ? *' });
-    t.like(await cluster.list(), [{ timeZone: 'Asia/Tokyo', nextAt: '2027-01-01T00:12:00.000Z' }]);
-    t.regex(cluster.warnings.join('\n'), /^the schedule "report" reads .*AWS.*'0 12 \* \* \*'[^\n]*$/);
+    const [id] = cluster.workers;
+    const expression = '0 12 * * ? *';
+    const refused = cluster.join(id, { expression: `CRON_TZ=Asia/Tokyo ${expression}` }).catch((error) => error);
+    t.deepEqual(await cluster.list(), []);
+    t.regex((await refused).message, /AWS.*'0 12 \* \* \*'/);
+    // The previous release has stored the expression.
+    const withdrawal = new AbortController();
+    const former = cluster.join(id, { expression: '0 12 * * * *', signal: withdrawal.signal });
+    await cluster.list();
+    withdrawal.abort();
+    await cluster.clock.run(former);
+    const { map } = pluginMap(cluster.node('a').maps as never, reservedNames.schedules.map.name);
+    const [stored] = await cluster.clock.run(map.entries());
+    await cluster.clock.run(map.set(stored?.key as string, { ...(stored?.value as object), expression }));
+    cluster.step(715_000);
+    void cluster.join(id, { expression });
+    await cluster.passTo(725);
+    t.deepEqual(cluster.ticks, [720]);
+    t.regex(cluster.warnings.join('\n'), /^the schedule "report" .*AWS.*'0 12 \* \* \*'[^\n]*$/);
   });
 }
 

@@ -1,6 +1,5 @@
 import { type Clock, InvalidError } from '@paxakos/core/contracts';
 import { type EnclosingRun, enclosingLocks } from '../../shared/enclosing-locks.ts';
-import type { WarnOnce } from '../../shared/warn-once.ts';
 import type { MapOperation } from '../../state/entries/map-entry.ts';
 import { type JobPlanner, jobPlanner } from '../../state/jobs/job-plans.ts';
 
@@ -19,7 +18,7 @@ export function enclosingRuns(): (id: string) => EnclosingRun | undefined {
 /** Runs a transaction whose function gets `plan` and `cancel`. */
 export function runWithJobs<Result>(
   fn: (maps: never, jobs: JobPlanner) => Result,
-  { hasSchedules, warn, clock }: { readonly hasSchedules: boolean; readonly warn: WarnOnce; readonly clock: Clock },
+  { hasSchedules, clock }: { readonly hasSchedules: boolean; readonly clock: Clock },
   transact: (body: TransactionBody<Result>) => Promise<Result>,
 ): Promise<Result> {
   // Pass an invalid `fn` on, so that the runner throws the error.
@@ -38,7 +37,7 @@ export function runWithJobs<Result>(
       if (isOwn && operation.value !== undefined) run.hasReplanned = true;
       if (write(operation, isOwn) && isOwn && operation.value === undefined) ended.push(run);
     };
-    return fn(maps, jobPlanner(hasSchedules ? change : refuseJob, { warn, clock, tokenOf: (id) => runOf(id)?.token }));
+    return fn(maps, jobPlanner(hasSchedules ? change : refuseJob, { clock, tokenOf: (id) => runOf(id)?.token }));
   };
   if (!hasSchedules) return transact(body);
   return transact(body).then((result) => {

@@ -39,11 +39,8 @@ export class HandlerJobs {
   hasPlanned = false;
   onFirst: (() => void) | undefined;
   onInvalid: ((error: Error) => void) | undefined;
-  onDateWarning: ((topic: string, reason: string) => void) | undefined;
   readonly #maps: MapTable;
-  readonly #planner = jobPlanner((operation) => this.#operations.push(operation), {
-    warn: (topic, reason) => this.onDateWarning?.(topic, reason),
-  });
+  readonly #planner = jobPlanner((operation) => this.#operations.push(operation));
   #operations: MapOperation[] = [];
   #isApplying = false;
   /** The node's last `ApplyContext`, and its copy with `plan` and `cancel`. A node passes the same object with each entry, so the copy is reused. */

@@ -1,11 +1,11 @@
 // Planning a job sets one key without reading it, and cancelling deletes that key. So neither call can conflict with a run of the job, and neither
 // needs the cluster's time.
-import { type Clock, InvalidError, showText } from '@paxakos/core/contracts';
+import { type Clock, InvalidError } from '@paxakos/core/contracts';
 import { encodeWithin } from '@paxakos/core/internal';
 import { checkNames } from '@paxakos/core/plugin-kit';
 import { jobsMap, type MapOperation } from '../entries/map-entry.ts';
 import { recipeCodec } from '../entries/recipe-codec.ts';
-import { doubtAboutDate, type Warn } from './date-doubts.ts';
+import { refusalOfDate } from './date-doubts.ts';
 
 /** The options of `plan`. */
 export interface PlanOptions<Data = unknown> {
@@ -47,7 +47,7 @@ export interface JobPlanner {
 
 /** The value that `plan` stores. Runs add further fields. */
 export interface JobPlan {
-  /** A job with a group has format 2, which older releases neither run nor retry. It must be the first field. */
+  /** A job with a group has format 2. It must be the first field. */
   readonly format: 1 | 2;
   readonly group?: string | undefined;
   /** When a job with a group was planned, if its process has a clock. It orders the job relative to the delayed jobs of its group. */
@@ -84,19 +84,12 @@ export function checkedJobName(what: string, name: unknown): string {
   throw new InvalidError(what, name, 'pass a well-formed string of 1 to 512 characters');
 }
 
-/** Where a plan comes from. */
+/** Where a plan comes from. The handler of a member module has no origin, because it must be deterministic. */
 export interface PlanOrigin {
-  readonly warn: Warn;
-  /** Gives a job with a group its `plannedAt`. Absent in the handler of a member module, which must be deterministic. */
-  readonly clock?: Clock;
+  /** Gives a job with a group its `plannedAt`. */
+  readonly clock: Clock;
   /** Returns the token of a job's run if the plan comes from that run. */
-  tokenOf?(id: string): number | undefined;
-}
-
-/** Warns of a date that seems to be made from Unix seconds. */
-export function warnOfPlan(warn: Warn, kind: string, { at }: JobPlan): void {
-  const doubt = doubtAboutDate(at);
-  if (doubt !== undefined) warn(kind, `a job of the kind ${showText(kind)} runs at once, because its date ${doubt}`);
+  tokenOf(id: string): number | undefined;
 }
 
 /** Returns `plan` and `cancel`. Each validates its arguments, and passes the resulting change of the map of jobs to `write`. */
@@ -104,8 +97,7 @@ export function jobPlanner(write: (operation: MapOperation) => void, origin?: Pl
   return {
     plan(kind, key, options = {}) {
       const id = jobIdOf('plan', kind, key);
-      const plan = checkedPlan(options, origin?.tokenOf?.(id), [], origin?.clock);
-      if (origin !== undefined) warnOfPlan(origin.warn, kind, plan);
+      const plan = checkedPlan(options, origin?.tokenOf(id), [], origin?.clock);
       write(operationOf(id, plan));
     },
     cancel: (kind, key) => write({ map: jobsMap, key: jobIdOf('cancel', kind, key) }),
@@ -142,9 +134,12 @@ export function checkedPlan(
   // Encode `data` inside an object, so that an error of the codec names the option `data`.
   if (data !== undefined && !encodeWithin(recipeCodec, { data }, dataBytesMax + '{"data":}'.length))
     throw new InvalidError('plan.data', undefined, 'pass up to 16 KiB, and keep the rest in a map', 'is too large');
+  const now = clock && Math.floor(clock.wallNow?.() ?? Date.now());
+  // A handler has no clock, and its stored entries must keep their effect. So the worker refuses such a date of a handler's job.
+  const refusal = now === undefined ? undefined : refusalOfDate('plan.at', at?.getTime(), now);
+  if (refusal !== undefined) throw refusal;
   if (group === undefined) return { format: 1, at: at?.getTime(), data, by };
-  const plannedAt = clock && Math.floor(clock.wallNow?.() ?? Date.now());
-  return { format: 2, group, plannedAt, at: at?.getTime(), data, by };
+  return { format: 2, group, plannedAt: now, at: at?.getTime(), data, by };
 }
 
 /** Returns true for a `Date`. It avoids `instanceof`, because the date may come from another realm, or from fake timers. */
