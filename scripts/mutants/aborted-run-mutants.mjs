@@ -39,6 +39,12 @@ export const abortedRunMutants = [
     'false',
     'is not repeated',
   ]),
+  ...of('reports/overdue-work', 'schedule-clocks', [
+    'a wrong clock calls work overdue',
+    'if (time.isStale)',
+    'if (false)',
+    'two hours ahead',
+  ]),
   ...of('reports/hanging-runs', 'aborted-runs', [
     'a run that may finish hangs unseen after a cancellation',
     '!run.isCancelled && ',

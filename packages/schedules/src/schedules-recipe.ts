@@ -21,6 +21,7 @@ import { JobIndex } from './jobs/job-index.ts';
 import { jobServices } from './jobs/job-services.ts';
 import { areJobsNearLimit, areSchedulesNearLimit } from './record/error-quota.ts';
 import { ScheduleStore } from './record/schedule-store.ts';
+import { CorrectedClock } from './reports/corrected-clock.ts';
 import { HangingRuns } from './reports/hanging-runs.ts';
 import { JobKindMetrics } from './reports/job-kind-metrics.ts';
 import { JobProblems } from './reports/job-problems.ts';
@@ -46,6 +47,7 @@ export type SchedulesNeeds = ClientsNeeds & { readonly locks: Need<Locks, false>
 
 /** The in-memory index of jobs for each member in this process. The gauges below read it. */
 const indexes = new WeakMap<RecipeData, JobIndex>();
+const clocks = new WeakMap<RecipeData, CorrectedClock>();
 const kindMetrics = new WeakMap<RecipeData, JobKindMetrics>();
 
 const jobGauge = (
@@ -80,7 +82,8 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', S
   const { wallClock } = options;
   if (wallClock !== undefined && typeof wallClock !== 'function')
     throw new InvalidError('schedules.wallClock', wallClock, 'pass a function such as Date.now');
-  const nowOf = ({ clock }: MemberContext): number => wallClock?.() ?? clock.wallNow?.() ?? Date.now();
+  const ownTimeOf = ({ clock }: MemberContext): number => wallClock?.() ?? clock.wallNow?.() ?? Date.now();
+  const nowOf = (context: MemberContext): number => clocks.get(context.data)?.now() ?? ownTimeOf(context);
   return defineRecipe<'schedules', Schedules, RecipeLocks, RecipeMapName>({
     name: 'schedules',
     ...reservedNames.schedules,
@@ -90,7 +93,7 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', S
         'host' in context ? ScheduleTotals.of(context as MemberContext) : undefined,
         kindMetrics.get(context.data),
       ).withJobs(),
-    services: (context) => servicesOf(context, () => nowOf(context)),
+    services: (context) => servicesOf(context, () => ownTimeOf(context)),
     metrics: {
       ...jobGauges,
       schedule_runs_total: {
@@ -135,22 +138,23 @@ export function schedules(options: SchedulesOptions = {}): Recipe<'schedules', S
 function servicesOf(context: MemberContext, wallClock: () => number): Record<string, AsyncService | ClientService> {
   const { data } = context;
   const host = internalHost(context.host);
-  const clocks = Object.assign(memberClocksOf(host), { wallClock });
+  const clock = new CorrectedClock(context.clock, Object.assign(memberClocksOf(host), { wallClock }));
   const store = ScheduleStore.of(data);
   const totals = ScheduleTotals.of(context);
   const hanging = new HangingRuns(context);
-  const index = new JobIndex(context, wallClock, new JobProblems(context));
+  const index = new JobIndex(context, clock, new JobProblems(context));
   const metrics = new JobKindMetrics(context.clock, index);
   indexes.set(data, index);
+  clocks.set(data, clock);
   kindMetrics.set(data, metrics);
-  const checkOverdueWork = watchOverdueWork(context, index, wallClock);
+  const checkOverdueWork = watchOverdueWork(context, index, clock);
   checkWithMaps(host, (maps) => {
     checkOverdueWork(maps);
     if (hanging.isScanDue(maps)) void index.read((view) => hanging.scan(view), undefined);
   });
   const time = async (): Promise<ClusterTime> => {
-    const reading = await clocks.read();
-    index.adjustTo(reading);
+    const reading = await clock.read();
+    index.adjustToClock();
     const quotas = await host.node.read(quotasIn, { consistency: 'stale' }).catch(() => ({ isFull: false }));
     return { ...reading, scheduleCount: totals.count, ...quotas };
   };

@@ -1,8 +1,9 @@
-import type { ClusterTime, MemberContext, QueryWait } from '@paxakos/coordination';
+import type { MemberContext, QueryWait } from '@paxakos/coordination';
 import { jobsMap, type MapContent, mapsIn, SortedKeys, type StoredKey } from '@paxakos/coordination/jobs';
 import { pause } from '@paxakos/core/plugin-kit';
 import type { JobKindStatus } from '../jobs-api.ts';
 import { areJobsNearLimit } from '../record/error-quota.ts';
+import type { CorrectedClock } from '../reports/corrected-clock.ts';
 import type { JobProblems } from '../reports/job-problems.ts';
 import { unclaimedMsMax } from '../reports/schedule-status.ts';
 import { JobQueue } from './job-queue.ts';
@@ -34,7 +35,7 @@ const isUnused = (maps: MapContent): boolean =>
  */
 export class JobIndex {
   readonly #context: MemberContext;
-  readonly #wallClock: () => number;
+  readonly #time: CorrectedClock;
   readonly #problems: JobProblems;
   readonly #queues = new Map<string, JobQueue>();
   #kinds = new SortedKeys();
@@ -50,18 +51,18 @@ export class JobIndex {
   readonly #pending: StoredKey[] = [];
   /** Set while the index loads the stored jobs. `after` is the last key that it has loaded. */
   #load: { after: string } | undefined;
-  /** The known error of the member's wall clock: it is this many milliseconds ahead of the cluster time. */
+  /** The error of the member's wall clock with which the index was built. */
   #errorMs = 0;
   /** The bytes that the errors and stacks of all jobs take beyond the size of shortened errors. It is the sum of their `longErrorBytes`. */
   #longErrorBytes = 0;
   #wasNearLimit = false;
   #allKinds: Promise<readonly JobKindStatus[] | undefined> | undefined;
 
-  constructor(context: MemberContext, wallClock: () => number, problems: JobProblems) {
+  constructor(context: MemberContext, time: CorrectedClock, problems: JobProblems) {
     this.#problems = problems;
     problems.addToHealth(() => this.#catchUp());
     this.#context = context;
-    this.#wallClock = wallClock;
+    this.#time = time;
   }
 
   /**
@@ -122,12 +123,11 @@ export class JobIndex {
   }
 
   /**
-   * Compares the member's clock with the cluster time, and rebuilds the index if the clock turns out to be wrong, or was corrected. It is called
-   * whenever a worker reads the cluster time, which each worker does before it fetches jobs.
+   * Rebuilds the index if the member's clock has turned out to be wrong, or was corrected. It is called whenever the member reads the cluster time,
+   * as it does for each worker that fetches jobs.
    */
-  adjustTo({ reached, ceiling }: ClusterTime): void {
-    const own = this.#wallClock();
-    const errorMs = own - Math.min(Math.max(own, reached), ceiling);
+  adjustToClock(): void {
+    const { errorMs } = this.#time;
     if (Math.abs(errorMs - this.#errorMs) <= aheadMsMax) return;
     this.#errorMs = errorMs;
     if (this.#maps !== undefined) this.#follow(this.#maps);
@@ -138,7 +138,7 @@ export class JobIndex {
   }
 
   get #now(): number {
-    return this.#wallClock() - this.#errorMs;
+    return this.#time.now();
   }
 
   #follow(maps: MapContent): void {

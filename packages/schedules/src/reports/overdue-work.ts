@@ -4,6 +4,7 @@ import { type DecorationProblem, showText } from '@paxakos/core/contracts';
 import { internalHost } from '@paxakos/core/internal';
 import type { JobIndex } from '../jobs/job-index.ts';
 import { lockOf } from '../record/schedule-store.ts';
+import type { CorrectedClock } from './corrected-clock.ts';
 import { hidesNames } from './problem-text.ts';
 import { ScheduleTotals } from './schedule-totals.ts';
 
@@ -20,7 +21,7 @@ const remedy =
 export function watchOverdueWork(
   context: MemberContext,
   index: JobIndex,
-  wallClock: () => number,
+  time: CorrectedClock,
 ): (maps: MapContent) => void {
   const { clock } = context;
   const host = internalHost(context.host);
@@ -40,9 +41,14 @@ export function watchOverdueWork(
     return { code: 'workOverdue', message, remedy, isTolerated: true };
   });
   const check = async (hasSchedules: boolean): Promise<void> => {
+    if (time.isStale) {
+      // The poll reports a failure by itself.
+      await time.read().catch(() => {});
+      index.adjustToClock();
+    }
     const former = new Set(overdue);
     const kinds = (await index.read((view) => view.kinds(), [])) ?? [];
-    const schedules = hasSchedules ? await untaken(context, wallClock).catch(() => []) : [];
+    const schedules = hasSchedules ? await untaken(context, time).catch(() => []) : [];
     const found = [
       ...kinds.filter(({ isOverdue }) => isOverdue).map(({ kind }) => `jobs of the kind ${showText(kind)}`),
       ...schedules.map((name) => `the schedule ${showText(name)}`),
@@ -68,12 +74,12 @@ export function watchOverdueWork(
 }
 
 /** Resolves to the first overdue schedules that no living process runs. Rejects while the node has no state. */
-async function untaken(context: MemberContext, wallClock: () => number): Promise<readonly string[]> {
+async function untaken(context: MemberContext, time: CorrectedClock): Promise<readonly string[]> {
   const totals = await ScheduleTotals.of(context).read();
   return context.host.node.read(
     (state) => {
       const names: string[] = [];
-      for (const { name, lanes } of totals?.untakenAt(wallClock()) ?? []) {
+      for (const { name, lanes } of totals?.untakenAt(time.now()) ?? []) {
         const isRun = lanes.some((lane) => leasesIn(state).holderOf(lockOf(name, lane)) !== undefined);
         if (!isRun && names.push(name) > namedMax) break;
       }

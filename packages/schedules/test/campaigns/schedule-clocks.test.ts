@@ -1,7 +1,7 @@
 // Goal: no wrong clock, step of the clocks or change of daylight saving time repeats a tick, or stops a schedule. Method: members and
 // clients on a virtual clock.
 import test from 'ava';
-import { kinds, range, scheduleCluster } from './schedule-cluster.ts';
+import { dateAt, kinds, range, scheduleCluster } from './schedule-cluster.ts';
 
 const hourMs = 3_600_000;
 
@@ -86,3 +86,20 @@ test('daylight saving: 02:30 runs once in the night that lacks it, and once in t
     ['03-28T01:00', '10-31T00:30', '11-01T01:30'],
   );
 });
+
+for (const fromSecond of [0, 20])
+  test(`a member whose clock is two hours ahead from second ${fromSecond} on calls nothing overdue that is not`, async (t) => {
+    const cluster = await scheduleCluster('members');
+    const problemsOf = async (id: string) => (await cluster.clock.run(cluster.node(id).health())).problems.join();
+    if (fromSecond === 0) cluster.skews.set('c', 2 * hourMs);
+    void cluster.join('a', { expression: '0 * * * *' });
+    await cluster.clock.run(cluster.worker('a').schedules.plan('mail', 'later', { at: dateAt(1_800) }));
+    await cluster.passTo(20);
+    cluster.skews.set('c', 2 * hourMs);
+    await cluster.passTo(45);
+    t.notRegex(`${await problemsOf('c')} ${cluster.warnings}`, /overdue/);
+    t.like(await cluster.clock.run(cluster.worker('c').schedules.jobKinds()), [{ due: 0, isOverdue: false }]);
+    await cluster.clock.run(cluster.worker('a').schedules.plan('late', 'untaken', { at: dateAt(-100) }));
+    await cluster.passTo(65);
+    t.regex(await problemsOf('c'), /overdue work: jobs of the kind "late"[^,]*$/);
+  });
