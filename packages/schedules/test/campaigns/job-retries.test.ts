@@ -47,8 +47,7 @@ test('runNow: a delayed job loses its date, also for the attempt after an interr
   await cluster.started(1);
   void cluster.handle('y');
   void cluster.worker('x').stop();
-  await cluster.clock.pass(2_000);
-  t.like(cluster.runs[1], { attempt: 2, data: { to: 'ada' } });
+  t.like(await cluster.started(2), { attempt: 2, data: { to: 'ada' } });
 });
 
 test('H121: delayed jobs join the end of their group in the order of the calls of runNow', async (t) => {

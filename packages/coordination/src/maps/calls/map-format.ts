@@ -8,7 +8,7 @@ import { type WarnOnce, warnOnce } from '../../shared/warn-once.ts';
 import { writesJsonNumbers } from '../../state/entries/counter-bytes.ts';
 import { keyLengthMax, valueBytesMax } from '../../state/entries/is-transaction.ts';
 import type { CallOperation, Increment, MapChange, MapCondition, MapItem } from '../../state/entries/map-entry.ts';
-import { warnOfDate } from '../../state/jobs/date-doubts.ts';
+import { checkNoDate } from '../../state/jobs/date-doubts.ts';
 import type { MapStore } from '../map-store.ts';
 import { DroppedValues } from '../schemas/dropped-values.ts';
 import { type Attempt, MapSchema } from '../schemas/map-schema.ts';
@@ -43,8 +43,7 @@ export class MapFormat<Value> {
 
   /** Returns the lifetime that the options of a call ask for. Throws an `InvalidError` if it is invalid. */
   checkedExpiry(call: string, { ttlMs, keepTtl = false }: Pick<SetOptions, 'ttlMs' | 'keepTtl'>): Expiry {
-    if (ttlMs !== undefined)
-      warnOfDate(this.#warn, `${call}.ttlMs`, checkedMs(`${call}.ttlMs`, ttlMs, 1, longMsMax), ` in map ${this.name}`);
+    if (ttlMs !== undefined) checkNoDate(`${call}.ttlMs`, checkedMs(`${call}.ttlMs`, ttlMs, 1, longMsMax));
     if (typeof keepTtl !== 'boolean') throw new InvalidError(`${call}.keepTtl`, keepTtl, 'pass true or false');
     return { ttlMs, keepTtl };
   }
